@@ -19,6 +19,9 @@ internal sealed class WarmUpCluster : IAsyncDisposable
     /// <summary>A crash is confirmed by connections that others keep for that. They have them after this time.</summary>
     private static readonly TimeSpan UntilWatched = TimeSpan.FromMilliseconds(800);
 
+    /// <summary>A leader takes so long to end. Were it done before its host waits for it, the code that waits would not be compiled.</summary>
+    private static readonly TimeSpan UntilAwaited = TimeSpan.FromMilliseconds(100);
+
     private static readonly IPEndPoint[] Voters = [AddressOf(1), AddressOf(2), AddressOf(3)];
 
     private static readonly IPEndPoint[] Candidates = [AddressOf(4), AddressOf(5), AddressOf(6)];
@@ -45,7 +48,7 @@ internal sealed class WarmUpCluster : IAsyncDisposable
         await Task.WhenAll(CrashAsync(crashing), CrashAsync(voter));
 
         var stopping = await _leaders.Reader.ReadAsync(cancellationToken);
-        await MemberAt(stopping).StoppingAsync(cancellationToken);
+        await new WarmUpHost(MemberAt(stopping)).RunAsync(cancellationToken);
         await _leaders.Reader.ReadAsync(cancellationToken);
     }
 
@@ -110,10 +113,12 @@ internal sealed class WarmUpCluster : IAsyncDisposable
 
     private sealed class Leader(Action begun) : LeaderService
     {
-        protected internal override Task ExecuteAsync(Leadership leadership, CancellationToken lost)
+        protected internal override async Task ExecuteAsync(Leadership leadership, CancellationToken lost)
         {
             begun();
-            return Task.Delay(Timeout.InfiniteTimeSpan, TimeProvider.System, lost);
+            await Task.Delay(Timeout.InfiniteTimeSpan, TimeProvider.System, lost).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            await Task.Delay(UntilAwaited, TimeProvider.System, CancellationToken.None);
+            lost.ThrowIfCancellationRequested();
         }
     }
 

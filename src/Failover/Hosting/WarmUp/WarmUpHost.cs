@@ -1,0 +1,41 @@
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Hosting;
+using Microsoft.Extensions.Logging;
+
+namespace Failover.Hosting;
+
+/// <summary>
+/// Stops a member of a <see cref="WarmUpCluster"/> from within a host. A process runs .NET's code for that only once, so it would always be
+/// compiled on the way to a hand-over. This host reads no settings, and takes no signals away from the application's.
+/// </summary>
+internal sealed class WarmUpHost(FailoverHostedService member) : IHostedLifecycleService, IHostLifetime
+{
+    /// <summary>Starts a host, asks it to stop as a signal would, and returns when the member has left.</summary>
+    public async Task RunAsync(CancellationToken cancellationToken)
+    {
+        var builder = Host.CreateEmptyApplicationBuilder(new HostApplicationBuilderSettings { ApplicationName = "Failover.WarmUp" });
+        builder.Services.AddSingleton<IHostLifetime>(this).AddSingleton<IHostedService>(this);
+        using var host = builder.Build();
+        await host.StartAsync(cancellationToken);
+        var stopped = host.WaitForShutdownAsync(cancellationToken);
+#pragma warning disable CA1848 // The console's lifetime logs in this way at a signal, perhaps as the first of its process.
+        host.Services.GetRequiredService<ILogger<WarmUpHost>>().LogInformation("Stopping.");
+#pragma warning restore CA1848
+        host.Services.GetRequiredService<IHostApplicationLifetime>().StopApplication();
+        await stopped.WaitAsync(cancellationToken);
+    }
+
+    public Task StoppingAsync(CancellationToken cancellationToken) => member.StoppingAsync(cancellationToken);
+
+    public Task WaitForStartAsync(CancellationToken cancellationToken) => Task.CompletedTask;
+
+    public Task StartingAsync(CancellationToken cancellationToken) => Task.CompletedTask;
+
+    public Task StartAsync(CancellationToken cancellationToken) => Task.CompletedTask;
+
+    public Task StartedAsync(CancellationToken cancellationToken) => Task.CompletedTask;
+
+    public Task StopAsync(CancellationToken cancellationToken) => Task.CompletedTask;
+
+    public Task StoppedAsync(CancellationToken cancellationToken) => Task.CompletedTask;
+}
