@@ -1,4 +1,5 @@
 using System.Globalization;
+using System.IO.Enumeration;
 
 namespace Failover.Consensus;
 
@@ -9,6 +10,8 @@ internal static class RaftPageFiles
     public const int DataPageLength = 1024 * 1024;
 
     private const int MetadataPageLength = 4096;
+
+    private static readonly EnumerationOptions Everything = new() { AttributesToSkip = FileAttributes.None, IgnoreInaccessible = false };
 
     /// <summary>
     /// Fills up short files with zeros. DotNext reads a page into memory that it does not clear, so the missing part would be whatever was
@@ -32,13 +35,10 @@ internal static class RaftPageFiles
     }
 
     private static long Newest(string raftPath, string directory) =>
-        Directory.EnumerateFiles(Path.Combine(raftPath, directory))
-            .Select(file =>
-                long.TryParse(Path.GetFileName(file.AsSpan()), NumberStyles.None, CultureInfo.InvariantCulture, out var number)
-                    ? number
-                    : -1)
-            .DefaultIfEmpty(-1)
-            .Max();
+        new FileSystemEnumerable<long>(Path.Combine(raftPath, directory), NumberOf, Everything).DefaultIfEmpty(-1).Max();
+
+    private static long NumberOf(ref FileSystemEntry file) =>
+        long.TryParse(file.FileName, NumberStyles.None, CultureInfo.InvariantCulture, out var number) ? number : -1;
 
     private static void Complete(string directory, int length)
     {
