@@ -153,7 +153,12 @@ internal abstract class PumpedConnection : PipeConnection
                 }
             }
 
-            await EndAsync();
+            // After a reset nobody is left to tell, and the attempt would throw while a failover needs the processor.
+            error = _abortReason;
+            if (error is null)
+            {
+                await EndAsync();
+            }
         }
         catch (Exception exception)
         {
