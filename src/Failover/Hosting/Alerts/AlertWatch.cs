@@ -70,9 +70,9 @@ internal sealed class AlertWatch(TimeSpan patience)
     /// <summary>Forgets what is over, and returns what ends the alerts that were told of it.</summary>
     private IEnumerable<Alert> End(ClusterStatus status, bool isMine, TimeSpan now)
     {
-        var vacant = status.Elections.Where(election => election.Leader is null).Select(election => election.Name).ToHashSet();
+        var elections = status.Elections.ToDictionary(election => election.Name);
         var over = _standing.Values
-            .Where(standing => standing.Alert.Election is not { } election || !vacant.Contains(election))
+            .Where(standing => standing.Alert.Election is not { } election || elections.GetValueOrDefault(election) is not { Leader: null })
             .ToLookup(standing => standing.Alert.Election);
         foreach (var ended in over)
         {
@@ -85,7 +85,7 @@ internal sealed class AlertWatch(TimeSpan patience)
             // That there was no majority each member has told for itself.
             if (told.Length > 0 && (isMine || ended.Key is null))
             {
-                yield return CreateEnd(status, status.Elections.FirstOrDefault(election => election.Name == ended.Key), ended.Key, told);
+                yield return CreateEnd(status, ended.Key is null ? null : elections.GetValueOrDefault(ended.Key), ended.Key, told);
             }
         }
     }

@@ -18,6 +18,10 @@ internal sealed class ElectionFactory(
     [FromKeyedServices(FailoverServices.ClockKey)] TimeProvider timeProvider,
     ILoggerFactory loggerFactory)
 {
+    private readonly ILogger _electionLogger = loggerFactory.CreateLogger<LeaderElection>();
+    private readonly ILogger _handlerLogger = loggerFactory.CreateLogger<HandlerPump>();
+    private readonly ILogger _serviceLogger = loggerFactory.CreateLogger<LeaderServiceRunner>();
+
     /// <summary>Creates an election with its leader services; nothing runs yet.</summary>
     public LeaderElection Create(string name, ElectionOptions options) => new(
         name,
@@ -27,23 +31,11 @@ internal sealed class ElectionFactory(
         watchdog,
         settings.ConfirmTimeout,
         timeProvider,
-        loggerFactory.CreateLogger<LeaderElection>());
+        _electionLogger);
 
     /// <summary>Creates the queue of a handler, and starts it.</summary>
-    public HandlerPump CreatePump(string election, ILeadershipHandler handler) =>
-        new(election, handler, metrics, timeProvider, loggerFactory.CreateLogger<HandlerPump>());
+    public HandlerPump CreatePump(ILeadershipHandler handler) => new(handler, metrics, timeProvider, _handlerLogger);
 
-    private LeaderServiceRunner CreateRunner(ElectionUse use, ElectionOptions options)
-    {
-        var logger = loggerFactory.CreateLogger<LeaderServiceRunner>();
-        return new LeaderServiceRunner(
-            use,
-            options,
-            scopes,
-            driver,
-            new StuckServiceGuard(watchdog, terminator, metrics, logger),
-            host,
-            timeProvider,
-            logger);
-    }
+    private LeaderServiceRunner CreateRunner(ElectionUse use, ElectionOptions options) => new(
+        use, options, scopes, driver, new StuckServiceGuard(watchdog, terminator, metrics, _serviceLogger), host, timeProvider, _serviceLogger);
 }

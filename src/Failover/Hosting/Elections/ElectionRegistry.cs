@@ -1,4 +1,4 @@
-using System.Collections.Frozen;
+using System.Collections.Concurrent;
 using Failover.Diagnostics;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
@@ -8,7 +8,7 @@ namespace Failover.Hosting;
 /// <summary>The elections of this host. Safe to use from any thread.</summary>
 internal sealed class ElectionRegistry : ILeaderElectionFactory
 {
-    private readonly FrozenDictionary<string, LeaderElection> _elections;
+    private readonly Dictionary<string, LeaderElection> _elections;
     private readonly ClusterSettings _settings;
     private readonly FailoverRegistrations _registrations;
     private readonly ElectionFactory _factory;
@@ -17,6 +17,7 @@ internal sealed class ElectionRegistry : ILeaderElectionFactory
     private readonly FailoverMetrics _metrics;
     private readonly ILoggerFactory _loggerFactory;
     private readonly List<AsyncServiceScope> _handlerScopes = [];
+    private readonly ConcurrentQueue<HandlerPump> _pumps = [];
 
     /// <summary>Creates the elections; nothing runs yet.</summary>
     public ElectionRegistry(
@@ -35,7 +36,7 @@ internal sealed class ElectionRegistry : ILeaderElectionFactory
         _scopes = scopes;
         _metrics = metrics;
         _loggerFactory = loggerFactory;
-        _elections = settings.Elections.ToFrozenDictionary(
+        _elections = settings.Elections.ToDictionary(
             election => election.Key,
             election => factory.Create(election.Key, election.Value),
             StringComparer.OrdinalIgnoreCase);
@@ -48,7 +49,7 @@ internal sealed class ElectionRegistry : ILeaderElectionFactory
     /// <exception cref="InvalidOperationException">There is none, or more than one; the message lists them.</exception>
     public ILeaderElection Only => _elections.Count switch
     {
-        1 => _elections.Values[0],
+        1 => _elections.Values.Single(),
         0 => throw new InvalidOperationException(
             "An ILeaderElection was asked for, and no election is registered. Call AddElection(\"name\"), " +
             "or add one to the configuration."),
@@ -85,10 +86,12 @@ internal sealed class ElectionRegistry : ILeaderElectionFactory
 
         _metrics.Started(Names);
         _driver.Attach(driver);
-        var reporter = new LeadershipReporter(_metrics, _loggerFactory.CreateLogger<LeadershipReporter>());
+
+        // One queue serves all elections: there may be thousands.
+        var reporter = StartPump(new LeadershipReporter(_metrics, _loggerFactory.CreateLogger<LeadershipReporter>()));
         foreach (var election in _elections.Values)
         {
-            election.AddHandler(_factory.CreatePump(election.Name, reporter));
+            election.AddHandler(reporter);
         }
 
         foreach (var (_, type, election) in _registrations.Handlers)
@@ -96,19 +99,31 @@ internal sealed class ElectionRegistry : ILeaderElectionFactory
             var scope = _scopes.CreateAsyncScope();
             _handlerScopes.Add(scope);
             var handler = (ILeadershipHandler)scope.ServiceProvider.GetRequiredService(type);
-            _elections[election].AddHandler(_factory.CreatePump(_elections[election].Name, handler));
+            _elections[election].AddHandler(StartPump(handler));
         }
     }
 
     /// <summary>Ends what is left of the elections, after the driver has stopped.</summary>
     public async Task CompleteAsync(CancellationToken cancellationToken)
     {
-        await Task.WhenAll(_elections.Values.Select(election => election.CompleteAsync(cancellationToken)));
+        foreach (var election in _elections.Values)
+        {
+            election.Complete();
+        }
+
+        await Task.WhenAll(_pumps.Select(pump => pump.StopAsync(cancellationToken)));
         foreach (var scope in _handlerScopes)
         {
             await scope.DisposeAsync();
         }
 
         _handlerScopes.Clear();
+    }
+
+    private HandlerPump StartPump(ILeadershipHandler handler)
+    {
+        var pump = _factory.CreatePump(handler);
+        _pumps.Enqueue(pump);
+        return pump;
     }
 }

@@ -18,18 +18,16 @@ internal sealed class HandlerPump
     // Not the single-reader kind, which cannot count what waits.
     private readonly Channel<LeadershipEvent> _events = Channel.CreateUnbounded<LeadershipEvent>();
     private readonly CancellationTokenSource _stopping = new();
-    private readonly string _election;
     private readonly ILeadershipHandler _handler;
     private readonly FailoverMetrics _metrics;
     private readonly TimeProvider _timeProvider;
     private readonly ILogger _logger;
     private readonly Task _pump;
-    private volatile bool _isCalling;
+    private volatile LeadershipEvent? _calling;
 
     /// <summary>Starts the pump.</summary>
-    public HandlerPump(string election, ILeadershipHandler handler, FailoverMetrics metrics, TimeProvider timeProvider, ILogger logger)
+    public HandlerPump(ILeadershipHandler handler, FailoverMetrics metrics, TimeProvider timeProvider, ILogger logger)
     {
-        _election = election;
         _handler = handler;
         _metrics = metrics;
         _timeProvider = timeProvider;
@@ -62,9 +60,9 @@ internal sealed class HandlerPump
         }
 
         // A pump with nothing to do may need a moment to notice that it is over.
-        if (!_pump.IsCompleted && (_isCalling || _events.Reader.Count > 0))
+        if (!_pump.IsCompleted && (_calling is { } first || _events.Reader.TryPeek(out first)))
         {
-            _logger.HandlerAbandoned(_election, HandlerName, _events.Reader.Count);
+            _logger.HandlerAbandoned(first.Election, HandlerName, _events.Reader.Count);
         }
     }
 
@@ -73,7 +71,7 @@ internal sealed class HandlerPump
         await foreach (var leadershipEvent in _events.Reader.ReadAllAsync())
         {
             var started = _timeProvider.GetTimestamp();
-            _isCalling = true;
+            _calling = leadershipEvent;
             try
             {
                 await leadershipEvent.TellAsync(_handler, _stopping.Token);
@@ -86,15 +84,15 @@ internal sealed class HandlerPump
             catch (Exception error)
 #pragma warning restore CA1031
             {
-                _metrics.HandlerFailed(_election, HandlerName);
-                _logger.HandlerFailed(error, _election, HandlerName, leadershipEvent.Method);
+                _metrics.HandlerFailed(leadershipEvent.Election, HandlerName);
+                _logger.HandlerFailed(error, leadershipEvent.Election, HandlerName, leadershipEvent.Method);
             }
 
-            _isCalling = false;
+            _calling = null;
             var elapsed = _timeProvider.GetElapsedTime(started);
             if (elapsed >= SlowCall)
             {
-                _logger.HandlerSlow(_election, HandlerName, leadershipEvent.Method, elapsed.TotalSeconds, _events.Reader.Count);
+                _logger.HandlerSlow(leadershipEvent.Election, HandlerName, leadershipEvent.Method, elapsed.TotalSeconds, _events.Reader.Count);
             }
         }
     }

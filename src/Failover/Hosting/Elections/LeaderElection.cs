@@ -268,14 +268,13 @@ internal sealed class LeaderElection : ILeaderElection, IElectionObserver
         }
     }
 
-    /// <summary>Ends everything that is left: the leadership, the streams, and, when they have their events, the handlers.</summary>
-    public Task CompleteAsync(CancellationToken cancellationToken)
+    /// <summary>Ends everything that is left: the leadership and the streams.</summary>
+    public void Complete()
     {
         lock (_gate)
         {
             End(_leadership, "the host stops");
             _watchers.Complete();
-            return Task.WhenAll(_handlers.Select(handler => handler.StopAsync(cancellationToken)));
         }
     }
 

@@ -3,20 +3,21 @@ using Failover.Diagnostics;
 namespace Failover.Hosting;
 
 /// <summary>One call to every leadership handler of an election.</summary>
+/// <param name="Election">The election, for the log.</param>
 /// <param name="Method">The handler's method, for the log.</param>
 /// <param name="TellAsync">Makes the call.</param>
-internal sealed record LeadershipEvent(string Method, Func<ILeadershipHandler, CancellationToken, Task> TellAsync)
+internal sealed record LeadershipEvent(string Election, string Method, Func<ILeadershipHandler, CancellationToken, Task> TellAsync)
 {
     public static LeadershipEvent Elected(Leadership leadership) =>
-        new(nameof(ILeadershipHandler.OnElectedAsync), (handler, cancellationToken) =>
+        new(leadership.Election, nameof(ILeadershipHandler.OnElectedAsync), (handler, cancellationToken) =>
             handler.OnElectedAsync(leadership, cancellationToken));
 
     public static LeadershipEvent Revoked(Leadership leadership) =>
-        new(nameof(ILeadershipHandler.OnRevokedAsync), (handler, cancellationToken) =>
+        new(leadership.Election, nameof(ILeadershipHandler.OnRevokedAsync), (handler, cancellationToken) =>
             handler.OnRevokedAsync(leadership, cancellationToken));
 
     public static LeadershipEvent LeaderChanged(ElectionSnapshot snapshot, ManyVacancies? among) =>
-        new(nameof(ILeadershipHandler.OnLeaderChangedAsync), (handler, cancellationToken) =>
+        new(snapshot.Election, nameof(ILeadershipHandler.OnLeaderChangedAsync), (handler, cancellationToken) =>
             handler is LeadershipReporter reporter && among is not null
                 ? reporter.OnOneOfManyVacantAsync(snapshot, among)
                 : handler.OnLeaderChangedAsync(snapshot, cancellationToken));

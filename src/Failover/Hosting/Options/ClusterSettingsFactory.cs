@@ -70,7 +70,7 @@ internal static class ClusterSettingsFactory
             Self = self,
             Members = members,
             DataDirectory = dataDirectory,
-            Elections = options.Elections.ToFrozenDictionary(),
+            Elections = options.Elections.ToDictionary(),
             Labels = options.Labels.ToFrozenDictionary(),
             AdvertisedAddress = options.AdvertisedAddress,
             IsWitness = options.Witness,

@@ -72,7 +72,7 @@ internal static class ClusterSettingsMapping
             Labels = settings.Labels,
             Enrolments = settings.IsWitness
                 ? []
-                : [.. settings.Elections.Select(election =>
+                : [.. settings.Elections.OrderBy(election => election.Key, StringComparer.Ordinal).Select(election =>
                     new Enrolment(election.Key, election.Value.Priority, election.Value.Promotion.ToPolicy()))],
             Timing = settings.Timing,
             LeaseExpiryOnly = settings.CrashDetection == CrashDetection.LeaseExpiryOnly,

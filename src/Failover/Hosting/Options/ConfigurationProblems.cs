@@ -7,13 +7,16 @@ namespace Failover.Hosting;
 /// <param name="section">The path of the configuration section, which starts every key.</param>
 internal sealed class ConfigurationProblems(string section)
 {
-    private readonly List<string> _messages = [];
+    private List<string> _messages = [];
 
     /// <summary>What was found so far.</summary>
     public IReadOnlyList<string> Messages => _messages;
 
     /// <summary>What can be read, and may mean something else.</summary>
-    public List<string> Questions { get; } = [];
+    public List<string> Questions { get; private init; } = [];
+
+    /// <summary>The same collection, for the keys below that one.</summary>
+    public ConfigurationProblems Within(string key) => new(Key(key)) { _messages = _messages, Questions = Questions };
 
     /// <summary>A key as the user writes it.</summary>
     public string Key(string key) => section.Length == 0 ? key : $"{section}:{key}";

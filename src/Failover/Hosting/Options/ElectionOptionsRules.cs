@@ -14,8 +14,9 @@ internal static class ElectionOptionsRules
         {
             var key = $"Elections:{name}";
             problems.CheckName(key, name, "an election's name");
-            CheckElection(key, election, problems);
-            CheckPromotion($"{key}:{nameof(election.Promotion)}", election.Promotion, registrations, problems);
+            var own = problems.Within(key);
+            CheckElection(election, own);
+            CheckPromotion(election.Promotion, registrations, own.Within(nameof(election.Promotion)));
         }
 
         var known = options.Elections.Count == 0 ? "none is registered" : $"registered are {string.Join(", ", options.Elections.Keys)}";
@@ -29,61 +30,57 @@ internal static class ElectionOptionsRules
         }
     }
 
-    private static void CheckPromotion(
-        string key,
-        PromotionOptions promotion,
-        FailoverRegistrations registrations,
-        ConfigurationProblems problems)
+    private static void CheckPromotion(PromotionOptions promotion, FailoverRegistrations registrations, ConfigurationProblems problems)
     {
         var (shortest, longest) = (PolicyLimits.ShortestTime, PolicyLimits.LongestTime);
         if (!registrations.PolicyNames.Contains(promotion.Policy))
         {
             problems.Add(
-                $"{key}:{nameof(promotion.Policy)}",
+                nameof(promotion.Policy),
                 promotion.Policy,
                 $"is not a policy; there are {string.Join(", ", registrations.PolicyNames)}. Add one of your own with AddPromotionPolicy.");
         }
 
-        problems.CheckRange($"{key}:{nameof(promotion.Approvals)}", promotion.Approvals, 1, PolicyLimits.Approvals);
-        problems.CheckEnum($"{key}:{nameof(promotion.OnRequestTimeout)}", promotion.OnRequestTimeout);
-        problems.CheckRange($"{key}:{nameof(promotion.Window)}", promotion.Window, shortest, longest);
+        problems.CheckRange(nameof(promotion.Approvals), promotion.Approvals, 1, PolicyLimits.Approvals);
+        problems.CheckEnum(nameof(promotion.OnRequestTimeout), promotion.OnRequestTimeout);
+        problems.CheckRange(nameof(promotion.Window), promotion.Window, shortest, longest);
         if (promotion.RequestTimeout is { } timeout)
         {
-            problems.CheckRange($"{key}:{nameof(promotion.RequestTimeout)}", timeout, shortest, longest);
+            problems.CheckRange(nameof(promotion.RequestTimeout), timeout, shortest, longest);
         }
 
         if (promotion.MostPromotions is { } most)
         {
-            problems.CheckRange($"{key}:{nameof(promotion.MostPromotions)}", most, 1, PolicyLimits.Promotions);
+            problems.CheckRange(nameof(promotion.MostPromotions), most, 1, PolicyLimits.Promotions);
         }
 
         if (promotion.WithinLabel is { } label)
         {
-            problems.CheckName($"{key}:{nameof(promotion.WithinLabel)}", label, "a label's name");
+            problems.CheckName(nameof(promotion.WithinLabel), label, "a label's name");
         }
 
         if (promotion is { Policy: PromotionPolicy.WithinLimitsName, MostPromotions: null, WithinLabel: null })
         {
             problems.Add(
-                $"{key}:{nameof(promotion.MostPromotions)}",
+                nameof(promotion.MostPromotions),
                 null,
                 $"the policy {PromotionPolicy.WithinLimitsName} needs a limit: {nameof(promotion.MostPromotions)}, " +
                 $"{nameof(promotion.WithinLabel)}, or both.");
         }
     }
 
-    private static void CheckElection(string key, ElectionOptions election, ConfigurationProblems problems)
+    private static void CheckElection(ElectionOptions election, ConfigurationProblems problems)
     {
-        problems.CheckRange($"{key}:{nameof(election.Priority)}", election.Priority, -1000, 1000);
-        problems.CheckRange($"{key}:{nameof(election.StopTimeout)}", election.StopTimeout, TimeSpan.Zero, Hour);
-        problems.CheckEnum($"{key}:{nameof(election.ServiceFailureAction)}", election.ServiceFailureAction);
-        problems.CheckEnum($"{key}:{nameof(election.StuckServiceAction)}", election.StuckServiceAction);
-        problems.CheckRange($"{key}:{nameof(election.MaxRestartDelay)}", election.MaxRestartDelay, TimeSpan.FromMilliseconds(1), Hour);
-        problems.CheckRange($"{key}:{nameof(election.RestartDelay)}", election.RestartDelay, TimeSpan.FromMilliseconds(1), Hour);
+        problems.CheckRange(nameof(election.Priority), election.Priority, -1000, 1000);
+        problems.CheckRange(nameof(election.StopTimeout), election.StopTimeout, TimeSpan.Zero, Hour);
+        problems.CheckEnum(nameof(election.ServiceFailureAction), election.ServiceFailureAction);
+        problems.CheckEnum(nameof(election.StuckServiceAction), election.StuckServiceAction);
+        problems.CheckRange(nameof(election.MaxRestartDelay), election.MaxRestartDelay, TimeSpan.FromMilliseconds(1), Hour);
+        problems.CheckRange(nameof(election.RestartDelay), election.RestartDelay, TimeSpan.FromMilliseconds(1), Hour);
         if (election.RestartDelay > election.MaxRestartDelay)
         {
             problems.Add(
-                $"{key}:{nameof(election.RestartDelay)}",
+                nameof(election.RestartDelay),
                 election.RestartDelay,
                 $"must be at most {nameof(election.MaxRestartDelay)} ({ConfigurationProblems.Show(election.MaxRestartDelay)}).");
         }
