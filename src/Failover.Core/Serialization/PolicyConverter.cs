@@ -1,14 +1,20 @@
+using System.Collections.Concurrent;
 using System.Text.Json;
 using System.Text.Json.Serialization;
 
 namespace Failover.Serialization;
 
 /// <summary>
-/// Writes the policy that promotes at once as <c>{}</c>: what is left out has its default. Each member says its policy of each election, and
-/// there may be thousands of both.
+/// Writes only those settings of a policy that differ from their defaults: the one that promotes at once is <c>{}</c>. Each member says its
+/// policy of each election, and there may be thousands of both.
 /// </summary>
 internal sealed class PolicyConverter : JsonConverter<PromotionPolicy>
 {
+    /// <summary>Many elections have few policies. Those beyond this number are shortened each time.</summary>
+    private const int MostKept = 100;
+
+    private static readonly ConcurrentDictionary<PromotionPolicy, string> Texts = new();
+
     public override PromotionPolicy? Read(ref Utf8JsonReader reader, Type typeToConvert, JsonSerializerOptions options)
     {
         var next = reader;
@@ -23,13 +29,19 @@ internal sealed class PolicyConverter : JsonConverter<PromotionPolicy>
 
     public override void Write(Utf8JsonWriter writer, PromotionPolicy value, JsonSerializerOptions options)
     {
-        if (value == PromotionPolicy.Automatic)
+        var text = "{}";
+        if (value != PromotionPolicy.Automatic && !Texts.TryGetValue(value, out text))
         {
-            writer.WriteStartObject();
-            writer.WriteEndObject();
-            return;
+            text = Texts.Count < MostKept ? Texts.GetOrAdd(value, Shorten) : Shorten(value);
         }
 
-        JsonSerializer.Serialize(writer, value, FailoverJson.Default.PromotionPolicy);
+        writer.WriteRawValue(text, skipInputValidation: true);
     }
+
+    private static string Shorten(PromotionPolicy policy) =>
+        $"{{{string.Join(',', SettingsOf(policy).Except(SettingsOf(PromotionPolicy.Automatic)))}}}";
+
+    /// <summary>Each as JSON has it, with its name.</summary>
+    private static IEnumerable<string> SettingsOf(PromotionPolicy policy) =>
+        JsonSerializer.SerializeToElement(policy, FailoverJson.Default.PromotionPolicy).EnumerateObject().Select(setting => setting.ToString());
 }

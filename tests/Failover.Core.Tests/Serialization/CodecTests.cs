@@ -100,6 +100,20 @@ public sealed class CodecTests
     }
 
     [Fact]
+    public void Other_policies_are_written_without_their_defaults()
+    {
+        var unusual = new PromotionPolicy("own \"é\"", 2, 5_000, RequestTimeoutAction.Promote, true, true, 3, 1_000, "zone");
+        Enrolment[] enrolments = [new("e", 0, Approved()), new("f", 0, unusual), new("g", 0, Approved())];
+
+        var written = CoreCodec.Encode(new SessionMessage.Enrolments([.. enrolments]));
+
+        Assert.Contains("""
+            "policy":{"name":"operator-approved"}
+            """, Encoding.UTF8.GetString(written), StringComparison.Ordinal);
+        Assert.Equal(enrolments, Assert.IsType<SessionMessage.Enrolments>(CoreCodec.DecodeMessage(written)).Items);
+    }
+
+    [Fact]
     public void A_policy_that_is_written_in_part_has_the_defaults_for_the_rest()
     {
         var policy = System.Text.Json.JsonSerializer.Deserialize("""{"name":"operator-approved"}""", FailoverJson.Default.PromotionPolicy);
