@@ -98,6 +98,20 @@ public sealed class VoterChangeTests
             expected, Assert.Single(coordinator.SentTo<SessionMessage.Answer>("c")).Result.Message, StringComparison.Ordinal);
     }
 
+    [Fact]
+    public void A_dry_run_at_a_new_coordinator_says_whom_it_waits_for()
+    {
+        var coordinator = new CoordinatorHarness(Voting());
+        coordinator.Become();
+        coordinator.Greet("c");
+        coordinator.Renew("c");
+
+        Assert.EndsWith(
+            "the members have not connected to this coordinator yet",
+            Try(coordinator, by => new OperatorCommand.RemoveMember("b", by), through: "c"),
+            StringComparison.Ordinal);
+    }
+
     /// <summary>A coordinator that has been one for long enough to know who is there.</summary>
     private static CoordinatorHarness Coordinate()
     {

@@ -65,6 +65,7 @@ internal sealed class OperatorRequests(TermContext context, CandidateFacts candi
             .Select(answered => answered.Result)
             .LastOrDefault(result => result.Key == command.By.Key);
         var began = tried.Events.OfType<ClusterEvent.HandOverBegan>().FirstOrDefault();
+        var awaited = command is OperatorCommand.ChangeMember ? "members" : "candidates";
         answer ??= began is not null
             ? new OperatorResult(command.By.Key, OperatorOutcome.Done, DescribeHandOver(state, began), began.Election, began.Term)
             : commands is [Command.ChangeVoters change]
@@ -72,7 +73,7 @@ internal sealed class OperatorRequests(TermContext context, CandidateFacts candi
             : new OperatorResult(
                 command.By.Key,
                 OperatorOutcome.Conflict,
-                "already in progress, or the candidates have not connected to this coordinator yet",
+                $"already in progress, or the {awaited} have not connected to this coordinator yet",
                 command.About);
         var message = command is OperatorCommand.DrainMember drain && answer.Done ? DescribeDrain(state, drain.Member) : answer.Message;
         return answer with { IsDryRun = true, Message = answer.Done ? $"would be done: {message}" : message };
