@@ -9,25 +9,7 @@ namespace Failover.Audit;
 /// <summary>Binds a record to its predecessor: SHA-256 over length-prefixed fields, so that no two records share a text.</summary>
 internal static class AuditHash
 {
-    /// <summary>Most records fit into so many bytes.</summary>
-    private const int FirstLength = 1024;
-
-    public static string Of(string before, AuditRecord record)
-    {
-        var text = new ArrayBufferWriter<byte>(FirstLength);
-        foreach (var field in Fields(before, record))
-        {
-            BinaryPrimitives.WriteInt32LittleEndian(text.GetSpan(sizeof(int)), field is null ? -1 : Encoding.UTF8.GetByteCount(field));
-            text.Advance(sizeof(int));
-            Encoding.UTF8.GetBytes(field, text);
-        }
-
-        // At once: thousands of elections may begin or change their leader together, each with a record.
-        return Convert.ToHexStringLower(SHA256.HashData(text.WrittenSpan));
-    }
-
-    private static IEnumerable<string?> Fields(string before, AuditRecord record) =>
-    [
+    public static string Of(string before, AuditRecord record) => Of(
         before,
         record.Number.ToString(CultureInfo.InvariantCulture),
         record.Index.ToString(CultureInfo.InvariantCulture),
@@ -49,6 +31,27 @@ internal static class AuditHash
         record.EvidenceDigest,
         record.Detail,
         record.Refused ? "refused" : "done",
-        record.VacantMs?.ToString("R", CultureInfo.InvariantCulture),
-    ];
+        record.VacantMs?.ToString("R", CultureInfo.InvariantCulture));
+
+    /// <summary>At once, and in borrowed memory: thousands of elections may begin or change their leader together, each with a record.</summary>
+    private static string Of(params string?[] fields)
+    {
+        var room = 0;
+        foreach (var field in fields)
+        {
+            room += sizeof(int) + Encoding.UTF8.GetMaxByteCount(field?.Length ?? 0);
+        }
+
+        var (text, end) = (ArrayPool<byte>.Shared.Rent(room), 0);
+        foreach (var field in fields)
+        {
+            var length = field is null ? 0 : Encoding.UTF8.GetBytes(field, 0, field.Length, text, end + sizeof(int));
+            BinaryPrimitives.WriteInt32LittleEndian(text.AsSpan(end), field is null ? -1 : length);
+            end += sizeof(int) + length;
+        }
+
+        var hash = SHA256.HashData(text.AsSpan(0, end));
+        ArrayPool<byte>.Shared.Return(text);
+        return Convert.ToHexStringLower(hash);
+    }
 }

@@ -2,34 +2,41 @@ using System.Collections.Immutable;
 
 namespace Failover.Audit;
 
-/// <summary>The latest records of the audit trail, each bound to all before it by its hash. The same on every member.</summary>
-internal sealed record AuditTrail
+/// <summary>
+/// The latest records of the audit trail, each bound to all before it by its hash. The same on every member. Immutable, and cheap to append
+/// to: one entry may add thousands of records, and the list is made only for whoever reads it.
+/// </summary>
+/// <param name="older">Records, oldest first.</param>
+/// <param name="head">The hash of the newest record.</param>
+/// <param name="count">How many records there ever were.</param>
+internal sealed class AuditTrail(IReadOnlyList<AuditRecord> older, string head, long count)
 {
     /// <summary>How many records the replicated state keeps.</summary>
     public const int Length = 1_000;
 
-    public static readonly AuditTrail Empty = new();
+    public static readonly AuditTrail Empty = new([], "", 0);
 
     /// <summary>The kept records, oldest first.</summary>
-    public ImmutableList<AuditRecord> Records { get; init; } = [];
+    public IReadOnlyList<AuditRecord> Records => field ??= older.Concat(Newer.Reverse()).TakeLast(Length).ToArray();
 
     /// <summary>The hash of the newest record.</summary>
-    public string Head { get; init; } = "";
+    public string Head => head;
 
     /// <summary>How many records there ever were.</summary>
-    public long Count { get; init; }
+    public long Count => count;
+
+    /// <summary>What follows the older records, newest first.</summary>
+    private ImmutableStack<AuditRecord> Newer { get; init; } = [];
 
     /// <summary>The kept records after that number, oldest first.</summary>
     public IReadOnlyList<AuditRecord> After(long number, int most)
     {
         var skipped = Records.Count == 0 ? 0 : (int)Math.Clamp(number + 1 - Records[0].Number, 0, Records.Count);
-        return Records.GetRange(skipped, Math.Min(most, Records.Count - skipped));
+        return [.. Records.Skip(skipped).Take(most)];
     }
 
-    public AuditTrail Append(AuditRecord record)
-    {
-        var hashed = record with { Hash = AuditHash.Of(Head, record) };
-        var records = Records.Count < Length ? Records : Records.RemoveAt(0);
-        return new AuditTrail { Records = records.Add(hashed), Head = hashed.Hash, Count = record.Number };
-    }
+    /// <summary>Appends a record whose hash binds it to <see cref="Head"/>.</summary>
+    public AuditTrail Append(AuditRecord record) => count % Length == 0
+        ? new AuditTrail(Records, record.Hash, record.Number) { Newer = [record] }
+        : new AuditTrail(older, record.Hash, record.Number) { Newer = Newer.Push(record) };
 }

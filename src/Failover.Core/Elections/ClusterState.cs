@@ -17,7 +17,7 @@ internal sealed record ClusterState
 
     public ImmutableSortedDictionary<string, MemberState> Members { get; init; } = Ordinal.Empty<MemberState>();
 
-    public ImmutableSortedDictionary<string, ElectionState> Elections { get; init; } = Ordinal.Empty<ElectionState>();
+    public ElectionTable Elections { get; init; } = ElectionTable.Empty;
 
     /// <summary>Results of recent operator commands, by key.</summary>
     public ImmutableSortedDictionary<string, OperatorResult> Results { get; init; } = Ordinal.Empty<OperatorResult>();

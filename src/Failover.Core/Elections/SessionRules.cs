@@ -48,14 +48,7 @@ internal static class SessionRules
             return $"session {command.Id} is not open";
         }
 
-        foreach (var enrolment in command.Enrolments)
-        {
-            var election = transition.Election(enrolment.Election)
-                ?? new ElectionState { Name = enrolment.Election, Policy = enrolment.Policy, Since = transition.At };
-            var candidate = new Candidate(command.Id.Member, enrolment.Priority, session.Process) { Policy = enrolment.Policy };
-            transition.Set(election with { Candidates = election.Candidates.SetItem(candidate.Member, candidate) });
-        }
-
+        AddCandidate(transition, session, command.Enrolments);
         if (command.EndPoint is not null || command.Lease is not null)
         {
             var learned = session with { EndPoint = command.EndPoint ?? session.EndPoint, Lease = command.Lease ?? session.Lease };
@@ -94,6 +87,30 @@ internal static class SessionRules
         }
 
         return null;
+    }
+
+    private static void AddCandidate(Transition transition, SessionState session, IEnumerable<Enrolment> enrolments)
+    {
+        Dictionary<string, ElectionState> changed = [];
+        Enrolment? last = null;
+        var (before, after) = (Ordinal.Empty<Candidate>(), Ordinal.Empty<Candidate>());
+        foreach (var enrolment in enrolments)
+        {
+            var election = changed.GetValueOrDefault(enrolment.Election)
+                ?? transition.Election(enrolment.Election)
+                ?? new ElectionState { Name = enrolment.Election, Policy = enrolment.Policy, Since = transition.At };
+
+            // Elections that are configured alike share their candidates, which would otherwise be most of a large state.
+            if (election.Candidates != before || enrolment.Priority != last?.Priority || enrolment.Policy != last.Policy)
+            {
+                var candidate = new Candidate(session.Id.Member, enrolment.Priority, session.Process) { Policy = enrolment.Policy };
+                (last, before, after) = (enrolment, election.Candidates, election.Candidates.SetItem(candidate.Member, candidate));
+            }
+
+            changed[election.Name] = election with { Candidates = after };
+        }
+
+        transition.Set(changed.Values.ToArray());
     }
 
     /// <summary>

@@ -7,6 +7,7 @@ namespace Failover.Elections;
 internal sealed class Transition(ClusterState state, long index, long raftTerm, LogEntry entry)
 {
     private readonly List<ClusterEvent> _events = [];
+    private readonly List<AuditRecord> _records = [];
 
     public ClusterState State { get; private set; } = state;
 
@@ -38,7 +39,7 @@ internal sealed class Transition(ClusterState state, long index, long raftTerm, 
         }
     }
 
-    public void Set(ElectionState election) => State = State with { Elections = State.Elections.SetItem(election.Name, election) };
+    public void Set(params ReadOnlySpan<ElectionState> elections) => State = State with { Elections = State.Elections.With(elections) };
 
     public void RaiseTerms(long lowest) => State = State with { LowestTerm = lowest };
 
@@ -66,33 +67,33 @@ internal sealed class Transition(ClusterState state, long index, long raftTerm, 
         string? detail = null,
         double? vacantMs = null)
     {
-        State = State with
+        var record = new AuditRecord
         {
-            Audit = State.Audit.Append(new AuditRecord
-            {
-                Number = State.Audit.Count + 1,
-                Index = index,
-                RaftTerm = raftTerm,
-                At = entry.At,
-                Coordinator = entry.Coordinator,
-                Verb = verb,
-                Election = election,
-                Member = member,
-                Term = term,
-                Cause = cause,
-                From = from,
-                Request = about?.Number ?? 0,
-                Revision = about?.Revision ?? 0,
-                EvidenceDigest = about?.EvidenceDigest,
-                Actor = by?.Actor,
-                Method = by?.Method,
-                Address = by?.Address,
-                Reason = by?.Reason ?? reason,
-                Detail = detail ?? (by?.Reason is null ? null : reason),
-                Refused = refused,
-                VacantMs = vacantMs,
-            }),
+            Number = State.Audit.Count + 1,
+            Index = index,
+            RaftTerm = raftTerm,
+            At = entry.At,
+            Coordinator = entry.Coordinator,
+            Verb = verb,
+            Election = election,
+            Member = member,
+            Term = term,
+            Cause = cause,
+            From = from,
+            Request = about?.Number ?? 0,
+            Revision = about?.Revision ?? 0,
+            EvidenceDigest = about?.EvidenceDigest,
+            Actor = by?.Actor,
+            Method = by?.Method,
+            Address = by?.Address,
+            Reason = by?.Reason ?? reason,
+            Detail = detail ?? (by?.Reason is null ? null : reason),
+            Refused = refused,
+            VacantMs = vacantMs,
         };
+        record = record with { Hash = AuditHash.Of(State.Audit.Head, record) };
+        _records.Add(record);
+        State = State with { Audit = State.Audit.Append(record) };
     }
 
     /// <summary>Whether a command with that key was answered before: then it has no second effect.</summary>
@@ -133,5 +134,5 @@ internal sealed class Transition(ClusterState state, long index, long raftTerm, 
         Emit(new ClusterEvent.OperatorAnswered(result));
     }
 
-    public ApplyResult Finish() => new(State with { Index = index, Origin = State.Origin ?? entry.Origin }, _events);
+    public ApplyResult Finish() => new(State with { Index = index, Origin = State.Origin ?? entry.Origin }, _events, _records);
 }

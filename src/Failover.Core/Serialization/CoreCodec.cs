@@ -17,6 +17,9 @@ internal static class CoreCodec
     /// <summary>That of a cluster whose operators have changed who votes: earlier releases would overlook it.</summary>
     private const int SnapshotFormatWithVoters = 2;
 
+    /// <summary>Does what the first message and the first entry would: a quarter of a second where code is compiled while it runs.</summary>
+    public static void Prepare() => _ = (CoreJson.Default.SessionMessage, CoreJson.Default.LogEntry);
+
     public static byte[] Encode(LogEntry entry) => JsonSerializer.SerializeToUtf8Bytes(entry, CoreJson.Default.LogEntry);
 
     public static byte[] Encode(SessionMessage message) =>
@@ -106,11 +109,11 @@ internal static class CoreCodec
     {
         Index = snapshot.Index,
         Members = Ordinal.Map(snapshot.Members, member => member.Name),
-        Elections = Ordinal.Map(snapshot.Elections.Select(election => election.ToState()), election => election.Name),
+        Elections = ElectionTable.Of(snapshot.Elections.Select(election => election.ToState())),
         Results = Ordinal.Map(snapshot.Results, result => result.Key),
         ResultOrder = ImmutableQueue.CreateRange(snapshot.Results.Select(result => result.Key)),
         LastRequest = snapshot.LastRequest,
-        Audit = new AuditTrail { Records = [.. snapshot.Audit], Head = snapshot.AuditHead, Count = snapshot.AuditCount },
+        Audit = new AuditTrail([.. snapshot.Audit], snapshot.AuditHead, snapshot.AuditCount),
         Origin = snapshot.Origin,
         LastForgotten = snapshot.LastForgotten,
         LowestTerm = snapshot.LowestTerm,

@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using Failover.Audit;
 using static Failover.Core.Tests.Support.StateBuilder;
 
@@ -45,7 +46,7 @@ public sealed class AuditTrailTests
 
         foreach (var change in changes)
         {
-            Assert.Equal(4, AuditChain.FirstBroken(records.SetItem(3, change(records[3]))));
+            Assert.Equal(4, AuditChain.FirstBroken(records.ToImmutableList().SetItem(3, change(records[3]))));
         }
     }
 
@@ -54,8 +55,8 @@ public sealed class AuditTrailTests
     {
         var records = Trail().Records;
 
-        Assert.Equal(4, AuditChain.FirstBroken(records.RemoveAt(2)));
-        Assert.Equal(3, AuditChain.FirstBroken(records.Insert(3, records[2])));
+        Assert.Equal(4, AuditChain.FirstBroken(records.ToImmutableList().RemoveAt(2)));
+        Assert.Equal(3, AuditChain.FirstBroken(records.ToImmutableList().Insert(3, records[2])));
     }
 
     [Fact]

@@ -175,7 +175,7 @@ internal static class DirectoryExamination
             RaftTerm = raftTerm,
             LastIndex = last.Index,
             LastRaftTerm = last.RaftTerm,
-            LastRecordAt = state.Audit.Records.LastOrDefault()?.At,
+            LastRecordAt = state.Audit.Records is [.., var newest] ? newest.At : null,
             Elections = ClusterStatusMapping.Elections(state),
             Origin = state.Origin,
             IsChanging = state.Voters is { IsSettled: false },

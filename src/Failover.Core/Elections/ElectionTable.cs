@@ -1,0 +1,101 @@
+using System.Collections;
+using System.Collections.Immutable;
+using System.Diagnostics.CodeAnalysis;
+
+namespace Failover.Elections;
+
+/// <summary>
+/// The elections of a cluster, in the order of their names. Immutable. It remembers which were changed last, so that whoever follows the
+/// state need not look at thousands of them after each entry.
+/// </summary>
+internal sealed class ElectionTable : IReadOnlyDictionary<string, ElectionState>
+{
+    public static readonly ElectionTable Empty = Of([]);
+
+    /// <summary>A journal begins anew when it is so many times as long as the table: by then a look at all elections costs less.</summary>
+    private const int ChangesPerElection = 4;
+
+    private readonly ImmutableSortedDictionary<string, ElectionState> _elections;
+    private readonly Change _last;
+
+    private ElectionTable(ImmutableSortedDictionary<string, ElectionState> elections, Change? last)
+    {
+        _elections = elections;
+        _last = last is null || last.Number > ChangesPerElection * elections.Count ? new Change("", before: null) : last;
+    }
+
+    /// <inheritdoc/>
+    public int Count => _elections.Count;
+
+    /// <inheritdoc/>
+    public IEnumerable<string> Keys => _elections.Keys;
+
+    /// <inheritdoc/>
+    public IEnumerable<ElectionState> Values => _elections.Values;
+
+    /// <inheritdoc/>
+    public ElectionState this[string key] => _elections[key];
+
+    public static ElectionTable Of(IEnumerable<ElectionState> elections) => new(Ordinal.Map(elections, election => election.Name), last: null);
+
+    /// <summary>The table in which these replace the elections of their names.</summary>
+    public ElectionTable With(params ReadOnlySpan<ElectionState> changed)
+    {
+        var (elections, last) = (_elections.ToBuilder(), _last);
+        foreach (var election in changed)
+        {
+            elections[election.Name] = election;
+            last = new Change(election.Name, last);
+        }
+
+        return new ElectionTable(elections.ToImmutable(), last);
+    }
+
+    /// <summary>
+    /// The names of all elections that may differ in another table: an earlier one, a later one, or one that was only planned.
+    /// </summary>
+    public HashSet<string> FindChanged(ElectionTable other)
+    {
+        HashSet<string> names = [];
+        for (var (later, earlier) = (_last, other._last); later != earlier; later = later.Before)
+        {
+            if (later.Number < earlier.Number)
+            {
+                (later, earlier) = (earlier, later);
+            }
+
+            if (later.Before is null)
+            {
+                // Their journals have nothing in common.
+                var differing = Values.ToHashSet<ElectionState>(ReferenceEqualityComparer.Instance);
+                differing.SymmetricExceptWith(other.Values);
+                return [.. differing.Select(election => election.Name)];
+            }
+
+            names.Add(later.Election);
+        }
+
+        return names;
+    }
+
+    /// <inheritdoc/>
+    public bool ContainsKey(string key) => _elections.ContainsKey(key);
+
+    /// <inheritdoc/>
+    public bool TryGetValue(string key, [MaybeNullWhen(false)] out ElectionState value) => _elections.TryGetValue(key, out value);
+
+    /// <inheritdoc/>
+    public IEnumerator<KeyValuePair<string, ElectionState>> GetEnumerator() => _elections.GetEnumerator();
+
+    IEnumerator IEnumerable.GetEnumerator() => GetEnumerator();
+
+    /// <summary>A line of the journal. Tables share those up to their common ancestor; the first names no election.</summary>
+    private sealed class Change(string election, Change? before)
+    {
+        public string Election { get; } = election;
+
+        public Change? Before { get; } = before;
+
+        public int Number { get; } = before is null ? 0 : before.Number + 1;
+    }
+}
