@@ -311,22 +311,22 @@ internal sealed class Coordinator
     private static void VisitElections(CoordinatorTerm term, EntryPlan plan)
     {
         var state = plan.State;
-        var hasVisited = false;
+        var visits = 0;
         term.Candidates.SetLeaderships(term.Agenda.CountLeaderships(state));
         term.Visits.Begin(state);
-        foreach (var election in term.Agenda.Of(state))
+        foreach (var election in term.Visits.InTurn(term.Agenda.Of(state)))
         {
-            if (plan.IsFull)
-            {
-                break;
-            }
-
-            if (!term.Visits.IsDue(election))
+            if (!term.Visits.IsDue(election) || WaitsForEnrolments(term, election))
             {
                 continue;
             }
 
-            hasVisited = true;
+            if (plan.IsFull || visits++ == ElectionVisits.MostPerRound)
+            {
+                term.Visits.BreakOff(election);
+                break;
+            }
+
             var planned = plan.Count;
             term.Deadlines.Visit(plan, election.Name);
             if (election.IsVacant)
@@ -338,12 +338,19 @@ internal sealed class Coordinator
                 term.Releases.AskIfDue(election.Name);
             }
 
+            term.Agenda.Visited(election);
             if (plan.Count == planned)
             {
                 term.Visits.Settle(election);
             }
         }
 
-        term.Visits.End(hasVisited);
+        term.Visits.End(hasVisited: visits > 0);
     }
+
+    /// <summary>Many enrolments take several entries. A seat is filled as if they took one: from all candidates, by their policy.</summary>
+    private static bool WaitsForEnrolments(CoordinatorTerm term, ElectionState election) =>
+        election.IsVacant
+        && term.Reports.HasWaitingEnrolments
+        && (term.Reports.HasWaitingEnrolment(election.Name) || election.Candidates.Values.Any(candidate => candidate.Policy != election.Policy));
 }

@@ -18,7 +18,7 @@ internal sealed class CoordinatorTerm
         Candidates = new CandidateFacts(context, Crashes);
         Proof = new LeadershipProof(context, Admission);
         Reports = new MemberReports(context);
-        Policies = new PolicySettings(context);
+        Policies = new PolicySettings(context, Reports);
         Releases = new LeadershipReleases(context, Candidates);
         Agenda = new ElectionAgenda(Timers);
         Visits = new ElectionVisits(context, Timers, Candidates);

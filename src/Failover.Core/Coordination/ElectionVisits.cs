@@ -10,6 +10,9 @@ namespace Failover.Coordination;
 /// </summary>
 internal sealed class ElectionVisits(TermContext context, Timers timers, CandidateFacts candidates)
 {
+    /// <summary>How many elections a round visits at most. Renewals are heard before the next.</summary>
+    public const int MostPerRound = 1_000;
+
     /// <summary>So many states that are over may be remembered beside the present ones.</summary>
     private const int MostOutdated = 10_000;
 
@@ -27,6 +30,9 @@ internal sealed class ElectionVisits(TermContext context, Timers timers, Candida
 
     /// <summary>What else woke the coordinator, while a round is under way.</summary>
     private TimeSpan? _otherWake;
+
+    /// <summary>The election before which the last round broke off; null if it came to its end.</summary>
+    private string? _next;
 
     /// <summary>Something was learnt that decisions may rest on, and that is neither in the log nor about a member's connection.</summary>
     public void Learn() => _news++;
@@ -47,6 +53,19 @@ internal sealed class ElectionVisits(TermContext context, Timers timers, Candida
         _otherWake = context.WakeAt;
         context.ResetWake();
     }
+
+    /// <summary>Goes on where the last round broke off, so that the last elections have their turn however often the first are due.</summary>
+    /// <param name="elections">In the order of their names.</param>
+    public IEnumerable<ElectionState> InTurn(IReadOnlyCollection<ElectionState> elections)
+    {
+        (var first, _next) = (_next, null);
+        return first is null ? elections : elections.SkipWhile(IsEarlier).Concat(elections.TakeWhile(IsEarlier));
+
+        bool IsEarlier(ElectionState election) => string.CompareOrdinal(election.Name, first) < 0;
+    }
+
+    /// <summary>The round has no room for this election: the next follows at once, and begins with it.</summary>
+    public void BreakOff(ElectionState election) => (_next, _otherWake) = (election.Name, context.Now);
 
     /// <summary>Whether a visit may come to another end than the last.</summary>
     public bool IsDue(ElectionState election) => !_settled.Contains(election);

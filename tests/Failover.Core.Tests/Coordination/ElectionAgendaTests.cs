@@ -57,5 +57,20 @@ public sealed class ElectionAgendaTests
     {
         _timers.Start(TimerKey.FirstLeader(_log.Election), TimeSpan.FromSeconds(1));
         Assert.Equal(["e"], _agenda.Of(_log.State).Select(election => election.Name));
+
+        _timers.Forget(_log.Election);
+        _agenda.Visited(_log.Election);
+        Assert.Empty(_agenda.Of(_log.State));
+    }
+
+    [Fact]
+    public void What_was_only_planned_leaves_no_trace()
+    {
+        var committed = _log.State;
+        _log.Apply(Changes["quarantined"]).Apply(new Command.Enrol(StateBuilder.Id("a"), [new Enrolment("new", 0, PromotionPolicy.Automatic)]));
+        Assert.Equal(["e", "new"], _agenda.Of(_log.State).Select(election => election.Name));
+
+        Assert.Empty(_agenda.Of(committed));
+        Assert.Equal(KeyValuePair.Create("a", 1), Assert.Single(_agenda.CountLeaderships(committed)));
     }
 }

@@ -7,18 +7,33 @@ internal sealed class LinkTable
 {
     private readonly SortedDictionary<int, Link> _links = [];
 
+    /// <summary>The same by member, for each candidate of each election asks; null after a change.</summary>
+    private Dictionary<string, Link[]>? _byMember;
+
     public IEnumerable<Link> All => _links.Values;
 
     /// <summary>The channels whose sessions are open and were welcomed.</summary>
     public IEnumerable<Link> Welcome => _links.Values.Where(link => link.IsWelcome);
 
-    public void Set(Link link) => _links[link.Channel] = link;
+    public void Set(Link link)
+    {
+        _byMember = null;
+        _links[link.Channel] = link;
+    }
 
     public Link? Find(int channel) => _links.GetValueOrDefault(channel);
 
-    public Link? Remove(int channel) => _links.Remove(channel, out var link) ? link : null;
+    public Link? Remove(int channel)
+    {
+        _byMember = null;
+        return _links.Remove(channel, out var link) ? link : null;
+    }
 
-    public void Clear() => _links.Clear();
+    public void Clear()
+    {
+        _byMember = null;
+        _links.Clear();
+    }
 
     /// <summary>Whether that channel is still in use, for that very greeting.</summary>
     public bool Has(Link link) => Find(link.Channel) == link;
@@ -26,7 +41,8 @@ internal sealed class LinkTable
     /// <summary>The channel of an open session, or null while it has none.</summary>
     public Link? Of(SessionId session)
     {
-        foreach (var link in _links.Values)
+        _byMember ??= All.GroupBy(link => link.Id.Member).ToDictionary(links => links.Key, links => links.ToArray());
+        foreach (var link in _byMember.GetValueOrDefault(session.Member, []))
         {
             if (link.IsWelcome && link.Id == session)
             {

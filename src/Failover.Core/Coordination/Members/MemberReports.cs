@@ -7,22 +7,31 @@ namespace Failover.Coordination.Members;
 /// <summary>What members say of themselves and the log does not have yet: where they stand, and whether they are fit to lead.</summary>
 internal sealed class MemberReports(TermContext context)
 {
+    /// <summary>
+    /// How many enrolments an entry holds, of all sessions together. No renewal is confirmed while an entry is planned or applied, so each
+    /// must take a small part of a lease.
+    /// </summary>
+    public const int EnrolmentsPerEntry = 1_000;
+
     private const int EnrolmentsPerCommand = 250;
 
-    /// <summary>What the log does not have yet, by session and election.</summary>
-    private readonly Dictionary<SessionId, OrderedDictionary<string, Enrolment>> _enrolments = [];
+    /// <summary>What the log does not have yet, by session.</summary>
+    private readonly Dictionary<SessionId, EnrolmentQueue> _enrolments = [];
 
     /// <summary>Why enrolments of a session were left out; told once.</summary>
     private readonly Dictionary<SessionId, string> _leftOut = [];
 
     private readonly Dictionary<SessionId, string?> _fitness = [];
 
+    /// <summary>Whether any enrolment had no room in the entry that is being planned.</summary>
+    public bool HasWaitingEnrolments { get; private set; }
+
     /// <summary>Takes where a member wants to be a candidate. Of two enrolments in one election the later counts.</summary>
     public void Enrol(SessionId session, IEnumerable<Enrolment> enrolments)
     {
         if (!_enrolments.TryGetValue(session, out var own))
         {
-            _enrolments[session] = own = new OrderedDictionary<string, Enrolment>(StringComparer.Ordinal);
+            _enrolments[session] = own = new EnrolmentQueue();
         }
 
         foreach (var enrolment in enrolments)
@@ -31,20 +40,23 @@ internal sealed class MemberReports(TermContext context)
             {
                 LeaveOut(session, "a name in it is not well-formed", enrolment);
             }
-            else if (own.Count >= MemberLimits.Elections && !own.ContainsKey(enrolment.Election))
+            else if (own.Count >= MemberLimits.Elections && !own.Has(enrolment.Election))
             {
                 LeaveOut(session, $"it is one of more than {MemberLimits.Elections}", enrolment);
             }
             else
             {
-                own[enrolment.Election] = enrolment;
+                own.Add(enrolment);
             }
         }
     }
 
     /// <summary>Whether there is an election of that name, or will be as soon as the log has what members said.</summary>
     public bool IsKnown(string election) =>
-        context.State.Elections.ContainsKey(election) || _enrolments.Values.Any(own => own.ContainsKey(election));
+        context.State.Elections.ContainsKey(election) || _enrolments.Values.Any(own => own.Has(election));
+
+    /// <summary>Whether an enrolment in that election had no room in an entry yet.</summary>
+    public bool HasWaitingEnrolment(string election) => _enrolments.Values.Any(own => own.IsWaiting(election));
 
     /// <summary>A member says why it is unfit, or with null that it is fit; true when the log says otherwise.</summary>
     public bool ReportFitness(SessionId session, string? unfit)
@@ -70,15 +82,23 @@ internal sealed class MemberReports(TermContext context)
 
     public void Record(EntryPlan plan)
     {
+        // In equal shares: members name their elections in the same order, so the first are led while the last still wait.
+        var share = Math.Max(1, EnrolmentsPerEntry / Math.Max(1, _enrolments.Count));
         foreach (var (id, own) in _enrolments)
         {
-            RecordEnrolments(plan, id, own);
-            if (own.Count == 0)
+            var session = plan.State.Find(id);
+            if (session is not null)
+            {
+                RecordEnrolments(plan, session, own, share);
+            }
+
+            if (session is null || own.Count == 0)
             {
                 _enrolments.Remove(id);
             }
         }
 
+        HasWaitingEnrolments = _enrolments.Values.Any(own => own.HasWaiting);
         foreach (var (id, why) in _leftOut)
         {
             // In the audit trail, once for each session: from then on the key is known.
@@ -102,40 +122,36 @@ internal sealed class MemberReports(TermContext context)
         && enrolment.Policy.Name.Length <= NameSyntax.MaxLength
         && enrolment.Policy.WithinLabel is not { Length: > NameSyntax.MaxLength };
 
-    /// <summary>Kept until the log has them, so that a failed proposal loses none.</summary>
-    private void RecordEnrolments(EntryPlan plan, SessionId id, OrderedDictionary<string, Enrolment> own)
+    private void RecordEnrolments(EntryPlan plan, SessionState session, EnrolmentQueue own, int most)
     {
-        var missing = plan.State.Find(id) is { } session
-            ? own.Values.Where(enrolment => !IsEnrolled(plan.State, session, enrolment)).ToArray()
-            : [];
-        var room = MemberLimits.Elections - plan.State.Elections.Count;
-        if (missing.Length > room)
+        own.EndProposal(enrolment => !IsEnrolled(plan.State.Elections.GetValueOrDefault(enrolment.Election), session, enrolment));
+        while (!plan.IsFull && TakeMissing(plan.State, session, own, Math.Min(most, EnrolmentsPerCommand)) is [_, ..] batch)
         {
-            var made = missing
-                .Where(enrolment => !plan.State.Elections.ContainsKey(enrolment.Election))
-                .Skip(Math.Max(0, room))
-                .ToHashSet();
-            foreach (var enrolment in made)
+            plan.Add(new Command.Enrol(session.Id, [.. batch]));
+            batch.ForEach(own.Planned);
+            most -= batch.Count;
+        }
+    }
+
+    /// <summary>Takes the next enrolments that the state lacks, and has room for.</summary>
+    private List<Enrolment> TakeMissing(ClusterState state, SessionState session, EnrolmentQueue own, int most)
+    {
+        List<Enrolment> missing = [];
+        var room = MemberLimits.Elections - state.Elections.Count;
+        while (missing.Count < most && own.TryTake(out var enrolment))
+        {
+            var election = state.Elections.GetValueOrDefault(enrolment.Election);
+            if (election is null && room-- <= 0)
             {
-                LeaveOut(id, $"this cluster has {MemberLimits.Elections} elections, and takes no more", enrolment);
+                LeaveOut(session.Id, $"this cluster has {MemberLimits.Elections} elections, and takes no more", enrolment);
             }
-
-            missing = [.. missing.Where(enrolment => !made.Contains(enrolment))];
-        }
-
-        if (missing.Length < own.Count)
-        {
-            own.Clear();
-            foreach (var enrolment in missing)
+            else if (!IsEnrolled(election, session, enrolment))
             {
-                own.Add(enrolment.Election, enrolment);
+                missing.Add(enrolment);
             }
         }
 
-        foreach (var batch in missing.Chunk(EnrolmentsPerCommand).TakeWhile(_ => !plan.IsFull))
-        {
-            plan.Add(new Command.Enrol(id, [.. batch]));
-        }
+        return missing;
     }
 
     private void LeaveOut(SessionId session, string why, Enrolment enrolment)
@@ -146,8 +162,8 @@ internal sealed class MemberReports(TermContext context)
         _leftOut.TryAdd(session, $"{session.Member} is not a candidate of '{name}', and perhaps of others: {why}");
     }
 
-    private static bool IsEnrolled(ClusterState state, SessionState session, Enrolment enrolment) =>
-        state.Elections.TryGetValue(enrolment.Election, out var election)
+    private static bool IsEnrolled(ElectionState? election, SessionState session, Enrolment enrolment) =>
+        election is not null
         && election.Candidates.TryGetValue(session.Id.Member, out var candidate)
         && candidate == new Candidate(session.Id.Member, enrolment.Priority, session.Process) { Policy = enrolment.Policy };
 }

@@ -3,7 +3,7 @@ using Failover.Elections;
 namespace Failover.Coordination.Members;
 
 /// <summary>Lets the policy of an election follow the members' settings, once every member has announced the same (decision 43).</summary>
-internal sealed class PolicySettings(TermContext context)
+internal sealed class PolicySettings(TermContext context, MemberReports reports)
 {
     /// <summary>Whether all that was announced is in the log, and no policy has to follow it. Elections are many, and this is rare.</summary>
     private bool _isSettled;
@@ -13,7 +13,7 @@ internal sealed class PolicySettings(TermContext context)
 
     public void Follow(EntryPlan plan)
     {
-        if (_isSettled || !HasEveryMemberEnrolled(plan.State))
+        if (_isSettled || reports.HasWaitingEnrolments || !HasEveryMemberEnrolled(plan.State))
         {
             return;
         }

@@ -1,0 +1,132 @@
+using Failover.Coordination.Members;
+using static Failover.Core.Tests.Support.StateBuilder;
+
+namespace Failover.Core.Tests.Coordination;
+
+/// <summary>Thousands of elections are seen to in small steps, and come to the same end as in one (decision 53).</summary>
+public sealed class ManyElectionsTests
+{
+    private const int Count = 2_400;
+
+    private static readonly string[] Members = ["a", "b", "c"];
+    private static readonly string[] Names = [.. Enumerable.Range(0, Count).Select(number => $"e{number:D4}")];
+
+    [Fact]
+    public void Enrolments_take_several_entries_and_a_failed_one_loses_none()
+    {
+        var coordinator = CoordinatorHarness.Settled(Sessions());
+        Announce(coordinator, _ => Enrolments(PromotionPolicy.Automatic));
+        coordinator.Commit();
+        coordinator.Fail();
+        coordinator.Coordinator.Tick(coordinator.At(50).Now);
+
+        while (coordinator.Proposed().Any())
+        {
+            Assert.InRange(coordinator.Commit().OfType<Command.Enrol>().Sum(enrol => enrol.Enrolments.Length), 0, MemberReports.EnrolmentsPerEntry);
+        }
+
+        Assert.All(Elections(coordinator), election => Assert.Equal(Members, election.Candidates.Keys));
+        Assert.All(Members, member => Assert.Equal(Count / 3, Elections(coordinator).Count(election => election.Leader == Id(member))));
+    }
+
+    [Fact]
+    public void A_preferred_member_is_waited_for_while_its_enrolment_waits_for_room()
+    {
+        var coordinator = CoordinatorHarness.Settled(Sessions());
+        Announce(coordinator, member => member == "b" ? Enrolments(PromotionPolicy.Automatic, 9).Reverse() : Enrolments(PromotionPolicy.Automatic));
+        coordinator.Commit();
+
+        // Longer than a new election waits for members that have said nothing.
+        coordinator.At(400).CommitAll();
+
+        Assert.All(Elections(coordinator), election => Assert.Equal(Id("b"), election.Leader));
+    }
+
+    [Fact]
+    public void Nobody_is_promoted_under_a_policy_that_waiting_enrolments_replace()
+    {
+        var coordinator = CoordinatorHarness.Settled(Enrolled());
+        Announce(coordinator, _ => Enrolments(Approved()));
+        coordinator.Receive("a", new SessionMessage.Released(Names[0], 1, VacancyCause.Resigned, null, 10_000));
+        coordinator.CommitAll();
+
+        Assert.All(Elections(coordinator), election => Assert.Equal(Approved(), election.Policy));
+        Assert.Null(Elections(coordinator)[0].Leader);
+    }
+
+    [Fact]
+    public void A_member_that_returns_has_its_say_on_policies_before_they_change()
+    {
+        var coordinator = CoordinatorHarness.Settled(Enrolled());
+        Announce(coordinator, member => Enrolments(member == "b" ? PromotionPolicy.Automatic : Approved()));
+        coordinator.CommitAll();
+        coordinator.Crash("b");
+        coordinator.Greet("b", incarnation: 2);
+        coordinator.Answer(refused: false, ProcessOf("b", 2));
+        coordinator.CommitAll();
+
+        coordinator.Receive("b", new SessionMessage.Enrolments([.. Enrolments(PromotionPolicy.Automatic)]) { IsLast = true });
+        coordinator.CommitAll();
+
+        Assert.All(Elections(coordinator), election =>
+            Assert.Equal((PromotionPolicy.Automatic, ProcessOf("b", 2)), (election.Policy, election.Candidates["b"].Process)));
+    }
+
+    [Fact]
+    public void The_last_seat_is_filled_however_often_those_before_it_are_due()
+    {
+        var log = Enrolled().Apply([.. Names[..^1].Select(name => new Command.SetPause(name, By(name), null))]);
+        var coordinator = CoordinatorHarness.Settled(log);
+        var leader = Elections(coordinator)[^1].Leader!.Value.Member;
+        coordinator.Receive(leader, new SessionMessage.Released(Names[^1], 1, VacancyCause.Resigned, null, 0));
+
+        for (var round = 0; round <= Count / ElectionVisits.MostPerRound; round++)
+        {
+            // News of a candidate make every election due again.
+            coordinator.Receive("b", new SessionMessage.Position(Names[0], round));
+            coordinator.CommitAll();
+            coordinator.Coordinator.Tick(coordinator.Now);
+        }
+
+        coordinator.CommitAll();
+        Assert.Equal(2, Elections(coordinator)[^1].Term);
+    }
+
+    [Fact]
+    public void A_round_that_breaks_off_goes_on_at_once()
+    {
+        var coordinator = CoordinatorHarness.Settled(Enrolled());
+        coordinator.Renew("a", unfit: "its disk is slow");
+        coordinator.CommitAll();
+        Assert.Equal(ElectionVisits.MostPerRound, coordinator.SentTo<SessionMessage.Release>("a").Count());
+
+        for (var round = 0; round < Count / ElectionVisits.MostPerRound; round++)
+        {
+            Assert.Equal(coordinator.Now, coordinator.Coordinator.WakeAt);
+            coordinator.Coordinator.Tick(coordinator.Now);
+        }
+
+        Assert.Equal(Count, coordinator.SentTo<SessionMessage.Release>("a").Count());
+        Assert.True(coordinator.Coordinator.WakeAt > coordinator.Now);
+    }
+
+    private static StateBuilder Sessions() => new StateBuilder().Apply([.. Members.Select(member => new Command.OpenSession(Session(member)))]);
+
+    /// <summary>All members are candidates everywhere, and a leads everything.</summary>
+    private static StateBuilder Enrolled() => Sessions()
+        .Apply([.. Members.Select(member => new Command.Enrol(Id(member), [.. Enrolments(PromotionPolicy.Automatic)]))])
+        .Apply([.. Names.Select(name => new Command.Promote(name, 0, Id("a")))]);
+
+    private static IEnumerable<Enrolment> Enrolments(PromotionPolicy policy, int priority = 0) =>
+        Names.Select(name => new Enrolment(name, priority, policy));
+
+    private static void Announce(CoordinatorHarness coordinator, Func<string, IEnumerable<Enrolment>> enrolmentsOf)
+    {
+        foreach (var member in Members)
+        {
+            coordinator.Receive(member, new SessionMessage.Enrolments([.. enrolmentsOf(member)]) { IsLast = true });
+        }
+    }
+
+    private static ElectionState[] Elections(CoordinatorHarness coordinator) => [.. Names.Select(name => coordinator.Log.State.Elections[name])];
+}
