@@ -7,11 +7,12 @@ namespace Failover.Diagnostics;
 /// </summary>
 internal static partial class OperatorLog
 {
-    [LoggerMessage(1500, LogLevel.Warning,
+    [LoggerMessage(EventId = 1500, Message =
         "Election {Election}: promotion request {Request} waits for approval ({Approvals} needed): " +
         "promote {Candidate} into term {Term}? {Why}.")]
     public static partial void RequestOpened(
         this ILogger logger,
+        LogLevel level,
         string election,
         long request,
         int approvals,
@@ -19,24 +20,27 @@ internal static partial class OperatorLog
         long term,
         string why);
 
-    [LoggerMessage(1501, LogLevel.Warning,
+    [LoggerMessage(EventId = 1501, Message =
         "Election {Election}: promotion request {Request} was revised (revision {Revision}) and now proposes {Candidate}.")]
-    public static partial void RequestRevised(this ILogger logger, string election, long request, int revision, string candidate);
+    public static partial void RequestRevised(this ILogger logger, LogLevel level, string election, long request, int revision, string candidate);
 
     [LoggerMessage(1502, LogLevel.Information,
         "Election {Election}: promotion request {Request}, revision {Revision}, has {Given} of {Needed} approvals.")]
     public static partial void RequestApproved(this ILogger logger, string election, long request, int revision, int given, int needed);
 
-    [LoggerMessage(1503, LogLevel.Critical,
+    [LoggerMessage(EventId = 1503, Message =
         "Election {Election}: promotion request {Request} was not decided in time, and there is no leader. It stays open.")]
-    public static partial void RequestEscalated(this ILogger logger, string election, long request);
+    public static partial void RequestEscalated(this ILogger logger, LogLevel level, string election, long request);
 
     [LoggerMessage(1504, LogLevel.Information, "Election {Election}: promotion request {Request} was closed: {How}.")]
     public static partial void RequestClosed(this ILogger logger, string election, long request, string how);
 
-    [LoggerMessage(1505, LogLevel.Warning,
+    [LoggerMessage(EventId = 1505, Message =
         "Election {Election}: promotion request {Request} was not decided in time. The election's policy says to promote {Candidate}.")]
-    public static partial void RequestTimedOut(this ILogger logger, string election, long request, string candidate);
+    public static partial void RequestTimedOut(this ILogger logger, LogLevel level, string election, long request, string candidate);
+
+    [LoggerMessage(1506, LogLevel.Warning, "The same holds for {Count} more promotion requests ({Step}). Debug messages name them.")]
+    public static partial void ManyRequestsChanged(this ILogger logger, int count, string step);
 
     [LoggerMessage(1510, LogLevel.Information, "Election {Election}: {Actor} set the policy {Policy}: {Reason}.")]
     public static partial void PolicySet(this ILogger logger, string election, string actor, string policy, string? reason);
@@ -52,6 +56,6 @@ internal static partial class OperatorLog
     public static partial void AuditSinkFailed(this ILogger logger, Exception error, string sink, double seconds);
 
     [LoggerMessage(1521, LogLevel.Error,
-        "The audit sink {Sink} is missing records {First} to {Last}: this member was away for longer than the cluster keeps them.")]
+        "The audit sink {Sink} is missing records {First} to {Last}: this member was away, or the sink behind, for longer than they are kept.")]
     public static partial void AuditGap(this ILogger logger, string sink, long first, long last);
 }

@@ -10,6 +10,21 @@ namespace Failover.Hosting.Tests.Driver;
 /// <summary>What the coordinator logs of requests that nobody decided in time, and of vacancies.</summary>
 public sealed class ClusterEventReporterTests
 {
+    private static readonly PromotionRequest Request = new()
+    {
+        Number = 1,
+        Revision = 1,
+        Election = "orders",
+        Term = 3,
+        Why = "it needs approval",
+        Candidate = new SessionId("n2", 1),
+        Evidence = new Evidence { Cause = VacancyCause.CrashConfirmed, LeaseHasRunOut = true, Candidates = [], Connected = 2, Quorum = 2, Members = 3 },
+        EvidenceDigest = "",
+        ApprovalsNeeded = 1,
+        OpenedAt = default,
+        RevisedAt = default,
+    };
+
     [Theory]
     [InlineData("request-timed-out", 1505, LogLevel.Warning, "The election's policy says to promote n2.")]
     [InlineData("request-escalated", 1503, LogLevel.Critical, "It stays open.")]
@@ -19,26 +34,44 @@ public sealed class ClusterEventReporterTests
         using var logs = new LogRecorder();
         var member = new MemberSettings { Member = "n1", Process = Guid.NewGuid(), Timing = Timing.Default };
         var reporter = new ClusterEventReporter(member, ["n1", "n2"], metrics, logs);
-        var request = new PromotionRequest
-        {
-            Number = 1,
-            Revision = 1,
-            Election = "orders",
-            Term = 3,
-            Why = "it needs approval",
-            Candidate = new SessionId("n2", 1),
-            Evidence = new Evidence { Cause = VacancyCause.CrashConfirmed, LeaseHasRunOut = true, Candidates = [], Connected = 2, Quorum = 2, Members = 3 },
-            EvidenceDigest = "",
-            ApprovalsNeeded = 1,
-            OpenedAt = default,
-            RevisedAt = default,
-        };
 
-        reporter.Report(ClusterState.Initial, [new ClusterEvent.RequestChanged(request, what)], isNews: true, isCoordinator: true);
+        reporter.Report(ClusterState.Initial, [new ClusterEvent.RequestChanged(Request, what)], isNews: true, isCoordinator: true);
 
         var (level, message) = await logs.NextAsync(id);
         Assert.Equal(expected, level);
         Assert.EndsWith(follows, message, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("request-opened", 1500, LogLevel.Warning)]
+    [InlineData("request-revised", 1501, LogLevel.Warning)]
+    [InlineData("request-escalated", 1503, LogLevel.Critical)]
+    [InlineData("request-timed-out", 1505, LogLevel.Warning)]
+    public async Task Of_many_requests_the_first_is_named_and_the_others_are_counted(string what, int id, LogLevel level)
+    {
+        using var logs = new LogRecorder();
+        Report(20);
+        await ExpectAsync(20, level);
+        Assert.Empty(logs.TakeIds());
+
+        Report(21);
+        await ExpectAsync(1, level);
+        Assert.Contains($"20 more promotion requests ({what})", (await logs.NextAsync(1506)).Message, StringComparison.Ordinal);
+        await ExpectAsync(20, LogLevel.Debug);
+
+        void Report(int count)
+        {
+            var events = Enumerable.Repeat(new ClusterEvent.RequestChanged(Request, what), count).ToList();
+            events.ForEach(new RequestReporter(events, logs).Log);
+        }
+
+        async Task ExpectAsync(int count, LogLevel expected)
+        {
+            for (var line = 0; line < count; line++)
+            {
+                Assert.Equal(expected, (await logs.NextAsync(id)).Level);
+            }
+        }
     }
 
     [Fact]

@@ -17,6 +17,7 @@ internal sealed class ClusterEventReporter
 
     /// <summary>The elections in which this process is not enrolled yet.</summary>
     private readonly HashSet<string> _policiesToCompare;
+    private ElectionTable _compared = ElectionTable.Empty;
 
     /// <summary>Creates the reporter of one member.</summary>
     /// <param name="member">The member.</param>
@@ -49,6 +50,7 @@ internal sealed class ClusterEventReporter
             _logger.ManyVacated(Severity.Of(many), many.Count, many.Describe(), string.Join(", ", members));
         }
 
+        var requests = new RequestReporter(events, _logger);
         foreach (var change in events)
         {
             if (isNews || change is ClusterEvent.SessionOpened or ClusterEvent.SessionClosed)
@@ -63,7 +65,7 @@ internal sealed class ClusterEventReporter
 
             if (isCoordinator)
             {
-                Log(state, change, many is not null);
+                Log(state, change, many is not null, requests);
             }
         }
     }
@@ -94,7 +96,7 @@ internal sealed class ClusterEventReporter
         ("failover.leader", promoted.Leader.Member),
         ("failover.cause", FailoverMetrics.NameOf(promoted.Cause)));
 
-    private void Log(ClusterState state, ClusterEvent change, bool isOneOfMany)
+    private void Log(ClusterState state, ClusterEvent change, bool isOneOfMany, RequestReporter requests)
     {
         switch (change)
         {
@@ -127,7 +129,7 @@ internal sealed class ClusterEventReporter
                 _logger.HandOverAborted(aborted.Election, aborted.Term, aborted.Reason);
                 break;
             case ClusterEvent.RequestChanged changed:
-                Log(changed);
+                requests.Log(changed);
                 break;
             case ClusterEvent.RequestClosed closed:
                 _logger.RequestClosed(closed.Request.Election, closed.Request.Number, closed.How);
@@ -141,35 +143,12 @@ internal sealed class ClusterEventReporter
         }
     }
 
-    private void Log(ClusterEvent.RequestChanged changed)
-    {
-        var request = changed.Request;
-        var candidate = request.Candidate?.Member ?? "nobody";
-        switch (changed.What)
-        {
-            case "request-opened":
-                _logger.RequestOpened(request.Election, request.Number, request.ApprovalsNeeded, candidate, request.Term + 1, request.Why);
-                break;
-            case "request-revised":
-                _logger.RequestRevised(request.Election, request.Number, request.Revision, candidate);
-                break;
-            case "request-approved":
-                _logger.RequestApproved(
-                    request.Election, request.Number, request.Revision, request.Approvals.Count, request.ApprovalsNeeded);
-                break;
-            case "request-timed-out":
-                _logger.RequestTimedOut(request.Election, request.Number, candidate);
-                break;
-            case "request-escalated":
-                _logger.RequestEscalated(request.Election, request.Number);
-                break;
-        }
-    }
-
     /// <summary>Once this process has enrolled, it says where the cluster has another policy than it is configured with, and why.</summary>
     private void CompareNewPolicies(ClusterState state)
     {
-        foreach (var name in _policiesToCompare.Where(name => IsEnrolled(state, name)).ToArray())
+        var changed = _policiesToCompare.Count > 0 ? state.Elections.FindChanged(_compared) : [];
+        _compared = state.Elections;
+        foreach (var name in changed.Where(name => _policiesToCompare.Contains(name) && IsEnrolled(state, name)))
         {
             _policiesToCompare.Remove(name);
             ComparePolicy(state, name);
