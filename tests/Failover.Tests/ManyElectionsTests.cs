@@ -1,3 +1,5 @@
+using System.Collections.Concurrent;
+using Failover.Audit;
 using Failover.Testing;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
@@ -37,6 +39,28 @@ public sealed class ManyElectionsTests
         Assert.DoesNotContain(logs.Alarming, line => line.StartsWith("1003 ", StringComparison.Ordinal) || line.StartsWith("2201 ", StringComparison.Ordinal));
     }
 
+    [Fact]
+    public async Task An_audit_sink_gets_more_records_at_once_than_the_cluster_keeps()
+    {
+        const int Many = 1_200;
+        var written = new ConcurrentQueue<AuditRecord>();
+        var opened = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        string[] names = [.. Enumerable.Range(0, Many).Select(n => $"e{n}")];
+        await using var cluster = new TestCluster(1, failover =>
+        {
+            failover.AddAuditSink<LateSink>().Services.AddSingleton(written).AddSingleton(opened);
+            Array.ForEach(names, name => failover.AddElection(name));
+        });
+        await cluster.StartAsync();
+        var member = Assert.Single(cluster.Running);
+        await cluster.WaitUntilAsync(() => names.All(name => member.Election(name).IsLeader), () => "some elections are not led");
+
+        opened.SetResult();
+
+        await cluster.WaitUntilAsync(() => written.Any(record => record.Number > Many), () => $"the sink has {written.Count} records");
+        Assert.Equal(Enumerable.Range(1, Many), written.Take(Many).Select(record => (int)record.Number));
+    }
+
     private static IEnumerable<string> Names() => Enumerable.Range(0, Count).Select(n => $"e{n}");
 
     private static int LedBy(TestCluster cluster, string member) => Names().Count(name => cluster[member].Election(name).IsLeader);
@@ -44,4 +68,15 @@ public sealed class ManyElectionsTests
     private static Task WaitForAllAsync(TestCluster cluster) => cluster.WaitUntilAsync(
         () => cluster.Running.Sum(member => LedBy(cluster, member.Name)) == Count,
         () => string.Join(", ", cluster.Running.Select(member => $"{member.Name} leads {LedBy(cluster, member.Name)}")));
+
+    private sealed class LateSink(ConcurrentQueue<AuditRecord> written, TaskCompletionSource opened) : IAuditSink
+    {
+        public ValueTask<long> ReadLastNumberAsync(CancellationToken cancellationToken) => new(0);
+
+        public async ValueTask WriteAsync(IReadOnlyList<AuditRecord> records, CancellationToken cancellationToken)
+        {
+            await opened.Task.WaitAsync(cancellationToken);
+            records.ToList().ForEach(written.Enqueue);
+        }
+    }
 }

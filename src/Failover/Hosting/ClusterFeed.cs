@@ -1,3 +1,4 @@
+using Failover.Audit;
 using Failover.Elections;
 
 namespace Failover.Hosting;
@@ -9,6 +10,9 @@ namespace Failover.Hosting;
 internal sealed class ClusterFeed
 {
     private TaskCompletionSource? _changed;
+
+    /// <summary>An entry has added these audit records, of which the state keeps only the latest. Handlers must not block.</summary>
+    public event Action<IReadOnlyList<AuditRecord>>? Audited;
 
     /// <summary>The state after the entries applied here so far.</summary>
     public ClusterState State
@@ -45,6 +49,9 @@ internal sealed class ClusterFeed
             return (Interlocked.CompareExchange(ref _changed, mine, null) ?? mine).Task;
         }
     }
+
+    /// <summary>Raises <see cref="Audited"/>.</summary>
+    public void Audit(IReadOnlyList<AuditRecord> records) => Audited?.Invoke(records);
 
     /// <summary>The state changed, or the coordinator, or this member's lease.</summary>
     public void Signal() => Interlocked.Exchange(ref _changed, null)?.TrySetResult();

@@ -16,10 +16,23 @@ internal sealed class AuditPump(
     private const int MostAtOnce = 100;
     private static readonly TimeSpan RetryDelay = TimeSpan.FromSeconds(1);
 
-    protected override Task ExecuteAsync(CancellationToken stoppingToken) =>
-        Task.WhenAll(sinks.Select(sink => FeedAsync(sink, stoppingToken)));
+    private readonly (IAuditSink Sink, AuditBacklog Backlog)[] _sinks = [.. sinks.Select(sink => (sink, new AuditBacklog()))];
 
-    private async Task FeedAsync(IAuditSink sink, CancellationToken stoppingToken)
+    /// <summary>Listens from before the member joins: <see cref="ExecuteAsync"/> may begin later.</summary>
+    public override Task StartAsync(CancellationToken cancellationToken)
+    {
+        foreach (var (_, backlog) in _sinks)
+        {
+            feed.Audited += backlog.Add;
+        }
+
+        return base.StartAsync(cancellationToken);
+    }
+
+    protected override Task ExecuteAsync(CancellationToken stoppingToken) =>
+        Task.WhenAll(_sinks.Select(each => FeedAsync(each.Sink, each.Backlog, stoppingToken)));
+
+    private async Task FeedAsync(IAuditSink sink, AuditBacklog backlog, CancellationToken stoppingToken)
     {
         long? last = null;
         while (true)
@@ -28,7 +41,7 @@ internal sealed class AuditPump(
             try
             {
                 last ??= await sink.ReadLastNumberAsync(stoppingToken);
-                var records = feed.State.Audit.After(last.Value, MostAtOnce);
+                var records = backlog.After(last.Value, MostAtOnce, feed.State.Audit);
                 if (records.Count > 0)
                 {
                     if (last > 0 && records[0].Number > last + 1)

@@ -1,3 +1,4 @@
+using Failover.Audit;
 using Failover.Consensus;
 using Failover.Elections;
 using Failover.Following;
@@ -18,6 +19,9 @@ internal sealed class ClusterStateMachine(Action<ClusterState, IReadOnlyList<Clu
     /// <summary>Keeps what was applied, for members without a vote that follow this one; null where none does.</summary>
     public RecentEntries? Recent { get; init; }
 
+    /// <summary>Takes the audit records of each entry, before anybody learns of its state. Must not block.</summary>
+    public Action<IReadOnlyList<AuditRecord>>? Audited { get; init; }
+
     /// <summary>The state after the last applied entry. For the thread that applies.</summary>
     public ClusterState State => _state;
 
@@ -26,6 +30,7 @@ internal sealed class ClusterStateMachine(Action<ClusterState, IReadOnlyList<Clu
         var result = StateMachine.Apply(_state, position.Index, position.RaftTerm, CoreCodec.DecodeEntry(entry.Span));
         _state = result.State;
         Recent?.Applied(new CommittedEntry(position.Index, position.RaftTerm, entry), _state);
+        Audited?.Invoke(result.Audit);
         applied(result.State, result.Events);
     }
 

@@ -4,6 +4,7 @@ using Failover.Diagnostics;
 using Failover.Elections;
 using Failover.Following;
 using Failover.Hosting.Operations;
+using Failover.Serialization;
 using Failover.Sessions;
 using Failover.Transport;
 using Microsoft.Extensions.Logging;
@@ -83,6 +84,7 @@ internal sealed class MemberDriver : IReplicatedLogObserver
         StateMachine = new ClusterStateMachine(OnApplied, bytes => _inbox.Post(_ => metrics.SnapshotSized(bytes)))
         {
             Recent = settings.Session.CanVote ? new RecentEntries() : null,
+            Audited = feed.Audit,
         };
         _thread = new Thread(Run) { Name = $"Failover {settings.Session.Member}", IsBackground = true };
     }
@@ -194,6 +196,8 @@ internal sealed class MemberDriver : IReplicatedLogObserver
 
     private void Run()
     {
+        // While the log is being opened. Later, on a busy machine, it would make a new coordinator look as if it hung.
+        CoreCodec.Prepare();
         List<Action<TimeSpan>> inputs = [];
         while (_inbox.Take(inputs, UntilWake()))
         {
