@@ -22,7 +22,7 @@ internal static class ComparedSuite
 
     /// <summary>Measures contenders one after the other.</summary>
     /// <param name="runs">How many faults of each kind.</param>
-    /// <param name="wanted">Which of them beside Failover, by what their members are started with; none for all.</param>
+    /// <param name="wanted">Which of them beside Failover, by what their members are started with, or <c>NAME=PROGRAM</c>; none for all.</param>
     public static async Task RunAsync(int runs, IReadOnlyList<string> wanted)
     {
         var directory = Directory.CreateTempSubdirectory("failover-compared-").FullName;
@@ -55,6 +55,7 @@ internal static class ComparedSuite
 
         contenders.Add(Contender.Akka);
         contenders.RemoveAll(contender => contender != Contender.Failover && wanted.Count > 0 && !wanted.Contains(contender.Arguments[0]));
+        contenders.AddRange(wanted.Where(name => name.Contains('=', StringComparison.Ordinal)).Select(Form.Parse).Select(Contender.Release));
         Console.WriteLine($"| without a leader (ms): p50 (longest; times as long as Failover) | {string.Join(" | ", Faults.Select(fault => fault.What))} | |");
         Console.WriteLine($"| --- |{string.Concat(Faults.Select(_ => " --- |"))} --- |");
         double[] reference = [];

@@ -27,8 +27,11 @@ internal sealed record Contender(string Name, string Settings, IReadOnlyList<str
     public static Contender DotNext { get; } =
         new("DotNext, Raft over TCP", "defaults: election timeout 150 to 300 ms, votes kept in memory", [OfDotNext], TimeSpan.FromSeconds(3), int.MaxValue);
 
-    /// <summary>This program, as such a member.</summary>
-    public Form Form => new(Name, Path.Combine(AppContext.BaseDirectory, "Failover.Benchmarks.Compared.dll"), [.. Arguments]);
+    /// <summary>What its members run: this program, unless it is another release of Failover.</summary>
+    public Form Form { get; private init; } = new(Name, Path.Combine(AppContext.BaseDirectory, "Failover.Benchmarks.Compared.dll"), [.. Arguments]);
+
+    /// <summary>Another build of <c>Failover.Benchmarks</c>.</summary>
+    public static Contender Release(Form form) => Failover with { Name = form.Name, Form = form };
 
     public static Contender Etcd(string server) =>
         new("etcd, election", $"one server; lease {Members.EtcdElection.LeaseSeconds} s, the shortest that it grants", [OfEtcd, server], TimeSpan.FromSeconds(3), int.MaxValue);

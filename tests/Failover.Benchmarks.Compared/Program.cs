@@ -6,7 +6,8 @@ using Failover.Benchmarks.Compared.Members;
 // Measures, one after the other in one run, how long three processes are without a leader when theirs is killed, stopped or hangs: with
 // Failover, with DotNext alone, with an election in etcd, with an advisory lock in PostgreSQL, and with a cluster singleton of Akka.NET.
 //   dotnet run -c Release --project tests/Failover.Benchmarks.Compared [-- runs [CONTENDER...]]
-// Contenders are dotnext, etcd, postgres, postgres-watched and akka; without any it measures all.
+// Contenders are dotnext, etcd, postgres, postgres-watched and akka; without any it measures all. NAME=PROGRAM is
+// Failover.Benchmarks.dll of another release.
 // etcd and PostgreSQL are the machine's own (in Debian: etcd-server, postgresql), started for this; what is not there is left out.
 // The same program is the member that is measured: "CONTENDER [SERVER] member NAME DIRECTORY PORTS...".
 switch (args)

@@ -6,8 +6,8 @@ using Failover.Benchmarks;
 // "member NAME DIRECTORY PORTS...".
 //   dotnet run -c Release --project tests/Failover.Benchmarks -- tls [runs]
 // Kills leaders in turns in a plain cluster and in one with certificates.
-//   dotnet run -c Release --project tests/Failover.Benchmarks -- scale [elections...]
-// Starts 3, 5 and 7 members with 1 to 10,000 elections, or with as many as are given.
+//   dotnet run -c Release --project tests/Failover.Benchmarks -- scale [[MEMBERSx]ELECTIONS...] [NAME=PROGRAM...]
+// Starts 3, 5 and 7 members with 1 to 10,000 elections, or as many as are given, three times each; several programs take turns.
 //   dotnet run -c Release --project tests/Failover.Benchmarks -- joined [runs]
 // Watches members that vote while 0, 50 and 200 without a vote have joined them, and kills leaders of both kinds in turns.
 if (args is ["member", var name, var directory, .. var ports])
@@ -36,7 +36,7 @@ if (OperatingSystem.IsWindows())
 
 if (args is ["scale", .. var counts])
 {
-    await ScaleSuite.RunAsync([.. counts.Select(number => int.Parse(number, System.Globalization.CultureInfo.InvariantCulture))]);
+    await ScaleSuite.RunAsync(counts);
     return;
 }
 

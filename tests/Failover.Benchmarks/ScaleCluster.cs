@@ -7,7 +7,7 @@ namespace Failover.Benchmarks;
 
 /// <summary>Real member processes with many elections, and who leads what.</summary>
 [UnsupportedOSPlatform("windows")]
-internal sealed class ScaleCluster(int size, int elections) : IAsyncDisposable
+internal sealed class ScaleCluster(Form form, int size, int elections) : IAsyncDisposable
 {
     private static readonly TimeSpan Patience = TimeSpan.FromMinutes(2);
     private static readonly TimeSpan Poll = TimeSpan.FromMilliseconds(2);
@@ -32,7 +32,7 @@ internal sealed class ScaleCluster(int size, int elections) : IAsyncDisposable
         string[] ports = [.. _ports.Select(port => port.Number.ToString(CultureInfo.InvariantCulture))];
         _members[name] = MemberProcess.Start(
             name,
-            Form.Own.Program,
+            form.Program,
             ["scale-member", name, Path.Combine(_directory, name), elections.ToString(CultureInfo.InvariantCulture), .. ports],
             line => Take(name, line));
     }
