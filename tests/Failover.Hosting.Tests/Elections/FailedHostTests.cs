@@ -3,6 +3,7 @@ using Microsoft.Extensions.Hosting;
 namespace Failover.Hosting.Tests.Elections;
 
 /// <summary>A host that ends after a failure is started again by whatever watches over it.</summary>
+[Collection(nameof(Environment.ExitCode))]
 public sealed class FailedHostTests : IDisposable
 {
     private readonly int _exitCode = Environment.ExitCode;
@@ -28,6 +29,16 @@ public sealed class FailedHostTests : IDisposable
         Assert.Equal(expected, Environment.ExitCode);
         Assert.True(_lifetime.IsStopping);
         Assert.False(_terminator.Terminated.IsCompleted);
+    }
+
+    [Fact]
+    public void A_member_that_only_warms_up_leaves_the_exit_code_alone()
+    {
+        Environment.ExitCode = 0;
+
+        new FailedHost(_terminator).Stop("The temporary directory is full.");
+
+        Assert.Equal(0, Environment.ExitCode);
     }
 
     [Fact]

@@ -1,6 +1,7 @@
 namespace Failover.Hosting.Tests.Elections;
 
 /// <summary>What happens when a leader service fails.</summary>
+[Collection(nameof(Environment.ExitCode))]
 public sealed class ServiceFailureTests
 {
     [Fact]

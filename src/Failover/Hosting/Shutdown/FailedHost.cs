@@ -35,6 +35,12 @@ internal sealed class FailedHost(IProcessTerminator terminator, IHostLifetime? p
     /// <param name="reason">Why, for the log of a Windows service.</param>
     public void Stop(string reason)
     {
+        if (lifetime is null)
+        {
+            // Such as a member that only warms up: the exit code is the application's.
+            return;
+        }
+
         if (Environment.ExitCode == 0)
         {
             Environment.ExitCode = ExitCode;
@@ -43,10 +49,10 @@ internal sealed class FailedHost(IProcessTerminator terminator, IHostLifetime? p
         if (IsWindowsService)
         {
             // Every service of the host has stopped by then, and the platform is told next.
-            lifetime?.ApplicationStopped.Register(() => terminator.Terminate(
+            lifetime.ApplicationStopped.Register(() => terminator.Terminate(
                 $"{reason} The process ends before Windows hears that the service stopped, so that its recovery actions apply.", LastWords));
         }
 
-        lifetime?.StopApplication();
+        lifetime.StopApplication();
     }
 }
