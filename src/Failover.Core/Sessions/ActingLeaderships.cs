@@ -24,7 +24,7 @@ internal sealed class ActingLeaderships(MemberSettings settings, CoordinatorChan
     public bool Has(string election, long term) => _acting.TryGetValue(election, out var acting) && acting.Term == term;
 
     /// <summary>The log names this session as the leader. While the member stops, the leadership is released at once.</summary>
-    public void Begin(string election, long term, bool isStopping)
+    public void Begin(string election, long term, VacancyCause cause, bool isStopping)
     {
         var known = (_acting.TryGetValue(election, out var acting) && acting.Term >= term)
             || (_released.TryGetValue(election, out var released) && released.Term >= term);
@@ -43,7 +43,12 @@ internal sealed class ActingLeaderships(MemberSettings settings, CoordinatorChan
 
         _acting[election] = new ActingLeadership(term, null);
         output(new SessionOutput.LeadershipBegan(election, term));
-        channel.SendIfOpen(new SessionMessage.Began(election, term));
+        if (cause is not (VacancyCause.FirstElection or VacancyCause.CrashConfirmed or VacancyCause.LeaseExpired))
+        {
+            // The coordinator measures the time since the release. Without one it has no use for this, least of all by the thousand.
+            channel.SendIfOpen(new SessionMessage.Began(election, term));
+        }
+
         if (_askedEarly.Remove(election, out var release) && release.Term == term)
         {
             AskedToRelease(release);

@@ -344,7 +344,7 @@ internal sealed class MemberSession
                 EndSession($"closed: {closed.Reason}", now);
                 break;
             case ClusterEvent.Promoted promoted when promoted.Leader == Id:
-                Begin(promoted.Election, promoted.Term, now);
+                Begin(promoted.Election, promoted.Term, promoted.Cause, now);
                 break;
             case ClusterEvent.Vacated vacated when vacated.Leader == Id:
                 _leaderships.Vacated(vacated.Election, vacated.Term, $"vacated: {VacancyText.Of(vacated.Cause)}");
@@ -365,15 +365,15 @@ internal sealed class MemberSession
         _leaderships.CompareWith(_state, Id);
         foreach (var election in _state.Elections.Values.Where(election => election.Leader == Id))
         {
-            Begin(election.Name, election.Term, now);
+            Begin(election.Name, election.Term, election.Cause, now);
         }
     }
 
-    private void Begin(string election, long term, TimeSpan now)
+    private void Begin(string election, long term, VacancyCause cause, TimeSpan now)
     {
         if (_lease.IsRunning(now))
         {
-            _leaderships.Begin(election, term, isStopping: _stopping != StoppingPhase.None);
+            _leaderships.Begin(election, term, cause, isStopping: _stopping != StoppingPhase.None);
         }
     }
 
