@@ -25,6 +25,9 @@ internal sealed class AuditTrail(IReadOnlyList<AuditRecord> older, string head, 
     /// <summary>How many records there ever were.</summary>
     public long Count => count;
 
+    /// <summary>The newest record, of a trail that has any.</summary>
+    public AuditRecord Newest => Newer.IsEmpty ? older[^1] : Newer.Peek();
+
     /// <summary>What follows the older records, newest first.</summary>
     private ImmutableStack<AuditRecord> Newer { get; init; } = [];
 
@@ -35,8 +38,12 @@ internal sealed class AuditTrail(IReadOnlyList<AuditRecord> older, string head, 
         return [.. Records.Skip(skipped).Take(most)];
     }
 
-    /// <summary>Appends a record whose hash binds it to <see cref="Head"/>.</summary>
-    public AuditTrail Append(AuditRecord record) => count % Length == 0
-        ? new AuditTrail(Records, record.Hash, record.Number) { Newer = [record] }
-        : new AuditTrail(older, record.Hash, record.Number) { Newer = Newer.Push(record) };
+    /// <summary>Appends a record, with the hash that binds it to <see cref="Head"/>.</summary>
+    public AuditTrail Append(AuditRecord record)
+    {
+        var hashed = record with { Hash = AuditHash.Of(Head, record) };
+        return count % Length == 0
+            ? new AuditTrail(Records, hashed.Hash, record.Number) { Newer = [hashed] }
+            : new AuditTrail(older, hashed.Hash, record.Number) { Newer = Newer.Push(hashed) };
+    }
 }

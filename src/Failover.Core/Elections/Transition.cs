@@ -91,9 +91,8 @@ internal sealed class Transition(ClusterState state, long index, long raftTerm, 
             Refused = refused,
             VacantMs = vacantMs,
         };
-        record = record with { Hash = AuditHash.Of(State.Audit.Head, record) };
-        _records.Add(record);
         State = State with { Audit = State.Audit.Append(record) };
+        _records.Add(State.Audit.Newest);
     }
 
     /// <summary>Whether a command with that key was answered before: then it has no second effect.</summary>
