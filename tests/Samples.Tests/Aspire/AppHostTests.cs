@@ -11,6 +11,9 @@ public sealed class AppHostTests : IDisposable
     private readonly DirectoryInfo _home = Directory.CreateTempSubdirectory("failover-aspire-");
     private readonly HttpClient _client = new();
 
+    /// <summary>What each member that runs answered last, for the message of a failure.</summary>
+    private readonly SortedDictionary<string, string> _answers = [];
+
     [Fact]
     public async Task The_next_replica_leads_and_the_dashboard_has_heard_of_all()
     {
@@ -62,9 +65,10 @@ public sealed class AppHostTests : IDisposable
     /// <summary>Waits for a replica that says of itself that it leads.</summary>
     private Task<Leader> LeaderAsync(OrchestratedProcesses started, long afterTerm) => UntilAsync($"one leads after term {afterTerm}", async () =>
     {
+        _answers.Clear();
         foreach (var (process, settings) in started.Members())
         {
-            var status = await _client.GetFromJsonAsync<Status>(new Uri(settings["ASPNETCORE_URLS"]), TestContext.Current.CancellationToken);
+            var status = await AskAsync(settings["Failover__Member"], new Uri(settings["ASPNETCORE_URLS"]));
             if (status is { IsLeader: true } && status.Term > afterTerm)
             {
                 Assert.Equal(settings["Failover__Member"], status.Leader);
@@ -76,8 +80,24 @@ public sealed class AppHostTests : IDisposable
         return null;
     });
 
+    /// <summary>Null where a member does not answer: that must not keep the others from being asked.</summary>
+    private async Task<Status?> AskAsync(string member, Uri address)
+    {
+        try
+        {
+            var status = await _client.GetFromJsonAsync<Status>(address, TestContext.Current.CancellationToken);
+            _answers[member] = $"{status}";
+            return status;
+        }
+        catch (HttpRequestException error)
+        {
+            _answers[member] = error.Message;
+            return null;
+        }
+    }
+
     /// <summary>Asks until there is an answer. What does not listen yet, or has just been killed, has none.</summary>
-    private static async Task<T> UntilAsync<T>(string description, Func<Task<T?>> ask)
+    private async Task<T> UntilAsync<T>(string description, Func<Task<T?>> ask)
         where T : class
     {
         using var patience = new CancellationTokenSource(Patience);
@@ -94,7 +114,7 @@ public sealed class AppHostTests : IDisposable
             {
             }
 
-            Assert.False(patience.IsCancellationRequested, $"It never came about that {description}.");
+            Assert.False(patience.IsCancellationRequested, $"It never came about that {description}. Members: {string.Join(", ", _answers)}");
             await Task.Delay(TimeSpan.FromMilliseconds(200), TimeProvider.System, TestContext.Current.CancellationToken);
         }
     }
