@@ -45,12 +45,16 @@ internal static partial class OperatorLog
     [LoggerMessage(1510, LogLevel.Information, "Election {Election}: {Actor} set the policy {Policy}: {Reason}.")]
     public static partial void PolicySet(this ILogger logger, string election, string actor, string policy, string? reason);
 
-    [LoggerMessage(1511, LogLevel.Warning,
+    [LoggerMessage(EventId = 1511, Message =
         "Election {Election}: this member is configured with the policy {Configured}, but the cluster uses {Replicated}. {Why}.")]
-    public static partial void PolicyDiffers(this ILogger logger, string election, string configured, string replicated, string why);
+    public static partial void PolicyDiffers(this ILogger logger, LogLevel level, string election, string configured, string replicated, string why);
 
     [LoggerMessage(1512, LogLevel.Error, "Election {Election}: the promotion policy {Policy} failed: {Problem}. An operator decides.")]
     public static partial void PolicyFailed(this ILogger logger, Exception? error, string election, string policy, string problem);
+
+    [LoggerMessage(1513, LogLevel.Warning,
+        "In {Count} more elections the cluster uses another policy than this member is configured with. Debug messages name them.")]
+    public static partial void ManyPoliciesDiffer(this ILogger logger, int count);
 
     [LoggerMessage(1520, LogLevel.Error, "The audit sink {Sink} failed; its records are kept and written again in {Seconds:0.#} s.")]
     public static partial void AuditSinkFailed(this ILogger logger, Exception error, string sink, double seconds);

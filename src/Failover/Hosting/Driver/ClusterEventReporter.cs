@@ -1,39 +1,18 @@
 using Failover.Diagnostics;
 using Failover.Elections;
-using Failover.Operations;
 using Failover.Sessions;
 using Microsoft.Extensions.Logging;
 
 namespace Failover.Hosting.Driver;
 
 /// <summary>Logs and counts what the replicated log changed. What concerns every member is logged once, by the coordinator.</summary>
-internal sealed class ClusterEventReporter
+/// <param name="member">This member.</param>
+/// <param name="members">The names of all members.</param>
+/// <param name="metrics">Counts what happens.</param>
+/// <param name="logger">Says it.</param>
+internal sealed class ClusterEventReporter(MemberSettings member, IReadOnlyCollection<string> members, FailoverMetrics metrics, ILogger logger)
 {
-    private readonly MemberSettings _member;
-    private readonly IReadOnlyCollection<string> _members;
-    private readonly FailoverMetrics _metrics;
-    private readonly ILogger _logger;
-    private readonly Dictionary<string, PromotionPolicy> _configuredPolicies;
-
-    /// <summary>The elections in which this process is not enrolled yet.</summary>
-    private readonly HashSet<string> _policiesToCompare;
-    private ElectionTable _compared = ElectionTable.Empty;
-
-    /// <summary>Creates the reporter of one member.</summary>
-    /// <param name="member">The member.</param>
-    /// <param name="members">The names of all members.</param>
-    /// <param name="metrics">Counts what happens.</param>
-    /// <param name="logger">Says it.</param>
-    public ClusterEventReporter(MemberSettings member, IReadOnlyCollection<string> members, FailoverMetrics metrics, ILogger logger)
-    {
-        _member = member;
-        _members = members;
-        _metrics = metrics;
-        _logger = logger;
-        _configuredPolicies = member.Enrolments.ToDictionary(
-            enrolment => enrolment.Election, enrolment => enrolment.Policy, StringComparer.Ordinal);
-        _policiesToCompare = [.. _configuredPolicies.Keys];
-    }
+    private readonly PolicyReporter _policies = new(member, members, logger);
 
     /// <summary>Reports an applied entry.</summary>
     /// <param name="state">The state after it.</param>
@@ -42,15 +21,15 @@ internal sealed class ClusterEventReporter
     /// <param name="isCoordinator">Whether this member coordinates.</param>
     public void Report(ClusterState state, IReadOnlyList<ClusterEvent> events, bool isNews, bool isCoordinator)
     {
-        CompareNewPolicies(state);
+        _policies.CompareEnrolled(state);
         var many = isCoordinator ? ManyVacancies.Of(events.OfType<ClusterEvent.Vacated>().Select(vacated => vacated.Cause)) : null;
         if (many is not null)
         {
-            var members = events.OfType<ClusterEvent.Vacated>().Select(vacated => vacated.Leader.Member).Distinct().Order(StringComparer.Ordinal);
-            _logger.ManyVacated(Severity.Of(many), many.Count, many.Describe(), string.Join(", ", members));
+            var leaders = events.OfType<ClusterEvent.Vacated>().Select(vacated => vacated.Leader.Member).Distinct().Order(StringComparer.Ordinal);
+            logger.ManyVacated(Severity.Of(many), many.Count, many.Describe(), string.Join(", ", leaders));
         }
 
-        var requests = new RequestReporter(events, _logger);
+        var requests = new RequestReporter(events, logger);
         foreach (var change in events)
         {
             if (isNews || change is ClusterEvent.SessionOpened or ClusterEvent.SessionClosed)
@@ -60,7 +39,7 @@ internal sealed class ClusterEventReporter
 
             if (change is ClusterEvent.PolicySet { Election: var changed })
             {
-                ComparePolicy(state, changed);
+                _policies.CompareChanged(state, changed);
             }
 
             if (isCoordinator)
@@ -75,13 +54,13 @@ internal sealed class ClusterEventReporter
         switch (change)
         {
             case ClusterEvent.Promoted promoted:
-                _metrics.Promoted(promoted.Cause, promoted.Vacancy);
+                metrics.Promoted(promoted.Cause, promoted.Vacancy);
                 break;
             case ClusterEvent.RequestChanged { What: "request-opened" or "request-escalated" } changed:
-                _metrics.RequestChanged(changed.Request.Election, changed.What);
+                metrics.RequestChanged(changed.Request.Election, changed.What);
                 break;
             case ClusterEvent.SessionOpened or ClusterEvent.SessionClosed:
-                _metrics.SessionsCounted(state.Members.Values.Count(member => member.Session is not null));
+                metrics.SessionsCounted(state.Members.Values.Count(other => other.Session is not null));
                 break;
         }
     }
@@ -101,24 +80,24 @@ internal sealed class ClusterEventReporter
         switch (change)
         {
             case ClusterEvent.SessionOpened opened:
-                _logger.SessionOpened(opened.Session.Id.Member, opened.Session.Id.Incarnation);
+                logger.SessionOpened(opened.Session.Id.Member, opened.Session.Id.Incarnation);
                 break;
             case ClusterEvent.SessionClosed closed:
                 var severity = Severity.Of(closed.Cause);
-                _logger.SessionClosed(severity, closed.Session.Id.Member, closed.Session.Id.Incarnation, closed.Reason);
+                logger.SessionClosed(severity, closed.Session.Id.Member, closed.Session.Id.Incarnation, closed.Reason);
                 break;
             case ClusterEvent.Promoted promoted:
                 Trace(promoted);
-                _logger.Promoted(
+                logger.Promoted(
                     promoted.Election, promoted.Leader.Member, promoted.Term, promoted.Cause, promoted.Vacancy.TotalMilliseconds);
                 break;
             case ClusterEvent.Vacated vacated:
                 severity = isOneOfMany ? LogLevel.Debug : Severity.Of(vacated.Cause);
-                _logger.Vacated(severity, vacated.Election, vacated.Term, vacated.Cause, vacated.Leader.Member);
+                logger.Vacated(severity, vacated.Election, vacated.Term, vacated.Cause, vacated.Leader.Member);
                 break;
             case ClusterEvent.HandOverBegan began:
                 var handOver = began.HandOver;
-                _logger.HandOverRequested(
+                logger.HandOverRequested(
                     began.Election,
                     began.Term,
                     handOver.From,
@@ -126,69 +105,20 @@ internal sealed class ClusterEventReporter
                     handOver.By.Reason ?? $"by {handOver.By.Actor}");
                 break;
             case ClusterEvent.HandOverAborted aborted:
-                _logger.HandOverAborted(aborted.Election, aborted.Term, aborted.Reason);
+                logger.HandOverAborted(aborted.Election, aborted.Term, aborted.Reason);
                 break;
             case ClusterEvent.RequestChanged changed:
                 requests.Log(changed);
                 break;
             case ClusterEvent.RequestClosed closed:
-                _logger.RequestClosed(closed.Request.Election, closed.Request.Number, closed.How);
+                logger.RequestClosed(closed.Request.Election, closed.Request.Number, closed.How);
                 break;
             case ClusterEvent.PolicySet set:
-                _logger.PolicySet(set.Election, set.By.Actor, set.Policy.Name, set.By.Reason);
+                logger.PolicySet(set.Election, set.By.Actor, set.Policy.Name, set.By.Reason);
                 break;
             case ClusterEvent.CommandIgnored ignored:
-                _logger.CommandRefused(state.Index, ignored.Reason);
+                logger.CommandRefused(state.Index, ignored.Reason);
                 break;
         }
-    }
-
-    /// <summary>Once this process has enrolled, it says where the cluster has another policy than it is configured with, and why.</summary>
-    private void CompareNewPolicies(ClusterState state)
-    {
-        var changed = _policiesToCompare.Count > 0 ? state.Elections.FindChanged(_compared) : [];
-        _compared = state.Elections;
-        foreach (var name in changed.Where(name => _policiesToCompare.Contains(name) && IsEnrolled(state, name)))
-        {
-            _policiesToCompare.Remove(name);
-            ComparePolicy(state, name);
-        }
-    }
-
-    private bool IsEnrolled(ClusterState state, string name) =>
-        state.Elections.TryGetValue(name, out var election)
-        && election.Candidates.TryGetValue(_member.Member, out var candidate)
-        && candidate.Process == _member.Process;
-
-    private void ComparePolicy(ClusterState state, string name)
-    {
-        if (_configuredPolicies.TryGetValue(name, out var configured)
-            && state.Elections[name] is var election
-            && election.Policy != configured
-            && WhyNotFollowed(state, election, configured) is { } why)
-        {
-            _logger.PolicyDiffers(
-                name,
-                configured.Name,
-                election.Policy.Name == configured.Name ? $"{configured.Name} with other settings" : election.Policy.Name,
-                why);
-        }
-    }
-
-    /// <summary>Null where nothing is in the way: the coordinator changes it in a moment.</summary>
-    private string? WhyNotFollowed(ClusterState state, ElectionState election, PromotionPolicy configured)
-    {
-        if (election.IsPolicySetByOperator)
-        {
-            return $"An operator has set it; 'failover policy reset {election.Name}' lets it follow the settings again";
-        }
-
-        var others = state.VotersOr(_members)
-            .Where(member => state.SessionOf(member) is null
-                || (election.Candidates.TryGetValue(member, out var candidate) && candidate.Policy != configured))
-            .ToArray();
-        return others.Length == 0
-            ? null
-            : $"It changes when every member runs with the same settings; it waits for {string.Join(", ", others)}";
     }
 }
