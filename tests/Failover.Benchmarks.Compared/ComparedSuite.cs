@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using System.Globalization;
 using System.Runtime.Versioning;
 using Failover.Benchmarks.Compared.Servers;
@@ -10,6 +9,15 @@ namespace Failover.Benchmarks.Compared;
 [UnsupportedOSPlatform("windows")]
 internal static class ComparedSuite
 {
+    /// <summary>How many faults of each kind a slow contender meets.</summary>
+    private const int SlowRuns = 2;
+
+    /// <summary>How much of a processor all members use together when they are idle, at most.</summary>
+    private const double IdleShare = 0.25;
+
+    /// <summary>After that the members of one cluster have done what a fault gave them to do.</summary>
+    private static readonly TimeSpan Moment = TimeSpan.FromSeconds(0.5);
+
     /// <summary>Whoever has no leader after that has none in any useful time.</summary>
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(60);
 
@@ -20,7 +28,7 @@ internal static class ComparedSuite
         ("hangs (SIGSTOP)", ProcessSignal.Stop),
     ];
 
-    /// <summary>Measures contenders one after the other.</summary>
+    /// <summary>Measures contenders in turns, and prints the table.</summary>
     /// <param name="runs">How many faults of each kind.</param>
     /// <param name="wanted">Which of them beside Failover, by what their members are started with, or <c>NAME=PROGRAM</c>; none for all.</param>
     public static async Task RunAsync(int runs, IReadOnlyList<string> wanted)
@@ -59,62 +67,76 @@ internal static class ComparedSuite
         Console.WriteLine($"| without a leader (ms): p50 (longest; times as long as Failover) | {string.Join(" | ", Faults.Select(fault => fault.What))} | |");
         Console.WriteLine($"| --- |{string.Concat(Faults.Select(_ => " --- |"))} --- |");
         double[] reference = [];
-        foreach (var contender in contenders)
-        {
-            var figures = await MeasureAsync(contender, Math.Min(runs, contender.Runs));
-            double[] medians = [.. figures.Select(times => times.Median)];
-            reference = reference is [] ? medians : reference;
-            Console.WriteLine($"| {contender.Name} | {string.Join(" | ", figures.Select((times, index) => times.ToCell(reference[index])))} | {contender.Settings} |");
-        }
-    }
 
-    private static async Task<List<Times>> MeasureAsync(Contender contender, int runs)
-    {
-        await using var cluster = new BenchCluster(contender.Form);
-        cluster.StartAll();
-        var leader = (await cluster.NextAsync("began", Patience)).Member;
-
-        // It still compiles what it runs often.
-        await Task.Delay(contender.Settle + TimeSpan.FromSeconds(10), TimeProvider.System);
-        List<Times> figures = [];
-        foreach (var (_, signal) in Faults)
+        // Those whose faults take a minute come alone: their idle processes would disturb the milliseconds of the others.
+        var isSlow = contenders.ToLookup(contender => contender.IsSlow);
+        foreach (var group in isSlow[true].Select(contender => new[] { contender }).Prepend([.. isSlow[false]]))
         {
-            List<double> times = [];
-            for (var run = 0; run < runs && !times.Contains(double.PositiveInfinity); run++)
+            foreach (var (contender, figures) in group.Zip(await MeasureInTurnsAsync(group, group[0].IsSlow ? Math.Min(runs, SlowRuns) : runs)))
             {
-                var at = Stopwatch.GetTimestamp();
-                cluster.Member(leader).Send(signal);
-                var next = await NextOrNullAsync(cluster);
-                times.Add(next is { } found ? Stopwatch.GetElapsedTime(at, found.At).TotalMilliseconds : double.PositiveInfinity);
-                await RestartAsync(cluster, leader, contender.Settle);
-                leader = next?.Member ?? (await cluster.NextAsync("began", Patience)).Member;
+                reference = reference is [] ? [.. figures.Select(times => times.Median)] : reference;
+                var cells = figures.Select((times, index) => times.ToCell(reference[index]));
+                Console.WriteLine($"| {contender.Name} | {string.Join(" | ", cells)} | {contender.Settings} |");
             }
-
-            figures.Add(new Times(times));
         }
-
-        return figures;
     }
 
-    private static async Task<(string Member, long At)?> NextOrNullAsync(BenchCluster cluster)
+    /// <summary>Each contender meets a fault before any meets the next: so a slow minute of the machine is slow for all.</summary>
+    /// <returns>For each contender, the times of each kind of fault.</returns>
+    private static async Task<List<Times[]>> MeasureInTurnsAsync(Contender[] contenders, int runs)
     {
+        var settle = contenders.Max(contender => contender.Settle);
+        List<ComparedCluster> clusters = [];
         try
         {
-            var (member, _, at) = await cluster.NextAsync("began", Patience);
-            return (member, at);
+            foreach (var contender in contenders)
+            {
+                clusters.Add(new ComparedCluster(contender.Form, Patience));
+                await clusters[^1].StartAsync();
+            }
+
+            // They still compile what they run often.
+            await SettleAsync(clusters, settle + TimeSpan.FromSeconds(10));
+            foreach (var (_, signal) in Faults)
+            {
+                for (var run = 0; run < runs; run++)
+                {
+                    ComparedCluster[] due = [.. clusters.Where(cluster => !cluster.TimesOf(signal).Contains(double.PositiveInfinity))];
+                    foreach (var cluster in due)
+                    {
+                        await cluster.HarmLeaderAsync(signal);
+                        await Task.Delay(Moment, TimeProvider.System);
+                    }
+
+                    await Task.WhenAll(due.Select(cluster => cluster.RestartAsync()));
+                    await SettleAsync(clusters, settle);
+                }
+            }
+
+            return [.. clusters.Select(cluster => Array.ConvertAll(Faults, fault => new Times(cluster.TimesOf(fault.Signal))))];
         }
-        catch (OperationCanceledException)
+        finally
         {
-            return null;
+            foreach (var cluster in clusters)
+            {
+                await cluster.DisposeAsync();
+            }
         }
     }
 
-    /// <summary>Ends what is left of the process, whatever was done to it, and starts the member again.</summary>
-    private static async Task RestartAsync(BenchCluster cluster, string member, TimeSpan settle)
+    /// <summary>Waits for that long, and then until the members leave the processors alone, or for as long again.</summary>
+    private static async Task SettleAsync(List<ComparedCluster> clusters, TimeSpan time)
     {
-        await cluster.Member(member).DisposeAsync();
-        cluster.Start(member);
-        await Task.Delay(settle, TimeProvider.System);
+        await Task.Delay(time, TimeProvider.System);
+        for (var waited = TimeSpan.Zero; waited < time; waited += Moment)
+        {
+            var before = clusters.Sum(cluster => cluster.ProcessorTime / Moment);
+            await Task.Delay(Moment, TimeProvider.System);
+            if (clusters.Sum(cluster => cluster.ProcessorTime / Moment) - before < IdleShare)
+            {
+                return;
+            }
+        }
     }
 
     private sealed record Times(IReadOnlyList<double> Milliseconds)

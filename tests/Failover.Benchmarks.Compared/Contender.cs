@@ -5,8 +5,8 @@ namespace Failover.Benchmarks.Compared;
 /// <param name="Settings">How it was set, where that matters.</param>
 /// <param name="Arguments">What its member processes are started with, before what all are.</param>
 /// <param name="Settle">How long a member needs to come back as a successor.</param>
-/// <param name="Runs">How many faults of each kind at most; some take half a minute.</param>
-internal sealed record Contender(string Name, string Settings, IReadOnlyList<string> Arguments, TimeSpan Settle, int Runs)
+/// <param name="IsSlow">Whether a fault takes it most of a minute.</param>
+internal sealed record Contender(string Name, string Settings, IReadOnlyList<string> Arguments, TimeSpan Settle, bool IsSlow = false)
 {
     public const string OfFailover = "failover";
     public const string OfEtcd = "etcd";
@@ -17,15 +17,15 @@ internal sealed record Contender(string Name, string Settings, IReadOnlyList<str
 
     /// <summary>A member goes through a failover by itself some seconds after it has joined, and takes longer until then.</summary>
     public static Contender Failover { get; } =
-        new("Failover", "defaults: lease 2 s", [OfFailover], TimeSpan.FromSeconds(10), int.MaxValue);
+        new("Failover", "defaults: lease 2 s", [OfFailover], TimeSpan.FromSeconds(10));
 
     /// <summary>The failure detector and the split-brain resolver take most of the time, so a member is back when the others have agreed.</summary>
     public static Contender Akka { get; } =
-        new("Akka.NET, cluster singleton", "defaults: split-brain resolver, stable after 20 s", [OfAkka], TimeSpan.FromSeconds(20), 2);
+        new("Akka.NET, cluster singleton", "defaults: split-brain resolver, stable after 20 s", [OfAkka], TimeSpan.FromSeconds(20), IsSlow: true);
 
     /// <summary>The library under Failover, used alone.</summary>
     public static Contender DotNext { get; } =
-        new("DotNext, Raft over TCP", "defaults: election timeout 150 to 300 ms, votes kept in memory", [OfDotNext], TimeSpan.FromSeconds(3), int.MaxValue);
+        new("DotNext, Raft over TCP", "defaults: election timeout 150 to 300 ms, votes kept in memory", [OfDotNext], TimeSpan.FromSeconds(3));
 
     /// <summary>What its members run: this program, unless it is another release of Failover.</summary>
     public Form Form { get; private init; } = new(Name, Path.Combine(AppContext.BaseDirectory, "Failover.Benchmarks.Compared.dll"), [.. Arguments]);
@@ -34,11 +34,11 @@ internal sealed record Contender(string Name, string Settings, IReadOnlyList<str
     public static Contender Release(Form form) => Failover with { Name = form.Name, Form = form };
 
     public static Contender Etcd(string server) =>
-        new("etcd, election", $"one server; lease {Members.EtcdElection.LeaseSeconds} s, the shortest that it grants", [OfEtcd, server], TimeSpan.FromSeconds(3), int.MaxValue);
+        new("etcd, election", $"one server; lease {Members.EtcdElection.LeaseSeconds} s, the shortest that it grants", [OfEtcd, server], TimeSpan.FromSeconds(3));
 
     public static Contender Postgres(string server) => new(
-        "PostgreSQL, advisory lock", "one server; a holder never hears that it lost the lock", [OfPostgres, server], TimeSpan.FromSeconds(3), int.MaxValue);
+        "PostgreSQL, advisory lock", "one server; a holder never hears that it lost the lock", [OfPostgres, server], TimeSpan.FromSeconds(3));
 
     public static Contender WatchedPostgres(string server) => new(
-        "PostgreSQL, advisory lock, watched", "one server; DistributedLock.Postgres watches the connection (`HandleLostToken`)", [OfWatchedPostgres, server], TimeSpan.FromSeconds(3), 2);
+        "PostgreSQL, advisory lock, watched", "one server; DistributedLock.Postgres watches the connection (`HandleLostToken`)", [OfWatchedPostgres, server], TimeSpan.FromSeconds(3), IsSlow: true);
 }

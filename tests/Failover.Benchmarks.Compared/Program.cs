@@ -3,7 +3,7 @@ using Failover.Benchmarks;
 using Failover.Benchmarks.Compared;
 using Failover.Benchmarks.Compared.Members;
 
-// Measures, one after the other in one run, how long three processes are without a leader when theirs is killed, stopped or hangs: with
+// Measures, in turns and in one run, how long three processes are without a leader when theirs is killed, stopped or hangs: with
 // Failover, with DotNext alone, with an election in etcd, with an advisory lock in PostgreSQL, and with a cluster singleton of Akka.NET.
 //   dotnet run -c Release --project tests/Failover.Benchmarks.Compared [-- runs [CONTENDER...]]
 // Contenders are dotnext, etcd, postgres, postgres-watched and akka; without any it measures all. NAME=PROGRAM is
