@@ -32,7 +32,8 @@ public sealed class DisconnectionReporterTests
         using var logs = new LogRecorder();
         await using var port = new SilentPort { Probed = probed };
 
-        await new DisconnectionReporter(port, logs).ReportAsync("n2", "closed by the peer", process is { } id ? new SessionState { Id = new SessionId("n2", 1), Process = id } : null);
+        await new DisconnectionReporter(port, TimeSpan.Zero, TimeProvider.System, logs)
+            .ReportAsync("n2", "closed by the peer", process is { } id ? new SessionState { Id = new SessionId("n2", 1), Process = id } : null);
 
         var (level, message) = await logs.NextAsync(MemberDisconnected);
         Assert.Equal("Member n2 disconnected: closed by the peer.", message);

@@ -28,12 +28,12 @@ internal sealed class CoordinatorRole(
     ILogger logger)
 {
     /// <summary>
-    /// How long a member that does not coordinate waits before it dials: the coordinator, and whoever leads next, need the processors then.
-    /// Where it coordinates next within that time, it waits for this dial.
+    /// How long a dial waits on which no promotion depends: the coordinator, and whoever leads next, need the processors then. A member that
+    /// coordinates next within that time waits for its dial.
     /// </summary>
     private static readonly TimeSpan Courtesy = TimeSpan.FromMilliseconds(25);
 
-    private readonly DisconnectionReporter _disconnections = new(port, logger);
+    private readonly DisconnectionReporter _disconnections = new(port, Courtesy, timeProvider, logger);
 
     /// <summary>Ends the idle connections to processes.</summary>
     private readonly Dictionary<ProcessAddress, CancellationTokenSource> _watches = [];
