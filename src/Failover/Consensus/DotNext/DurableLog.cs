@@ -357,6 +357,8 @@ internal sealed class DurableLog : WriteAheadLog, IPersistentState
             return;
         }
 
+        // A member learns of a planned stop by the entry that promotes it.
+        TieredCompilationPause.Shared.Begin();
         var fresh = batch[known..];
         startIndex += known;
         Failpoints.Reach(Failpoint.EntriesReceived);

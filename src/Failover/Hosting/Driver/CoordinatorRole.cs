@@ -99,11 +99,13 @@ internal sealed class CoordinatorRole(
     {
         var watching = new CancellationTokenSource();
         _watches.Add(process, watching);
-        _ = port.WatchAsync(
-            new PeerIdentity(process.Member, process.Process),
-            process.EndPoint,
-            () => inbox.Post(now => coordinator.WatchEnded(process, now)),
-            watching.Token);
+        _ = port.WatchAsync(new PeerIdentity(process.Member, process.Process), process.EndPoint, Ended, watching.Token);
+
+        void Ended()
+        {
+            inbox.Post(now => coordinator.WatchEnded(process, now));
+            TieredCompilationPause.Shared.Begin();
+        }
     }
 
     private void OnMemberMessage(int number, SessionMessage message, TimeSpan now)
@@ -125,6 +127,7 @@ internal sealed class CoordinatorRole(
         if (message is SessionMessage.Goodbye or SessionMessage.Renew { Leaving: true })
         {
             _leaving.Add(number);
+            TieredCompilationPause.Shared.Begin();
         }
 
         coordinator.Received(number, message, now);

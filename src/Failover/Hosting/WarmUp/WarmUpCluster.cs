@@ -4,6 +4,7 @@ using System.Threading.Channels;
 using Failover.Diagnostics;
 using Failover.Transport;
 using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
 
 namespace Failover.Hosting;
@@ -101,7 +102,7 @@ internal sealed class WarmUpCluster : IAsyncDisposable
         });
         if (Candidates.Contains(address))
         {
-            failover.AddElection(Election).AddLeaderService<Leader>(Election);
+            failover.AddElection(Election).AddLeaderService<Leader>(Election).AddLeaderHostedService<HostedLeader>(Election);
         }
 
         _members.Add(address, services.BuildServiceProvider());
@@ -120,6 +121,12 @@ internal sealed class WarmUpCluster : IAsyncDisposable
             await Task.Delay(UntilAwaited, TimeProvider.System, CancellationToken.None);
             lost.ThrowIfCancellationRequested();
         }
+    }
+
+    /// <summary>What runs a hosted service on the leader is the same code for all of them.</summary>
+    private sealed class HostedLeader : BackgroundService
+    {
+        protected override Task ExecuteAsync(CancellationToken stoppingToken) => Task.Delay(Timeout.InfiniteTimeSpan, TimeProvider.System, stoppingToken);
     }
 
     /// <summary>Whoever listens to the meter <c>Failover</c> hears nothing of these.</summary>

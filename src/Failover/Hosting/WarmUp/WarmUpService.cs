@@ -12,7 +12,12 @@ namespace Failover.Hosting;
 /// which takes several times as long as the failover itself (decision 50).
 /// </summary>
 internal sealed class WarmUpService(
-    ClusterSettings settings, IClusterNetwork network, CurrentLease lease, ClusterFeed feed, ILogger<WarmUpService> logger) : BackgroundService
+    ClusterSettings settings,
+    FailoverRegistrations registrations,
+    IClusterNetwork network,
+    CurrentLease lease,
+    ClusterFeed feed,
+    ILogger<WarmUpService> logger) : BackgroundService
 {
     /// <summary>
     /// How long it waits, again and again, until this member has a session and nothing is written to the log: then the cluster has started,
@@ -48,8 +53,18 @@ internal sealed class WarmUpService(
             if (Interlocked.Exchange(ref IsDone, 1) == 0)
             {
                 limit.CancelAfter(Limit);
-                await using var cluster = new WarmUpCluster();
-                await cluster.RunAsync(limit.Token);
+                await using (var cluster = new WarmUpCluster())
+                {
+                    await cluster.RunAsync(limit.Token);
+                }
+
+                // Afterwards, or that cluster would use them up.
+                TieredCompilationPause.Shared.Prepare();
+            }
+
+            foreach (var service in registrations.LeaderServices.Select(use => use.Job).Distinct())
+            {
+                LeaderServiceCompiler.Compile(service);
             }
         }
 #pragma warning disable CA1031 // The next failover takes some more milliseconds, and nothing else comes of it.

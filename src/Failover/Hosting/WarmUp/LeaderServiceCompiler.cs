@@ -1,0 +1,61 @@
+using System.Diagnostics.CodeAnalysis;
+using System.Reflection;
+using System.Runtime.CompilerServices;
+using Microsoft.Extensions.Hosting;
+
+namespace Failover.Hosting;
+
+/// <summary>
+/// Compiles the methods with which a leader service of the application begins. A <see cref="WarmUpCluster"/> cannot: only a leader may run
+/// them (decision 54).
+/// </summary>
+internal static class LeaderServiceCompiler
+{
+    private const BindingFlags OfInstance = BindingFlags.Instance | BindingFlags.Public | BindingFlags.NonPublic;
+
+    /// <summary>Runs none of its code.</summary>
+    /// <param name="service">A <see cref="LeaderService"/> or an <see cref="IHostedService"/>.</param>
+    [RequiresDynamicCode("Native code has nothing to compile.")]
+    [UnconditionalSuppressMessage("Trimming", "IL2070", Justification = "What was trimmed is never called.")]
+    public static void Compile(Type service)
+    {
+        foreach (var constructor in service.GetConstructors())
+        {
+            Prepare(constructor);
+        }
+
+        foreach (var method in service.GetMethods(OfInstance))
+        {
+            if (method.Name is nameof(LeaderService.ExecuteAsync) or nameof(IHostedService.StartAsync))
+            {
+                Prepare(method);
+                CompileBody(method);
+            }
+        }
+    }
+
+    /// <summary>The body of an async method is a method of its state machine.</summary>
+    [RequiresDynamicCode("Native code has nothing to compile.")]
+    [UnconditionalSuppressMessage("Trimming", "IL2075", Justification = "What was trimmed is never called.")]
+    [UnconditionalSuppressMessage("Trimming", "IL2060", Justification = "Start asks nothing of its type but that it is a state machine.")]
+    private static void CompileBody(MethodInfo method)
+    {
+        if (method.GetCustomAttribute<AsyncStateMachineAttribute>()?.StateMachineType is { IsGenericType: false } machine)
+        {
+            Prepare(machine.GetMethod(nameof(IAsyncStateMachine.MoveNext), OfInstance));
+            if (typeof(AsyncTaskMethodBuilder).GetMethod(nameof(AsyncTaskMethodBuilder.Start)) is { } start)
+            {
+                RuntimeHelpers.PrepareMethod(start.MakeGenericMethod(machine).MethodHandle, [machine.TypeHandle]);
+            }
+        }
+    }
+
+    /// <summary>Generic code is left to its first call.</summary>
+    private static void Prepare(MethodBase? method)
+    {
+        if (method is { IsAbstract: false, IsGenericMethod: false, DeclaringType.IsGenericType: false })
+        {
+            RuntimeHelpers.PrepareMethod(method.MethodHandle);
+        }
+    }
+}
