@@ -2,7 +2,7 @@ using System.Text.RegularExpressions;
 
 namespace Samples.Tests.Docs;
 
-/// <summary>What the manual says of itself: links lead somewhere, and lines fit a screen.</summary>
+/// <summary>What the manual says of itself: links lead somewhere, lines fit a screen, and figures agree.</summary>
 public sealed partial class DocsTests
 {
     private const int LongestLine = 120;
@@ -35,6 +35,25 @@ public sealed partial class DocsTests
         string[] tooLong = [.. text.Split('\n').Where(line => line.Length > LongestLine && !line.StartsWith('|') && !line.StartsWith("![", StringComparison.Ordinal))];
         Assert.Empty(tooLong);
     }
+
+    [Theory]
+    [InlineData("Failover")]
+    [InlineData("etcd, election")]
+    public void The_headline_figures_are_the_medians_of_the_comparison(string contender)
+    {
+        var medians = FiguresOf(contender, "docs/internals/compared.md");
+
+        Assert.Equal(medians, FiguresOf(contender, "README.md"));
+    }
+
+    /// <summary>The first word of the cells for a kill, a stop and a hang, in the row with that name.</summary>
+    private static string[] FiguresOf(string contender, string page) =>
+    [
+        .. File.ReadLines(Path.Combine(Repository.Root, page))
+            .Single(line => line.StartsWith($"| {contender} |", StringComparison.Ordinal))
+            .Split('|', StringSplitOptions.TrimEntries)[2..5]
+            .Select(cell => cell.Split(' ')[0]),
+    ];
 
     private static bool Exists(string page, string target)
     {
