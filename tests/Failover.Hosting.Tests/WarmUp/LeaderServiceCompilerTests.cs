@@ -16,8 +16,8 @@ public sealed class LeaderServiceCompilerTests
 
         var (compiled, twin) = (await CountCompiledAsync(new Compiled()), await CountCompiledAsync(new Twin()));
 
-        // ExecuteAsync, what starts its state machine, and its body.
-        Assert.Equal(3, twin - compiled);
+        // ExecuteAsync, its body, and what starts its state machine. In a Debug build all state machines share the last.
+        Assert.InRange(twin - compiled, 2, 3);
     }
 
     /// <summary>This member does not lead.</summary>
