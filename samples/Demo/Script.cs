@@ -13,6 +13,12 @@ internal sealed class Script(DispatchCluster cluster, Narrator narrator)
     private const double TasksPerSecond = 50;
     private const int HashRounds = 2_000;
 
+    /// <summary>How much of a processor all members use together when they are idle, at most.</summary>
+    private const double IdleShare = 0.4;
+
+    /// <summary>Longer than any pause within a warm-up.</summary>
+    private static readonly TimeSpan Glance = TimeSpan.FromSeconds(1.5);
+
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(30);
 
     /// <summary>Runs it; true when every invariant held.</summary>
@@ -20,6 +26,7 @@ internal sealed class Script(DispatchCluster cluster, Narrator narrator)
     {
         var faults = new FaultInjector(cluster, narrator);
         await StartAsync(faults);
+        await WarmUpAsync();
         await using var feed = new TaskFeed(cluster.Store, TasksPerSecond, HashRounds);
         feed.Start();
         await SettleAsync();
@@ -58,6 +65,28 @@ internal sealed class Script(DispatchCluster cluster, Narrator narrator)
             $"{string.Join(", ", cluster.Names.Select(name => cluster.Member(name).Id))}");
         await faults.FirstLeaderAsync();
         narrator.Tell(at, cluster.Records.Lines);
+    }
+
+    /// <summary>
+    /// Soon after their start all members compile the code of a failover, and here they share the processors. A fault in those seconds would
+    /// show how busy this machine is.
+    /// </summary>
+    private async Task WarmUpAsync()
+    {
+        narrator.Say("The members warm up, which takes them some seconds.");
+        await SettleAsync();
+        for (var waited = TimeSpan.Zero; waited < Patience; waited += Glance)
+        {
+            var before = ProcessorTime();
+            await Task.Delay(Glance, TimeProvider.System);
+            if (ProcessorTime() - before < Glance * IdleShare)
+            {
+                return;
+            }
+        }
+
+        TimeSpan ProcessorTime() => cluster.Names.Select(cluster.Member).Where(member => !member.HasExited)
+            .Aggregate(TimeSpan.Zero, (sum, member) => sum + member.ProcessorTime);
     }
 
     private List<string> Violations(TaskVerdict verdict)
