@@ -15,8 +15,7 @@ internal sealed class ComparedCluster(Form form, TimeSpan patience) : IAsyncDisp
     private string _leader = "";
     private string? _successor;
 
-    /// <summary>What all its members have used, while all of them run.</summary>
-    public TimeSpan ProcessorTime => _cluster.Members.Aggregate(TimeSpan.Zero, (sum, member) => sum + member.ProcessorTime);
+    public IEnumerable<MemberProcess> Members => _cluster.Members;
 
     /// <summary>In milliseconds; infinite where nobody led in time.</summary>
     public IReadOnlyList<double> TimesOf(ProcessSignal signal) => [.. _times.Where(time => time.Signal == signal).Select(time => time.Milliseconds)];

@@ -12,9 +12,6 @@ internal static class ComparedSuite
     /// <summary>How many faults of each kind a slow contender meets.</summary>
     private const int SlowRuns = 2;
 
-    /// <summary>How much of a processor all members use together when they are idle, at most.</summary>
-    private const double IdleShare = 0.25;
-
     /// <summary>After that the members of one cluster have done what a fault gave them to do.</summary>
     private static readonly TimeSpan Moment = TimeSpan.FromSeconds(0.5);
 
@@ -87,6 +84,7 @@ internal static class ComparedSuite
     {
         var settle = contenders.Max(contender => contender.Settle);
         List<ComparedCluster> clusters = [];
+        var members = clusters.SelectMany(cluster => cluster.Members);
         try
         {
             foreach (var contender in contenders)
@@ -96,7 +94,7 @@ internal static class ComparedSuite
             }
 
             // They still compile what they run often.
-            await SettleAsync(clusters, settle + TimeSpan.FromSeconds(10));
+            await Calm.WaitAsync(members, settle + TimeSpan.FromSeconds(10));
             foreach (var (_, signal) in Faults)
             {
                 for (var run = 0; run < runs; run++)
@@ -109,7 +107,7 @@ internal static class ComparedSuite
                     }
 
                     await Task.WhenAll(due.Select(cluster => cluster.RestartAsync()));
-                    await SettleAsync(clusters, settle);
+                    await Calm.WaitAsync(members, settle);
                 }
             }
 
@@ -120,21 +118,6 @@ internal static class ComparedSuite
             foreach (var cluster in clusters)
             {
                 await cluster.DisposeAsync();
-            }
-        }
-    }
-
-    /// <summary>Waits for that long, and then until the members leave the processors alone, or for as long again.</summary>
-    private static async Task SettleAsync(List<ComparedCluster> clusters, TimeSpan time)
-    {
-        await Task.Delay(time, TimeProvider.System);
-        for (var waited = TimeSpan.Zero; waited < time; waited += Moment)
-        {
-            var before = clusters.Sum(cluster => cluster.ProcessorTime / Moment);
-            await Task.Delay(Moment, TimeProvider.System);
-            if (clusters.Sum(cluster => cluster.ProcessorTime / Moment) - before < IdleShare)
-            {
-                return;
             }
         }
     }

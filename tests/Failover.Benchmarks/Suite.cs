@@ -134,7 +134,7 @@ internal static class Suite
             var next = await cluster.NextAsync("began");
             times.Add(Milliseconds(at, next.At));
             cluster.Member(leader).Send(ProcessSignal.Continue);
-            await SettleAsync();
+            await SettleAsync(cluster);
             leader = next.Member;
         }
 
@@ -196,7 +196,7 @@ internal static class Suite
                 return coordinator;
             }
 
-            await SettleAsync();
+            await SettleAsync(cluster);
         }
 
         throw new InvalidOperationException($"The leader, {leader}, has coordinated for too long, or nobody has.");
@@ -206,11 +206,11 @@ internal static class Suite
     {
         await cluster.Member(name).DisposeAsync();
         cluster.Start(name);
-        await SettleAsync();
+        await SettleAsync(cluster);
     }
 
     /// <summary>Time for a member to come back as a candidate, so that each run finds three, and to warm up.</summary>
-    private static Task SettleAsync() => Task.Delay(TimeSpan.FromSeconds(7), TimeProvider.System);
+    private static Task SettleAsync(BenchCluster cluster) => Calm.WaitAsync(cluster.Members, TimeSpan.FromSeconds(7));
 
     private static double Milliseconds(long from, long to) => Stopwatch.GetElapsedTime(from, to).TotalMilliseconds;
 }
