@@ -118,12 +118,12 @@ public sealed class ComparisonTests(Chromium chromium, ComparisonProgram compari
         view.AssertClean();
     }
 
-    [Theory]
-    [MoreData("hang-writing", 5, "with the database's lock")]
-    [MoreData("lossy-links", 2, "loses 15 % of what it sends and gets")]
-    [MoreData("slow-links", 2, "has 15 ms more on its links")]
-    [MoreData("overload-leader", 2, "gets 10 % of its processor time")]
-    [MoreData("restart-all", 1, "all members are killed (SIGKILL)")]
+    [OptInTheory(OptIn.MoreCases)]
+    [InlineData("hang-writing", 5, "with the database's lock")]
+    [InlineData("lossy-links", 2, "loses 15 % of what it sends and gets")]
+    [InlineData("slow-links", 2, "has 15 ms more on its links")]
+    [InlineData("overload-leader", 2, "gets 10 % of its processor time")]
+    [InlineData("restart-all", 1, "all members are killed (SIGKILL)")]
     public async Task The_other_faults_are_over_in_the_end_and_nothing_is_lost(string fault, int seconds, string begins)
     {
         await using var view = await chromium.OpenAsync();

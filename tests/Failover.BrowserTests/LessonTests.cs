@@ -77,10 +77,10 @@ public sealed class LessonTests(Chromium chromium, ComparisonProgram comparison)
         _projector.AssertClean();
     }
 
-    [Theory]
-    [MoreData("kill-leader", "Kill the leader", "right: it was dead")]
-    [MoreData("hang-leader", "Freeze the leader", "wrong: it was alive")]
-    [MoreData("cut-leader", "Cut it off", "wrong: it was alive")]
+    [OptInTheory(OptIn.MoreCases)]
+    [InlineData("kill-leader", "Kill the leader", "right: it was dead")]
+    [InlineData("hang-leader", "Freeze the leader", "wrong: it was alive")]
+    [InlineData("cut-leader", "Cut it off", "wrong: it was alive")]
     public async Task A_surprise_is_named_nowhere_until_the_class_has_decided(string fault, string title, string verdict)
     {
         var status = await _page.Page.EvaluateAsync<int>(

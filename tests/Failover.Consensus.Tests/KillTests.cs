@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using System.Globalization;
 using System.IO.Pipes;
+using Failover.Tests.Shared;
 
 namespace Failover.Consensus.Tests;
 
@@ -37,7 +38,7 @@ public sealed class KillTests
         }
     }
 
-    [Fact(Explicit = true)]
+    [OptInFact(PipeVariable)]
     public async Task Child()
     {
         await using var pipe = new AnonymousPipeClientStream(PipeDirection.Out, Environment.GetEnvironmentVariable(PipeVariable)!);
@@ -55,7 +56,7 @@ public sealed class KillTests
     private static async Task<(string Coordinator, int Last)> RunAndKillAsync(TestCluster cluster, int acknowledged)
     {
         using var pipe = new AnonymousPipeServerStream(PipeDirection.In, HandleInheritability.Inheritable);
-        var start = new ProcessStartInfo(Path.ChangeExtension(typeof(KillTests).Assembly.Location, OperatingSystem.IsWindows() ? "exe" : null), ["-method", $"{typeof(KillTests).FullName}.{nameof(Child)}", "-explicit", "only"])
+        var start = new ProcessStartInfo(Path.ChangeExtension(typeof(KillTests).Assembly.Location, OperatingSystem.IsWindows() ? "exe" : null), ["-method", $"{typeof(KillTests).FullName}.{nameof(Child)}"])
         {
             RedirectStandardOutput = true,
             Environment =

@@ -37,7 +37,7 @@ public sealed partial class PackedFeed : IAsyncLifetime
     {
         // Into a folder of its own: other test projects use the repository's build output at the same time. The rules of the build are checked there.
         // The whole solution makes the same packages, and takes longer.
-        var projects = LongRun.IsWanted ? "Failover.sln" : Path.Combine("src", "Packages.slnf");
+        var projects = OptIn.IsSet(OptIn.MoreCases) ? "Failover.sln" : Path.Combine("src", "Packages.slnf");
         await DotNet.RunAsync(
             Root, "pack", projects, "-c", "Release", "-o", Feed, $"-p:ArtifactsPath={Path.Combine(_directory, "artifacts")}", "-p:RunAnalyzers=false",
             $"-p:PrivateRepositoryUrl={Address}.git");

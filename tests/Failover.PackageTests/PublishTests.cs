@@ -6,12 +6,11 @@ namespace Failover.PackageTests;
 public sealed class PublishTests(PackedFeed packages)
 {
     /// <summary>Natively, or both trimmed and ReadyToRun: to publish is most of the work, and one program shows both.</summary>
-    [Theory]
+    [OptInTheory(OptIn.Packages)]
     [InlineData("PublishAot")]
     [InlineData("PublishTrimmed", "PublishReadyToRun")]
     public async Task A_published_program_reads_every_setting(params string[] forms)
     {
-        LongRun.Require();
         Assert.SkipUnless(HasLinker || !forms.Contains("PublishAot"), "needs clang or gcc, to link what is compiled natively");
         var consumer = packages.CreateConsumer(forms[0]);
         var output = Path.Combine(consumer, "published");

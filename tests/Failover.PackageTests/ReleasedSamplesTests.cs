@@ -6,12 +6,12 @@ namespace Failover.PackageTests;
 /// <summary>Whoever wrote a program for an earlier release keeps it: the samples of that release are such programs.</summary>
 public sealed partial class ReleasedSamplesTests(PackedFeed packages)
 {
-    [Theory]
+    [OptInTheory(OptIn.Packages)]
     [InlineData("8f1816d7789b2b43ecd286801f0bebc4df6acedb")]
     [InlineData("79e273c3ef8732ebad6fbdd8bbd91c65d1a57d20")]
+    [InlineData("f416d8cf269f6973a771e8e2e3b73786d537a563")]
     public async Task The_demo_of_a_release_builds_and_runs_with_the_packages(string commit)
     {
-        LongRun.Require();
         Assert.SkipWhen(OperatingSystem.IsWindows(), "sends signals to processes, as Linux and macOS have them");
         var release = packages.PathOf(commit);
         await ReleasedSources.CheckOutAsync(

@@ -11,7 +11,8 @@ public sealed class MutantTests(ITestOutputHelper output)
     /// <summary>In the short run, of so many bugs one is tried.</summary>
     private const int OneOf = 4;
 
-    public static TheoryData<string> Bugs => [.. Mutations.All.Where((_, number) => MoreCases.AreWanted || number % OneOf == 0)];
+    public static TheoryData<string> Bugs =>
+        [.. Mutations.All.Where((_, number) => OptIn.IsSet(OptIn.MoreCases) || number % OneOf == 0)];
 
     [Theory]
     [MemberData(nameof(Bugs))]

@@ -1,5 +1,6 @@
 using System.Diagnostics;
 using System.Net.Http.Json;
+using Failover.Tests.Shared;
 
 namespace Samples.Tests.Aspire;
 
@@ -14,11 +15,10 @@ public sealed class AppHostTests : IDisposable
     /// <summary>What each member that runs answered last, for the message of a failure.</summary>
     private readonly SortedDictionary<string, string> _answers = [];
 
-    [Fact]
+    [MoreFact]
     public async Task The_next_replica_leads_and_the_dashboard_has_heard_of_all()
     {
         Assert.SkipUnless(OperatingSystem.IsLinux(), "The replicas are found in /proc.");
-        Assert.SkipUnless(Environment.GetEnvironmentVariable("FAILOVER_TEST_PACKAGES") == "1", "Starts some 30 processes: set FAILOVER_TEST_PACKAGES=1.");
         var started = new OrchestratedProcesses(_home.FullName);
         try
         {
