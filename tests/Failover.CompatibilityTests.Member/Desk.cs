@@ -1,23 +1,32 @@
+using System.Text.Json;
 using Failover.Operations;
 using Microsoft.Extensions.Hosting;
 
 namespace Failover.CompatibilityTests.Member;
 
 /// <summary>
-/// Does what standard input asks for, a line at a time, and prints <c>done</c> and the line: <c>lead orders</c>, <c>load 100</c>. The
-/// process ends with its input.
+/// Executes one line of standard input at a time, then prints <c>done</c> and the line: <c>lead orders</c>, <c>load 100</c>, or
+/// <c>execute</c> followed by an operator command as JSON. The process exits at the end of its input.
 /// </summary>
 internal sealed class Desk(IFailoverOperations operations, IFailoverCluster cluster, IHostApplicationLifetime lifetime) : BackgroundService
 {
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(100);
+    private static readonly TimeSpan RejectionPause = TimeSpan.FromSeconds(1);
 
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
         // The console reads synchronously, and would keep the host from stopping.
         while (await Task.Run(Console.In.ReadLine, CancellationToken.None).WaitAsync(stoppingToken) is { } line)
         {
-            var words = line.Split(' ');
-            await (words[0] == "lead" ? LeadAsync(words[1], stoppingToken) : LoadAsync(int.Parse(words[1], null), stoppingToken));
+            await (line.Split(' ', 2) switch
+            {
+                ["lead", var election] => LeadAsync(election, stoppingToken),
+                ["load", var entries] => LoadAsync(int.Parse(entries, null), stoppingToken),
+
+                // As JSON, because the oldest release lacks the types of the newer commands.
+                ["execute", var json] => RepeatUntilDoneAsync(JsonSerializer.Deserialize<OperatorCommand>(json)!, stoppingToken),
+                _ => throw new InvalidOperationException($"Unknown input: {line}"),
+            });
             Console.WriteLine($"done {line}");
         }
 
@@ -61,11 +70,32 @@ internal sealed class Desk(IFailoverOperations operations, IFailoverCluster clus
                 ? new OperatorCommand.PauseElection("stock", DurationMs: 60_000, By())
                 : new OperatorCommand.ResumeElection("stock", By());
 
-            // Asked again under the same key, it takes effect once.
-            while ((await operations.ExecuteAsync(command, stoppingToken)).Outcome is OperatorOutcome.Unavailable or OperatorOutcome.Unknown)
+            await SendAsync(command, stoppingToken);
+        }
+    }
+
+    /// <summary>A command can be rejected at first, for example while the member that it names is still starting.</summary>
+    private async Task RepeatUntilDoneAsync(OperatorCommand command, CancellationToken stoppingToken)
+    {
+        while (await SendAsync(command with { By = By() }, stoppingToken) is { Outcome: not OperatorOutcome.Done } rejection)
+        {
+            Console.WriteLine($"rejected: {rejection.Message}");
+            await Task.Delay(RejectionPause, TimeProvider.System, stoppingToken);
+        }
+    }
+
+    /// <summary>Retries until the outcome is known. The idempotency key makes the command take effect once.</summary>
+    private async Task<OperatorResult> SendAsync(OperatorCommand command, CancellationToken stoppingToken)
+    {
+        while (true)
+        {
+            var result = await operations.ExecuteAsync(command, stoppingToken);
+            if (result.Outcome is not (OperatorOutcome.Unavailable or OperatorOutcome.Unknown))
             {
-                await Task.Delay(Pause, TimeProvider.System, stoppingToken);
+                return result;
             }
+
+            await Task.Delay(Pause, TimeProvider.System, stoppingToken);
         }
     }
 

@@ -1,42 +1,59 @@
 using System.Collections.Concurrent;
 using System.Text.Json;
 using Failover.Audit;
+using Failover.Operations;
 using Failover.Serialization;
 using Failover.Testing;
 
 namespace Failover.CompatibilityTests;
 
-/// <summary>Three member processes, each of which may run another release, and each with a data directory of its own.</summary>
+/// <summary>Member processes that can each run a different release: the initial voters n1 to n3, and others that join.</summary>
 internal sealed class MixedCluster : IAsyncDisposable
 {
     // Reached only by a hang.
     private static readonly TimeSpan Patience = TimeSpan.FromMinutes(5);
 
     private readonly string _directory = Directory.CreateTempSubdirectory("failover-releases-").FullName;
-    private readonly Dictionary<string, ReservedPort> _ports = new() { ["n1"] = new(), ["n2"] = new(), ["n3"] = new() };
+    private readonly Dictionary<string, ReservedPort> _ports = InitialVoters.ToDictionary(name => name, _ => new ReservedPort());
     private readonly ConcurrentDictionary<string, MemberProcess> _processes = [];
     private readonly ConcurrentQueue<(string Member, string Line)> _output = [];
 
     /// <summary>A release refuses a setting that only later ones know.</summary>
     static MixedCluster() => Environment.SetEnvironmentVariable("Failover__WarmUp", null);
 
-    public IEnumerable<string> Members => _ports.Keys;
+    public static IReadOnlyList<string> InitialVoters { get; } = ["n1", "n2", "n3"];
 
     /// <summary>When which process said that it may act.</summary>
     public IEnumerable<HeldTime> HeldTimes => _output
         .Where(output => output.Line.StartsWith("held ", StringComparison.Ordinal))
         .Select(output => HeldTime.Parse(output.Member, output.Line));
 
-    public void Start(string member, string program) => _processes[member] = MemberProcess.Start(
-        member,
-        program,
-        [
-            $"--Failover:Member={member}",
-            $"--Failover:DataDirectory={Path.Combine(_directory, member)}",
-            $"--AuditFile={AuditFile(member)}",
-            .. _ports.Select(port => $"--Failover:Members:{port.Key}=127.0.0.1:{port.Value.Number}"),
-        ],
-        line => _output.Enqueue((member, line)));
+    /// <summary>Starts or restarts a member. Any name other than those of the initial voters joins as a non-voting member.</summary>
+    public void Start(string member, string program)
+    {
+        if (!_ports.ContainsKey(member))
+        {
+            _ports[member] = new ReservedPort();
+        }
+
+        IEnumerable<string> membership = InitialVoters.Contains(member)
+            ? InitialVoters.Select(voter => $"--Failover:Members:{voter}={AddressOf(voter)}")
+            : InitialVoters.Select((voter, index) => $"--Failover:Join:{index}={AddressOf(voter)}")
+                .Append($"--Failover:ListenAddress={AddressOf(member)}");
+        _processes[member] = MemberProcess.Start(
+            member,
+            program,
+            [
+                $"--Failover:Member={member}",
+                $"--Failover:DataDirectory={Path.Combine(_directory, member)}",
+                $"--AuditFile={AuditFile(member)}",
+                .. membership,
+            ],
+            line => _output.Enqueue((member, line)));
+    }
+
+    /// <summary>Sends an operator command through a member, and waits until it has succeeded.</summary>
+    public Task ExecuteAsync(string member, OperatorCommand command) => AskAsync(member, $"execute {JsonSerializer.Serialize(command)}");
 
     /// <summary>Lets a member do something, and waits until it is done.</summary>
     public async Task AskAsync(string member, string line)
@@ -72,14 +89,14 @@ internal sealed class MixedCluster : IAsyncDisposable
         () => _output.Any(output => output.Member == member && output.Line.Contains(text, StringComparison.Ordinal)),
         $"{member} has not said '{text}'");
 
-    /// <summary>The audit trail as each member wrote it down, once all have written the same last record.</summary>
+    /// <summary>The audit trail as each running member wrote it, once all have written the same last record.</summary>
     public async Task<IReadOnlyDictionary<string, IReadOnlyList<AuditRecord>>> ReadAuditAsync()
     {
         Dictionary<string, IReadOnlyList<AuditRecord>> trails = [];
         await WaitAsync(
             () =>
             {
-                trails = Members.ToDictionary(member => member, member => (IReadOnlyList<AuditRecord>)[.. ReadAudit(AuditFile(member))]);
+                trails = _processes.Keys.ToDictionary(member => member, IReadOnlyList<AuditRecord> (member) => ReadAudit(AuditFile(member)));
                 return trails.Values.Select(trail => trail[^1].Number).Distinct().Count() == 1;
             },
             "the audit trails do not end at the same record");
@@ -105,6 +122,8 @@ internal sealed class MixedCluster : IAsyncDisposable
         '\n',
         _output.Where(output => !output.Line.StartsWith("held ", StringComparison.Ordinal)).TakeLast(100).Select(output => $"{output.Member}: {output.Line}"));
 
+    private string AddressOf(string member) => $"127.0.0.1:{_ports[member].Number}";
+
     private string AuditFile(string member) => Path.Combine(_directory, $"{member}.jsonl");
 
     private int CountDone(string member, string line) => _output.Count(output => output.Member == member && output.Line == $"done {line}");
@@ -119,7 +138,7 @@ internal sealed class MixedCluster : IAsyncDisposable
         }
     }
 
-    private static IEnumerable<AuditRecord> ReadAudit(string path)
+    private static AuditRecord[] ReadAudit(string path)
     {
         using var file = new StreamReader(new FileStream(path, FileMode.Open, FileAccess.Read, FileShare.ReadWrite));
         var lines = file.ReadToEnd().Split('\n');

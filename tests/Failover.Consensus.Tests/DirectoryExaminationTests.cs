@@ -43,6 +43,23 @@ public sealed class DirectoryExaminationTests : IAsyncDisposable
         Assert.Equal(before, Digest(_root));
     }
 
+    [Fact]
+    public async Task A_format_2_directory_of_a_release_is_read_whole_and_not_changed()
+    {
+        _root = await StoredFormatTests.ExtractAsync("f416d8c");
+        var stored = JsonNode.Parse(await File.ReadAllTextAsync(Path.Combine(_root, "status.json"), Token))!;
+        var before = Digest(_root);
+
+        var found = await ExamineAsync(First);
+
+        Assert.Equal((DirectoryCondition.Usable, "shop", "n1", 2, 2L), (found.Condition, found.Cluster, found.Member, found.Format, found.List));
+        Assert.Equal(["n1", "n2", "n4"], found.Voters);
+        Assert.Equal(
+            stored["elections"]!.AsArray().Select(election => $"{election!["name"]} {election["term"]}"),
+            found.Elections!.Select(election => $"{election.Name} {election.Term}"));
+        Assert.Equal(before, Digest(_root));
+    }
+
     [Theory]
     [InlineData("member", Damage.Halved)]
     [InlineData("progress", Damage.Deleted)]
