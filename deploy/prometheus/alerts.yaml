@@ -1,4 +1,4 @@
-# Alerting rules for Prometheus: rule_files: [alerts.yaml]. What to do for each is in docs/guides/alerts.md.
+# Alerting rules for Prometheus: rule_files: [alerts.yaml]. What to do for each is in docs/operations/monitoring.md.
 # Applications may have elections of one name: they are told apart by the labels cluster, namespace and job of their targets.
 groups:
   - name: failover

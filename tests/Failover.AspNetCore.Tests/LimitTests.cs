@@ -3,7 +3,7 @@ using Failover.AspNetCore.Tests.Support;
 
 namespace Failover.AspNetCore.Tests;
 
-/// <summary>What one caller may ask of a member in a minute (decision 37).</summary>
+/// <summary>What one caller may ask of a member in a minute (docs/operations/security.md).</summary>
 public sealed class LimitTests
 {
     [Fact]

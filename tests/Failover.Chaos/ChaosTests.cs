@@ -7,7 +7,7 @@ using Failover.Diagnostics;
 namespace Failover.Chaos;
 
 /// <summary>
-/// The invariants (docs/internals/safety-rules.md) on real processes under real faults, for as long as <c>FAILOVER_CHAOS_MINUTES</c> says.
+/// The invariants (docs/design/leases.md) on real processes under real faults, for as long as <c>FAILOVER_CHAOS_MINUTES</c> says.
 /// </summary>
 public sealed class ChaosTests(ITestOutputHelper output)
 {

@@ -132,7 +132,7 @@ public sealed class UpdateTests
         cluster.Start("n1", released);
         cluster.Start("n2", Today);
         await cluster.WaitForLogAsync("n1", "protocol version");
-        await cluster.WaitForLogAsync("n2", "docs/guides/update.md");
+        await cluster.WaitForLogAsync("n2", "docs/operations/upgrading.md");
     }
 
     /// <summary>n2 crashes; the others stop gracefully.</summary>

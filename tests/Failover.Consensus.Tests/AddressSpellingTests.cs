@@ -6,7 +6,7 @@ using Microsoft.Extensions.Logging.Abstractions;
 
 namespace Failover.Consensus.Tests;
 
-/// <summary>Members know each other by name. How a host writes the others' addresses is its own business (decision 26).</summary>
+/// <summary>Members know each other by name. How a host writes the others' addresses is its own business (docs/design/raft.md).</summary>
 public sealed class AddressSpellingTests
 {
     private static readonly string[] Names = ["n1", "n2", "n3"];

@@ -4,7 +4,7 @@ public sealed class ChurnTests
 {
     private static CancellationToken Token => TestContext.Current.CancellationToken;
 
-    /// <summary>The invariants "agreement" and "nothing lost" (docs/internals/safety-rules.md), while members come and go.</summary>
+    /// <summary>The invariants "agreement" and "nothing lost" (docs/design/leases.md), while members come and go.</summary>
     [Theory]
     [InlineData(1)]
     [InlineData(2)]

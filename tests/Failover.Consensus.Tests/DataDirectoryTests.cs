@@ -71,7 +71,7 @@ public sealed class DataDirectoryTests
 
         Assert.Contains(Path.Combine(settings.DataDirectory, file.Split('/')[0]), error.FilePath, StringComparison.Ordinal);
         Assert.Contains(error.FilePath, error.Message, StringComparison.Ordinal);
-        Assert.Contains("the-way-back", error.Message, StringComparison.Ordinal);
+        Assert.Contains("replace-a-lost-data-directory", error.Message, StringComparison.Ordinal);
     }
 
     /// <summary>Nothing waits for the copy that earlier releases read, so a power cut may leave anything of it.</summary>
@@ -165,7 +165,7 @@ public sealed class DataDirectoryTests
 
         var error = await Assert.ThrowsAsync<DataDirectoryException>(() => OpenAsync(settings));
 
-        Assert.Contains("the-way-back", error.Message, StringComparison.Ordinal);
+        Assert.Contains("replace-a-lost-data-directory", error.Message, StringComparison.Ordinal);
     }
 
     private static async Task<OpenLog> OpenAsync(ConsensusSettings settings, ListMachine? machine = null)

@@ -126,7 +126,7 @@ public sealed class FailoverTests
         Assert.Equal("m2", (await cluster.CoordinatorAsync()).Name);
     }
 
-    /// <summary>One that leads as well resigns for the sake of that (decision 5). It must not be elected again each time.</summary>
+    /// <summary>One that leads as well resigns for the sake of that (docs/design/raft.md). It must not be elected again each time.</summary>
     [Fact]
     public async Task Who_resigns_lets_another_be_elected()
     {

@@ -2,7 +2,7 @@ using Failover.Sessions;
 
 namespace Failover.Consensus.Tests;
 
-/// <summary>Rule 10: committed means on a majority, and an answer to a part of the log counts for that part only (decision 25).</summary>
+/// <summary>Rule 10: committed means on a majority, and an answer to a part of the log counts for that part only (docs/design/raft.md).</summary>
 public sealed class FollowersTests
 {
     [Fact]

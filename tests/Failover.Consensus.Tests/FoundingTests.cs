@@ -5,7 +5,7 @@ using Failover.Transport;
 
 namespace Failover.Consensus.Tests;
 
-/// <summary>From one member to several (decision 27): the cluster goes on with the history of the member that was alone, or begins without any.</summary>
+/// <summary>From one member to several (docs/design/membership.md): the cluster goes on with the history of the member that was alone, or begins without any.</summary>
 public sealed class FoundingTests : IDisposable
 {
     private static readonly string[] Names = ["n1", "n2", "n3"];

@@ -2,7 +2,7 @@ using Microsoft.Extensions.Time.Testing;
 
 namespace Failover.Consensus.Tests;
 
-/// <summary>Decision 22. Heartbeats are 75 ms apart, and 400 ms are too long.</summary>
+/// <summary>See docs/design/raft.md. Heartbeats are 75 ms apart, and 400 ms are too long.</summary>
 public sealed class HangWatchTests
 {
     private readonly FakeTimeProvider _time = new();

@@ -44,7 +44,7 @@ public sealed class HeartbeatTests
         Assert.False(await coordinator.Log.ConfirmLeadershipAsync(raftTerm, isUrgent, Token));
     }
 
-    /// <summary>The entry may say that others vote by now, who have elected another coordinator (decision 49).</summary>
+    /// <summary>The entry may say that others vote by now, who have elected another coordinator (docs/design/membership.md).</summary>
     [Fact]
     public async Task Rule2_a_member_that_has_not_applied_what_others_know_to_be_committed_proves_nothing()
     {
@@ -84,7 +84,7 @@ public sealed class HeartbeatTests
     }
 
     /// <summary>
-    /// What it has inherited may say that others vote by now (decision 49). A member whose disk hangs answers heartbeats, and stores nothing.
+    /// What it has inherited may say that others vote by now (docs/design/membership.md). A member whose disk hangs answers heartbeats, and stores nothing.
     /// </summary>
     [Fact]
     public async Task Rule2_a_member_that_was_elected_proves_nothing_before_it_has_applied_an_entry_of_its_own()
@@ -128,7 +128,7 @@ public sealed class HeartbeatTests
         }
     }
 
-    /// <summary>Decision 22. A driver that is busy, but gets on, does not hang.</summary>
+    /// <summary>See docs/design/raft.md. A driver that is busy, but gets on, does not hang.</summary>
     [Fact]
     public async Task A_coordinator_whose_driver_hangs_is_replaced_and_takes_part_all_the_same()
     {

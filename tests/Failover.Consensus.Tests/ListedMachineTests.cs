@@ -7,7 +7,7 @@ using Failover.Serialization;
 
 namespace Failover.Consensus.Tests;
 
-/// <summary>Decision 49: what follows the end of a list of members in its log counts for nothing.</summary>
+/// <summary>See docs/design/membership.md: what follows the end of a list of members in its log counts for nothing.</summary>
 public sealed class ListedMachineTests
 {
     private readonly ClusterStateMachine _machine = new((_, _) => { }, _ => { });

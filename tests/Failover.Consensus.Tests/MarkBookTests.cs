@@ -303,7 +303,7 @@ public sealed class MarkBookTests : IDisposable
         var refusal = Assert.IsType<DataDirectoryException>(error);
         Assert.Contains(Settings.DataDirectory, refusal.Message, StringComparison.Ordinal);
         Assert.Contains($"member '{member}' remembers more of it", refusal.Message, StringComparison.Ordinal);
-        Assert.Contains("the-way-back", refusal.Message, StringComparison.Ordinal);
+        Assert.Contains("replace-a-lost-data-directory", refusal.Message, StringComparison.Ordinal);
     }
 
     /// <summary>One life of the member, as far as its data directory goes.</summary>

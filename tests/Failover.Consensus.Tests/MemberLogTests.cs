@@ -25,7 +25,7 @@ public sealed class MemberLogTests : IDisposable
     }
 
     /// <summary>
-    /// Decision 49, rule 3. The next list may have a coordinator already, while the log in which this member coordinates is about to close.
+    /// See docs/design/membership.md, rule 3. The next list may have a coordinator already, while the log in which this member coordinates is about to close.
     /// </summary>
     [Fact]
     public async Task Once_its_list_has_ended_a_coordinator_confirms_no_renewal_and_decides_nothing()

@@ -4,7 +4,7 @@ using System.Text.RegularExpressions;
 
 namespace Failover.Core.Tests;
 
-/// <summary>The page on the safety rules (docs/internals/safety-rules.md), and the code that refers to it, fit each other.</summary>
+/// <summary>The page on the safety rules (docs/design/leases.md), and the code that refers to it, fit each other.</summary>
 public sealed partial class SafetyRulesTests
 {
     private static readonly string Repository = typeof(SafetyRulesTests).Assembly

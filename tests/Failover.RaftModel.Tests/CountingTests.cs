@@ -4,7 +4,7 @@ using Failover.RaftModel.Tests.Clusters;
 
 namespace Failover.RaftModel.Tests;
 
-/// <summary>Rule 10: committed means on a majority, and an answer to a part of the log counts for that part only (decision 25).</summary>
+/// <summary>Rule 10: committed means on a majority, and an answer to a part of the log counts for that part only (docs/design/raft.md).</summary>
 public sealed class CountingTests
 {
     private const string Late = "b";

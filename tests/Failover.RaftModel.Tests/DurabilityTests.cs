@@ -138,7 +138,7 @@ public sealed class DurabilityTests
         await cluster.MissElectionsAsync(worse, 10);
         var raftTerm = cluster.PromiseOf(worse).RaftTerm;
 
-        // The third stays away. Neither of the two promises the other its vote (decision 7).
+        // The third stays away. Neither of the two promises the other its vote (docs/design/raft.md).
         await cluster.StartAsync(worse);
         await cluster.StartAsync(better);
         var elected = await cluster.LeaderAsync(worse, better);

@@ -7,7 +7,7 @@ using Failover.Tests.Shared;
 namespace Failover.Simulation;
 
 /// <summary>
-/// The invariants (docs/internals/safety-rules.md), over as many seeds as <c>FAILOVER_SIM_SEEDS</c> says (200 by default), from
+/// The invariants (docs/design/leases.md), over as many seeds as <c>FAILOVER_SIM_SEEDS</c> says (200 by default), from
 /// <c>FAILOVER_SIM_FROM</c> (1 by default).
 /// </summary>
 public sealed class SimulationTests(ITestOutputHelper output)
@@ -127,7 +127,7 @@ public sealed class SimulationTests(ITestOutputHelper output)
         Assert.True(seeds < 200 || missed.Length == 0, $"{seeds} seeds never reached: {string.Join("; ", missed)}");
     }
 
-    /// <summary>What campaigns have found once (decision 15).</summary>
+    /// <summary>What campaigns have found once (docs/design/coordinator.md).</summary>
     [Theory]
     [InlineData(44_765)]
     [InlineData(52_641)]
@@ -156,7 +156,7 @@ public sealed class SimulationTests(ITestOutputHelper output)
         Assert.Fail("No seed found it.");
     }
 
-    /// <summary>Decision 49. Every twentieth seed changes who votes, and little else goes wrong there; the first one here has found the bug.</summary>
+    /// <summary>See docs/design/membership.md. Every twentieth seed changes who votes, and little else goes wrong there; the first one here has found the bug.</summary>
     [Theory]
     [InlineData(nameof(ListBug.EntriesAfterTheEndCount), 55)]
     [MoreData(nameof(ListBug.BeginsWithItsOwnState), 1_815)]
@@ -172,7 +172,7 @@ public sealed class SimulationTests(ITestOutputHelper output)
         output.WriteLine($"Seed {campaign.Failure!.Value.Scenario.Seed}: {campaign.Failure.Value.Violation.Message.Split('\n')[0]}");
     }
 
-    /// <summary>Decision 49, a lost majority: the member that goes on alone has a history of its own.</summary>
+    /// <summary>See docs/design/membership.md, a lost majority: the member that goes on alone has a history of its own.</summary>
     [Fact]
     public void A_member_that_goes_on_alone_leads_and_never_meets_the_history_before()
     {

@@ -4,7 +4,7 @@ using Microsoft.Extensions.Logging;
 
 namespace Failover.Tests;
 
-/// <summary>Decision 19, with election timeouts that are long enough to be out of play.</summary>
+/// <summary>See docs/design/raft.md, with election timeouts that are long enough to be out of play.</summary>
 public sealed class EarlyElectionTests
 {
     private const string Election = "work";

@@ -2,7 +2,7 @@ using Failover.Testing;
 
 namespace Failover.Tests;
 
-/// <summary>Members in different regions, with default settings: as far apart as docs/reference/settings.md says.</summary>
+/// <summary>Members in different regions, with default settings: as far apart as docs/reference/configuration.md says.</summary>
 public sealed class FarApartTests
 {
     private const string Election = "work";

@@ -5,7 +5,7 @@ using Microsoft.Extensions.Logging;
 
 namespace Failover.Tests;
 
-/// <summary>Decision 22: a coordinator whose threads all live, but for the one that decides.</summary>
+/// <summary>See docs/design/raft.md: a coordinator whose threads all live, but for the one that decides.</summary>
 public sealed class HungDriverTests
 {
     private const string Election = "work";
@@ -27,7 +27,7 @@ public sealed class HungDriverTests
         var leader = await cluster.WaitForLeaderAsync(Election);
         var leadership = leader.Election(Election).Leadership!;
 
-        // A coordinator that leads yields (decision 5).
+        // A coordinator that leads yields (docs/design/raft.md).
         await cluster.AllKnowCoordinatorAsync(name => name != leader.Name);
         var coordinator = leader.Coordinator!;
         using var block = new MetricsBlock(cluster[coordinator]);

@@ -42,7 +42,7 @@ public sealed class RaftStreamTests
         await cluster.Log.WaitForAsync(3011, "another cluster");
     }
 
-    /// <summary>Decision 49: it neither votes for the other nor vouches for it.</summary>
+    /// <summary>See docs/design/membership.md: it neither votes for the other nor vouches for it.</summary>
     [Theory]
     [InlineData(1, 2)]
     [InlineData(2, 1)]
@@ -71,8 +71,8 @@ public sealed class RaftStreamTests
 
         var refused = await Assert.ThrowsAsync<IOException>(() => a.DialRaftAsync("b", Cancellation).SoonAsync());
         Assert.Contains("protocol version 1, this process version 2", refused.Message, StringComparison.Ordinal);
-        Assert.Contains("docs/guides/update.md", refused.Message, StringComparison.Ordinal);
-        await cluster.Log.WaitForAsync(3011, "docs/guides/update.md");
+        Assert.Contains("docs/operations/upgrading.md", refused.Message, StringComparison.Ordinal);
+        await cluster.Log.WaitForAsync(3011, "docs/operations/upgrading.md");
 
         // What it is answered names the protocol for the other side, too.
         var answered = await Assert.ThrowsAsync<IOException>(() => old.DialSessionAsync("a", Cancellation).SoonAsync());

@@ -16,7 +16,7 @@ public sealed class SampleTests
         await sample.LineAsync("leading in term 1");
     }
 
-    /// <summary>As docs/start.md has it: first alone, then with two others, then one is killed.</summary>
+    /// <summary>As docs/getting-started.md has it: first alone, then with two others, then one is killed.</summary>
     [Fact]
     public async Task Minimal_becomes_one_of_three_whose_terms_go_on()
     {

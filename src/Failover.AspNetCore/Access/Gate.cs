@@ -15,7 +15,7 @@ namespace Failover.AspNetCore.Access;
 /// <param name="elections">The names of the elections that there are now.</param>
 internal sealed class Gate(FailoverHttpOptions options, Func<IEnumerable<string>> elections)
 {
-    private const string Guide = "see docs/guides/operators-http.md";
+    private const string Guide = "see docs/operations/authentication.md";
 
     private readonly PolicyDivider _divider = new();
 

@@ -14,7 +14,7 @@ internal sealed class StepDownPolicy(CoordinatorSettings settings)
 {
     /// <summary>
     /// For this many times as long as a coordinator was missed, elections may still be slow: members that elected in vain are more patient
-    /// for a while (decision 9), and so is the election that stepping down begins.
+    /// for a while (docs/design/raft.md), and so is the election that stepping down begins.
     /// </summary>
     private const int CalmPerMissed = 40;
 
@@ -69,7 +69,7 @@ internal sealed class StepDownPolicy(CoordinatorSettings settings)
         context.Output(new CoordinatorOutput.StepDown(context.RaftTerm));
     }
 
-    /// <summary>Members that lead nothing stand for election first (decision 19).</summary>
+    /// <summary>Members that lead nothing stand for election first (docs/design/raft.md).</summary>
     private static bool CouldCoordinate(Link link, CandidateFacts candidates) =>
         !link.Session.IsJoined && candidates.LeadershipsOf(link.Id.Member) == 0 && candidates.FindUnheard(link.Id) is null;
 

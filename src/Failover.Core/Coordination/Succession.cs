@@ -2,7 +2,7 @@ using Failover.Elections;
 
 namespace Failover.Coordination;
 
-/// <summary>In which order members stand for election when a coordinator is known to coordinate no more (decision 19).</summary>
+/// <summary>In which order members stand for election when a coordinator is known to coordinate no more (docs/design/raft.md).</summary>
 internal static class Succession
 {
     /// <summary>

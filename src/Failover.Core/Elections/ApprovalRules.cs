@@ -59,7 +59,7 @@ internal static class ApprovalRules
     }
 
     /// <summary>
-    /// A length of time in its largest unit that fits. Stands in recorded texts: it changes only as a format does (decision 38).
+    /// A length of time in its largest unit that fits. Stands in recorded texts: it changes only as a format does (docs/design/storage.md).
     /// </summary>
     public static string Describe(TimeSpan time) => time switch
     {

@@ -124,7 +124,7 @@ internal static class DecisionRules
         return null;
     }
 
-    /// <summary>Where an election is now, for those who come late. Stands in recorded texts, too (decision 38).</summary>
+    /// <summary>Where an election is now, for those who come late. Stands in recorded texts, too (docs/design/storage.md).</summary>
     public static string Describe(ElectionState election) => election.Leader is { } leader
         ? $"{leader.Member} leads in term {election.Term}"
         : election.Request is { } request

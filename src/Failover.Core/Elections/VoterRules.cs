@@ -9,7 +9,7 @@ internal static class VoterRules
     private const long RecoveryLeap = 1_000_000;
 
     /// <summary>
-    /// Ends the present list. Whoever applies this leaves the Raft group of that list, so nothing that follows it there counts (decision 49).
+    /// Ends the present list. Whoever applies this leaves the Raft group of that list, so nothing that follows it there counts (docs/design/membership.md).
     /// </summary>
     public static string? Change(Transition transition, Command.ChangeVoters command)
     {

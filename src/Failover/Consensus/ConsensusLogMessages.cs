@@ -79,7 +79,7 @@ internal static partial class ConsensusLogMessages
 
     [LoggerMessage(4013, LogLevel.Error,
         "Member {Member} sent Raft term {PeerRaftTerm}, implausibly far beyond {RaftTerm}; its messages are refused. Stop it, " +
-        "look for the cause, and give it a new data directory as docs/guides/data-directory.md#the-way-back describes")]
+        "look for the cause, and give it a new data directory as docs/operations/disaster-recovery.md#replace-a-lost-data-directory describes")]
     public static partial void RaftTermRefused(this ILogger logger, string member, long peerRaftTerm, long raftTerm);
 
     [LoggerMessage(4020, LogLevel.Warning,

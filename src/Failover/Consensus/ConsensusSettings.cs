@@ -28,7 +28,7 @@ internal sealed record ConsensusSettings
 
     /// <summary>
     /// For how long the driver of a coordinator may be busy with one thing before another member is to coordinate: the options see to it
-    /// that a lease has room for that, and for two longer election timeouts after it (decision 22).
+    /// that a lease has room for that, and for two longer election timeouts after it (docs/design/raft.md).
     /// </summary>
     public TimeSpan HungDriverTimeout => 2 * Timing.UpperElectionTimeout;
 

@@ -1,6 +1,6 @@
 namespace Failover.Consensus;
 
-/// <summary>Notices that something is blocked for too long: the driver by one input, or the disk by one write (decision 22). Not thread-safe.</summary>
+/// <summary>Notices that something is blocked for too long: the driver by one input, or the disk by one write (docs/design/raft.md). Not thread-safe.</summary>
 /// <param name="busySince">When it began with what it is busy with; null while it is idle.</param>
 /// <param name="limit">How long is too long.</param>
 /// <param name="interval">How often this is asked.</param>

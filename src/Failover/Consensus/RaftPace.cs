@@ -1,7 +1,7 @@
 namespace Failover.Consensus;
 
 /// <summary>
-/// How patient this member is (decision 9). Election timeouts that suit a cluster at rest never elect a coordinator, or depose each within
+/// How patient this member is (docs/design/raft.md). Election timeouts that suit a cluster at rest never elect a coordinator, or depose each within
 /// moments, while processors or disks are too busy for quick answers. So when elections fail, or follow each other, although the others are
 /// there, all timeouts double; and they halve again, step by step, while one coordinator stays.
 /// </summary>

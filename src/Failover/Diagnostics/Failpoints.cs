@@ -2,7 +2,7 @@ namespace Failover.Diagnostics;
 
 /// <summary>
 /// Steps at which the chaos tests let a real member die or stall. Only a startup hook of the process can set anything here; in every
-/// other process a step costs the comparison of a reference with null. See <c>docs/decisions/0013-failpoints.md</c>.
+/// other process a step costs the comparison of a reference with null. See <c>docs/design/verification.md</c>.
 /// </summary>
 internal static class Failpoints
 {

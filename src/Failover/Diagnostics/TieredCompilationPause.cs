@@ -5,7 +5,7 @@ using System.Runtime.CompilerServices;
 namespace Failover.Diagnostics;
 
 /// <summary>
-/// Keeps .NET from optimising methods in the background while a failover needs the processors (decision 54). There is no API for that, but
+/// Keeps .NET from optimising methods in the background while a failover needs the processors (docs/design/warm-up.md). There is no API for that, but
 /// the runtime pauses for 100 ms whenever a method is called for the first time: so this keeps some empty methods that were never called.
 /// </summary>
 /// <remarks>Does nothing until it is prepared. Safe to use from any thread.</remarks>

@@ -83,7 +83,7 @@ internal sealed class HostStart
 
     /// <summary>
     /// Refuses a wait for the cluster that keeps the host from starting. Such a wait is recognised by its token, which only hosted
-    /// services have that are starting now; any other wait is logged after a while, because it may never end (decision 31).
+    /// services have that are starting now; any other wait is logged after a while, because it may never end (docs/guides/leader-services.md).
     /// </summary>
     /// <param name="what">What is waited for.</param>
     /// <param name="cancellationToken">What would end the wait.</param>

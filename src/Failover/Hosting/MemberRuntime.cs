@@ -126,7 +126,7 @@ internal sealed class MemberRuntime : IMemberRuntime
     {
         try
         {
-            // The others hear of it, and elect at once (decision 19).
+            // The others hear of it, and elect at once (docs/design/raft.md).
             await _log.ResignAsync(CancellationToken.None);
             await Driver.SettleAsync();
         }

@@ -2,7 +2,7 @@ namespace Failover.Transport;
 
 /// <summary>
 /// The newest marks of all members. Every handshake tells each side what the other remembers of it, so that a member learns when its data
-/// directory is older than what it promised (docs/decisions/0016-marks.md). Safe to use from any thread; never throws.
+/// directory is older than what it promised (docs/design/storage.md). Safe to use from any thread; never throws.
 /// </summary>
 internal interface IMarkBook
 {

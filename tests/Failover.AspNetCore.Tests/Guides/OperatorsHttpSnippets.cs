@@ -17,7 +17,7 @@ using Microsoft.Extensions.Hosting;
 
 namespace Failover.AspNetCore.Tests.Guides;
 
-/// <summary>The examples of <c>docs/guides/operators-http.md</c>, between the marks. A test compares them with the page.</summary>
+/// <summary>The examples of <c>docs/operations/authentication.md</c>, between the marks. A test compares them with the page.</summary>
 internal static class OperatorsHttpSnippets
 {
     public static void Begin(WebApplicationBuilder builder)

@@ -194,7 +194,7 @@ internal sealed class DirectoryNemesis : INemesis
         return backup;
     }
 
-    /// <summary>The way back, as docs/decisions/0006-data-directory.md has it.</summary>
+    /// <summary>The way back, as docs/operations/disaster-recovery.md describes it.</summary>
     private static async Task GoTheWayBackAsync(Arena arena, Injection injection, string member)
     {
         var directory = arena.Cluster.DataDirectory(member);

@@ -3,7 +3,7 @@ using static Failover.Core.Tests.Support.StateBuilder;
 
 namespace Failover.Core.Tests.Coordination;
 
-/// <summary>Thousands of elections are seen to in small steps, and come to the same end as in one (decision 53).</summary>
+/// <summary>Thousands of elections are seen to in small steps, and come to the same end as in one (docs/design/coordinator.md).</summary>
 public sealed class ManyElectionsTests
 {
     private const int Count = 2_400;

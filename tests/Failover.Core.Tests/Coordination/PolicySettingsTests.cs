@@ -4,7 +4,7 @@ using static Failover.Core.Tests.Support.StateBuilder;
 
 namespace Failover.Core.Tests.Coordination;
 
-/// <summary>A policy follows the members' settings, once all of them say the same, unless an operator has set it (decision 43).</summary>
+/// <summary>A policy follows the members' settings, once all of them say the same, unless an operator has set it (docs/design/coordinator.md).</summary>
 public sealed class PolicySettingsTests
 {
     private readonly CoordinatorHarness _coordinator = CoordinatorHarness.Settled(StateBuilder.ThreeCandidates().Lead("a"));

@@ -55,7 +55,7 @@ public sealed class RequestTimeoutTests
         Assert.Equal(Id("b"), coordinator.Log.Election.Leader);
     }
 
-    /// <summary>Decision 15.</summary>
+    /// <summary>See docs/design/coordinator.md.</summary>
     [Fact]
     public void The_time_of_a_request_does_not_begin_with_a_policy_that_is_only_proposed()
     {

@@ -2,7 +2,7 @@ using static Failover.Core.Tests.Support.StateBuilder;
 
 namespace Failover.Core.Tests.Coordination;
 
-/// <summary>Decision 5: a coordinator that also leads gives up coordinating, while Raft's rounds are quick.</summary>
+/// <summary>See docs/design/raft.md: a coordinator that also leads gives up coordinating, while Raft's rounds are quick.</summary>
 public sealed class StepDownTests
 {
     [Fact]

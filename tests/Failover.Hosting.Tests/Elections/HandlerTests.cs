@@ -2,7 +2,7 @@ using System.Diagnostics.Metrics;
 
 namespace Failover.Hosting.Tests.Elections;
 
-/// <summary>The invariant "events" (docs/internals/safety-rules.md): each member's handlers see every change of term, in order.</summary>
+/// <summary>The invariant "events" (docs/design/leases.md): each member's handlers see every change of term, in order.</summary>
 public sealed class HandlerTests
 {
     [Fact]

@@ -2,7 +2,7 @@ using Microsoft.Extensions.Logging;
 
 namespace Failover.Hosting.Tests.Starting;
 
-/// <summary>What is asked of an election while the host starts, before this member can join (decision 31).</summary>
+/// <summary>What is asked of an election while the host starts, before this member can join (docs/guides/leader-services.md).</summary>
 public sealed class HostStartTests : IDisposable
 {
     private readonly CancellationTokenSource _start = new();

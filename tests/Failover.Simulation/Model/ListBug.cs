@@ -1,6 +1,6 @@
 namespace Failover.Simulation.Model;
 
-/// <summary>What the simulation must find where one of the rules of changing lists is left out (decision 49).</summary>
+/// <summary>What the simulation must find where one of the rules of changing lists is left out (docs/design/membership.md).</summary>
 internal enum ListBug
 {
     None,

@@ -5,7 +5,7 @@ using Failover.Simulation.Model;
 namespace Failover.Simulation.Runs;
 
 /// <summary>
-/// All members but one are lost, and an operator lets that one go on alone (docs/guides/nobody-leads.md). Later one of the others turns up
+/// All members but one are lost, and an operator lets that one go on alone (docs/operations/disaster-recovery.md). Later one of the others turns up
 /// again, with what it has of the history before.
 /// </summary>
 internal static class RecoveryRun

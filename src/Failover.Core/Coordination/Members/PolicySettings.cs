@@ -2,7 +2,7 @@ using Failover.Elections;
 
 namespace Failover.Coordination.Members;
 
-/// <summary>Lets the policy of an election follow the members' settings, once every member has announced the same (decision 43).</summary>
+/// <summary>Lets the policy of an election follow the members' settings, once every member has announced the same (docs/design/coordinator.md).</summary>
 internal sealed class PolicySettings(TermContext context, MemberReports reports)
 {
     /// <summary>Whether all that was announced is in the log, and no policy has to follow it. Elections are many, and this is rare.</summary>

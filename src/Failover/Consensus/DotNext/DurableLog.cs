@@ -84,7 +84,7 @@ internal sealed class DurableLog : WriteAheadLog, IPersistentState
 
     /// <summary>
     /// This member was elected, and sends nothing in its new Raft term before this returns. From now on it commits what a majority has
-    /// (decision 25). Must not block or throw.
+    /// (docs/design/raft.md). Must not block or throw.
     /// </summary>
     public void BeginLeading(Followers followers) => _followers = followers;
 

@@ -8,7 +8,7 @@ namespace Failover.Consensus;
 /// as durable, <see cref="KeepAsync"/> has them on disk, with one flush for all that changed (rule 10).
 /// </summary>
 /// <remarks>
-/// Copies for earlier releases, and the mark by which others know this directory (decision 16), are written later, and nothing waits for
+/// Copies for earlier releases, and the mark by which others know this directory (docs/design/storage.md), are written later, and nothing waits for
 /// them. What a crash leaves half copied is completed at the next start. Thread-safe; the usual case, nothing changed, costs a comparison.
 /// </remarks>
 internal sealed class Promises : IAsyncDisposable

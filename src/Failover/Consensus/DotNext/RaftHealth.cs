@@ -6,7 +6,7 @@ namespace Failover.Consensus;
 
 /// <summary>
 /// Watches what DotNext does not report: that its node or its log has stopped for good, and that elections fail, or follow each other, because
-/// everything is slow (decision 9).
+/// everything is slow (docs/design/raft.md).
 /// </summary>
 internal sealed class RaftHealth(
     RaftNode node,

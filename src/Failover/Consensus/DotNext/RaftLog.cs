@@ -153,7 +153,7 @@ internal sealed class RaftLog : IReplicatedLog
         {
             await proof.WaitAsync(either.Token).ConfigureAwait(false);
 
-            // What others know to be committed may say that this member no longer coordinates (decision 49).
+            // What others know to be committed may say that this member no longer coordinates (docs/design/membership.md).
             await Storage.WaitForApplyAsync(Storage.LastCommittedEntryIndex, either.Token).ConfigureAwait(false);
         }
         catch (Exception) when (!cancellationToken.IsCancellationRequested)

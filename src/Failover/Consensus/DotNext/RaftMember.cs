@@ -34,7 +34,7 @@ internal sealed class RaftMember(string name, EndPoint address, RaftNode node, M
     /// <inheritdoc />
     public EndPoint EndPoint => address;
 
-    /// <summary>Follows from the name: how a host writes the others' addresses is its own business (decision 26).</summary>
+    /// <summary>Follows from the name: how a host writes the others' addresses is its own business (docs/design/raft.md).</summary>
     public ClusterMemberId Id { get; } = IdOf(name);
 
     /// <inheritdoc />

@@ -2,7 +2,7 @@ namespace Failover.Consensus;
 
 /// <summary>
 /// Refuses Raft terms that are far beyond this member's. Raft takes over every later term, so one near the end of the numbers would be the
-/// last: after it nobody could be elected (decision 39).
+/// last: after it nobody could be elected (docs/design/raft.md).
 /// </summary>
 /// <remarks>Thread-safe.</remarks>
 /// <param name="raftTerm">This member's Raft term.</param>

@@ -1,6 +1,6 @@
 namespace Failover.Consensus;
 
-/// <summary>Announces this member's newest mark to the others, even where nothing else connects to them (decision 16).</summary>
+/// <summary>Announces this member's newest mark to the others, even where nothing else connects to them (docs/design/storage.md).</summary>
 /// <remarks>
 /// Every handshake carries marks, but in a calm cluster the next one may be days away. Until then an older copy of this member's directory
 /// would not be noticed.

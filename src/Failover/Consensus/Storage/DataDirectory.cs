@@ -7,7 +7,7 @@ namespace Failover.Consensus;
 /// The data directory of a member, opened, locked and checked. What DotNext stores there without checksums is compared
 /// with records of our own, which are written before anything is promised to another member.
 /// </summary>
-/// <remarks>See docs/decisions/0006-data-directory.md for the reasons.</remarks>
+/// <remarks>See docs/design/storage.md for the reasons.</remarks>
 internal sealed class DataDirectory : IDisposable
 {
     private readonly Lock _recordLock = new();
@@ -118,7 +118,7 @@ internal sealed class DataDirectory : IDisposable
         _path,
         path,
         $"{path}: {what} This member does not start, because it could break what it promised the other members. " +
-        "The way back is described in docs/guides/data-directory.md#the-way-back.",
+        "The way back is described in docs/operations/disaster-recovery.md#replace-a-lost-data-directory.",
         cause);
 
     /// <summary>Says that the directory lacks something that this member had promised, as another member remembers.</summary>
@@ -127,7 +127,7 @@ internal sealed class DataDirectory : IDisposable
         MemberRecordPath,
         $"The data directory {_path} is older than what this member promised: member '{member}' remembers more of it. It was emptied, " +
         "or replaced by an older copy, such as a backup. This member does not start, because it could break what it promised the other " +
-        "members. The way back is described in docs/guides/data-directory.md#the-way-back.");
+        "members. The way back is described in docs/operations/disaster-recovery.md#replace-a-lost-data-directory.");
 
     /// <summary>Says that the other members have begun a history of their own, without the one that this directory holds.</summary>
     public DataDirectoryException BegunElsewhere(IEnumerable<string> members) => new(
@@ -225,7 +225,7 @@ internal sealed class DataDirectory : IDisposable
         Keep(record => wasAlone ? record.AsOneOf(settings.Self, NamesOf(settings), progress.LastIndex) : record);
     }
 
-    // No other member was promised anything, so this one may get a name and other members, who take over its history (decision 27).
+    // No other member was promised anything, so this one may get a name and other members, who take over its history (docs/design/membership.md).
     private bool WasAlone(ConsensusSettings settings) =>
         Record.ClusterId == settings.ClusterId
         && Record.Members is [var alone]
@@ -264,7 +264,7 @@ internal sealed class DataDirectory : IDisposable
                 $"but configured are {string.Join(", ", NamesOf(settings))}. " +
                 "With another list this member could find a majority of its own, and lead beside another leader. " +
                 "Configure the members that the cluster has; their addresses may change, their names may not. " +
-                "To change who votes, use 'failover members' while the cluster runs (docs/guides/members.md)." +
+                "To change who votes, use 'failover members' while the cluster runs (docs/operations/membership.md)." +
                 (Record is { RaftTerm: 0, History: null }
                     ? " If that list was a mistake, and the cluster has not begun yet, stop every member that was started with it, and " +
                         "delete their data directories: they hold nothing."

@@ -6,7 +6,7 @@ namespace Failover.Consensus;
 
 /// <summary>
 /// What a member that votes keeps of the list of all that do, and where the log of the present list is. The first, that of the settings, has
-/// its log in the data directory itself, as every release had it; each later one in a folder of its own (decision 49).
+/// its log in the data directory itself, as every release had it; each later one in a folder of its own (docs/design/membership.md).
 /// </summary>
 /// <param name="path">The data directory.</param>
 /// <param name="clusterId">The cluster.</param>
@@ -108,7 +108,7 @@ internal sealed class VoterStore(string path, string clusterId, string self) : I
     public void Dispose() => _lock?.Dispose();
 
     private DataDirectoryException Damaged(string file, string what) =>
-        new(path, file, $"{file}: {what} The way back is described in docs/guides/data-directory.md#the-way-back.");
+        new(path, file, $"{file}: {what} The way back is described in docs/operations/disaster-recovery.md#replace-a-lost-data-directory.");
 
     private static MemberRecord? ReadRecord(DirectoryFiles files) =>
         File.Exists(files.Record) ? CheckedFile.Read(files.Record, ConsensusJson.Default.MemberRecord) : null;

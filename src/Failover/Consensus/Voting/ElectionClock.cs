@@ -6,7 +6,7 @@ namespace Failover.Consensus;
 /// </summary>
 /// <remarks>
 /// A member campaigns when it has heard no leader for a random time between both election timeouts, and at once, in turn, when the leader is
-/// known to be gone (decision 19). All times grow with the pace and with the time that a flush takes here. Thread-safe.
+/// known to be gone (docs/design/raft.md). All times grow with the pace and with the time that a flush takes here. Thread-safe.
 /// </remarks>
 /// <param name="settings">Has the election timeouts.</param>
 /// <param name="pace">Multiplies them while the machine is busy.</param>

@@ -4,7 +4,7 @@ namespace Failover.Consensus;
 
 /// <summary>
 /// What the others have acknowledged in one leadership of this member: how much of the log they have, and that they knew of no later Raft term.
-/// What a majority has said decides what may be committed, because DotNext 6.12 counts wrongly where a majority is more than two (decision 25),
+/// What a majority has said decides what may be committed, because DotNext 6.12 counts wrongly where a majority is more than two (docs/design/raft.md),
 /// and proves that this member still leads (rule 2).
 /// </summary>
 /// <remarks>Thread-safe.</remarks>

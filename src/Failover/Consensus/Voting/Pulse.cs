@@ -5,7 +5,7 @@ namespace Failover.Consensus;
 /// <summary>
 /// Sends this member's heartbeats while it leads, twice in every shorter election timeout, and lets it campaign when it is time to. It has a
 /// thread of its own, so that neither a starved thread pool nor a long decision of the driver makes a coordinator look lost. If the driver or
-/// the disk hangs, or no majority answers, it ends the leadership (decision 22).
+/// the disk hangs, or no majority answers, it ends the leadership (docs/design/raft.md).
 /// </summary>
 internal sealed class Pulse : IAsyncDisposable
 {

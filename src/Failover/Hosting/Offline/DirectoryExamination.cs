@@ -10,7 +10,7 @@ namespace Failover.Hosting.Offline;
 
 /// <summary>
 /// Finds out what a data directory holds, and whether its member would start with it, without changing it: a copy is opened as the member
-/// does (decision 50).
+/// does (docs/design/storage.md).
 /// </summary>
 internal static class DirectoryExamination
 {

@@ -32,7 +32,7 @@ internal sealed record DirectoryReport
     /// <summary>The member that it belongs to.</summary>
     public string? Member { get; init; }
 
-    /// <summary>Its format (decision 6): 1, or 2 where operators have changed who votes; 0 where nothing is stored.</summary>
+    /// <summary>Its format (docs/design/storage.md): 1, or 2 where operators have changed who votes; 0 where nothing is stored.</summary>
     public int Format { get; init; }
 
     /// <summary>Which list of members that vote is the present one; 1 is that of the settings.</summary>
@@ -71,7 +71,7 @@ internal sealed record DirectoryReport
     /// <summary>How much is stored, in bytes.</summary>
     public long Bytes { get; init; }
 
-    /// <summary>The newest mark of the member (decision 16). Each start makes one.</summary>
+    /// <summary>The newest mark of the member (docs/design/storage.md). Each start makes one.</summary>
     [JsonIgnore]
     public Mark? Newest { get; init; }
 }

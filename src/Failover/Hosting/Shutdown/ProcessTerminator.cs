@@ -7,7 +7,7 @@ namespace Failover.Hosting;
 /// <summary>
 /// Ends the process by the operating system's own call. An ordinary exit would first run handlers of the application, which may hang like
 /// the service that is stuck, and <see cref="Environment.FailFast(string)"/> first writes to the standard error, which may be a full pipe
-/// (decision 32).
+/// (docs/design/leases.md).
 /// </summary>
 internal sealed partial class ProcessTerminator(ILogger<ProcessTerminator> logger) : IProcessTerminator
 {

@@ -14,7 +14,7 @@ using Microsoft.Extensions.Logging;
 namespace Failover.Hosting.Voting;
 
 /// <summary>
-/// The replicated log of a member that keeps data, while the list of those that vote changes (decision 49). Raft never changes its members:
+/// The replicated log of a member that keeps data, while the list of those that vote changes (docs/design/membership.md). Raft never changes its members:
 /// each list has a Raft group and a log of its own, which begins with the state in which the one before ended. A member that is not on the
 /// list follows one that is.
 /// </summary>

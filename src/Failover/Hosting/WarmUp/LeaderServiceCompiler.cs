@@ -7,7 +7,7 @@ namespace Failover.Hosting;
 
 /// <summary>
 /// Compiles the methods with which a leader service of the application begins. A <see cref="WarmUpCluster"/> cannot: only a leader may run
-/// them (decision 54).
+/// them (docs/design/warm-up.md).
 /// </summary>
 internal static class LeaderServiceCompiler
 {

@@ -9,7 +9,7 @@ namespace Failover.Hosting;
 
 /// <summary>
 /// Lets this process go through a failover once, soon after it has joined its cluster. Otherwise it would compile that code while nobody leads,
-/// which takes several times as long as the failover itself (decision 50).
+/// which takes several times as long as the failover itself (docs/design/warm-up.md).
 /// </summary>
 internal sealed class WarmUpService(
     ClusterSettings settings,

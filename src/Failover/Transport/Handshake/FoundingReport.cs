@@ -1,6 +1,6 @@
 namespace Failover.Transport;
 
-/// <summary>What a member says of the history that its cluster began with (decision 27).</summary>
+/// <summary>What a member says of the history that its cluster began with (docs/design/membership.md).</summary>
 /// <param name="State">How far it is.</param>
 /// <param name="History">The id of the history that one member brought along; empty where the cluster began with nothing.</param>
 /// <param name="Index">The last entry of that history.</param>

@@ -39,7 +39,7 @@ internal static class HandshakeReader
         {
             throw new HandshakeException(
                 $"the peer speaks protocol {header.Versions}, this process {own}: their releases cannot form one cluster. " +
-                "Stop all members, and start all with one release (docs/guides/update.md)",
+                "Stop all members, and start all with one release (docs/operations/upgrading.md)",
                 AnswerCode.UnsupportedVersion);
         }
 

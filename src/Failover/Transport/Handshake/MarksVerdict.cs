@@ -6,9 +6,9 @@ internal enum MarksVerdict
     /// <summary>They may.</summary>
     Fits,
 
-    /// <summary>Not yet: it is not known whether both begin with the same history (decision 27).</summary>
+    /// <summary>Not yet: it is not known whether both begin with the same history (docs/design/membership.md).</summary>
     Undecided,
 
-    /// <summary>Never: the data directory of the one that judges is older than what it has promised (decision 16).</summary>
+    /// <summary>Never: the data directory of the one that judges is older than what it has promised (docs/design/storage.md).</summary>
     Outdated,
 }

@@ -5,7 +5,7 @@ internal readonly record struct ProtocolVersions(byte Lowest, byte Highest)
 {
     /// <summary>
     /// What this build speaks. Version 1 was that of 0.1.0 and the release after it, with which this one cannot form a cluster
-    /// (docs/guides/update.md).
+    /// (docs/operations/upgrading.md).
     /// </summary>
     public static readonly ProtocolVersions Current = new(2, 2);
 
