@@ -65,6 +65,21 @@ public sealed class NameTests
     }
 
     [Fact]
+    public async Task A_failed_lookup_is_cached_for_a_second()
+    {
+        var book = CreateBook();
+        _answer.SetException(new SocketException((int)SocketError.HostNotFound));
+        await Assert.ThrowsAsync<SocketException>(() => FindAsync(book));
+        _answer = new TaskCompletionSource<IPAddress[]>();
+        _answer.SetResult([One]);
+
+        await Assert.ThrowsAsync<SocketException>(() => FindAsync(book));
+        _clock.Advance(AddressBook.Fresh);
+
+        Assert.Equal([One], await FindAsync(book));
+    }
+
+    [Fact]
     public async Task Where_the_member_answered_is_dialled_first_and_alone_and_where_it_did_not_last()
     {
         var book = CreateBook();

@@ -36,7 +36,8 @@ internal sealed class AddressBook(Func<DnsEndPoint, Task<IPAddress[]>> lookUp, T
         IPAddress[]? known;
         lock (entry)
         {
-            if (entry.Asking.IsCompleted && (entry.Known is null || timeProvider.GetElapsedTime(entry.AskedAt) >= Fresh))
+            // Failures are cached as well, because Raft retries a connection many times per second.
+            if (entry.Asking.IsCompleted && (entry.AskedAt is not { } askedAt || timeProvider.GetElapsedTime(askedAt) >= Fresh))
             {
                 entry.AskedAt = timeProvider.GetTimestamp();
                 entry.Asking = Task.Run(() => AskAsync(name, entry), CancellationToken.None);
@@ -115,7 +116,7 @@ internal sealed class AddressBook(Func<DnsEndPoint, Task<IPAddress[]>> lookUp, T
 
         public Task<Answer> Asking { get; set; } = Task.FromResult(default(Answer));
 
-        public long AskedAt { get; set; }
+        public long? AskedAt { get; set; }
 
         /// <summary>Where the member answered last.</summary>
         public IPAddress? Right { get; set; }
