@@ -43,6 +43,6 @@ public sealed class ListenFailureTests
         var error = await Assert.ThrowsAsync<SocketException>(() => cluster.StartAsync("a", options => options with { ListenEndPoint = null }));
 
         Assert.Equal(SocketError.AddressNotAvailable, error.SocketErrorCode);
-        Assert.Contains("set Failover:ListenAddress to '0.0.0.0:7101'", error.Message, StringComparison.Ordinal);
+        Assert.Contains("set Failover:ListenAddress to '*:7101'", error.Message, StringComparison.Ordinal);
     }
 }

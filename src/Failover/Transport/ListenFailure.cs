@@ -19,7 +19,7 @@ internal sealed class ListenFailure(ClusterPortOptions options, PortDialler dial
                 $"the port is taken by {await FindOwnerAsync(address, cancellationToken)}. End that process, or choose another port",
             SocketError.AddressNotAvailable =>
                 "that is not an address of this machine. Where the others reach this member through a published container port or " +
-                $"another address translation, set Failover:ListenAddress to '0.0.0.0:{PortOf(address)}'; else correct the address",
+                $"another address translation, set Failover:ListenAddress to '*:{PortOf(address)}'; else correct the address",
             SocketError.AccessDenied =>
                 "the system does not let this process use that port. Choose another; those below 1024 often need a privilege, " +
                 "and Windows reserves some ranges",

@@ -14,7 +14,8 @@ public sealed class JoinTests
         Assert.True(settings.IsJoined);
         Assert.Equal([new IPEndPoint(IPAddress.Loopback, 7101), new IPEndPoint(IPAddress.Loopback, 7102)], settings.Join);
         Assert.Equal(new IPEndPoint(IPAddress.Loopback, 0), settings.ListenEndPoint);
-        Assert.Equal((JoinRules.DefaultName, ""), (settings.Self, settings.DataDirectory));
+        Assert.Contains($"-{Environment.ProcessId}-", settings.Self, StringComparison.Ordinal);
+        Assert.Empty(settings.DataDirectory);
         Assert.Empty(settings.Members);
     }
 
@@ -49,17 +50,24 @@ public sealed class JoinTests
     public void What_does_not_go_with_it_is_named_with_the_way_out(string key, string value, string problem) =>
         Assert.Contains(problem, Assert.Single(OptionsTester.Refuse(("Join:0", "127.0.0.1:7101"), (key, value))), StringComparison.Ordinal);
 
-    [Fact]
-    public void A_single_value_is_told_how_to_be_a_list() => Assert.Contains(
-        "Failover:Join = 'n1:7101': is a list: write [ \"n1:7101\" ] in a file, or Failover__Join__0 as a variable.",
-        OptionsTester.Refuse(("Join", "n1:7101"), ("Member", "x"))
-            .Single(problem => problem.StartsWith("Failover:Join", StringComparison.Ordinal)),
-        StringComparison.Ordinal);
-
     [Theory]
-    [InlineData("web-7f9c", "web-7f9c-12")]
-    [InlineData("Büro PC", "B-ro-PC-12")]
-    public void The_default_name_is_that_of_the_machine_and_the_process(string host, string name) => Assert.Equal(name, JoinRules.NameOf(host, 12));
+    [InlineData("web-7f9c", "^web-7f9c-12-[0-9a-f]{8}$")]
+    [InlineData("Büro PC", "^B-ro-PC-12-[0-9a-f]{8}$")]
+    public void The_default_name_has_the_host_the_process_id_and_a_random_part(string host, string pattern) =>
+        Assert.Matches(pattern, DefaultMemberName.Create(host, 12));
+
+    [Fact]
+    public void Default_names_differ_even_if_a_long_host_name_and_the_process_id_are_equal()
+    {
+        var host = new string('h', 200);
+
+        Assert.Equal(100, DefaultMemberName.Create(host, 1).Length);
+        Assert.NotEqual(DefaultMemberName.Create(host, 1), DefaultMemberName.Create(host, 1));
+    }
+
+    [Fact]
+    public void An_empty_data_directory_overrides_the_one_of_a_container_image() =>
+        Assert.False(OptionsTester.Accept(("Join:0", "127.0.0.1:7101"), ("DataDirectory", "")).CanVote);
 
     [Fact]
     public void It_learns_who_votes_and_keeps_to_the_addresses_that_answered()

@@ -68,7 +68,7 @@ public sealed class ValidationTests
     [InlineData("[fe80::2%1]:7000", "'[fe80::2%1]' " + LinkLocalRule)]
     [InlineData("[fe80::2%eth0]:7000", "'[fe80::2%eth0]' " + LinkLocalRule)]
     [InlineData("a b:7000", "'a b' is neither a host name nor an IP address.")]
-    [InlineData("http://a:7000", "'http://a' is neither a host name nor an IP address.")]
+    [InlineData("http://a:7000", "is a URL, but members do not use HTTP between them. Specify the host and the cluster port, for example 'a:7101'.")]
     public void An_address(string address, string rule) => Assert.Equal(
         [$"Failover:Members:n2 = '{address}': {rule}"],
         OptionsTester.Refuse(("Member", "n1"), ("Members:n1", "127.0.0.1:7001"), ("Members:n2", address)));

@@ -32,7 +32,7 @@ internal static class ClusterSettingsFactory
             : new DnsEndPoint("*", 0);
         return CreateCommon(
             options,
-            string.IsNullOrEmpty(options.Member) ? JoinRules.DefaultName : options.Member,
+            string.IsNullOrEmpty(options.Member) ? DefaultMemberName.Create() : options.Member,
             new VoterBook(
                 [.. join.Select(address => address.EndPoint)],
                 entries.Where(entry => entry.Name.Length > 0).ToFrozenDictionary(entry => entry.Name, entry => entry.Address.EndPoint)),

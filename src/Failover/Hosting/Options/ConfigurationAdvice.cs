@@ -8,12 +8,19 @@ internal static class ConfigurationAdvice
     private const int MaxTypoDistance = 2;
 
     public static IEnumerable<string> For(FailoverOptions options, FailoverRegistrations registrations, IHostEnvironment? environment) =>
-        [.. OnMembers(options, registrations.SectionPath, environment), .. registrations.Questions,
-            .. OnElections(options, registrations)];
+        [.. OnMembers(options, registrations.SectionPath, environment), .. registrations.Warnings,
+            .. OnAddresses(options, registrations.SectionPath), .. OnElections(options, registrations)];
+
+    private static List<string> OnAddresses(FailoverOptions options, string section)
+    {
+        var problems = new ConfigurationProblems(section);
+        AddressWarnings.Check(options, AddressWarnings.GetLocalAddresses, problems);
+        return problems.Warnings;
+    }
 
     private static IEnumerable<string> OnMembers(FailoverOptions options, string section, IHostEnvironment? environment)
     {
-        var members = options.Members.Count;
+        var members = MemberList.Read(options.Members).Count();
         if (members == 0 && options.Join.Count == 0 && environment is not null && !environment.IsDevelopment())
         {
             yield return $"{section}:Members is not set: this is a cluster of one, and every process started like this leads. " +

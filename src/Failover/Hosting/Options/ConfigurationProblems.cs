@@ -13,16 +13,19 @@ internal sealed class ConfigurationProblems(string section)
     public IReadOnlyList<string> Messages => _messages;
 
     /// <summary>What can be read, and may mean something else.</summary>
-    public List<string> Questions { get; private init; } = [];
+    public List<string> Warnings { get; private init; } = [];
 
     /// <summary>The same collection, for the keys below that one.</summary>
-    public ConfigurationProblems Within(string key) => new(Key(key)) { _messages = _messages, Questions = Questions };
+    public ConfigurationProblems Within(string key) => new(Key(key)) { _messages = _messages, Warnings = Warnings };
 
     /// <summary>A key as the user writes it.</summary>
     public string Key(string key) => section.Length == 0 ? key : $"{section}:{key}";
 
     /// <summary>Adds a problem of a value.</summary>
     public void Add(string key, object? value, string problem) => _messages.Add($"{Key(key)} = {Show(value)}: {problem}");
+
+    /// <summary>Adds a warning about a value that is accepted.</summary>
+    public void Warn(string key, object? value, string warning) => Warnings.Add($"{Key(key)} = {Show(value)} {warning}");
 
     /// <summary>Adds a problem if the value is outside its range.</summary>
     public void CheckRange<T>(string key, T value, T lowest, T highest)

@@ -1,5 +1,4 @@
 using System.Diagnostics.CodeAnalysis;
-using System.Globalization;
 using System.Reflection;
 using Microsoft.Extensions.Configuration;
 
@@ -12,8 +11,10 @@ namespace Failover.Hosting;
 internal sealed class ConfigurationReader(ConfigurationProblems problems, KeySpelling spelling)
 {
     private const int MaxTypoDistance = 3;
+    private const string QuotesProblem = "the quotes are part of the value. Remove them: unlike a shell, docker --env-file keeps quotes.";
 
-    private readonly List<string> _unreadable = [];
+    /// <summary>The values that the binder can read, by their key below the section.</summary>
+    private readonly Dictionary<string, string> _values = new(StringComparer.OrdinalIgnoreCase);
 
     /// <summary>Binds what can be read of a section to the options, and reports the rest.</summary>
     [DynamicDependency(DynamicallyAccessedMemberTypes.PublicProperties, typeof(FailoverOptions))]
@@ -25,22 +26,17 @@ internal sealed class ConfigurationReader(ConfigurationProblems problems, KeySpe
     public void Bind(IConfiguration section, FailoverOptions options)
     {
         Inspect(section, typeof(FailoverOptions), string.Empty);
-        var readable = section.AsEnumerable(makePathsRelative: true)
-            .Where(pair => pair.Value is not null && IsReadable(pair.Key))
-            .ToDictionary(pair => spelling.Of(pair.Key), pair => pair.Value, StringComparer.OrdinalIgnoreCase);
+        var readable = _values.ToDictionary(pair => spelling.Of(pair.Key), string? (pair) => pair.Value, StringComparer.OrdinalIgnoreCase);
 
         // An election with nothing but defaults ("orders": {}) has no value, and the binder would drop it.
-        foreach (var election in section.GetSection(nameof(options.Elections)).GetChildren())
+        foreach (var election in section.GetSection(nameof(options.Elections)).GetChildren().Where(child => string.IsNullOrEmpty(child.Value)))
         {
             readable.TryAdd(spelling.Of($"{nameof(options.Elections)}:{election.Key}"), string.Empty);
         }
 
         new ConfigurationBuilder().AddInMemoryCollection(readable).Build().Bind(options);
+        options.IsJoinPresent |= section.GetChildren().Any(child => IsKey(child.Key, nameof(options.Join)));
     }
-
-    private bool IsReadable(string key) => !_unreadable.Any(
-        unreadable => key.StartsWith(unreadable, StringComparison.OrdinalIgnoreCase)
-            && (key.Length == unreadable.Length || key[unreadable.Length] == ':'));
 
     private void Inspect(IConfiguration node, Type type, string path)
     {
@@ -55,20 +51,35 @@ internal sealed class ConfigurationReader(ConfigurationProblems problems, KeySpe
             {
                 InspectValue(key, child, childType);
             }
-            else if (!child.GetChildren().Any() && !string.IsNullOrEmpty(child.Value))
-            {
-                problems.Add(
-                    key,
-                    child.Value,
-                    childType == typeof(IList<string>)
-                        ? $"is a list: write [ \"{child.Value}\" ] in a file, or {problems.Key(key).Replace(":", "__")}__0 as a variable."
-                        : "is a section with keys of its own, not a single value.");
-                _unreadable.Add(key);
-            }
             else
             {
-                Inspect(child, childType, key);
+                InspectSection(key, child, childType);
             }
+        }
+    }
+
+    private void InspectSection(string key, IConfigurationSection node, Type type)
+    {
+        var isAddressList = IsKey(key, nameof(FailoverOptions.Join)) || IsKey(key, nameof(FailoverOptions.Members));
+        if (node.GetChildren().Any())
+        {
+            if (!string.IsNullOrWhiteSpace(node.Value))
+            {
+                problems.Warn(
+                    key,
+                    isAddressList ? node.Value : "…",
+                    $"is ignored, because keys below it are also set, such as {node.GetChildren().First().Path}. Use only one of the two forms.");
+            }
+
+            Inspect(node, type, key);
+        }
+        else if (isAddressList && MemberList.Split(node.Value).Length > 0)
+        {
+            InspectAddressList(key, node.Value!);
+        }
+        else if (!isAddressList && !string.IsNullOrEmpty(node.Value))
+        {
+            problems.Add(key, node.Value, "is a section and cannot have a single value. Set the keys below it.");
         }
     }
 
@@ -90,24 +101,47 @@ internal sealed class ConfigurationReader(ConfigurationProblems problems, KeySpe
         if (node.GetChildren().Any())
         {
             problems.Add(key, null, "is a single value, and has no keys of its own.");
-            _unreadable.Add(key);
         }
         else if (node.Value is { } value)
         {
             var plainType = Nullable.GetUnderlyingType(type) ?? type;
-            if (DescribeProblem(key, value, plainType) is { } problem)
+            var normalized = SettingValues.Normalize(value, plainType);
+            if ((IsQuoted(key, value) ? QuotesProblem : SettingValues.FindProblem(normalized, plainType)) is { } problem)
             {
                 problems.Add(key, IsSecret(key) ? "…" : value, problem);
-                _unreadable.Add(key);
+                return;
             }
-            else if (plainType == typeof(TimeSpan) && value.Count(character => character == ':') == 1)
+
+            _values[key] = normalized;
+            if (SettingValues.FindWarning(normalized, plainType) is { } warning)
             {
-                problems.Questions.Add(
-                    $"{problems.Key(key)} = '{value}' is read as {TimeSpan.Parse(value, CultureInfo.InvariantCulture):c}. Write all three parts, " +
-                    $"hh:mm:ss: perhaps 00:{value.Trim()} is meant.");
+                problems.Warn(key, value, warning);
             }
         }
     }
+
+    /// <summary>Treats a single value of <c>Join</c> or <c>Members</c> as the list's only entry, which may hold several addresses.</summary>
+    private void InspectAddressList(string key, string value)
+    {
+        var problem = IsQuoted(key, value) ? QuotesProblem
+            : value.Trim() is ['[', .., ']'] or ['{', .., '}'] ? "a single value cannot contain a JSON or YAML list. " + ListAdvice(key)
+            : IsKey(key, nameof(FailoverOptions.Members)) && !MemberList.IsListOfNamed(value) ? $"every voter needs a name. {ListAdvice(key)}"
+            : null;
+        if (problem is null)
+        {
+            _values[$"{key}:0"] = value;
+        }
+        else
+        {
+            problems.Add(key, value, problem);
+        }
+    }
+
+    private static string ListAdvice(string key) => IsKey(key, nameof(FailoverOptions.Members))
+        ? "Separate the voters with commas: n1=host1:7101,n2=host2:7101,n3=host3:7101"
+        : "Separate the addresses with commas: host1:7101,host2:7101,host3:7101";
+
+    private static bool IsKey(string key, string name) => key.Equals(name, StringComparison.OrdinalIgnoreCase);
 
     /// <summary>Anyone who knows the address of a webhook can call it.</summary>
     private static bool IsSecret(string key) => EndsWith(key, nameof(AlertOptions.Webhook)) || EndsWith(key, nameof(TlsOptions.Password));
@@ -120,38 +154,6 @@ internal sealed class ConfigurationReader(ConfigurationProblems problems, KeySpe
         && !EndsWith(key, nameof(TlsOptions.Password))
         && !key.StartsWith($"{nameof(FailoverOptions.Labels)}:", StringComparison.OrdinalIgnoreCase);
 
-    private static string? DescribeProblem(string key, string value, Type type)
-    {
-        if (IsQuoted(key, value))
-        {
-            return "the quotes are part of the value. Remove them: a shell does that, and docker --env-file does not.";
-        }
-
-        if (type == typeof(TimeSpan) && int.TryParse(value, out var days))
-        {
-            return $"is not a time: a plain number would mean {days} days. Write hh:mm:ss.fff, for example 00:00:02.500.";
-        }
-
-        if (type == typeof(string) || IsValid(value, type))
-        {
-            return null;
-        }
-
-        return type.IsEnum ? $"must be one of {string.Join(", ", Enum.GetNames(type))}."
-            : type == typeof(TimeSpan) ? "is not a time. Write hh:mm:ss.fff, for example 00:00:02.500."
-            : type == typeof(bool) ? "must be true or false."
-            : IsValid(value.Replace(',', '.'), type) ? $"is not a number. Write a point: {value.Replace(',', '.')}."
-            : "is not a number.";
-    }
-
-    /// <summary>Whether the binder can read it; it knows no digit groups, so that 0,02 is not 2.</summary>
-    private static bool IsValid(string value, Type type) =>
-        type.IsEnum ? Enum.GetNames(type).Contains(value.Trim(), StringComparer.OrdinalIgnoreCase)
-        : type == typeof(bool) ? bool.TryParse(value, out _)
-        : type == typeof(TimeSpan) ? TimeSpan.TryParse(value, CultureInfo.InvariantCulture, out _)
-        : type == typeof(int) ? int.TryParse(value, CultureInfo.InvariantCulture, out _)
-        : type == typeof(double) && double.TryParse(value, NumberStyles.Float, CultureInfo.InvariantCulture, out _);
-
     [UnconditionalSuppressMessage("Trimming", "IL2070", Justification = "Bind keeps the properties of all types that are inspected.")]
     private void ReportUnknown(string key, IConfigurationSection node, Type type)
     {
@@ -161,6 +163,5 @@ internal sealed class ConfigurationReader(ConfigurationProblems problems, KeySpe
             ? $"did you mean {nearest}?"
             : $"the settings here are {string.Join(", ", names)}.";
         problems.Add(key, node.Value, $"is not a setting; {advice}");
-        _unreadable.Add(key);
     }
 }

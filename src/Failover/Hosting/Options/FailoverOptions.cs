@@ -181,4 +181,10 @@ public sealed class FailoverOptions
     /// </summary>
     public IDictionary<string, ElectionOptions> Elections { get; } =
         new Dictionary<string, ElectionOptions>(StringComparer.OrdinalIgnoreCase);
+
+    /// <summary>Whether the configuration contains the key <see cref="Join"/>, with or without addresses.</summary>
+    internal bool IsJoinPresent { get; set; }
+
+    /// <summary>Whether this member was meant to join a cluster, but has no address of one.</summary>
+    internal bool IsJoinEmpty => IsJoinPresent && Join.Count == 0 && Members.Count == 0;
 }

@@ -21,6 +21,6 @@ internal sealed class FailoverOptionsValidator(FailoverRegistrations registratio
         List<string> messages = [.. registrations.ConfigurationMessages, .. problems.Messages];
 
         // A time that was read otherwise than meant may be the reason of a problem.
-        return messages.Count == 0 ? ValidateOptionsResult.Success : ValidateOptionsResult.Fail([.. messages, .. registrations.Questions]);
+        return messages.Count == 0 ? ValidateOptionsResult.Success : ValidateOptionsResult.Fail([.. messages, .. registrations.Warnings]);
     }
 }

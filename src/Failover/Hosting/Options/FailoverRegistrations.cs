@@ -12,7 +12,7 @@ internal sealed class FailoverRegistrations
     private readonly List<Action<FailoverOptions>> _elections = [];
     private readonly List<Action<FailoverOptions, IConfigurationRoot?>> _configurations = [];
     private readonly List<string> _configurationMessages = [];
-    private readonly List<string> _questions = [];
+    private readonly List<string> _warnings = [];
 
     /// <summary>The path of the first configuration section, for messages.</summary>
     public string SectionPath { get; private set; } = "Failover";
@@ -21,7 +21,7 @@ internal sealed class FailoverRegistrations
     public IReadOnlyList<string> ConfigurationMessages => _configurationMessages;
 
     /// <summary>Values of the configuration that can be read, and may mean something else.</summary>
-    public IReadOnlyList<string> Questions => _questions;
+    public IReadOnlyList<string> Warnings => _warnings;
 
     /// <summary>The leader services, in the order of registration.</summary>
     public ElectionUses LeaderServices { get; } = [];
@@ -75,7 +75,7 @@ internal sealed class FailoverRegistrations
             new ConfigurationReader(problems, new KeySpelling(configuration as IConfigurationRoot ?? root, section.Path)).Bind(
                 section, options);
             _configurationMessages.AddRange(problems.Messages);
-            _questions.AddRange(problems.Questions);
+            _warnings.AddRange(problems.Warnings);
         });
     }
 
@@ -85,7 +85,7 @@ internal sealed class FailoverRegistrations
     public void Configure(FailoverOptions options, IConfigurationRoot? root)
     {
         _configurationMessages.Clear();
-        _questions.Clear();
+        _warnings.Clear();
         foreach (var election in _elections)
         {
             election(options);
@@ -94,6 +94,12 @@ internal sealed class FailoverRegistrations
         foreach (var configuration in _configurations)
         {
             configuration(options, root);
+        }
+
+        // An environment variable cannot be removed from a container image, only overridden.
+        if (options is { Join.Count: > 0, DataDirectory: "" })
+        {
+            options.DataDirectory = null;
         }
 
         SameNames.Settle(options, PolicyNames);

@@ -1,5 +1,3 @@
-using Failover.Shared;
-
 namespace Failover.Hosting;
 
 /// <summary>The rules for a member without a vote: where it joins, and what it cannot have besides.</summary>
@@ -7,11 +5,18 @@ internal static class JoinRules
 {
     private const string Key = nameof(FailoverOptions.Join);
 
-    /// <summary>The name of a member that was given none: other processes, here and elsewhere, have another.</summary>
-    public static string DefaultName { get; } = NameOf(Environment.MachineName, Environment.ProcessId);
-
     public static void Check(FailoverOptions options, ConfigurationProblems problems)
     {
+        if (options.IsJoinEmpty)
+        {
+            problems.Add(
+                Key,
+                "",
+                "contains no usable address, so every replica would form a cluster of one and lead at the same time. List the voters " +
+                "(host1:7101,host2:7101,host3:7101), or remove the setting to run a single member.");
+            return;
+        }
+
         if (options.Members.Count > 0)
         {
             problems.Add(
@@ -44,14 +49,6 @@ internal static class JoinRules
         }
 
         CheckAddresses(options, problems);
-    }
-
-    /// <summary>A host's name and a process id, as a member may be called.</summary>
-    internal static string NameOf(string host, int process)
-    {
-        var suffix = $"-{process}";
-        var name = string.Concat(host.Select(letter => NameSyntax.IsValid($"a{letter}") ? letter : '-'));
-        return $"{name[..Math.Min(name.Length, NameSyntax.MaxLength - suffix.Length)]}{suffix}";
     }
 
     private static void CheckAddresses(FailoverOptions options, ConfigurationProblems problems)

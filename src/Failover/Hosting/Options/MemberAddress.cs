@@ -2,13 +2,14 @@ using System.Diagnostics.CodeAnalysis;
 using System.Globalization;
 using System.Net;
 using System.Net.Sockets;
+using System.Text.RegularExpressions;
 
 namespace Failover.Hosting;
 
 /// <summary>A member's cluster address, from <c>host:port</c>.</summary>
 /// <param name="EndPoint">An <see cref="IPEndPoint"/> or a <see cref="DnsEndPoint"/>.</param>
 /// <param name="IsLoopback">Whether only processes of the same machine can reach it.</param>
-internal sealed record MemberAddress(EndPoint EndPoint, bool IsLoopback)
+internal sealed partial record MemberAddress(EndPoint EndPoint, bool IsLoopback)
 {
     /// <summary>How people write "every address of this machine". The asterisk takes IPv6 where the machine has it.</summary>
     private static readonly (string Host, Func<int, EndPoint> At)[] Everywhere =
@@ -22,7 +23,12 @@ internal sealed record MemberAddress(EndPoint EndPoint, bool IsLoopback)
     public static bool TryParse(string text, [NotNullWhen(true)] out MemberAddress? address, [NotNullWhen(false)] out string? problem)
     {
         address = null;
-        problem = null;
+        problem = FindOtherForm(text);
+        if (problem is not null)
+        {
+            return false;
+        }
+
         var colon = text.LastIndexOf(':');
         if (colon <= 0)
         {
@@ -56,8 +62,24 @@ internal sealed record MemberAddress(EndPoint EndPoint, bool IsLoopback)
             }
         }
 
+        if (PortOnly().Match(trimmed) is { Success: true } port)
+        {
+            address = null;
+            problem = $"must be host:port. To listen on all addresses, use '*:{port.Groups[1].Value}'.";
+            return false;
+        }
+
         return TryParse(trimmed, out address, out problem);
     }
+
+    /// <summary>Recognizes a URL and a list, so that the message names the actual mistake.</summary>
+    private static string? FindOtherForm(string text) =>
+        Url().Match(text) is { Success: true } url
+            ? $"is a URL, but members do not use HTTP between them. Specify the host and the cluster port, for example '{url.Groups[1].Value}:7101'."
+        : SeveralAddresses().IsMatch(text)
+            ? "contains several addresses. Separate the entries of Join and Members with commas, and give each entry of Members a name: " +
+                "n1=host1:7101,n2=host2:7101"
+        : null;
 
     private static bool TryParseHost(
         string host, int port, [NotNullWhen(true)] out MemberAddress? address, [NotNullWhen(false)] out string? problem)
@@ -109,4 +131,13 @@ internal sealed record MemberAddress(EndPoint EndPoint, bool IsLoopback)
         ip.AddressFamily == AddressFamily.InterNetworkV6 && ip.GetAddressBytes().All(part => part == 0);
 
     private static bool IsMulticast(IPAddress ip) => ip.AddressFamily == AddressFamily.InterNetwork && ip.GetAddressBytes()[0] is >= 224 and < 240;
+
+    [GeneratedRegex(@"^[A-Za-z][A-Za-z0-9+.-]*://(\[[^\]]*\]|[^:/]*)")]
+    private static partial Regex Url();
+
+    [GeneratedRegex(@":[0-9]+[\s,;]+[^\s,;]+:[0-9]")]
+    private static partial Regex SeveralAddresses();
+
+    [GeneratedRegex(@"^(?:\+?:)?([0-9]+)$")]
+    private static partial Regex PortOnly();
 }

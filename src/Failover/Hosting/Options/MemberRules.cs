@@ -10,7 +10,7 @@ internal static class MemberRules
 
     public static void Check(FailoverOptions options, IHostEnvironment? environment, ConfigurationProblems problems)
     {
-        if (options.Join.Count > 0)
+        if (options.Join.Count > 0 || options.IsJoinEmpty)
         {
             JoinRules.Check(options, problems);
             return;
