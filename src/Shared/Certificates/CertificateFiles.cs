@@ -133,7 +133,7 @@ internal static class CertificateFiles
         {
             return key is RSA rsa ? certificate.CopyWithPrivateKey(rsa) : certificate.CopyWithPrivateKey((ECDsa)key);
         }
-        catch (ArgumentException)
+        catch (Exception error) when (error is ArgumentException or CryptographicException)
         {
             return null;
         }

@@ -35,9 +35,21 @@ internal sealed class PemFile
     /// <exception cref="CertificateFileException">The file cannot be read.</exception>
     public static PemFile Read(string path, CertificatePart part)
     {
+        if (string.IsNullOrWhiteSpace(path))
+        {
+            throw new CertificateFileException(part, "must be the path of a file.");
+        }
+
+        if (Directory.Exists(path))
+        {
+            throw new CertificateFileException(
+                part, "is a directory, not a file. Docker creates a directory if the source of a bind mount does not exist.");
+        }
+
         try
         {
-            return new PemFile(File.ReadAllBytes(path));
+            var content = File.ReadAllBytes(path);
+            return content.Length > 0 ? new PemFile(content) : throw new CertificateFileException(part, "the file is empty.");
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException or ArgumentException or NotSupportedException)
         {

@@ -19,6 +19,11 @@ public sealed class CertificateRulesTests : IDisposable
         Write(
             "encrypted.key",
             key.ExportEncryptedPkcs8PrivateKeyPem("secret", new PbeParameters(PbeEncryptionAlgorithm.Aes256Cbc, HashAlgorithmName.SHA256, 1000)));
+        Write("empty", "");
+        Write("blank", "\n");
+        Write("truncated", certificate.ExportCertificatePem()[..200]);
+        File.WriteAllBytes(Path.Combine(_folder, "binary"), certificate.RawData[..200]);
+        Directory.CreateDirectory(Path.Combine(_folder, "directory"));
         Write("ca.crt", _authority.Root.ExportCertificatePem());
         Write("other.crt", new TestAuthority("Other").Root.ExportCertificatePem());
     }
@@ -42,6 +47,45 @@ public sealed class CertificateRulesTests : IDisposable
         Assert.Equal(
             [$"Failover:{problem.Replace("{0}", _folder + Path.DirectorySeparatorChar, StringComparison.Ordinal)}"],
             OptionsTester.Refuse([.. Settings(certificate, key, authority), ("Tls:Password", password)]));
+
+    [Theory]
+    [InlineData("empty", "the file is empty")]
+    [InlineData("blank", "PEM")]
+    [InlineData("truncated", "PEM")]
+    [InlineData("binary", "PEM")]
+    [InlineData("directory", "is a directory")]
+    [InlineData("missing", "missing")]
+    public void An_unusable_file_is_reported_with_its_setting(string file, string cause)
+    {
+        AssertReported("Certificate", Settings(file, "n1.key", "ca.crt"));
+        AssertReported("Key", Settings("n1.crt", file, "ca.crt"));
+        AssertReported("Authority", Settings("n1.crt", "n1.key", file));
+
+        void AssertReported(string setting, (string, string?)[] settings) =>
+            Assert.Matches($"^Failover:Tls:{setting} = '.*{file}': .*{cause}", Assert.Single(OptionsTester.Refuse(settings)));
+    }
+
+    [Theory]
+    [InlineData("localhost", "n1=localhost:7101")]
+    [InlineData("localhost", "n1=LocalHost:7101,n2=[::1]:7102")]
+    [InlineData("127.0.0.1", "n1=localhost:7101")]
+    public void A_certificate_for_the_host_in_Members_is_accepted(string host, string members) =>
+        Assert.NotNull(OptionsTester.Accept(SettingsFor(host, members)).Tls);
+
+    [Fact]
+    public void A_certificate_for_a_shared_host_is_rejected_with_the_reason() => Assert.EndsWith(
+        "must be for n1 or failover://failover/n1, because a host that several members share identifies none of them.",
+        Assert.Single(OptionsTester.Refuse(SettingsFor("localhost", "n1=localhost:7101,n2=localhost:7102"))),
+        StringComparison.Ordinal);
+
+    private (string Key, string? Value)[] SettingsFor(string host, string members)
+    {
+        using var certificate = _authority.Issue(host);
+        using var key = certificate.GetECDsaPrivateKey()!;
+        Write("host.crt", certificate.ExportCertificatePem());
+        Write("host.key", key.ExportPkcs8PrivateKeyPem());
+        return [.. Settings("host.crt", "host.key", "ca.crt").Where(setting => setting.Key != "Members:n1"), ("Members", members)];
+    }
 
     private (string Key, string? Value)[] Settings(string certificate, string key, string authority) =>
     [

@@ -1,3 +1,4 @@
+using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
 using Failover.Shared;
 
@@ -37,6 +38,10 @@ internal sealed class CertificateLoader(TlsOptions options, Func<X509Certificate
                     "Tls:Password", string.IsNullOrEmpty(options.Password) ? null : "***", error.Message, error),
                 _ => new CredentialsException(Certificate, options.Certificate, error.Message, error),
             };
+        }
+        catch (Exception error) when (error is CryptographicException or NotSupportedException)
+        {
+            throw new CredentialsException(Certificate, options.Certificate, $"cannot be used for TLS: {error.Message}", error);
         }
     }
 

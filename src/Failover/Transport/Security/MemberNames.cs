@@ -51,7 +51,8 @@ internal sealed class MemberNames(string clusterId, IReadOnlyDictionary<string, 
         return FindProblem(
             certificate,
             name => wanted.Contains(name, StringComparer.OrdinalIgnoreCase) || (host is not null && IsSameHost(name, host)),
-            $"that of member '{member}' must be for {string.Join(" or ", host is null ? wanted : [.. wanted, host])}",
+            $"that of member '{member}' must be for {string.Join(" or ", host is null ? wanted : [.. wanted, host])}" +
+                (host is null && members.ContainsKey(member) ? ", because a host that several members share identifies none of them" : ""),
             isVoter: true);
     }
 
@@ -125,6 +126,12 @@ internal sealed class MemberNames(string clusterId, IReadOnlyDictionary<string, 
     private static string Canonical(string host)
     {
         var name = host.EndsWith('.') ? host[..^1] : host;
+        if (name.Equals("localhost", StringComparison.OrdinalIgnoreCase))
+        {
+            // MemberAddress replaces this name with the loopback address.
+            return IPAddress.Loopback.ToString();
+        }
+
         try
         {
             return Ascii.IsValid(name) ? name : new IdnMapping().GetAscii(name);
