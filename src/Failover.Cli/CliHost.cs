@@ -42,6 +42,9 @@ internal sealed record CliHost
     /// <summary>Makes what speaks HTTP.</summary>
     public Func<HandlerSettings, HttpMessageHandler> CreateHandler { get; init; } = HandlerFactory.Create;
 
+    /// <summary>Also reports the error that ends the command where a service manager shows it.</summary>
+    public Action<string> ReportToService { get; init; } = _ => { };
+
     /// <summary>The world of a process.</summary>
     public static CliHost OfProcess()
     {
@@ -58,6 +61,7 @@ internal sealed record CliHost
             MeasureWidth = () => Console.IsOutputRedirected && Console.IsErrorRedirected ? UsualWidth : Console.WindowWidth,
             Variable = Environment.GetEnvironmentVariable,
             Clock = TimeProvider.System,
+            ReportToService = Serving.WindowsServiceErrors.Report,
         };
     }
 

@@ -111,7 +111,7 @@ internal sealed class FailoverTool
             parse.GetValue(_options.Timeout) ?? verb.DefaultTimeout,
             _host.Clock)
         {
-            OnPassedOver = (server, why) => printer.Remark(Piece.Quiet($"{server}: {why}; another member answered")),
+            OnPassedOver = (server, why) => printer.Remark(Piece.Quiet($"{server}: {why}; another member responded")),
         };
     }
 
@@ -131,6 +131,7 @@ internal sealed class FailoverTool
 
     private int Report(CliException error, bool isJson)
     {
+        _host.ReportToService(string.Join(Environment.NewLine, [error.Message, .. error.Next]));
         var printer = new Printer(_host, isJson);
         if (isJson)
         {

@@ -10,8 +10,8 @@ internal sealed class GlobalOptions
     public Option<string[]> Servers { get; } = new("--server", "-s")
     {
         Description =
-            "The address of a member, for example https://n1:8443; without a path /failover is meant. Repeat it for more members: " +
-            "the next one is asked when one does not answer. [FAILOVER_SERVERS, separated by commas; else the saved context]",
+            "The HTTP address of a member, for example https://n1:8443; the default path is /failover. Repeat it to fall back to other " +
+            $"members. Default: FAILOVER_SERVERS (separated by commas), then the saved context, then {ServerAddress.DefaultUrl}.",
         HelpName = "url",
         Recursive = true,
         Arity = ArgumentArity.OneOrMore,
@@ -28,7 +28,8 @@ internal sealed class GlobalOptions
     public Option<TimeSpan?> Timeout { get; } = WithRecursion(
         Parsers.Duration(
             "--timeout",
-            $"How long to wait for an answer, all members together. Default: {DurationText.Format(DefaultTimeout)}; for balance and drill 2m.",
+            $"How long to wait for a response from any member. Default: {DurationText.Format(DefaultTimeout)} (2m for balance and drill), " +
+            "with at most 3s for each connection attempt.",
             TimeSpan.FromSeconds(1),
             TimeSpan.FromHours(1)));
 
@@ -92,7 +93,10 @@ internal sealed class GlobalOptions
             new HandlerSettings(
                 ValueOf(parse, Certificate, host, "FAILOVER_CERT", saved?.Cert),
                 ValueOf(parse, Key, host, "FAILOVER_KEY", saved?.Key),
-                ValueOf(parse, Authority, host, "FAILOVER_CACERT", saved?.Cacert)),
+                ValueOf(parse, Authority, host, "FAILOVER_CACERT", saved?.Cacert))
+            {
+                ConnectTimeout = parse.GetValue(Timeout),
+            },
             token);
     }
 
@@ -114,10 +118,12 @@ internal sealed class GlobalOptions
         var contexts = file.Read();
         if ((named ?? contexts.Current) is not { } name)
         {
-            throw CliException.Usage(
-                "No server is named.",
-                "Add --server http://localhost:8080, or set FAILOVER_SERVERS to the addresses of some members, separated by commas.",
-                "To save them for good: failover context add NAME --server http://localhost:8080");
+            // A user with saved contexts probably means one of those clusters, not a local one.
+            return contexts.Contexts.Count == 0
+                ? ([ServerAddress.Default], null)
+                : throw CliException.Usage(
+                    "No saved context is selected, and no server is specified.",
+                    $"Add --server, or select a context: failover context use {contexts.Contexts.Keys.First()}");
         }
 
         var saved = contexts.Find(name);

@@ -6,13 +6,11 @@ namespace Failover.Cli.CommandLine;
 internal static class Slips
 {
     /// <summary>The complaint, with a suggestion where there is one; null where the line has another fault.</summary>
-    public static string? Explain(ParseResult parse)
-    {
-        if (parse.UnmatchedTokens is not [var typed, ..])
-        {
-            return null;
-        }
+    public static string? Explain(ParseResult parse) => parse.UnmatchedTokens is [var typed, ..] ? Explain(parse, typed) : null;
 
+    /// <summary>Returns the error message for one unrecognized argument.</summary>
+    public static string Explain(ParseResult parse, string typed)
+    {
         var command = parse.CommandResult.Command;
         if (typed.StartsWith('-'))
         {

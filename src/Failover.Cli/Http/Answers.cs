@@ -61,41 +61,30 @@ internal static class Answers
 
     public static CliException Unreachable(Attempts attempts, string? key)
     {
+        const string ShowMembers = "To see which members are connected, run: failover status";
         if (key is not null && attempts.MayHaveActed)
         {
-            return new CliException(ExitCode.Unreachable, "No answer came in time. It may have been done, or may yet be.")
+            return new CliException(ExitCode.Unreachable, "The command was sent but not confirmed. It may have been done, or may still be.")
             {
                 Outcome = OperatorOutcome.Unknown,
                 Key = key,
-                Next = attempts.Describe(),
+                Next = attempts.IsUnavailable ? [.. attempts.DescribeUncertain(), ShowMembers] : attempts.DescribeUncertain(),
             };
         }
 
-        if (attempts is { Heard: true, HeardOnlyStrangers: true })
+        (string Message, IEnumerable<string> Advice) failure = attempts switch
         {
-            return new CliException(ExitCode.Unreachable, "No member answered; something else did.")
-            {
-                Outcome = OperatorOutcome.Unavailable,
-                Key = key,
-                Next = [.. attempts.Describe(), .. AdviceOnProxies(attempts.Servers)],
-            };
-        }
-
-        return attempts.Heard
-            ? new CliException(
-                ExitCode.Unreachable,
-                "No member could decide: the cluster has no coordinator with a majority now, or it was not heard from in time.")
-            {
-                Outcome = OperatorOutcome.Unavailable,
-                Key = key,
-                Next = [.. attempts.Describe(), "See which members are there: failover status"],
-            }
-            : new CliException(ExitCode.Unreachable, "No member could be reached.")
-            {
-                Outcome = OperatorOutcome.Unavailable,
-                Key = key,
-                Next = [.. attempts.Describe(), "Name more members with --server or FAILOVER_SERVERS, or allow more time with --timeout."],
-            };
+            { Heard: true, HeardOnlyStrangers: true } =>
+                ("The response came from something other than a member.", AdviceOnProxies(attempts.Servers)),
+            { IsUnavailable: true } => ("No member could process the request.", [ShowMembers]),
+            _ => ("No member could be reached.", [AdviceOnServers(attempts.Servers)]),
+        };
+        return new CliException(ExitCode.Unreachable, failure.Message)
+        {
+            Outcome = OperatorOutcome.Unavailable,
+            Key = key,
+            Next = [.. attempts.Describe(), .. failure.Advice],
+        };
     }
 
     public static string Describe(Answer answer) =>
@@ -136,6 +125,10 @@ internal static class Answers
         _ => null,
     };
 
+    private static string AdviceOnServers(IEnumerable<ServerAddress> servers) => servers.Any(server => server.IsDefault)
+        ? "This is the default address. Specify members with --server or FAILOVER_SERVERS, or save them: failover context add NAME --server URL"
+        : "Check the addresses, add members with --server or FAILOVER_SERVERS, or allow more time with --timeout.";
+
     private static IEnumerable<string> AdviceOnProxies(IEnumerable<ServerAddress> servers) =>
         servers.FirstOrDefault(server => OutsideProxy.OfSystem.GetProxy(server.Root) is not null) is { } behind
             ? [$"Members inside your network need no proxy: add {behind.Root.Host} to the variable NO_PROXY."]
@@ -144,6 +137,7 @@ internal static class Answers
     private static string[] NextOf(Answer answer, bool isOurs) => answer.Status switch
     {
         _ when !isOurs && answer.Proxy is not null => [.. AdviceOnProxies([answer.Server])],
+        HttpStatusCode.NotFound when !isOurs && answer.Server.IsDefault => [AdviceOnServers([answer.Server])],
         HttpStatusCode.Unauthorized => ["Say who you are: --token or FAILOVER_TOKEN, or a client certificate with --cert and --key."],
         HttpStatusCode.Forbidden when !isOurs =>
         ["You may need another role, or the application has no authentication configured: then it refuses all that acts."],

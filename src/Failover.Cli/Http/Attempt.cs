@@ -16,6 +16,12 @@ internal sealed record Attempt(ServerAddress Server)
     /// <summary>Whether something else answered in its place, such as a proxy.</summary>
     public bool IsStranger { get; init; }
 
+    /// <summary>Whether a member responded that it cannot process the request now.</summary>
+    public bool IsUnavailable { get; init; }
+
+    /// <summary>Whether the peer accepted the connection and then closed it, or sent something other than HTTP.</summary>
+    public bool IsWithoutHttp { get; init; }
+
     /// <summary>Whether it ended because the time of the whole request was over.</summary>
     public bool IsCutShort { get; init; }
 

@@ -1,39 +1,58 @@
 namespace Failover.Cli.Http;
 
-/// <summary>What became of the attempts of one request, for the one sentence that is printed when all have failed.</summary>
+/// <summary>Collects the failed attempts of one request, to decide whether to retry and what to report.</summary>
 internal sealed class Attempts
 {
+    /// <summary>A crashing member closes a connection once. A port that keeps doing so is the wrong one.</summary>
+    private const int MaxAttemptsWithoutHttp = 3;
+
     private readonly Dictionary<ServerAddress, Attempt> _failures = [];
+    private readonly Dictionary<ServerAddress, Attempt> _uncertain = [];
+    private readonly Dictionary<ServerAddress, int> _withoutHttp = [];
 
-    /// <summary>Whether an attempt may have reached its member without an answer coming back.</summary>
-    public bool MayHaveActed { get; private set; }
+    /// <summary>Whether a member may have executed the request without confirming it.</summary>
+    public bool MayHaveActed => _uncertain.Count > 0;
 
-    /// <summary>Whether some member was there in this round, so that another one may help.</summary>
+    /// <summary>Whether a server was reached in this round, so that another round may succeed.</summary>
     public bool Heard { get; private set; }
 
-    /// <summary>Whether nothing but strangers answered, such as a proxy.</summary>
+    /// <summary>Whether a member responded that it cannot process the request now.</summary>
+    public bool IsUnavailable => _failures.Values.Any(attempt => attempt.IsUnavailable);
+
+    /// <summary>Whether all responses came from something other than a member, such as a proxy.</summary>
     public bool HeardOnlyStrangers =>
         _failures.Values.Any(attempt => attempt.IsStranger) && _failures.Values.All(attempt => attempt.IsStranger || !attempt.WasHeard);
 
-    /// <summary>The members that gave no answer that decides.</summary>
+    /// <summary>The servers whose attempts failed.</summary>
     public IReadOnlyCollection<ServerAddress> Servers => _failures.Keys;
 
     public void BeginRound() => Heard = false;
 
     public void Failed(Attempt attempt)
     {
-        Heard |= attempt.WasHeard;
-        MayHaveActed |= attempt.MayHaveActed;
+        var withoutHttp = _withoutHttp[attempt.Server] = attempt.IsWithoutHttp ? _withoutHttp.GetValueOrDefault(attempt.Server) + 1 : 0;
+        Heard |= attempt.WasHeard && withoutHttp < MaxAttemptsWithoutHttp;
+        if (attempt.MayHaveActed)
+        {
+            _uncertain.TryAdd(attempt.Server, attempt);
+        }
 
-        // One that was cut short by the end of all patience says less than the one before.
+        // An attempt that the timeout cancelled is less informative than the one before it.
         if (!attempt.IsCutShort || !_failures.ContainsKey(attempt.Server))
         {
             _failures[attempt.Server] = attempt;
         }
     }
 
-    /// <summary>Why that member gave no answer that decides; null where it was not asked.</summary>
+    /// <summary>Returns why the attempt at that server failed, or null if there was none.</summary>
     public string? WhyNot(ServerAddress server) => _failures.GetValueOrDefault(server)?.Why;
 
-    public IReadOnlyList<string> Describe() => [.. _failures.Values.Select(failure => $"{failure.Server}: {failure.Why}")];
+    /// <summary>Returns the last failure at each server.</summary>
+    public IReadOnlyList<string> Describe() => Describe(_failures);
+
+    /// <summary>Returns only the attempts with an unknown outcome. A rejection of one attempt proves nothing about the others.</summary>
+    public IReadOnlyList<string> DescribeUncertain() => Describe(_uncertain);
+
+    private static string[] Describe(Dictionary<ServerAddress, Attempt> attempts) =>
+        [.. attempts.Values.Select(attempt => $"{attempt.Server}: {attempt.Why}")];
 }

@@ -1,5 +1,4 @@
 using System.Net.Http.Headers;
-using System.Text;
 using System.Text.Json;
 
 namespace Failover.Cli.Http;
@@ -11,6 +10,10 @@ namespace Failover.Cli.Http;
 /// </summary>
 internal sealed class ClusterClient : IDisposable
 {
+    private const string NoConnection = "the connection attempt timed out";
+    private const string NoResponse = "no response in time";
+    private const string NoResponseYet = "no response yet";
+
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(250);
 
     private readonly HttpClient _http;
@@ -89,7 +92,7 @@ internal sealed class ClusterClient : IDisposable
         where T : class
     {
         var request = Request(HttpMethod.Post, server, route);
-        request.Content = new StringContent("{}", Encoding.UTF8, "application/json");
+        request.Content = new CommandContent("{}");
         return AskAsync<T>(server, request, cancellationToken);
     }
 
@@ -118,7 +121,7 @@ internal sealed class ClusterClient : IDisposable
             {
                 var request = Request(HttpMethod.Post, server, route);
                 request.Headers.Add("Idempotency-Key", key);
-                request.Content = new StringContent(json, Encoding.UTF8, "application/json");
+                request.Content = new CommandContent(json);
                 return request;
             },
             key,
@@ -133,7 +136,10 @@ internal sealed class ClusterClient : IDisposable
         request.Headers.Accept.Clear();
         request.Headers.Accept.Add(new MediaTypeWithQualityHeaderValue("text/event-stream"));
         request.Headers.Add("Last-Event-ID", Words.Number(after));
-        using var patience = new CancellationTokenSource(_timeout / _servers.Count, _clock);
+
+        // A long timeout must not keep the stream waiting for one unresponsive member.
+        var share = _timeout / _servers.Count;
+        using var patience = new CancellationTokenSource(_servers.Count > 1 && share > EventStream.Idle ? EventStream.Idle : share, _clock);
         using var either = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, patience.Token);
         try
         {
@@ -141,7 +147,7 @@ internal sealed class ClusterClient : IDisposable
         }
         catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
         {
-            throw new TimeoutException("no answer in time");
+            throw new TimeoutException(NoResponse);
         }
     }
 
@@ -155,9 +161,11 @@ internal sealed class ClusterClient : IDisposable
         while (true)
         {
             attempts.BeginRound();
+            var leftBefore = TimeSpan.Zero;
             for (var i = 0; i < _servers.Count; i++)
             {
                 var left = _timeout - _clock.GetElapsedTime(started);
+                leftBefore = i == 0 ? left : leftBefore;
                 if (left <= TimeSpan.Zero)
                 {
                     break;
@@ -177,7 +185,10 @@ internal sealed class ClusterClient : IDisposable
                 MoveOn();
             }
 
-            if (!attempts.Heard || _timeout - _clock.GetElapsedTime(started) <= Pause)
+            // A round that the timeout would cancel turns a certain rejection into an unknown outcome.
+            var leftAfter = _timeout - _clock.GetElapsedTime(started);
+            var needed = attempts.MayHaveActed ? Pause : (leftBefore - leftAfter) + (2 * Pause);
+            if (!attempts.Heard || leftAfter <= needed)
             {
                 throw Answers.Unreachable(attempts, key);
             }
@@ -214,26 +225,25 @@ internal sealed class ClusterClient : IDisposable
                     Why = Answers.Describe(answer),
                     WasHeard = true,
                     IsStranger = Answers.IsStrangers(answer),
+                    IsUnavailable = !Answers.IsStrangers(answer),
                     MayHaveActed = !answer.IsWithoutEffect,
                 }
                 : new Attempt(server) { Answer = answer };
         }
         catch (OperationCanceledException) when (ending.IsCancellationRequested && !cancellationToken.IsCancellationRequested)
         {
-            return Attempt.Lost(server, patience.IsCancellationRequested ? "no answer in time" : "no answer yet") with { IsCutShort = true };
+            var attempt = request.Content is CommandContent { WasSent: false }
+                ? Attempt.NotReached(server, NoConnection)
+                : Attempt.Lost(server, patience.IsCancellationRequested ? NoResponse : NoResponseYet);
+            return attempt with { IsCutShort = true };
         }
         catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
         {
-            return Attempt.NotReached(server, "no connection in time");
-        }
-        catch (HttpRequestException error) when (error.HttpRequestError is HttpRequestError.ConnectionError
-            or HttpRequestError.NameResolutionError or HttpRequestError.SecureConnectionError or HttpRequestError.ProxyTunnelError)
-        {
-            return Attempt.NotReached(server, SchemeAdvice.For(server, error) ?? Answers.Describe(error));
+            return Attempt.NotReached(server, NoConnection);
         }
         catch (Exception error) when (error is HttpRequestException or IOException)
         {
-            return Attempt.Lost(server, SchemeAdvice.For(server, error) ?? Answers.Describe(error));
+            return ConnectionFailure.ToAttempt(server, error);
         }
     }
 
@@ -248,7 +258,7 @@ internal sealed class ClusterClient : IDisposable
 
         foreach (var server in attempts.Servers.Union(silent).Where(server => server != answered && _passedOver.Add(server)))
         {
-            OnPassedOver(server, attempts.WhyNot(server) ?? "no answer yet");
+            OnPassedOver(server, attempts.WhyNot(server) ?? NoResponseYet);
         }
     }
 

@@ -42,7 +42,7 @@ internal sealed class EventStream(ClusterClient client, Printer printer, TimePro
                 }
                 catch (Exception error) when (IsOfTheMember(error, cancellationToken))
                 {
-                    ended = Answers.Describe(error);
+                    ended = ConnectionFailure.Describe(server, error);
                 }
 
                 if (ended is null && IsNew(events.Current))

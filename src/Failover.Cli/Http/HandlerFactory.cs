@@ -9,7 +9,7 @@ namespace Failover.Cli.Http;
 /// <summary>Makes the handler that connects to members.</summary>
 internal static class HandlerFactory
 {
-    private static readonly TimeSpan ConnectTimeout = TimeSpan.FromSeconds(3);
+    private static readonly TimeSpan DefaultConnectTimeout = TimeSpan.FromSeconds(3);
 
     private static readonly Oid ServerUse = new("1.3.6.1.5.5.7.3.1");
 
@@ -21,9 +21,9 @@ internal static class HandlerFactory
             AllowAutoRedirect = false,
             UseCookies = false,
             Proxy = OutsideProxy.OfSystem,
-            ConnectTimeout = ConnectTimeout,
+            ConnectTimeout = settings.ConnectTimeout ?? DefaultConnectTimeout,
             ConnectCallback = ConnectAsync,
-            SslOptions = { CertificateChainPolicy = SystemAuthorities.WithoutDownloads },
+            SslOptions = { CertificateChainPolicy = SystemAuthorities.WithoutDownloads, RemoteCertificateValidationCallback = TrustSystem },
         };
 
         if (settings.CertificateFile is { } certificate)
@@ -77,6 +77,23 @@ internal static class HandlerFactory
                 $"The client certificate cannot be read: {wrong}: {error.Message}",
                 "--cert names a PEM file with the certificate, --key one with its private key, without a password.");
         }
+    }
+
+    /// <summary>Applies the system's verdict. It throws instead of returning false, so that the error names the cause.</summary>
+    private static bool TrustSystem(object sender, X509Certificate? certificate, X509Chain? chain, SslPolicyErrors errors)
+    {
+        if (errors == SslPolicyErrors.None || certificate is null || chain is null)
+        {
+            return errors == SslPolicyErrors.None;
+        }
+
+        const X509ChainStatusFlags UnknownIssuer = X509ChainStatusFlags.PartialChain | X509ChainStatusFlags.UntrustedRoot;
+        throw new AuthenticationException(
+            chain.ChainStatus.Any(status => (status.Status & UnknownIssuer) != X509ChainStatusFlags.NoError)
+                ? $"the certificate was issued by {PlainText.Masked(certificate.Issuer)}, which this machine does not trust. " +
+                    "Pass the CA certificate with --cacert or FAILOVER_CACERT"
+            : errors.HasFlag(SslPolicyErrors.RemoteCertificateNameMismatch) ? "the certificate is for another host"
+            : $"the certificate is not valid: {string.Join(", ", chain.ChainStatus.Select(status => status.StatusInformation.Trim()))}");
     }
 
     private static RemoteCertificateValidationCallback TrustOnly(string file)

@@ -5,12 +5,20 @@ namespace Failover.Cli.Http;
 /// <summary>Where a member serves the operator interface: its address, with the path in front of the routes.</summary>
 internal sealed partial record ServerAddress
 {
+    public const string DefaultUrl = "http://localhost:8080";
+
     private const string DefaultPath = "/failover";
 
     private ServerAddress(Uri root)
     {
         Root = root;
     }
+
+    /// <summary>The address that is used if none is specified, which is where <c>failover serve</c> listens by default.</summary>
+    public static ServerAddress Default { get; } = new(new Uri($"{DefaultUrl}{DefaultPath}/")) { IsDefault = true };
+
+    /// <summary>Whether the user specified no address.</summary>
+    public bool IsDefault { get; private init; }
 
     /// <summary>Whether it was written as <c>host:port</c>, so that http is only assumed.</summary>
     public bool IsSchemeAssumed { get; private init; }

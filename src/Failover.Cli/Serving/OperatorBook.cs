@@ -7,6 +7,12 @@ namespace Failover.Cli.Serving;
 /// <summary>Who may operate the cluster, and who may only see it, each by a token of their own.</summary>
 internal sealed class OperatorBook
 {
+    /// <summary>What a valid token looks like.</summary>
+    public const string TokenRule = "a token needs at least 16 ASCII characters, without spaces";
+
+    /// <summary>The name under which the audit trail records the holder of the token from the command line.</summary>
+    private const string DefaultOperator = "operator";
+
     private const string OperatorsKey = "Operators";
     private const string ViewersKey = "Viewers";
     private const int ShortestToken = 16;
@@ -17,8 +23,10 @@ internal sealed class OperatorBook
     public bool IsEmpty => _holders.Count == 0;
 
     /// <summary>Reads the sections <c>Operators</c> and <c>Viewers</c>: a name and its token.</summary>
+    /// <param name="configuration">The host's configuration.</param>
+    /// <param name="operatorToken">The token of one more operator, or null. It is skipped if it is invalid or already configured.</param>
     /// <exception cref="CliException">A name or a token cannot be used.</exception>
-    public static OperatorBook Read(IConfiguration configuration)
+    public static OperatorBook Read(IConfiguration configuration, string? operatorToken)
     {
         var book = new OperatorBook();
         foreach (var (section, operates) in new[] { (OperatorsKey, true), (ViewersKey, false) })
@@ -32,6 +40,11 @@ internal sealed class OperatorBook
             {
                 book.Add(person.Path, new TokenHolder(person.Key, operates), person.Value ?? "");
             }
+        }
+
+        if (operatorToken is not null && IsValid(operatorToken) && book.Find(operatorToken) is null)
+        {
+            book._holders.Add((DigestOf(operatorToken), new TokenHolder(DefaultOperator, true)));
         }
 
         return book;
@@ -51,12 +64,9 @@ internal sealed class OperatorBook
             throw Refuse(SafeText.Of(key), "cannot be written into the audit trail", "Use a name of 1 to 200 letters, digits and signs.");
         }
 
-        if (token.Length < ShortestToken || !PlainText.IsVisibleAscii(token))
+        if (!IsValid(token))
         {
-            throw Refuse(
-                key,
-                $"needs a token of {ShortestToken} letters, digits and signs at least, without spaces",
-                "This makes one: openssl rand -hex 16");
+            throw Refuse(key, $"is not valid: {TokenRule}", "To generate one, run: openssl rand -hex 16");
         }
 
         if (_holders.Exists(entry => entry.Holder.Name.Equals(holder.Name, StringComparison.OrdinalIgnoreCase)) || Find(token) is not null)
@@ -66,6 +76,8 @@ internal sealed class OperatorBook
 
         _holders.Add((DigestOf(token), holder));
     }
+
+    private static bool IsValid(string token) => token.Length >= ShortestToken && PlainText.IsVisibleAscii(token);
 
     private static CliException Refuse(string key, string problem, string wayOut) => CliException.Usage($"{key} {problem}.", wayOut);
 

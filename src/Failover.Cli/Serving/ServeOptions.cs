@@ -33,6 +33,15 @@ internal sealed record ServeOptions
     /// <summary>Whether anybody on this machine may see and do everything.</summary>
     public bool AllowsAnonymous { get; init; }
 
+    /// <summary>An operator's token, in addition to those in the settings.</summary>
+    public string? Token { get; init; }
+
+    /// <summary>The certificate for HTTPS, instead of the member's own.</summary>
+    public TlsOptions? HttpsCertificate { get; init; }
+
+    /// <summary>Whether <c>--join</c> was specified, with or without addresses.</summary>
+    public bool IsJoinPresent { get; init; }
+
     /// <summary>Makes a voter of what the settings say.</summary>
     /// <exception cref="CliException">It could never vote.</exception>
     public void ApplyTo(FailoverOptions options)
@@ -48,14 +57,15 @@ internal sealed record ServeOptions
             Join.ToList().ForEach(options.Join.Add);
         }
 
-        if (options is { Join.Count: > 0, DataDirectory: null })
+        options.IsJoinPresent |= IsJoinPresent;
+        if (options is { Join.Count: > 0, DataDirectory: null or "" })
         {
             throw CliException.Usage(
                 "A member that joins can get a vote only if it keeps data.",
                 "Add --data, and --member and --listen, so that the others find it again.");
         }
 
-        if (options is { Member: null, Members.Count: 0, Join.Count: 0 })
+        if (options is { Member: null, Members.Count: 0, Join.Count: 0, IsJoinEmpty: false })
         {
             if (options.ListenAddress is { } listen && MemberAddress.TryParseListen(listen, out var address, out _) && !address.IsLoopback)
             {

@@ -1,3 +1,5 @@
+using System.Security.Cryptography;
+using Failover.Hosting;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Diagnostics.HealthChecks;
 using Microsoft.AspNetCore.Hosting;
@@ -15,10 +17,12 @@ namespace Failover.Cli.Serving;
 internal sealed class VoterHost : IAsyncDisposable
 {
     private const string Name = "failover";
-    private const string DefaultUrl = "http://localhost:8080";
 
     /// <summary>Logs the error that ends a start, which is shown as what it means.</summary>
     private const string HostCategory = "Microsoft.Extensions.Hosting.Internal.Host";
+
+    /// <summary>Only Kestrel knows whether a development certificate is installed, and it has no exception type for this case.</summary>
+    private const string NoCertificateError = "Unable to configure HTTPS endpoint";
 
     private readonly WebApplication _app;
     private bool _isStarted;
@@ -33,7 +37,7 @@ internal sealed class VoterHost : IAsyncDisposable
             Args = ["--hostBuilder:reloadConfigOnChange=false", .. options.Settings],
         });
         AddSettings(builder.Configuration, options);
-        Operators = OperatorBook.Read(builder.Configuration);
+        Operators = OperatorBook.Read(builder.Configuration, options.Token);
         AllowsAnonymous = options.AllowsAnonymous;
 
         builder.Logging.AddFilter(HostCategory, level => _isStarted && level >= LogLevel.Warning);
@@ -44,6 +48,8 @@ internal sealed class VoterHost : IAsyncDisposable
         builder.Services.AddHealthChecks().AddFailover();
         TokenAuthentication.AddTo(builder.Services, Operators);
         ServeUrls(builder, options.Urls);
+        ServesHttps = HasHttpsAddress(builder.Configuration);
+        UseCertificate(builder, ServesHttps ? options.HttpsCertificate : null);
 
         _app = builder.Build();
         _app.MapGet("/", context =>
@@ -61,6 +67,12 @@ internal sealed class VoterHost : IAsyncDisposable
 
     public bool AllowsAnonymous { get; }
 
+    /// <summary>Whether at least one address uses HTTPS.</summary>
+    public bool ServesHttps { get; }
+
+    /// <summary>The member's validated settings.</summary>
+    public ClusterSettings Settings => _app.Services.GetRequiredService<ClusterSettings>();
+
     /// <summary>Where it serves HTTP, once it runs.</summary>
     public ICollection<string> Urls => _app.Urls;
 
@@ -76,6 +88,21 @@ internal sealed class VoterHost : IAsyncDisposable
         catch (OperationCanceledException) when (_app.Lifetime.ApplicationStopping.IsCancellationRequested)
         {
             // Asked to stop while it starts: it stops as it would later.
+        }
+        catch (InvalidOperationException error) when (error.Message.StartsWith(NoCertificateError, StringComparison.Ordinal))
+        {
+            throw CliException.Usage(
+                "An https address needs a certificate, and none is configured.",
+                "Add --cert and --key, or set Failover:Tls:Certificate, Failover:Tls:Key and Failover:Tls:Authority to use the member's own.",
+                "To create certificates, run: failover certs n1=localhost");
+        }
+        catch (Exception error) when (ServesHttps && error is CryptographicException or FileNotFoundException)
+        {
+            throw CliException.Usage($"The HTTPS certificate in the Kestrel settings cannot be used: {error.Message}");
+        }
+        catch (InvalidOperationException error)
+        {
+            throw new CliException(ExitCode.Failed, $"The member cannot start: {error.Message}", error);
         }
     }
 
@@ -117,13 +144,43 @@ internal sealed class VoterHost : IAsyncDisposable
         }
         else if (!places.Any(place => configuration.GetSection(place).Exists()))
         {
-            builder.WebHost.UseUrls(DefaultUrl);
+            builder.WebHost.UseUrls(ServerAddress.DefaultUrl);
         }
+    }
 
+    private static bool HasHttpsAddress(ConfigurationManager configuration) =>
+        !string.IsNullOrEmpty(configuration["https_ports"])
+        || configuration.GetSection("Kestrel:Endpoints").GetChildren().Select(endpoint => endpoint["Url"]).Append(configuration["urls"])
+            .Any(urls => urls?.Contains("https://", StringComparison.OrdinalIgnoreCase) == true);
+
+    private static void UseCertificate(WebApplicationBuilder builder, TlsOptions? specified)
+    {
         builder.WebHost.UseKestrelHttpsConfiguration();
-        if (!configuration.GetSection("Kestrel:Certificates:Default").Exists())
+        if (specified is not null)
+        {
+            var certificate = ReadSpecified(specified);
+            builder.WebHost.ConfigureKestrel(kestrel => kestrel.ConfigureHttpsDefaults(certificate.Serve));
+        }
+        else if (!builder.Configuration.GetSection("Kestrel:Certificates:Default").Exists())
         {
             builder.WebHost.ConfigureKestrel(UseCertificateOfMember);
+        }
+    }
+
+    private static MemberCertificate ReadSpecified(TlsOptions files)
+    {
+        try
+        {
+            return new MemberCertificate(files, TimeProvider.System);
+        }
+        catch (CertificateFileException error)
+        {
+            throw CliException.Usage(error.Part switch
+            {
+                CertificatePart.Certificate => $"--cert {files.Certificate}: {error.Message}",
+                CertificatePart.Key => $"--key{(files.Key is null ? "" : $" {files.Key}:")} {error.Message}",
+                _ => "--cert and --key cannot be encrypted. For an encrypted key, use Failover:Tls with Failover:Tls:Password.",
+            });
         }
     }
 

@@ -1,58 +1,65 @@
+using System.Net;
 using System.Net.Sockets;
-using System.Text.RegularExpressions;
 using Failover.Cli.Serving;
+using Failover.Hosting;
 using Microsoft.AspNetCore.Connections;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.Options;
 
 namespace Failover.Cli.Verbs;
 
-internal sealed partial class ServeVerb : Verb
+internal sealed class ServeVerb : Verb
 {
     private const int LongestPath = 4_096;
 
     private readonly Option<string?> _member = Parsers.NameOption("--member", "The name of this member: one of --members. [Failover:Member]", "name");
 
     private readonly Option<string[]> _members = List(
-        "--members", "name=host:port", "All members that vote, this one included, separated by commas. [Failover:Members]");
+        "--members", "name=host:port", "All voters, including this one, separated by commas. [Failover:Members]");
 
     private readonly Option<string[]> _join = List(
-        "--join", "host:port", "Members that vote, separated by commas: this one joins them, and can get a vote. [Failover:Join]");
+        "--join", "host:port", "The voters to join, separated by commas, so that this member can be added. [Failover:Join]");
 
     private readonly Option<string?> _listen =
-        Parsers.Text("--listen", "Where it listens, if the others do not dial it there. [Failover:ListenAddress]", LongestPath, "host:port");
+        Parsers.Text("--listen", "The listen address, if it differs from the one that other members use. [Failover:ListenAddress]", LongestPath, "host:port");
 
     private readonly Option<string?> _data =
-        Parsers.Text("--data", "A directory that survives restarts, for its part of the log. [Failover:DataDirectory]", LongestPath, "directory");
+        Parsers.Text("--data", "A persistent directory for the Raft log. [Failover:DataDirectory]", LongestPath, "directory");
 
     private readonly Option<string[]> _http = List(
-        "--http", "url", "Where the operator interface is. Default: http://localhost:8080");
+        "--http", "url", $"The address of the dashboard and the management API. Default: {ServerAddress.DefaultUrl}");
 
     private readonly Option<string?> _settings = Parsers.Text(
         "--settings", "A JSON file with settings, instead of the appsettings.json of the working directory.", LongestPath, "file");
 
     private readonly Option<bool> _anonymous = new("--anonymous")
     {
-        Description = "Lets anybody who is on this machine see and do everything. For trying it out.",
+        Description = "Allows every request from this machine without a token. Use it only for trials.",
     };
 
     public ServeVerb()
         : base(
             "serve",
-            "Runs a member that votes and never leads, with the dashboard, until it is stopped. Applications that have no vote join it. " +
-            "Any setting may follow as --Failover:Key=value.",
-            new Example("serve --anonymous", "One member on this machine, to try it out."),
+            "Runs a standalone voter with the dashboard and the management API. It never leads; applications join it as non-voting members. " +
+            "Pass any setting as --Failover:Key=value. --token sets an operator's token, and --cert and --key set the HTTPS certificate.",
+            new Example("serve --anonymous", "Runs a single voter for a local trial."),
             new Example(
-                "serve --member n1 --members n1=shop1:7101,n2=shop2:7101,n3=shop3:7101 --data /var/lib/failover",
-                "One of three."))
+                "serve --member n1 --members n1=shop1:7101,n2=shop2:7101,n3=shop3:7101 --data data --Failover:TrustNetwork=true",
+                "Runs one of three voters on a private network. On other networks, configure Failover:Tls instead."))
     {
-        // What looks like a setting is one, and the rest is refused below.
+        // Settings are not declared as options; SettingArguments rejects everything else.
         TreatUnmatchedTokensAsErrors = false;
         _members.Validators.Add(result =>
         {
             foreach (var token in result.Tokens.SelectMany(token => Split(token.Value)).Where(member => !member.Contains('=', StringComparison.Ordinal)))
             {
                 result.AddError($"--members: '{token}' is not a member; write name=host:port, for example n1=shop1.example:7101.");
+            }
+
+            var names = result.Tokens.SelectMany(token => Split(token.Value)).Select(member => member.Split('=')[0].Trim());
+            foreach (var repeated in names.CountBy(name => name, StringComparer.OrdinalIgnoreCase).Where(name => name.Value > 1))
+            {
+                result.AddError($"--members: '{repeated.Key}' is listed more than once.");
             }
         });
         _http.Validators.Add(result =>
@@ -82,17 +89,11 @@ internal sealed partial class ServeVerb : Verb
 
     public override async Task RunAsync(Call call, CancellationToken cancellationToken)
     {
-        var settings = call.Parse.UnmatchedTokens;
-        if (settings.FirstOrDefault(setting => !Setting().IsMatch(setting)) is not null)
-        {
-            throw CliException.Usage(Slips.Explain(call.Parse)!, "See failover serve --help");
-        }
-
         try
         {
-            await using var host = new VoterHost(ReadOptions(call, settings));
+            await using var host = new VoterHost(ReadOptions(call));
             await host.StartAsync(cancellationToken);
-            Tell(call.Printer, host);
+            StartupReport.Print(call, host);
             await host.WaitAsync(cancellationToken);
         }
         catch (OptionsValidationException error)
@@ -105,7 +106,7 @@ internal sealed partial class ServeVerb : Verb
         }
         catch (IOException error) when (error.InnerException is AddressInUseException)
         {
-            throw new CliException(ExitCode.Failed, error.Message, error) { Next = ["Serve at another address with --http."] };
+            throw new CliException(ExitCode.Failed, error.Message, error) { Next = ["Choose another address with --http."] };
         }
         catch (Exception error) when (error is FailoverException or DataDirectoryException or SocketException)
         {
@@ -114,7 +115,7 @@ internal sealed partial class ServeVerb : Verb
 
         if (Environment.ExitCode != 0)
         {
-            throw new CliException(Environment.ExitCode, "This member has stopped itself. Its log says why.");
+            throw new CliException(Environment.ExitCode, "This member stopped because of an error. See its log for the cause.");
         }
     }
 
@@ -122,27 +123,10 @@ internal sealed partial class ServeVerb : Verb
         ? CliException.Usage(problems[0])
         : CliException.Usage($"{problems.Length} settings cannot be used:", problems);
 
-    /// <summary>Who can look, and act: nobody, unless it was said.</summary>
-    private static void Tell(Printer printer, VoterHost host)
-    {
-        if (host.Operators.IsEmpty && !host.AllowsAnonymous)
-        {
-            printer.Remark(Piece.Warning(
-                "Nobody may see or operate the cluster through this member. Give operators a token each in the settings (Operators:NAME), " +
-                "or try it out with --anonymous."));
-        }
-
-        if (!host.Operators.IsEmpty && host.Urls.FirstOrDefault(IsOpenToOthers) is { } url)
-        {
-            printer.Remark(Piece.Warning(
-                $"The operators' tokens come unencrypted to {url}. Serve https, or let only a proxy that does reach this address."));
-        }
-    }
-
-    private ServeOptions ReadOptions(Call call, IReadOnlyList<string> settings) => new()
+    private ServeOptions ReadOptions(Call call) => new()
     {
         SettingsFile = call.Get(_settings),
-        Settings = settings,
+        Settings = SettingArguments.Read(call.Parse),
         Member = call.Get(_member),
         Members = [.. call.Get(_members)!.Select(member => member.Split('=', 2, StringSplitOptions.TrimEntries)).Select(parts => KeyValuePair.Create(parts[0], parts[1]))],
         Join = call.Get(_join)!,
@@ -150,16 +134,18 @@ internal sealed partial class ServeVerb : Verb
         DataDirectory = call.Get(_data),
         Urls = call.Get(_http)!,
         AllowsAnonymous = call.Get(_anonymous),
+        IsJoinPresent = call.Parse.GetResult(_join) is { Implicit: false },
+        Token = call.Get(call.Options.Token),
+        HttpsCertificate = call.Get(call.Options.Certificate) is { } certificate
+            ? new TlsOptions { Certificate = certificate, Key = call.Get(call.Options.Key) }
+            : null,
     };
-
-    private static bool IsOpenToOthers(string url) =>
-        url.StartsWith("http:", StringComparison.OrdinalIgnoreCase) && !(Uri.TryCreate(url, UriKind.Absolute, out var address) && address.IsLoopback);
 
     private static bool IsUrl(string url)
     {
         try
         {
-            return BindingAddress.Parse(url).Scheme is "http" or "https";
+            return BindingAddress.Parse(url) is { Scheme: "http" or "https", PathBase: "", Port: >= 0 and <= IPEndPoint.MaxPort };
         }
         catch (FormatException)
         {
@@ -177,8 +163,5 @@ internal sealed partial class ServeVerb : Verb
         CustomParser = result => [.. result.Tokens.SelectMany(token => Split(token.Value))],
     };
 
-    private static string[] Split(string list) => list.Split(',', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries);
-
-    [GeneratedRegex("^--[^:=]+(:[^=]+)+=")]
-    private static partial Regex Setting();
+    private static string[] Split(string list) => MemberList.Split(list);
 }

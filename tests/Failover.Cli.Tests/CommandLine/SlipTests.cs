@@ -107,7 +107,7 @@ public sealed class SlipTests
 
         Assert.Equal(3, await tool.RunAsync("status", "-s", member.Url.Replace("http:", "https:", StringComparison.Ordinal)));
 
-        Assert.Contains($"this port speaks http, not https: write {member.Url}/failover", tool.Error.Text, StringComparison.Ordinal);
+        Assert.Contains($"this port uses http, not https: use {member.Url}/failover", tool.Error.Text, StringComparison.Ordinal);
     }
 
     [Fact]

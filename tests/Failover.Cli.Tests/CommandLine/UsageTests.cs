@@ -56,13 +56,23 @@ public sealed class UsageTests
     }
 
     [Fact]
-    public async Task Without_a_server_it_says_how_to_name_one()
+    public async Task Without_a_server_the_default_address_is_used()
+    {
+        await using var member = await FakeMember.StartAsync();
+
+        Assert.Equal(0, await new Tool { DefaultServer = member }.RunAsync("status"));
+
+        Assert.Equal("/failover/status", Assert.Single(member.Received).Path);
+    }
+
+    [Fact]
+    public async Task If_the_default_address_fails_the_error_explains_how_to_specify_a_server()
     {
         var tool = new Tool();
 
-        Assert.Equal(2, await tool.RunAsync("status"));
+        Assert.Equal(3, await tool.RunAsync("status"));
 
-        Assert.Contains("--server http://localhost:8080", tool.Error.Text, StringComparison.Ordinal);
+        Assert.Contains("http://localhost:8080/failover: Connection refused", tool.Error.Text, StringComparison.Ordinal);
         Assert.Contains("FAILOVER_SERVERS", tool.Error.Text, StringComparison.Ordinal);
     }
 

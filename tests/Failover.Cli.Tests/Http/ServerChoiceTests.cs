@@ -112,7 +112,7 @@ public sealed class ServerChoiceTests
 
         Assert.Equal(0, await tool.RunAsync("members", "--timeout", "1h"));
 
-        Assert.Contains($"{hung.Url}/failover: no answer yet; another member answered", tool.Error.Text, StringComparison.Ordinal);
+        Assert.Contains($"{hung.Url}/failover: no response yet; another member responded", tool.Error.Text, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -153,7 +153,7 @@ public sealed class ServerChoiceTests
 
         Assert.Equal(3, await tool.RunAsync("resume", "dispatcher"));
 
-        Assert.Contains("No member could decide", tool.Error.Text, StringComparison.Ordinal);
+        Assert.Contains("No member could process the request", tool.Error.Text, StringComparison.Ordinal);
         Assert.Contains("n1 and n2 are missing", tool.Error.Text, StringComparison.Ordinal);
     }
 

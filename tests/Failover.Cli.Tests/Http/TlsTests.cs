@@ -25,10 +25,10 @@ public sealed class TlsTests : IDisposable
         await using var member = await FakeMember.StartAsync(certificate: _certificates.Server);
         var tool = new Tool(member);
 
-        Assert.Equal(3, await tool.RunAsync("status"));
+        Assert.Equal(3, await tool.RunAsync("status", "--timeout", "1m"));
 
         Assert.Empty(member.Received);
-        Assert.Contains("certificate", tool.Error.Text, StringComparison.OrdinalIgnoreCase);
+        Assert.Contains("does not trust. Pass the CA certificate with --cacert", tool.Error.Text, StringComparison.Ordinal);
     }
 
     /// <summary>cert-manager's <c>ca.crt</c> may hold an authority that another has certified.</summary>

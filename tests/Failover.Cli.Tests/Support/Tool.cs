@@ -1,3 +1,5 @@
+using Failover.Cli.Http;
+
 namespace Failover.Cli.Tests.Support;
 
 /// <summary>The tool in a world of the test's making.</summary>
@@ -27,6 +29,12 @@ internal sealed class Tool
 
     public TimeProvider Clock { get; init; } = new WallClock();
 
+    /// <summary>The member at the default address, or null if that address refuses connections.</summary>
+    public FakeMember? DefaultServer { get; init; }
+
+    /// <summary>The errors that were reported to the service manager.</summary>
+    public List<string> ServiceErrors { get; } = [];
+
     public Tool With(string variable, string value)
     {
         _variables[variable] = value;
@@ -49,5 +57,7 @@ internal sealed class Tool
         MeasureWidth = () => Width,
         Variable = name => _variables.GetValueOrDefault(name, name == "NO_COLOR" && !IsTerminal ? "1" : ""),
         Clock = Clock,
+        CreateHandler = settings => new DefaultServerHandler(HandlerFactory.Create(settings), DefaultServer),
+        ReportToService = ServiceErrors.Add,
     };
 }

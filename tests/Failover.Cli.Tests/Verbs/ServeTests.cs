@@ -28,7 +28,15 @@ public sealed class ServeTests : IDisposable
 
     [Theory]
     [InlineData("serve nonsense", "There is a word too many: nonsense.")]
-    [InlineData("serve --Failover:Member", "There is no option --Failover:Member.")]
+    [InlineData("serve --Failover:Member", "--Failover:Member needs a value: --Failover:Member=VALUE")]
+    [InlineData("serve --Failover:LeaseDuraton 00:00:05", "Failover:LeaseDuraton = '00:00:05'")]
+    [InlineData("serve --Failover:WarmUp=false --membr n1", "There is no option --membr.")]
+    [InlineData("serve --members n1=a:1,N1=b:1", "--members: 'n1' is listed more than once.")]
+    [InlineData("serve --join ,", "Failover:Join = '': contains no usable address")]
+    [InlineData("serve --Failover:Join=", "Failover:Join = '': contains no usable address")]
+    [InlineData("serve --http http://localhost:99999", "is not an address to serve at")]
+    [InlineData("serve --http http://localhost:8080/failover", "is not an address to serve at")]
+    [InlineData("serve --http https://127.0.0.1:0 --cert missing.crt", "--cert missing.crt: ")]
     [InlineData("serve --membr n1", "Did you mean --member?")]
     [InlineData("serve --members n1", "--members: 'n1' is not a member; write name=host:port")]
     [InlineData("serve --http 8080", "--http: '8080' is not an address to serve at")]
@@ -39,7 +47,7 @@ public sealed class ServeTests : IDisposable
     [InlineData("serve --join 127.0.0.1:7101", "A member that joins can get a vote only if it keeps data.")]
     [InlineData("serve --listen 0.0.0.0:7101", "Other machines can reach this member at 0.0.0.0:7101, and nobody has said who votes.")]
     [InlineData("serve --Operators=me", "There is no option --Operators=me.")]
-    [InlineData("serve --Operators:alice=secret", "Operators:alice needs a token of 16 letters, digits and signs at least")]
+    [InlineData("serve --Operators:alice=secret", "Operators:alice is not valid: a token needs at least 16 ASCII characters")]
     [InlineData("serve --Operators:alice=0123456789abcdef --Viewers:bob=0123456789abcdef", "Viewers:bob has the name or the token of somebody else")]
     public async Task Wrong_settings_end_with_2_and_are_named(string line, string message)
     {
@@ -48,6 +56,7 @@ public sealed class ServeTests : IDisposable
         Assert.Equal(2, await tool.RunAsync(line.Split(' ')));
 
         Assert.Contains(message, tool.Error.Text, StringComparison.Ordinal);
+        Assert.Contains(message, Assert.Single(tool.ServiceErrors), StringComparison.Ordinal);
     }
 
     /// <summary>As the manual has it: certificates of the tool's own making serve the members, and HTTPS.</summary>
@@ -121,7 +130,7 @@ public sealed class ServeTests : IDisposable
         using var port = new ReservedPort();
         var url = $"http://127.0.0.1:{port.Number}";
         var run = voter.RunUntilAsync(stop.Token, ["serve", .. Place, "--http", url]);
-        await voter.Error.WaitForAsync("Nobody may see or operate the cluster through this member.");
+        await voter.Error.WaitForAsync("reject all requests, because no operator is configured.");
 
         var stranger = new Tool();
         Assert.Equal(1, await stranger.RunAsync("status", "--server", url));
@@ -129,6 +138,76 @@ public sealed class ServeTests : IDisposable
 
         await stop.CancelAsync();
         await run;
+    }
+
+    [Fact]
+    public async Task The_token_and_certificate_options_work_and_the_addresses_are_printed()
+    {
+        Assert.Equal(0, await new Tool().RunAsync("certs", "n1=127.0.0.1", "--out", _folder));
+        using var stop = new CancellationTokenSource();
+        var voter = new Tool();
+        using var port = new ReservedPort();
+        var url = $"https://127.0.0.1:{port.Number}";
+        string[] certificate = ["--cert", Path.Combine(_folder, "n1.crt"), "--key", Path.Combine(_folder, "n1.key")];
+        var run = voter.RunUntilAsync(
+            stop.Token, ["serve", .. Place, .. certificate, "--http", url, "--token", AliceToken, "--Failover:ClusterId", "shop"]);
+
+        await voter.Out.WaitForAsync($"Applications join with: Failover__ClusterId=shop Failover__Join=n1=127.0.0.1:{_port.Number}");
+        Assert.Contains($"Dashboard: {url}/failover/", voter.Out.Text, StringComparison.Ordinal);
+        string[] status = ["status", "--timeout", "1m", "--server", url, "--cacert", Path.Combine(_folder, "ca.crt")];
+        Assert.Equal(0, await new Tool().RunAsync([.. status, "--token", AliceToken]));
+        Assert.Equal(1, await new Tool().RunAsync(status));
+        Assert.Equal("", voter.Error.Text);
+
+        await stop.CancelAsync();
+        await run;
+    }
+
+    [Fact]
+    public async Task Options_without_an_effect_cause_a_warning_and_a_client_at_the_cluster_port_gets_the_reason()
+    {
+        using var stop = new CancellationTokenSource();
+        var voter = new Tool();
+        string[] ignored = ["--token", "short", "--cert", "n1.crt", "--cacert", "ca.crt", "--timeout", "5s"];
+        var run = voter.RunUntilAsync(stop.Token, ["serve", .. Place, "--http", "http://127.0.0.1:0", .. ignored]);
+
+        await voter.Out.WaitForAsync("Applications join with");
+        Assert.All(ignored.Chunk(2), option => Assert.Contains($"{option[0]} is ignored", voter.Error.Text, StringComparison.Ordinal));
+        foreach (var scheme in new[] { "http", "https" })
+        {
+            var client = new Tool();
+            Assert.Equal(3, await client.RunAsync("status", "--timeout", "1h", "--server", $"{scheme}://127.0.0.1:{_port.Number}"));
+            Assert.Contains("not its cluster port", client.Error.Text, StringComparison.Ordinal);
+        }
+
+        await stop.CancelAsync();
+        await run;
+    }
+
+    /// <summary>In a process with an empty home directory, because Kestrel would use a development certificate.</summary>
+    [Fact]
+    public async Task Https_without_a_certificate_is_a_usage_error()
+    {
+        Assert.SkipUnless(OperatingSystem.IsLinux(), "Only on Linux is the development certificate in the home directory.");
+
+        var (exitCode, output) = await ToolProcess.RunAsync($"failover serve {string.Join(' ', Place)} --http https://127.0.0.1:0", ("HOME", _folder));
+
+        Assert.True(exitCode == 2, output);
+        Assert.StartsWith("failover: An https address needs a certificate", output, StringComparison.Ordinal);
+    }
+
+    /// <summary>An invalid setting is appended, so that the member reports all errors instead of starting.</summary>
+    [Fact]
+    public async Task The_help_examples_have_valid_settings()
+    {
+        foreach (var example in new Cli.Verbs.ServeVerb().Examples)
+        {
+            var tool = new Tool();
+
+            Assert.Equal(2, await tool.RunAsync([.. example.Line.Split(' '), "--Failover:WarmUp=maybe"]));
+
+            Assert.Equal("Failover:WarmUp = 'maybe': must be true or false.", Assert.Single(tool.ServiceErrors));
+        }
     }
 
     private static async Task<HttpResponseMessage> SignInAsync(HttpClient browser, string token)

@@ -1,0 +1,93 @@
+using Failover.Hosting;
+using Failover.Transport;
+
+namespace Failover.Cli.Serving;
+
+/// <summary>What <c>failover serve</c> prints once it runs: how to reach it, and which options have no effect.</summary>
+internal static class StartupReport
+{
+    public static void Print(Call call, VoterHost host)
+    {
+        foreach (var warning in WarningsOnAccess(host).Concat(WarningsOnIgnoredOptions(call, host)))
+        {
+            call.Printer.Remark(Piece.Warning(warning));
+        }
+
+        if (call.IsJson)
+        {
+            return;
+        }
+
+        foreach (var url in host.Urls)
+        {
+            call.Printer.Line("Dashboard: ", Piece.Command($"{WithoutWildcard(url)}/failover/"));
+        }
+
+        call.Printer.Line("Applications join with: ", Piece.Command(JoinVariables(host.Settings)));
+        call.Printer.Deliver();
+    }
+
+    private static string WithoutWildcard(string url) =>
+        url.Replace("//[::]:", "//localhost:", StringComparison.Ordinal).Replace("//0.0.0.0:", "//localhost:", StringComparison.Ordinal);
+
+    private static string JoinVariables(ClusterSettings settings)
+    {
+        var voters = settings.Members
+            .OrderBy(voter => voter.Key, StringComparer.Ordinal)
+            .Select(voter => $"{voter.Key}={ClusterPortOptions.Show(voter.Value)}")
+            .Concat(settings.Join.Except(settings.Members.Values).Select(ClusterPortOptions.Show));
+        var cluster = settings.ClusterId == new FailoverOptions().ClusterId ? "" : $"Failover__ClusterId={settings.ClusterId} ";
+        return $"{cluster}Failover__Join={string.Join(',', voters)}";
+    }
+
+    private static IEnumerable<string> WarningsOnAccess(VoterHost host)
+    {
+        if (host.Operators.IsEmpty && !host.AllowsAnonymous)
+        {
+            yield return "The dashboard and the management API reject all requests, because no operator is configured. " +
+                "Set a token for each operator (Operators:NAME or --token), or use --anonymous for a local trial.";
+        }
+
+        if (!host.Operators.IsEmpty && host.Urls.FirstOrDefault(IsRemotePlainHttp) is { } url)
+        {
+            yield return $"Tokens are sent unencrypted to {url}. Use https, or allow only a TLS proxy to reach this address.";
+        }
+    }
+
+    private static IEnumerable<string> WarningsOnIgnoredOptions(Call call, VoterHost host)
+    {
+        var options = call.Options;
+        if (call.Get(options.Token) is { } token && host.Operators.Find(token) is null)
+        {
+            yield return $"--token is ignored: {OperatorBook.TokenRule}.";
+        }
+
+        if (call.Get(options.Certificate) is not null && !host.ServesHttps)
+        {
+            yield return "--cert is ignored, because it is the HTTPS certificate and --http has no https address. " +
+                "Connections between members use Failover:Tls:Certificate, Failover:Tls:Key and Failover:Tls:Authority.";
+        }
+
+        if (call.Get(options.Key) is not null && call.Get(options.Certificate) is null)
+        {
+            yield return "--key is ignored without --cert.";
+        }
+
+        if (call.Get(options.Authority) is not null)
+        {
+            yield return "--cacert is ignored by serve. Set the CA for connections between members with Failover:Tls:Authority.";
+        }
+
+        foreach (var option in new Option[] { options.Servers, options.Context, options.Timeout })
+        {
+            if (call.Parse.GetResult(option) is { Implicit: false })
+            {
+                yield return $"{option.Name} is ignored, because serve is not a client. Use --http for its address, and --join to join a cluster.";
+            }
+        }
+    }
+
+    private static bool IsRemotePlainHttp(string url) =>
+        url.StartsWith("http:", StringComparison.OrdinalIgnoreCase)
+        && !(Uri.TryCreate(url, UriKind.Absolute, out var address) && address.IsLoopback);
+}

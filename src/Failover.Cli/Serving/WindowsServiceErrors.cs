@@ -1,0 +1,23 @@
+using Microsoft.Extensions.Hosting.WindowsServices;
+using Microsoft.Extensions.Logging;
+using Microsoft.Extensions.Logging.EventLog;
+
+namespace Failover.Cli.Serving;
+
+/// <summary>Writes fatal errors to the Windows Application log, because a service has no standard error.</summary>
+internal static partial class WindowsServiceErrors
+{
+    /// <summary>Logs the error if this process is a Windows service.</summary>
+    public static void Report(string error)
+    {
+        if (OperatingSystem.IsWindows() && WindowsServiceHelpers.IsWindowsService())
+        {
+            // The default source, ".NET Runtime", needs no registration, for which a service account lacks the right.
+            using var provider = new EventLogLoggerProvider();
+            LogFailure(provider.CreateLogger("Failover.Cli"), error);
+        }
+    }
+
+    [LoggerMessage(2500, LogLevel.Critical, "failover serve cannot run: {Error}")]
+    private static partial void LogFailure(ILogger logger, string error);
+}
