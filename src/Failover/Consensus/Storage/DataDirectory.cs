@@ -248,11 +248,7 @@ internal sealed class DataDirectory : IDisposable
     {
         if (Record.ClusterId != settings.ClusterId || Record.Member != settings.Self)
         {
-            throw new DataDirectoryException(
-                _path,
-                MemberRecordPath,
-                $"The data directory {_path} belongs to member '{Record.Member}' of cluster '{Record.ClusterId}', " +
-                $"not to member '{settings.Self}' of cluster '{settings.ClusterId}'. Configure the directory that belongs to this member.");
+            throw StorageErrors.Foreign(_path, MemberRecordPath, Record, settings.ClusterId, settings.Self);
         }
 
         if (!Record.Members.SequenceEqual(NamesOf(settings)))

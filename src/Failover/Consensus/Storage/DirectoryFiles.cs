@@ -42,10 +42,17 @@ internal sealed class DirectoryFiles(string path)
     /// <summary>The folder of the log that a later list of members keeps.</summary>
     public string LogOf(long generation) => Path.Combine(path, $"voters-{generation}");
 
+    /// <summary>The existing log folders of later voter sets. An operator's copy, such as <c>voters-2.bak</c>, is not one of them.</summary>
+    public IReadOnlyList<string> FindLogs() =>
+    [
+        .. Directory.EnumerateFileSystemEntries(path, "voters-*")
+            .Where(entry => Path.GetFileName(entry)["voters-".Length..] is { Length: > 0 } number && number.All(char.IsAsciiDigit)),
+    ];
+
     /// <summary>The files and folders in which a member stores what it must not forget, as far as they are there.</summary>
     public IReadOnlyList<string> FindStored() =>
     [
         .. ((string[])[Record, Progress, Promise, Peers, Voters, Rejoin, Raft, Snapshots]).Where(Path.Exists),
-        .. Directory.EnumerateDirectories(path, "voters-*"),
+        .. FindLogs(),
     ];
 }

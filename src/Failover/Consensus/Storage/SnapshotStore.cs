@@ -22,7 +22,7 @@ internal sealed class SnapshotStore(string path)
             return null;
         }
 
-        foreach (var abandoned in Directory.GetFiles(path, "*.new"))
+        foreach (var abandoned in Directory.GetFiles(path, $"*{Extension}.new"))
         {
             File.Delete(abandoned);
         }
@@ -69,6 +69,25 @@ internal sealed class SnapshotStore(string path)
             {
                 // It does no harm but to take up space.
             }
+        }
+    }
+
+    /// <summary>Deletes all snapshots, and the folder unless it also holds files of another program.</summary>
+    public void Clear()
+    {
+        if (!Directory.Exists(path))
+        {
+            return;
+        }
+
+        foreach (var file in Files().Concat(Directory.GetFiles(path, $"*{Extension}.new")))
+        {
+            File.Delete(file);
+        }
+
+        if (!Directory.EnumerateFileSystemEntries(path).Any())
+        {
+            Directory.Delete(path);
         }
     }
 

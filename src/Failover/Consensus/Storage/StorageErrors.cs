@@ -34,6 +34,13 @@ internal static class StorageErrors
         _ => false,
     };
 
+    /// <summary>The error for a directory whose record names another member or cluster.</summary>
+    public static DataDirectoryException Foreign(string directory, string file, MemberRecord owner, string clusterId, string self) => new(
+        directory,
+        file,
+        $"The data directory {directory} belongs to member '{owner.Member}' of cluster '{owner.ClusterId}', " +
+        $"not to member '{self}' of cluster '{clusterId}'. Configure the directory that belongs to this member ({Setting}).");
+
     /// <summary>Says that the directory cannot be used, why, and what to do.</summary>
     public static DataDirectoryException Unusable(string directory, Exception error) => new(
         directory,

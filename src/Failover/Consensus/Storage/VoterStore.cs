@@ -19,6 +19,44 @@ internal sealed class VoterStore(string path, string clusterId, string self) : I
     private readonly DirectoryFiles _files = new(path);
     private DirectoryLock? _lock;
 
+    /// <summary>
+    /// Rejects the directory of another member or cluster, without changing it. Call this before <see cref="Open"/> and <see cref="Begin"/>,
+    /// which delete the logs of earlier voter sets.
+    /// </summary>
+    /// <param name="isJoining">
+    /// Whether the member is configured with <c>Join</c>. If not, <see cref="DataDirectory"/> checks the log of the first voter set, because
+    /// a member that ran alone may be renamed.
+    /// </param>
+    /// <exception cref="DataDirectoryException">The directory has another or an unknown owner, or it cannot be read.</exception>
+    public void CheckOwner(bool isJoining)
+    {
+        try
+        {
+            var hasLaterSet = File.Exists(_files.Voters);
+            if (!Directory.Exists(path) || !(isJoining || hasLaterSet))
+            {
+                return;
+            }
+
+            foreach (var files in _files.FindLogs().Select(folder => new DirectoryFiles(folder)).Prepend(_files))
+            {
+                if (ReadRecord(files) is { } owner && (owner.ClusterId != clusterId || owner.Member != self))
+                {
+                    throw StorageErrors.Foreign(path, files.Record, owner, clusterId, self);
+                }
+            }
+
+            if (!hasLaterSet && ReadRecord(_files) is null && (Directory.Exists(_files.Raft) || new SnapshotStore(_files.Snapshots).Exists))
+            {
+                throw Damaged(_files.Record, "The directory holds a log, but the record of its owner is missing or damaged.");
+            }
+        }
+        catch (Exception error) when (StorageErrors.IsRefusal(error))
+        {
+            throw StorageErrors.Unusable(path, error);
+        }
+    }
+
     /// <summary>The present list, if it is not that of the settings; locks the directory then.</summary>
     /// <exception cref="DataDirectoryException">It is in use, damaged, or the operating system refuses it.</exception>
     public VoterList? Open()
@@ -54,8 +92,15 @@ internal sealed class VoterStore(string path, string clusterId, string self) : I
     /// <summary>Keeps other processes from the directory.</summary>
     public void Lock()
     {
-        Directory.CreateDirectory(path);
-        _lock ??= DirectoryLock.Acquire(path);
+        try
+        {
+            Directory.CreateDirectory(path);
+            _lock ??= DirectoryLock.Acquire(path);
+        }
+        catch (Exception error) when (error is IOException or UnauthorizedAccessException)
+        {
+            throw StorageErrors.Unusable(path, error);
+        }
     }
 
     /// <summary>Where the log of a list is.</summary>
@@ -137,7 +182,8 @@ internal sealed class VoterStore(string path, string clusterId, string self) : I
         }
 
         var present = _files.LogOf(generation);
-        string[] earlier = [_files.Raft, _files.Snapshots, .. Directory.GetDirectories(path, "voters-*").Where(folder => folder != present)];
+        BusyFiles.Retry(new SnapshotStore(_files.Snapshots).Clear);
+        string[] earlier = [_files.Raft, .. _files.FindLogs().Where(folder => folder != present)];
         foreach (var folder in earlier.Where(Directory.Exists))
         {
             BusyFiles.Retry(() => Directory.Delete(folder, recursive: true));

@@ -82,6 +82,7 @@ internal sealed class MemberLog : IReplicatedLog
     /// <exception cref="DataDirectoryException">The data directory is in use, or damaged.</exception>
     public void Open()
     {
+        _store.CheckOwner(isJoining: _settings.IsJoined);
         if (_store.Open() is { } voters)
         {
             if (!_settings.IsJoined && !voters.Names.Order(StringComparer.Ordinal).SequenceEqual(_book.Keys))
