@@ -47,7 +47,7 @@ internal static class DirectoryView
         DirectoryCondition.Empty => "it holds nothing. A member that starts with it begins anew.",
         DirectoryCondition.Unfit => Piece.Bad("its member refuses to start with it."),
         DirectoryCondition.TooNew => Piece.Bad("a later release wrote it. Use the tool of that release."),
-        DirectoryCondition.Refused => Piece.Bad($"it cannot be read: {found.Problem?.TrimEnd('.')}. Run this as the user of its member."),
+        DirectoryCondition.Refused => Piece.Warning($"it could not be examined: {found.Problem}"),
         _ => Piece.Bad($"{found.Problem}."),
     };
 
@@ -78,7 +78,13 @@ internal static class DirectoryView
             printer.Line(Piece.Warning("  At its next start this member may come back without all that it promised, as the file rejoin says."));
         }
 
-        if (found.IsChanging)
+        if (found.ProposedVoters is { } proposed)
+        {
+            printer.Line(Piece.Warning(
+                $"  The log has a change to the voters {string.Join(", ", proposed)} that is not known to be committed. "
+                + "The member starts with the voters shown above."));
+        }
+        else if (found.IsChanging)
         {
             printer.Line(Piece.Warning("  A change of who votes is under way. It ends when a majority of these members runs."));
         }
@@ -114,7 +120,7 @@ internal static class DirectoryView
             return;
         }
 
-        var stopped = found.Where(one => one is { Condition: DirectoryCondition.Usable, Recover: null, Voters.Count: > 1 }).ToArray();
+        var stopped = found.Where(one => one is { Condition: DirectoryCondition.Usable, Recover: null, IsOnlyVoter: false }).ToArray();
         if (stopped.Length == 0)
         {
             return;

@@ -37,11 +37,16 @@ internal sealed class DoctorVerb : Verb
             DirectoryView.Print(call.Printer, found, call.Clock);
         }
 
-        if (found.Count(one => !one.IsUsable) is > 0 and var unfit)
+        if (found.Count(one => !one.IsUsable && one.Condition != DirectoryCondition.Refused) is > 0 and var unfit)
         {
             throw new CliException(
                 ExitCode.Failed,
                 found.Count == 1 ? "No member can use this directory." : $"No member can use {Words.Number(unfit)} of these {Words.Number(found.Count)} directories.");
+        }
+
+        if (found.FirstOrDefault(one => one.Condition == DirectoryCondition.Refused) is { } unexamined)
+        {
+            throw new CliException(ExitCode.Failed, $"{unexamined.Directory} could not be examined. This is no evidence of damage.");
         }
     }
 }

@@ -22,7 +22,7 @@ internal sealed class RecoverVerb : ChangingVerb
     {
         var found = await DirectoryExamination.ReadAsync(call.Get(_directory), call.Clock, cancellationToken);
         Check(found);
-        var others = string.Join(", ", found.Voters.Where(voter => voter != found.Member));
+        var others = string.Join(", ", found.Voters.Union(found.ProposedVoters ?? []).Where(voter => voter != found.Member));
         call.Printer.Remark($"{string.Join(", ", found.Voters)} vote. Then {found.Member} alone would, until others get a vote again.");
         call.Printer.Remark(
             $"It goes on from entry {Words.Number(found.LastIndex)}",
@@ -57,8 +57,9 @@ internal sealed class RecoverVerb : ChangingVerb
         {
             { Condition: DirectoryCondition.InUse } => $"{found.Directory}: process {found.UsedBy} uses it. Stop that first.",
             { Condition: DirectoryCondition.Empty } => $"{found.Directory}: it holds nothing to go on with.",
-            { Condition: DirectoryCondition.Usable, Voters.Count: 1 } => $"{found.Member} alone votes already, and needs no others. Start it.",
+            { Condition: DirectoryCondition.Usable, IsOnlyVoter: true } => $"{found.Member} alone votes already, and needs no others. Start it.",
             { Condition: DirectoryCondition.Usable } => null,
+            { Condition: DirectoryCondition.Refused } => $"{found.Directory} could not be examined: {found.Problem}",
 
             // It names the file.
             { Condition: DirectoryCondition.Unfit } => found.Problem,

@@ -59,6 +59,41 @@ public sealed class DirectoryTests : IDisposable
         Assert.False(File.Exists(Order));
     }
 
+    [Theory]
+    [InlineData("TMPDIR", "missing", "Set TMPDIR to a writable local directory")]
+    [InlineData("DOTNET_SYSTEM_IO_DISABLEFILELOCKING", "1", "DOTNET_SYSTEM_IO_DISABLEFILELOCKING turns locks off")]
+    public async Task A_problem_in_the_environment_is_named_and_does_not_condemn_the_directory(string variable, string value, string fix)
+    {
+        var (exitCode, output) = await ToolProcess.RunAsync(
+            $"cd '{_root}'; failover doctor n1; failover recover n1 --reason fire --yes", (variable, value));
+
+        Assert.Equal(1, exitCode);
+        Assert.Equal(2, output.Split('\n').Count(line => line.Contains(fix, StringComparison.Ordinal)));
+        Assert.DoesNotContain("No member can use", output, StringComparison.Ordinal);
+        Assert.DoesNotContain("members replace", output, StringComparison.Ordinal);
+        Assert.False(File.Exists(Order));
+    }
+
+    [Theory]
+    [InlineData("n1")]
+    [InlineData("n1/raft")]
+    public async Task A_link_is_followed_or_named_as_the_obstacle(string linked)
+    {
+        Assert.SkipWhen(OperatingSystem.IsWindows(), "creating a link needs a privilege");
+        var (link, target) = (Path.Combine(_root, linked), Path.Combine(_root, "private"));
+        Directory.Move(link, target);
+        Directory.CreateSymbolicLink(link, target);
+        Assert.Equal(0, await new Tool().RunAsync("doctor", First));
+        Assert.Equal(0, await new Tool().RunAsync("recover", First, "--reason", "fire", "--dry-run"));
+
+        Directory.Move(target, Path.Combine(_root, "unmounted"));
+        var tool = new Tool();
+        Assert.Equal(1, await tool.RunAsync("doctor", First));
+
+        Assert.Contains($"could not be examined: {link} is a link to {target}", tool.Out.Text, StringComparison.Ordinal);
+        Assert.Contains("This is no evidence of damage.", tool.Error.Text, StringComparison.Ordinal);
+    }
+
     [Fact]
     public async Task A_text_in_the_directory_stays_a_text()
     {

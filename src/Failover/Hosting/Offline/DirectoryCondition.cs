@@ -24,6 +24,6 @@ internal enum DirectoryCondition
     /// <summary>A later release wrote it.</summary>
     TooNew,
 
-    /// <summary>The operating system refuses something.</summary>
+    /// <summary>The environment (permissions, a link, the temporary directory) prevented the examination; the data may be sound.</summary>
     Refused,
 }

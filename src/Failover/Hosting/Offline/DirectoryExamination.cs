@@ -15,7 +15,8 @@ namespace Failover.Hosting.Offline;
 internal static class DirectoryExamination
 {
     /// <summary>What may be in a directory that holds no member's data.</summary>
-    private static readonly string[] Harmless = ["lock", "lock.holder", "recover", "rejoin", "progress", "progress.new", "member.new"];
+    private static readonly string[] Harmless =
+        ["lock", "lock.holder", "recover", "rejoin", "progress", "progress.new", "member.new", "lost+found"];
 
     /// <summary>Examines a directory. While a process uses it, only its small records are read.</summary>
     /// <param name="directory">The directory; it need not be one of a member.</param>
@@ -27,12 +28,13 @@ internal static class DirectoryExamination
         var report = new DirectoryReport { Directory = files.Root, Condition = DirectoryCondition.Empty };
         try
         {
+            DirectoryAccess.Check(files);
             if (!Directory.Exists(files.Root))
             {
                 return report with
                 {
                     Condition = DirectoryCondition.Missing,
-                    Problem = File.Exists(files.Root) ? "it is a file" : "there is no such directory, or this user may not see it",
+                    Problem = File.Exists(files.Root) ? "it is a file" : "there is no such directory",
                 };
             }
 
@@ -46,9 +48,10 @@ internal static class DirectoryExamination
                 ? await ReadDataAsync(report, files, timeProvider, cancellationToken)
                 : ReadOther(report, files);
         }
-        catch (Exception error) when (StorageErrors.IsRefusal(error))
+        catch (Exception error) when (error is ExaminationException or IOException or UnauthorizedAccessException)
         {
-            return report with { Condition = DirectoryCondition.Refused, Problem = error.Message };
+            var advice = error is UnauthorizedAccessException ? " Run this command as the member's user or as an administrator." : "";
+            return report with { Condition = DirectoryCondition.Refused, Problem = $"{error.Message.TrimEnd('.')}.{advice}" };
         }
         catch (Exception error) when (error is InvalidDataException or JsonException)
         {
@@ -108,14 +111,10 @@ internal static class DirectoryExamination
         {
             return await OpenAsync(report, copy.Path, timeProvider, cancellationToken);
         }
-        catch (DataDirectoryException error) when (error.InnerException is { } cause && StorageErrors.IsRefusal(cause))
+        catch (Exception error) when (error.GetBaseException() is var cause && StorageErrors.IsRefusal(cause))
         {
-            return report with
-            {
-                Condition = DirectoryCondition.Refused,
-                File = copy.Path,
-                Problem = $"a copy of it, to look into, cannot be opened in {copy.Path}: {cause.Message}",
-            };
+            // Only the copy is open, so this is a failure of the temporary directory.
+            throw ExaminationException.OfTemporaryDirectory(cause.Message, error);
         }
         catch (DataDirectoryException error)
         {
@@ -166,12 +165,14 @@ internal static class DirectoryExamination
             DataDirectory = store.PathOf(generation),
             Timing = Timing.Default,
         };
-        var (state, last, raftTerm) = await StoredState.ReadAsync(settings, generation, timeProvider, cancellationToken);
+        var stored = await StoredState.ReadAsync(settings, generation, timeProvider, cancellationToken);
+        var (state, last, raftTerm) = stored;
         return report with
         {
             Condition = DirectoryCondition.Usable,
-            List = state.Generation,
-            Voters = [.. state.VotersOr(report.Voters)],
+            List = stored.AtStart.Generation,
+            Voters = [.. stored.AtStart.VotersOr(report.Voters)],
+            ProposedVoters = state.Generation > stored.AtStart.Generation ? [.. state.VotersOr([])] : null,
             RaftTerm = raftTerm,
             LastIndex = last.Index,
             LastRaftTerm = last.RaftTerm,

@@ -38,8 +38,15 @@ internal sealed record DirectoryReport
     /// <summary>Which list of members that vote is the present one; 1 is that of the settings.</summary>
     public long List { get; init; }
 
-    /// <summary>The members that vote.</summary>
+    /// <summary>The voter set that the member starts with.</summary>
     public IReadOnlyList<string> Voters { get; init; } = [];
+
+    /// <summary>The voters of a membership change that is in the log but not known to be committed; null if there is none.</summary>
+    public IReadOnlyList<string>? ProposedVoters { get; init; }
+
+    /// <summary>Whether the member is a majority by itself, and so never needs a recovery.</summary>
+    [JsonIgnore]
+    public bool IsOnlyVoter => Voters is [var only] && only == Member;
 
     /// <summary>The highest Raft term that the member knows.</summary>
     public long RaftTerm { get; init; }

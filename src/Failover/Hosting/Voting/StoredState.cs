@@ -11,6 +11,12 @@ namespace Failover.Hosting.Voting;
 /// <param name="RaftTerm">The highest Raft term that the member knows.</param>
 internal sealed record StoredState(ClusterState State, LogPosition Last, long RaftTerm)
 {
+    /// <summary>
+    /// The state that the member reaches at an ordinary start without any peer: after the entries known to be committed, or after all
+    /// entries if it is the only voter.
+    /// </summary>
+    public required ClusterState AtStart { get; init; }
+
     /// <summary>Opens the log as its member does, and applies it to the end.</summary>
     /// <param name="consensus">Where the log is, and who votes by it.</param>
     /// <param name="generation">By which list of members that is; a later one ends the log.</param>
@@ -31,13 +37,18 @@ internal sealed record StoredState(ClusterState State, LogPosition Last, long Ra
             () => long.MaxValue,
             error => failure ??= error,
             cancellationToken);
+        await log.Storage.WaitForApplyAsync(log.Storage.LastCommittedEntryIndex, cancellationToken);
+        var committed = machine.State;
         await log.Storage.CommitAllAsync();
         if (failure is not null)
         {
             throw new InvalidDataException($"The log could not be read: {failure.Message}", failure);
         }
 
-        return new StoredState(machine.State, end?.Position ?? await FindLastAsync(log), log.Storage.RaftTerm);
+        return new StoredState(machine.State, end?.Position ?? await FindLastAsync(log), log.Storage.RaftTerm)
+        {
+            AtStart = consensus.Members.Count == 1 ? machine.State : committed,
+        };
     }
 
     private static async Task<LogPosition> FindLastAsync(OpenLog log)
