@@ -30,6 +30,17 @@ public sealed class ListedMachineTests
         Assert.Equal(1, _machine.State.Index);
     }
 
+    [Fact]
+    public void The_next_log_begins_at_the_index_of_the_state_even_if_a_snapshot_claims_a_later_one()
+    {
+        var sender = new ClusterStateMachine((_, _) => { }, _ => { });
+        sender.Apply(new LogPosition(4, 1), Change(2, "a", "b"));
+
+        new ListedMachine(_machine, next => next.Generation > VoterList.First, _ended.Add).Restore(new LogPosition(6, 1), sender.CreateSnapshot());
+
+        Assert.Equal(new LogPosition(4, 1), Assert.Single(_ended).Position);
+    }
+
     private static byte[] Change(long generation, params ImmutableArray<string> members)
     {
         var by = new OperatorNote("ann", "a test", $"to {generation}", "password");

@@ -91,21 +91,29 @@ public sealed class MarkBookTests : IDisposable
         AssertNames("m2", Assert.Throws<DataDirectoryException>(() => new Life(Settings)));
     }
 
-    [Fact]
-    public void What_is_remembered_of_the_directory_before_says_nothing_of_the_one_for_the_next_list_of_members()
+    [Theory]
+    [InlineData(1, false)]
+    [InlineData(2, true)]
+    public void A_mark_that_arrives_between_two_logs_is_checked_if_it_is_for_the_next_voter_set(long arrivesIn, bool isOutdated)
     {
-        using var first = new Life(Settings);
-        first.WriteAgain();
-        var remembered = first.Mark;
-        first.Dispose();
-        Assert.True(first.IsToldOf(remembered));
+        var generation = 1L;
+        var book = TestMarks.Create(() => generation);
+        using (var first = DataDirectory.Open(Settings))
+        {
+            book.Open(first, _ => { });
+            book.Close();
+        }
 
+        generation = arrivesIn;
+        book.Hear("m2", new Marks(new Mark(1, Guid.NewGuid()), new Mark(9, Guid.NewGuid()), default));
+
+        generation = 2;
         using var next = DataDirectory.Open(Settings with { DataDirectory = Path.Combine(_root, "next") });
         Exception? failure = null;
-        first.Book.Open(next, error => failure = error);
+        book.Open(next, error => failure = error);
+        book.Close();
 
-        Assert.Null(failure);
-        first.Book.Close();
+        Assert.Equal(isOutdated, failure is DataDirectoryException);
     }
 
     [Fact]

@@ -3,6 +3,9 @@ namespace Failover.Consensus;
 /// <summary>What the log is applied to. Called by one thread at a time, in log order; must not block for long, and never throws.</summary>
 internal interface IReplicatedStateMachine
 {
+    /// <summary>Whether the log has ended: later entries are ignored, so the state no longer matches their position.</summary>
+    bool IsOver => false;
+
     /// <summary>Applies the next committed entry, whose bytes stay as they are: they may be kept.</summary>
     void Apply(LogPosition position, ReadOnlyMemory<byte> entry);
 

@@ -46,6 +46,7 @@ internal sealed class MemberRuntime : IMemberRuntime
         {
             Senders = new SenderCheck((member, cancellationToken) => _port!.ProbeAsync(member, cancellationToken)),
             ListsMayDiffer = network.ListsMayDiffer,
+            FindGeneration = () => _log!.Membership.Generation,
         };
         var certificates = settings.LoadCertificates(timeProvider, loggers.CreateLogger<CertificateStore>());
         _metrics.Certificates = certificates;

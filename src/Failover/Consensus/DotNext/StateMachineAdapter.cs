@@ -95,7 +95,7 @@ internal sealed class StateMachineAdapter(
         _appliedIndex = position.Index;
         Failpoints.Reach(Failpoint.Applied);
         (entry.Context as PendingProposal)?.OnApplied(position);
-        if (position.Index - _snapshotRequestedAt >= entriesPerSnapshot && _saving.IsCompleted)
+        if (position.Index - _snapshotRequestedAt >= entriesPerSnapshot && _saving.IsCompleted && !machine.IsOver)
         {
             _snapshotRequestedAt = position.Index;
             var state = machine.CreateSnapshot();

@@ -17,12 +17,11 @@ internal sealed class MarkBook(TimeProvider time, ILogger<MarkBook> logger) : IM
     private readonly Lock _lock = new();
     private readonly Lock _saving = new();
     private readonly Dictionary<string, Mark> _acknowledged = [];
-    private readonly Dictionary<string, Marks> _heardBefore = [];
+    private readonly Dictionary<string, (long Generation, Marks Marks)> _heardBefore = [];
     private Dictionary<string, Mark> _remembered = [];
     private DataDirectory? _directory;
     private Founding? _founding;
     private Action<Exception> _fail = _ => { };
-    private bool _wasOpen;
     private bool _isOutdated;
     private bool _isDirty;
 
@@ -31,6 +30,9 @@ internal sealed class MarkBook(TimeProvider time, ILogger<MarkBook> logger) : IM
 
     /// <summary>Whether the members may have different lists, so that a new cluster begins only when all have been heard.</summary>
     public bool ListsMayDiffer { get; init; } = true;
+
+    /// <summary>Returns the generation of the voter set that this member uses. It changes before the log of the next set opens.</summary>
+    public Func<long> FindGeneration { get; init; } = () => Membership.First;
 
     /// <summary>The members for whose word this one waits before its cluster begins; none once it has begun.</summary>
     public IReadOnlyList<string> Awaited
@@ -81,11 +83,10 @@ internal sealed class MarkBook(TimeProvider time, ILogger<MarkBook> logger) : IM
         {
             if (_directory is null)
             {
-                // The directory is not open yet. This is judged when it opens, before the first vote. Where one was open, the list of members
-                // changes just now: what others still remember is of the old directory, and this process makes the next one itself.
-                if (marks.Listener != default && !_wasOpen)
+                // Checked when the directory opens, before the first vote, provided that it is the directory of the same voter set.
+                if (marks.Listener != default)
                 {
-                    _heardBefore[member] = marks;
+                    _heardBefore[member] = (FindGeneration(), marks);
                 }
 
                 return MarksVerdict.Fits;
@@ -130,11 +131,10 @@ internal sealed class MarkBook(TimeProvider time, ILogger<MarkBook> logger) : IM
             _remembered = Read(directory.PeersPath);
             _fail = fail;
             _directory = directory;
-            _wasOpen = true;
             _founding = new Founding(directory, asksOthers: Senders is not null && ListsMayDiffer);
-            foreach (var (member, marks) in _heardBefore)
+            foreach (var (member, heard) in _heardBefore.Where(pair => pair.Value.Generation == FindGeneration()))
             {
-                Hear(member, marks);
+                Hear(member, heard.Marks);
             }
 
             _heardBefore.Clear();

@@ -43,7 +43,9 @@ internal sealed class ListedMachine(ClusterStateMachine machine, Func<VoterList,
         if (machine.State.Voters is { } voters && endsWith(voters))
         {
             _isOver = true;
-            ended(new TakenState(voters, position, machine.CreateSnapshot()));
+
+            // An earlier release may label a snapshot of a finished log with an entry that it ignored. The next log must not skip that index.
+            ended(new TakenState(voters, position with { Index = machine.State.Index }, machine.CreateSnapshot()));
         }
     }
 }
