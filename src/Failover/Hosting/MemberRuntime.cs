@@ -80,7 +80,7 @@ internal sealed class MemberRuntime : IMemberRuntime
             },
             CreateFollowed = (machine, state) => new FollowedLog(
                 (VoterBook)settings.Members,
-                _port.DialStateAsync,
+                new VoterConnector((VoterBook)settings.Members, network, _port.DialStateAsync, settings.Timing.Lease, timeProvider),
                 machine,
                 Driver,
                 state,

@@ -16,6 +16,14 @@ internal interface IClusterNetwork : IConnectionFactory, IConnectionListenerFact
     /// </summary>
     bool ListsMayDiffer => true;
 
+    /// <summary>The addresses behind a host name, for a caller that connects to each of them separately.</summary>
+    /// <param name="name">The host name and port.</param>
+    /// <param name="useCache">Whether an earlier DNS answer, of any age, is acceptable.</param>
+    /// <param name="cancellationToken">Ends the wait.</param>
+    /// <exception cref="System.Net.Sockets.SocketException">The name could not be resolved.</exception>
+    Task<IReadOnlyList<EndPoint>> ResolveAsync(DnsEndPoint name, bool useCache, CancellationToken cancellationToken) =>
+        Task.FromResult<IReadOnlyList<EndPoint>>([name]);
+
     /// <summary>
     /// Hears whether the member that was dialled at an address is the one that answered, and at which of the addresses behind a name.
     /// </summary>

@@ -18,13 +18,19 @@ public sealed class FollowedLogTests
     {
         var time = new ManualTime();
         var dials = 0;
+        var voters = new VoterBook([new IPEndPoint(IPAddress.Loopback, 7101)], new Dictionary<string, EndPoint>());
         await using var log = new FollowedLog(
-            new VoterBook([new DnsEndPoint("n1", 7101)], new Dictionary<string, EndPoint>()),
-            (_, _) =>
-            {
-                dials++;
-                throw new IOException("nobody", refusal is { } code ? new HandshakeException("refused", (AnswerCode)code) : null);
-            },
+            voters,
+            new VoterConnector(
+                voters,
+                network: null!,
+                (_, _) =>
+                {
+                    dials++;
+                    throw new IOException("nobody", refusal is { } code ? new HandshakeException("refused", (AnswerCode)code) : null);
+                },
+                lease: TimeSpan.FromSeconds(10),
+                time),
             stateMachine: null!,
             observer: null!,
             state: null,

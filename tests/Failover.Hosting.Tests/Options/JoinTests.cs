@@ -80,7 +80,7 @@ public sealed class JoinTests
 
         Assert.Equal(first, voters["n1"]);
         Assert.Equal(moved, voters["n3"]);
-        Assert.Equal([first, moved], voters.Addresses);
+        Assert.Equal([first, moved, new DnsEndPoint("inside", 7101)], voters.Addresses);
 
         voters.Answered("n3", first);
         voters.Replace(new Dictionary<string, string> { ["n1"] = "inside:7101", ["n3"] = "n3:7103" });

@@ -1,11 +1,7 @@
-using System.Net;
-using System.Security.Cryptography;
 using Failover.Consensus;
 using Failover.Diagnostics;
 using Failover.Elections;
 using Failover.Following;
-using Failover.Serialization;
-using Failover.Transport;
 using Microsoft.Extensions.Logging;
 
 namespace Failover.Hosting.Following;
@@ -15,7 +11,7 @@ namespace Failover.Hosting.Following;
 /// entry on that it has got to. It appends nothing, and never coordinates.
 /// </summary>
 /// <param name="voters">Where the members that vote are; learns of them.</param>
-/// <param name="dial">Opens a channel to the one at an address.</param>
+/// <param name="connector">Chooses a voter and connects to it.</param>
 /// <param name="stateMachine">What the entries are applied to.</param>
 /// <param name="observer">Is told who coordinates.</param>
 /// <param name="state">The state that it has already, from which it never goes back; or null.</param>
@@ -24,7 +20,7 @@ namespace Failover.Hosting.Following;
 /// <param name="logger">Says whom this member follows.</param>
 internal sealed class FollowedLog(
     VoterBook voters,
-    Func<EndPoint, CancellationToken, Task<IFrameChannel>> dial,
+    VoterConnector connector,
     IReplicatedStateMachine stateMachine,
     IReplicatedLogObserver observer,
     ClusterState? state,
@@ -32,12 +28,6 @@ internal sealed class FollowedLog(
     TimeProvider timeProvider,
     ILogger logger) : IReplicatedLog
 {
-    /// <summary>How long to wait when nobody could be followed.</summary>
-    private static readonly TimeSpan RetryDelay = TimeSpan.FromMilliseconds(100);
-
-    /// <summary>How long to wait when the last one refused: a certificate or a name that does not fit stays so until somebody changes it.</summary>
-    private static readonly TimeSpan RefusedDelay = RefusedMembers.LongestDelay;
-
     private readonly CancellationTokenSource _stopping = new();
     private Task _following = Task.CompletedTask;
     private string? _origin = state?.Origin;
@@ -46,7 +36,7 @@ internal sealed class FollowedLog(
     private long _heardAt;
 
     /// <summary>What came of the last attempt at each address, while nobody is followed; else null.</summary>
-    public string? Problem { get; private set; }
+    public string? Problem => connector.Problem;
 
     /// <summary>What the member that is followed says of an outage; or null.</summary>
     public string? Outage { get; private set; }
@@ -85,33 +75,28 @@ internal sealed class FollowedLog(
         _stopping.Dispose();
     }
 
-    /// <summary>Follows one after the other. It begins with any of them, so that many members do not all follow the same.</summary>
     private async Task FollowAllAsync()
     {
-        var problems = new Dictionary<string, string>(StringComparer.Ordinal);
-        for (var turn = RandomNumberGenerator.GetInt32(1_000); !_stopping.IsCancellationRequested; turn++)
+        while (!_stopping.IsCancellationRequested)
         {
-            var addresses = voters.Addresses;
-            var address = addresses[turn % addresses.Count];
-            var delay = RetryDelay;
             try
             {
-                if (await FollowAsync(address) is { } problem)
+                if (await connector.ConnectAsync(CreateQuery(lease / 8), Rate, _stopping.Token) is { } connection)
                 {
-                    problems[ClusterPortOptions.Show(address)] = problem;
+                    await using (connection)
+                    {
+                        await FollowAsync(connection);
+                    }
                 }
                 else
                 {
-                    problems.Clear();
+                    GiveUpCoordinator();
+                    await Task.Delay(connector.Backoff, timeProvider, _stopping.Token);
                 }
             }
             catch (Exception error) when (error is IOException or OperationCanceledException)
             {
-                problems[ClusterPortOptions.Show(address)] = error is IOException ? error.Message : "no answer";
-                if (error.InnerException is HandshakeException { Code: not (null or AnswerCode.NotServing) })
-                {
-                    delay = RefusedDelay;
-                }
+                // The connection ended, or this member is stopping. The next search starts at once.
             }
             catch (Exception error)
             {
@@ -119,79 +104,57 @@ internal sealed class FollowedLog(
                 observer.OnFailed(error);
                 return;
             }
-
-            if (problems.Count >= addresses.Count)
-            {
-                Problem = string.Join(" ", problems.Values);
-                GiveUpCoordinator();
-                await Task.Delay(delay, timeProvider, _stopping.Token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-            }
         }
     }
 
-    /// <summary>Follows the member at an address for as long as that is of use. Returns why it never was, or null.</summary>
-    /// <exception cref="IOException">Nobody answers there, or not with what belongs here.</exception>
-    private async Task<string?> FollowAsync(EndPoint address)
+    /// <summary>Rates a member by its latest response.</summary>
+    /// <exception cref="IOException">It must not be followed.</exception>
+    private VoterRating Rate(VoterConnection connection) => connection.News switch
     {
-        using var silence = new CancellationTokenSource(lease / 2, timeProvider);
-        using var ended = CancellationTokenSource.CreateLinkedTokenSource(silence.Token, _stopping.Token);
-        var channel = await dial(address, ended.Token);
-        var hasAnswered = false;
-        try
+        // New entries are taken even without a coordinator: one of them may make this member a voter, whose vote the others need.
+        { IsEmpty: false } => VoterRating.Ready,
+        { IsJoined: true } => throw new IOException($"Member '{connection.Channel.Remote.Member}' is not a voter."),
+        { Coordinator: not null } news when news.Index >= _index => VoterRating.Ready,
+        _ => VoterRating.Waiting,
+    };
+
+    /// <summary>Follows a member until another one may be more useful.</summary>
+    /// <exception cref="IOException">The connection ended.</exception>
+    private async Task FollowAsync(VoterConnection connection)
+    {
+        Apply(connection.News);
+        if (connection.News.IsJoined)
         {
-            await using var frames = channel.ReadAllAsync(ended.Token).GetAsyncEnumerator(CancellationToken.None);
-            var namesCoordinator = false;
-            var namedAt = timeProvider.GetTimestamp();
-            for (var behind = 0; behind < 2;)
+            return;
+        }
+
+        voters.Answered(connection.Channel.Remote.Member, connection.Address);
+        logger.Follows(connection.Channel.Remote.Member);
+        var namesCoordinator = false;
+        long? waitingSince = null;
+        while (!connection.News.IsJoined)
+        {
+            // A voter that has just started does not know the coordinator yet, which does not mean that there is none.
+            var news = connection.News;
+            namesCoordinator |= news.Coordinator is not null;
+            if (namesCoordinator)
             {
-                var query = new StateQuery(_origin, _index, (int)(lease / 4).TotalMilliseconds);
-                var news = CoreCodec.DecodeNews((await StateFrames.AskAsync(
-                    channel, frames, CoreCodec.Encode(query), () => silence.CancelAfter(lease / 2))).Span);
-                if (news.IsJoined)
-                {
-                    Apply(news);
-                    return $"member '{channel.Remote.Member}' has no vote itself.";
-                }
-
-                if (!hasAnswered)
-                {
-                    voters.Answered(channel.Remote.Member, address);
-                    logger.Follows(channel.Remote.Member);
-                    (hasAnswered, Problem) = (true, null);
-                }
-
-                // One that has just started may have to catch up; for longer than that nobody waits for it.
-                behind = news.IsEmpty && news.Index < _index ? behind + 1 : 0;
-                Apply(news);
-
-                // One that has just started does not know who coordinates, which says nothing. One that is cut off may never know again.
-                namesCoordinator |= news.Coordinator is not null;
-                if (namesCoordinator)
-                {
-                    NameCoordinator(news.Coordinator);
-                }
-
-                if (news.Coordinator is not null)
-                {
-                    namedAt = timeProvider.GetTimestamp();
-                }
-                else if (timeProvider.GetElapsedTime(namedAt) > lease / 2)
-                {
-                    break;
-                }
+                NameCoordinator(news.Coordinator);
             }
-        }
-        catch (Exception error) when (hasAnswered && error is IOException or OperationCanceledException)
-        {
-            // The next one is asked at once.
-        }
-        finally
-        {
-            _ = channel.DisposeAsync().AsTask();
-        }
 
-        return hasAnswered ? null : "no answer";
+            // A partitioned voter may never catch up or learn the coordinator, so it gets only a small part of the lease to do so.
+            waitingSince = news.Coordinator is null || news.Index < _index ? waitingSince ?? timeProvider.GetTimestamp() : null;
+            if (waitingSince is { } since && timeProvider.GetElapsedTime(since) >= lease / 10)
+            {
+                return;
+            }
+
+            await connection.RequestAsync(CreateQuery(waitingSince is null ? lease / 4 : lease / 8), _stopping.Token);
+            Apply(connection.News);
+        }
     }
+
+    private StateQuery CreateQuery(TimeSpan maxWait) => new(_origin, _index, (int)maxWait.TotalMilliseconds);
 
     private void Apply(StateNews news)
     {

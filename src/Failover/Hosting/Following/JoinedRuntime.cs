@@ -48,7 +48,7 @@ internal sealed class JoinedRuntime : IMemberRuntime
             loggers.CreateLogger<MemberDriver>());
         _log = new FollowedLog(
             (VoterBook)settings.Members,
-            _port.DialStateAsync,
+            new VoterConnector((VoterBook)settings.Members, network, _port.DialStateAsync, settings.Timing.Lease, timeProvider),
             Driver.StateMachine,
             Driver,
             state: null,

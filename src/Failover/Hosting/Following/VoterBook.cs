@@ -17,6 +17,7 @@ internal sealed class VoterBook(IReadOnlyList<EndPoint> join, IReadOnlyDictionar
 {
     private readonly Lock _lock = new();
     private ImmutableSortedDictionary<string, EndPoint> _answered = Empty;
+    private ImmutableSortedDictionary<string, EndPoint> _published = Empty;
     private volatile ImmutableSortedDictionary<string, EndPoint> _known = Empty.AddRange(configured);
 
     public int Count => _known.Count;
@@ -25,8 +26,11 @@ internal sealed class VoterBook(IReadOnlyList<EndPoint> join, IReadOnlyDictionar
 
     public IEnumerable<EndPoint> Values => _known.Values;
 
-    /// <summary>Everywhere where a member that votes may be.</summary>
-    public IReadOnlyList<EndPoint> Addresses => [.. join.Concat(_known.Values).DistinctBy(ClusterPortOptions.Show)];
+    /// <summary>The configured <c>Join</c> addresses, which may be out of date.</summary>
+    public IReadOnlyList<EndPoint> Join => join;
+
+    /// <summary>The addresses of the current voters: where each last responded, and where the voter set places it.</summary>
+    public IReadOnlyList<EndPoint> Addresses => [.. _known.Values.Concat(_published.Values).DistinctBy(ClusterPortOptions.Show)];
 
     private static ImmutableSortedDictionary<string, EndPoint> Empty { get; } =
         ImmutableSortedDictionary.Create<string, EndPoint>(StringComparer.Ordinal);
@@ -65,6 +69,7 @@ internal sealed class VoterBook(IReadOnlyList<EndPoint> join, IReadOnlyDictionar
                 }
             }
 
+            (_answered, _published) = (Empty, Empty);
             _known = next.ToImmutable();
         }
     }
@@ -77,17 +82,17 @@ internal sealed class VoterBook(IReadOnlyList<EndPoint> join, IReadOnlyDictionar
             var next = Empty.ToBuilder();
             foreach (var (name, text) in voters)
             {
-                if (_answered.TryGetValue(name, out var address))
-                {
-                    next[name] = address;
-                }
-                else if (MemberAddress.TryParse(text, out var parsed, out _))
+                if (MemberAddress.TryParse(text, out var parsed, out _))
                 {
                     next[name] = parsed.EndPoint;
                 }
             }
 
-            _known = next.ToImmutable();
+            // The address at which a voter once responded is obsolete when that voter has been moved or removed.
+            _answered = _answered.RemoveRange(_answered.Keys.Where(name => !voters.ContainsKey(name)
+                || (_published.TryGetValue(name, out var before) && !before.Equals(next.GetValueOrDefault(name)))));
+            _published = next.ToImmutable();
+            _known = _published.SetItems(_answered);
         }
     }
 

@@ -12,8 +12,7 @@ internal sealed class TcpClusterNetwork(TimeProvider timeProvider, Func<DnsEndPo
     /// <summary>Room for a burst: a connection that finds none is tried again by its system after a second only.</summary>
     private const int Backlog = 4_096;
 
-    private readonly AddressBook _addresses = new(
-        lookUp ?? (name => Dns.GetHostAddressesAsync(name.Host, name.AddressFamily, CancellationToken.None)), timeProvider);
+    private readonly AddressBook _addresses = new(lookUp ?? LookUpAsync, timeProvider);
 
     /// <summary>
     /// Connects. A name with several addresses is refused only when each of them refuses.
@@ -33,6 +32,14 @@ internal sealed class TcpClusterNetwork(TimeProvider timeProvider, Func<DnsEndPo
         }
 
         throw failure ?? new SocketException((int)SocketError.HostNotFound);
+    }
+
+    public async Task<IReadOnlyList<EndPoint>> ResolveAsync(DnsEndPoint name, bool useCache, CancellationToken cancellationToken)
+    {
+        var addresses = useCache
+            ? (await _addresses.FindAsync(name, cancellationToken)).SelectMany(group => group).Select(target => target.Address)
+            : await (lookUp ?? LookUpAsync)(name).WaitAsync(cancellationToken);
+        return [.. addresses.Select(address => new ResolvedEndPoint(name, address))];
     }
 
     public void Learn(EndPoint dialled, EndPoint? answering, bool isRight)
@@ -75,10 +82,15 @@ internal sealed class TcpClusterNetwork(TimeProvider timeProvider, Func<DnsEndPo
     }
 
     private async ValueTask<IEnumerable<IPEndPoint[]>> FindAsync(EndPoint endpoint, CancellationToken cancellationToken) =>
-        endpoint is DnsEndPoint name
-            ? await _addresses.FindAsync(name, cancellationToken)
-            :
-            [[.. await ResolveAsync(endpoint, cancellationToken)]];
+        endpoint switch
+        {
+            ResolvedEndPoint resolved => [[resolved.Target]],
+            DnsEndPoint name => await _addresses.FindAsync(name, cancellationToken),
+            _ => [[.. await ResolveAsync(endpoint, cancellationToken)]],
+        };
+
+    private static Task<IPAddress[]> LookUpAsync(DnsEndPoint name) =>
+        Dns.GetHostAddressesAsync(name.Host, name.AddressFamily, CancellationToken.None);
 
     private async Task<(Socket? Socket, SocketException? Refusal)> TryConnectAsync(
         EndPoint dialled, IPEndPoint[] group, CancellationToken cancellationToken)
