@@ -12,6 +12,9 @@ internal sealed class MembersAddVerb : VoterActVerb
             new Example("members add n4 --reason 'a fourth machine'", "Says so too, and asks.")) =>
         Options.Add(_address);
 
+    protected override Task TellOutcomeAsync(Call call, Plan plan, CancellationToken cancellationToken) =>
+        ShowAddressAsync(call, call.Get(Member), cancellationToken);
+
     protected override Plan MakePlan(Call call, string member, ClusterStatus? status) =>
         Plan.ForMember(member, "add", $"Give {member} a vote?", new ActBody { Address = call.Get(_address) });
 }

@@ -17,6 +17,9 @@ internal sealed class MembersReplaceVerb : VoterActVerb
         Options.Add(_address);
     }
 
+    protected override Task TellOutcomeAsync(Call call, Plan plan, CancellationToken cancellationToken) =>
+        ShowAddressAsync(call, call.Get(_next), cancellationToken);
+
     protected override Plan MakePlan(Call call, string member, ClusterStatus? status)
     {
         var next = KnownNames.FindMember(call.Get(_next), status?.Members.Select(known => known.Name) ?? []);

@@ -1,3 +1,5 @@
+using Failover.Elections;
+
 namespace Failover.Cli.Verbs;
 
 /// <summary>A command that changes which members vote. Before it asks, it says who would.</summary>
@@ -18,6 +20,28 @@ internal abstract class VoterActVerb(string name, string description, params Exa
         return plan;
     }
 
+    /// <summary>With <c>--yes</c> no dry run has shown the address of a new voter, and the result does not contain it.</summary>
+    protected async Task ShowAddressAsync(Call call, string member, CancellationToken cancellationToken)
+    {
+        if (MustAsk(call))
+        {
+            return;
+        }
+
+        try
+        {
+            var voters = (await call.GetStatusAsync(cancellationToken)).Members.Where(known => !known.IsJoined).ToArray();
+            if (voters.FirstOrDefault(voter => voter.Name.Equals(member, StringComparison.OrdinalIgnoreCase)) is { } added)
+            {
+                call.Printer.Remark($"{VoterAddress.Describe(added.Name, added.ClusterAddress, voters.Select(voter => voter.ClusterAddress))}.");
+            }
+        }
+        catch (CliException)
+        {
+            // The change has succeeded, and an operator who may make it need not be allowed to read the status.
+        }
+    }
+
     protected static Option<string?> AddressOption() => Parsers.AddressOption(
-        "--address", "Where the other members reach it. Default: the address at which it is now.");
+        "--address", "Where the other members reach it. Default: its ClusterAddress setting, or an address at which it responds.");
 }

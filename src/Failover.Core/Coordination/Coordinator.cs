@@ -157,6 +157,15 @@ internal sealed class Coordinator
         }
     }
 
+    /// <summary>The probes of a <see cref="CoordinatorOutput.ProbeAddresses"/> have ended.</summary>
+    public void AddressesProbed(long id, IReadOnlyDictionary<string, AddressFinding> findings, TimeSpan now)
+    {
+        if (At(now) is { } term && term.AddressProbes.Complete(id, findings))
+        {
+            Decide(term);
+        }
+    }
+
     /// <summary>The idle connection to a process has ended, and not by this member's doing. Whoever coordinates.</summary>
     public void WatchEnded(ProcessAddress process, TimeSpan now) => _processes.Ended(process, now);
 
@@ -172,7 +181,8 @@ internal sealed class Coordinator
                 return;
             }
 
-            Greeted(new Link(channel, hello.Session) { Origin = hello.Origin, HasPolicies = hello.HasPolicies }, now);
+            var address = CommandFields.Address("address", hello.ClusterAddress) is null ? hello.ClusterAddress : null;
+            Greeted(new Link(channel, hello.Session) { Origin = hello.Origin, HasPolicies = hello.HasPolicies, ClusterAddress = address }, now);
         }
         else if (At(now) is { } term && _links.Find(channel) is { IsWelcome: true } link && MemberMessages.Take(term, link, message))
         {

@@ -26,6 +26,13 @@ internal abstract record CoordinatorOutput
     /// <param name="EndPoint">Where: this very IP address and port (rule 6), or null for the member's configured address (rule 4).</param>
     public sealed record Probe(long Id, string Member, string? EndPoint = null) : CoordinatorOutput;
 
+    /// <summary>Probe members at the addresses that a membership change would record, and report a finding for each.</summary>
+    /// <param name="Id">Identifies the request.</param>
+    /// <param name="Addresses">The address of every member of the next voter set.</param>
+    /// <param name="Members">The members to probe.</param>
+    public sealed record ProbeAddresses(long Id, ImmutableSortedDictionary<string, string> Addresses, ImmutableArray<string> Members)
+        : CoordinatorOutput;
+
     /// <summary>Hold an idle connection to a process, there and nowhere else, and say each time when it ends (rule 6).</summary>
     public sealed record Watch(ProcessAddress Process) : CoordinatorOutput;
 

@@ -11,8 +11,11 @@ internal sealed record CoordinatorSettings
     /// <summary>The members that vote by the settings; see <see cref="Elections.ClusterState.VotersOr"/>.</summary>
     public required IReadOnlyCollection<string> Members { get; init; }
 
-    /// <summary>Where these members are, by name.</summary>
-    public IReadOnlyDictionary<string, string> Addresses { get; init; } = ReadOnlyDictionary<string, string>.Empty;
+    /// <summary>Returns the address that this member's settings have for a member, or null.</summary>
+    public Func<string, string?> FindConfiguredAddress { get; init; } = static _ => null;
+
+    /// <summary>Returns the voter set in this member's data directory, or null. An operator may have corrected its addresses offline.</summary>
+    public Func<Elections.VoterList?> FindStoredVoters { get; init; } = static () => null;
 
     public required Timing Timing { get; init; }
 

@@ -25,7 +25,8 @@ internal sealed class CoordinatorTerm
         Deadlines = new ElectionDeadlines(context, Timers, Candidates);
         Evidence = new VacancyEvidence(context, Leases, Candidates);
         Vacancies = new VacancyFilling(context, Timers, Candidates, Evidence);
-        Operators = new OperatorRequests(context, Candidates);
+        AddressProbes = new AddressProbes(context);
+        Operators = new OperatorRequests(context, Candidates, AddressProbes);
         Explainer = new ElectionExplainer(context, Agenda, Candidates, Releases, Vacancies, Evidence);
     }
 
@@ -58,6 +59,8 @@ internal sealed class CoordinatorTerm
     public VacancyEvidence Evidence { get; }
 
     public VacancyFilling Vacancies { get; }
+
+    public AddressProbes AddressProbes { get; }
 
     public OperatorRequests Operators { get; }
 

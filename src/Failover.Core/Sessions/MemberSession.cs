@@ -282,7 +282,11 @@ internal sealed class MemberSession
         }
 
         var isJoined = _state.Voters is { } voters ? !voters.Has(_settings.Member) : _settings.IsJoined;
-        var hello = new SessionMessage.Hello(_settings.Describe(Id, isJoined, _unfit)) { HasPolicies = true };
+        var hello = new SessionMessage.Hello(_settings.Describe(Id, isJoined, _unfit))
+        {
+            HasPolicies = true,
+            ClusterAddress = _settings.ClusterAddress,
+        };
         _channel.Send(isJoined ? hello with { Origin = _state.Origin } : hello);
     }
 

@@ -17,6 +17,9 @@ internal sealed record MemberSettings
     /// <summary>See <see cref="SessionState.CanVote"/>.</summary>
     public bool CanVote { get; init; }
 
+    /// <summary>See <see cref="SessionMessage.Hello.ClusterAddress"/>.</summary>
+    public string? ClusterAddress { get; init; }
+
     public string? Address { get; init; }
 
     public IReadOnlyDictionary<string, string> Labels { get; init; } = ReadOnlyDictionary<string, string>.Empty;

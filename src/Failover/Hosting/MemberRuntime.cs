@@ -61,7 +61,7 @@ internal sealed class MemberRuntime : IMemberRuntime
             LaterListSeen = address => _log!.OnLaterListSeen(address),
         };
         Driver = new MemberDriver(
-            settings.ToDriverSettings(process),
+            settings.ToDriverSettings(process) with { ProbeAddresses = new AddressProber(_port, network, timeProvider).ProbeAsync },
             _port,
             timeProvider,
             watchdog,
@@ -202,7 +202,8 @@ internal sealed class MemberRuntime : IMemberRuntime
         {
             Awaited = () => _marks.Awaited,
         };
-        var following = new FollowReporter(() => _log.Followed, () => lease.Value is not null, feed, timeProvider, logger);
+        var following = new FollowReporter(
+            () => _log.Followed, () => lease.Value is not null, _settings.Members, _port.ProbeAsync, feed, timeProvider, logger);
         var applications = new ApplicationReporter(
             options, _port.Peers, () => feed.State.Elections.Values.Select(election => election.Candidates.Keys), logger);
         return BackgroundLoop.EverySecond(
@@ -217,7 +218,7 @@ internal sealed class MemberRuntime : IMemberRuntime
 
                 if (!_log.Membership.HasVote)
                 {
-                    following.Check();
+                    await following.CheckAsync(token);
                     return;
                 }
 

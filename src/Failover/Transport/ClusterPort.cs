@@ -157,6 +157,13 @@ internal sealed class ClusterPort : IClusterPort
     public Task<ProbeResult> ProbeAsync(string member, string? endPoint, CancellationToken cancellationToken) =>
         _prober.ProbeAsync(member, endPoint, cancellationToken);
 
+    /// <summary>Probes a member at its address in a voter set that does not apply yet, and checks its certificate against that set.</summary>
+    /// <exception cref="SocketException">The connection failed.</exception>
+    /// <exception cref="IOException">The peer is not a cluster port, or its certificate was rejected.</exception>
+    public Task<HandshakeAnswer> ProbeVoterAsync(
+        string member, IReadOnlyDictionary<string, EndPoint> voters, CancellationToken cancellationToken) =>
+        _dialler.AskAsync(member, voters[member], cancellationToken, _options.Security.ForVoters(voters));
+
     public Task WatchAsync(PeerIdentity process, string endPoint, Action ended, CancellationToken cancellationToken) =>
         IPEndPoint.TryParse(endPoint, out var known)
             ? new IdleConnection(_options, _dialler, process, known, ended, _timeProvider, _logger).HoldAsync(cancellationToken)

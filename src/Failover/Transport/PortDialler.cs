@@ -45,7 +45,7 @@ internal sealed class PortDialler(
     /// <exception cref="HandshakeException">The member refused this one a moment ago.</exception>
     /// <exception cref="IOException">The connection ended at once, or the port is closed.</exception>
     public async ValueTask<ConnectionContext> OpenAsync(
-        StreamKind kind, string target, EndPoint address, CancellationToken cancellationToken)
+        StreamKind kind, string target, EndPoint address, CancellationToken cancellationToken, IConnectionSecurity? security = null)
     {
         if (refused.FindReason(target, kind) is { } reason)
         {
@@ -53,7 +53,8 @@ internal sealed class PortDialler(
         }
 
         var request = Greeting(kind, target);
-        var connection = options.Security.SecureDialled(await network.ConnectAsync(address, cancellationToken), target, address);
+        security ??= options.Security;
+        var connection = security.SecureDialled(await network.ConnectAsync(address, cancellationToken), target, address);
         if (kind == StreamKind.Idle)
         {
             SocketTuning.StopKeepAlive(connection);
@@ -115,9 +116,10 @@ internal sealed class PortDialler(
     /// <summary>Asks an address who answers there, as which member ever: a refusal is an answer, too.</summary>
     /// <exception cref="System.Net.Sockets.SocketException">The address could not be connected to.</exception>
     /// <exception cref="IOException">What listens there is not a member's port.</exception>
-    public async Task<HandshakeAnswer> AskAsync(string target, EndPoint address, CancellationToken cancellationToken)
+    public async Task<HandshakeAnswer> AskAsync(
+        string target, EndPoint address, CancellationToken cancellationToken, IConnectionSecurity? security = null)
     {
-        await using var connection = await OpenAsync(StreamKind.Probe, target, address, cancellationToken);
+        await using var connection = await OpenAsync(StreamKind.Probe, target, address, cancellationToken, security);
         return await HandshakeReader.ReadAnswerAsync(connection.Transport.Input, options.Versions, cancellationToken);
     }
 

@@ -6,6 +6,7 @@ namespace Failover.Core.Tests.Coordination;
 public sealed class VoterChangeTests
 {
     private const string Now = "now a, b, c vote, and 1 of 3 may fail";
+    private const string AtX = "x is recorded at 10.0.0.24:7400";
 
     private int _commands;
 
@@ -13,16 +14,17 @@ public sealed class VoterChangeTests
     public void A_dry_run_says_who_would_vote_and_how_many_may_fail()
     {
         var coordinator = Coordinate();
+        Connect(coordinator, "x");
 
-        Assert.Equal($"would be done: a, b, c, x vote, and 1 of 4 may fail; {Now}", Try(coordinator, by => new OperatorCommand.AddMember("x", by)));
+        Assert.Equal($"would be done: a, b, c, x vote, and 1 of 4 may fail; {Now}; {AtX}", Try(coordinator, by => new OperatorCommand.AddMember("x", by)));
         coordinator.Lose("b");
         Assert.Equal($"would be done: a, c vote, and neither may fail; {Now}", Try(coordinator, by => new OperatorCommand.RemoveMember("b", by)));
-        Assert.Equal($"would be done: a, c, x vote, and 1 of 3 may fail; {Now}", Try(coordinator, by => new OperatorCommand.ReplaceMember("b", "x", by)));
+        Assert.Equal($"would be done: a, c, x vote, and 1 of 3 may fail; {Now}; {AtX}", Try(coordinator, by => new OperatorCommand.ReplaceMember("b", "x", by)));
         Assert.Equal(
             "would be done: b begins with another data directory; as now, a, b, c vote, and 1 of 3 may fail",
             Try(coordinator, by => new OperatorCommand.ReplaceMember("b", "b", by)));
         Assert.Equal(
-            "would be done: b is at host9:7101 for all members; as now, a, b, c vote, and 1 of 3 may fail",
+            "would be done: as now, a, b, c vote, and 1 of 3 may fail; b is recorded at host9:7101",
             Try(coordinator, by => new OperatorCommand.MoveMember("b", "host9:7101", by)));
         Assert.Null(coordinator.Log.State.Voters);
     }
@@ -50,8 +52,10 @@ public sealed class VoterChangeTests
     public void Only_one_change_is_made_at_a_time()
     {
         var coordinator = Coordinate();
-        coordinator.Receive("c", new SessionMessage.Ask(new OperatorCommand.DrainMember("c", Operator("bob", "drain"))));
+        Connect(coordinator, "x");
         coordinator.Receive("a", new SessionMessage.Ask(new OperatorCommand.AddMember("x", Operator("ann", "add"))));
+        coordinator.Receive("c", new SessionMessage.Ask(new OperatorCommand.DrainMember("c", Operator("bob", "drain"))));
+        coordinator.CompleteAddressProbes();
         coordinator.Receive("a", new SessionMessage.Ask(new OperatorCommand.RemoveMember("b", Operator("bob", "remove"))));
         coordinator.Commit();
 
@@ -111,6 +115,92 @@ public sealed class VoterChangeTests
             Try(coordinator, by => new OperatorCommand.RemoveMember("b", by), through: "c"),
             StringComparison.Ordinal);
     }
+
+    [Fact]
+    public void A_new_voter_must_respond_at_the_given_address()
+    {
+        var coordinator = Coordinate();
+        Connect(coordinator, "x");
+        coordinator.Findings["clone:1"] = new AddressFinding(AddressOutcome.Responded, Guid.Empty);
+
+        Assert.StartsWith("x does not respond at typo:1 (timed out)", Add(coordinator, "typo:1"), StringComparison.Ordinal);
+        Assert.StartsWith("a second process named x responds at clone:1", Add(coordinator, "clone:1"), StringComparison.Ordinal);
+        Assert.False(coordinator.Ask(new OperatorCommand.AddMember("x", Operator("ann", "add")) { Address = "typo:1" }).Done);
+        Assert.Null(coordinator.Log.State.Voters);
+    }
+
+    [Fact]
+    public void A_running_voter_is_moved_only_to_an_address_at_which_it_responds()
+    {
+        var coordinator = Coordinate();
+        coordinator.Findings["alias:1"] = Responding("b");
+
+        Assert.StartsWith("b is running, but does not respond at typo:1", Move(coordinator, "typo:1"), StringComparison.Ordinal);
+        Assert.EndsWith("b is recorded at alias:1", Move(coordinator, "alias:1"), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void A_stopped_voter_is_not_moved_to_a_taken_address()
+    {
+        var coordinator = Coordinate();
+        coordinator.Lose("b");
+        coordinator.Findings["taken:1"] = new AddressFinding(AddressOutcome.Taken, Problem: "it is the address of a");
+
+        Assert.Equal("taken:1 cannot be the address of b: it is the address of a", Move(coordinator, "taken:1"));
+    }
+
+    [Fact]
+    public void A_voter_with_a_session_counts_only_if_it_responds_at_its_address()
+    {
+        var coordinator = Coordinate();
+        coordinator.Addresses["a"] = "stale:1";
+
+        Assert.Contains(
+            "no majority, because there is no response from a at stale:1",
+            Try(coordinator, by => new OperatorCommand.RemoveMember("b", by)),
+            StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("stated:1", "stated:1", "x is recorded at stated:1")]
+    [InlineData("typo:1", "x.pods:7400", "x does not respond at typo:1")]
+    [InlineData(null, "x.pods:7400", "x is recorded at x.pods:7400")]
+    [InlineData(null, "elsewhere:1", "x is recorded at 10.0.0.24:7400. Warning: other voters have host names")]
+    public void A_new_voter_is_recorded_under_a_host_name_if_it_responds_there(string? stated, string responding, string expected)
+    {
+        var coordinator = Coordinate();
+        coordinator.Addresses["a"] = "a.pods:7101";
+        (coordinator.Findings["a.pods:7101"], coordinator.Findings[responding]) = (Responding("a"), Responding("x"));
+        Connect(coordinator, "x", stated);
+
+        Assert.Contains(expected, Add(coordinator, address: null), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void The_next_change_records_offline_corrections()
+    {
+        var log = Voting();
+        Change(log, "a@old:1", "b@old:2", "c@old:3");
+        var coordinator = CoordinatorHarness.Settled(log).At(2_000);
+        coordinator.RenewAll();
+        var voters = log.State.Voters!;
+        coordinator.StoredVoters = voters with { Voters = [.. voters.Voters.Select(voter => voter with { Address = EndPointOf(voter.Name) })] };
+
+        coordinator.Receive("a", new SessionMessage.Ask(new OperatorCommand.MoveMember("b", EndPointOf("b"), Operator("ann", "move"))));
+        coordinator.CommitAll();
+
+        Assert.Equal([EndPointOf("a"), EndPointOf("b"), EndPointOf("c")], log.State.Voters!.Voters.Select(voter => voter.Address));
+    }
+
+    private static AddressFinding Responding(string member) => new(AddressOutcome.Responded, Session(member).Process);
+
+    private static void Connect(CoordinatorHarness coordinator, string member, string? clusterAddress = null) => coordinator.Receive(
+        member, new SessionMessage.Hello(coordinator.Log.State.SessionOf(member)!) { ClusterAddress = clusterAddress }, channel: 9);
+
+    private string Add(CoordinatorHarness coordinator, string? address) =>
+        Try(coordinator, by => new OperatorCommand.AddMember("x", by) { Address = address });
+
+    private string Move(CoordinatorHarness coordinator, string address) => Try(coordinator, by => new OperatorCommand.MoveMember("b", address, by));
 
     /// <summary>A coordinator that has been one for long enough to know who is there.</summary>
     private static CoordinatorHarness Coordinate()

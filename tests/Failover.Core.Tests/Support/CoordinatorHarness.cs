@@ -19,6 +19,8 @@ internal sealed class CoordinatorHarness
         {
             Self = "c",
             Members = Members,
+            FindConfiguredAddress = member => Addresses.GetValueOrDefault(member),
+            FindStoredVoters = () => StoredVoters,
             ConfirmCrashes = confirmCrashes,
             Timing = new Timing
             {
@@ -37,6 +39,14 @@ internal sealed class CoordinatorHarness
     }
 
     public Coordinator Coordinator { get; }
+
+    /// <summary>The addresses in the coordinator's settings.</summary>
+    public Dictionary<string, string> Addresses { get; } = Members.ToDictionary(member => member, StateBuilder.EndPointOf);
+
+    /// <summary>What the probes of a membership change find, by address. Otherwise each member responds only at its usual address.</summary>
+    public Dictionary<string, AddressFinding> Findings { get; } = [];
+
+    public VoterList? StoredVoters { get; set; }
 
     public StateBuilder Log { get; }
 
@@ -208,10 +218,25 @@ internal sealed class CoordinatorHarness
 
     public void CommitAll()
     {
+        CompleteAddressProbes();
         while (Outputs().OfType<CoordinatorOutput.Propose>().Any())
         {
             Commit();
+            CompleteAddressProbes();
         }
+    }
+
+    public void CompleteAddressProbes()
+    {
+        while (Take<CoordinatorOutput.ProbeAddresses>() is { } request)
+        {
+            Coordinator.AddressesProbed(request.Id, request.Members.ToDictionary(name => name, name => Find(name, request.Addresses[name])), Now);
+        }
+
+        AddressFinding Find(string member, string address) => Findings.GetValueOrDefault(address)
+            ?? (address == StateBuilder.EndPointOf(member)
+                ? new AddressFinding(AddressOutcome.Responded, Log.State.SessionOf(member)?.Process)
+                : new AddressFinding(AddressOutcome.NoResponse, Problem: "timed out"));
     }
 
     /// <summary>The next proposal gets lost, as far as anybody knows; returns its commands.</summary>

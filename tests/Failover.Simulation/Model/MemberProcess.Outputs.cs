@@ -134,6 +134,9 @@ internal sealed partial class MemberProcess
                     Coordinator.Probed(probe.Id, answer, now);
                 }));
                 break;
+            case CoordinatorOutput.ProbeAddresses request:
+                ProbeAddresses(request);
+                break;
             case CoordinatorOutput.StepDown stepDown:
                 World.Trace.Line($"{Host.Member}: steps down");
                 World.Coverage.Mark("coordinator stepped down");
@@ -148,6 +151,23 @@ internal sealed partial class MemberProcess
             case CoordinatorOutput.CloseChannel close:
                 Close(close.Channel);
                 break;
+        }
+    }
+
+    /// <summary>The model finds members by name, so every recorded address leads to the member's machine.</summary>
+    private void ProbeAddresses(CoordinatorOutput.ProbeAddresses request)
+    {
+        var findings = new Dictionary<string, AddressFinding>(StringComparer.Ordinal);
+        foreach (var member in request.Members)
+        {
+            World.Probe(this, member, endPoint: null, answer => Post(now =>
+            {
+                findings[member] = new AddressFinding(answer.Process is null ? AddressOutcome.NoResponse : AddressOutcome.Responded, answer.Process);
+                if (findings.Count == request.Members.Length)
+                {
+                    Coordinator.AddressesProbed(request.Id, findings, now);
+                }
+            }));
         }
     }
 

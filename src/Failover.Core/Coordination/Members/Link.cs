@@ -17,6 +17,9 @@ internal sealed class Link(int channel, SessionState session)
     /// <summary>The origin of the state that its member follows; null where it did not say.</summary>
     public string? Origin { get; init; }
 
+    /// <summary>See <see cref="SessionMessage.Hello.ClusterAddress"/>.</summary>
+    public string? ClusterAddress { get; init; }
+
     /// <summary>Whether its member can be asked what the application's own policy decides.</summary>
     public bool HasPolicies { get; init; }
 

@@ -6,9 +6,9 @@ using Failover.Shared;
 namespace Failover.Coordination.Operators;
 
 /// <summary>What becomes of an operator's command: commands for the log, among them refusals, or nothing for now. Keeps nothing.</summary>
-internal sealed class CommandTranslator(TermContext context, CandidateFacts candidates)
+internal sealed class CommandTranslator(TermContext context, CandidateFacts candidates, AddressProbes probes)
 {
-    private readonly VoterChange _voters = new(context);
+    private readonly VoterChange _voters = new(context, new AddressVerification(context, probes));
 
     /// <summary>The log commands for an operator's; none where it is under way already.</summary>
     public IEnumerable<Command> Translate(ClusterState state, OperatorCommand command)

@@ -6,9 +6,9 @@ using Failover.Sessions;
 namespace Failover.Coordination.Operators;
 
 /// <summary>What operators ask. Each command is answered once it is in the log, and its repetition gets the same answer.</summary>
-internal sealed class OperatorRequests(TermContext context, CandidateFacts candidates)
+internal sealed class OperatorRequests(TermContext context, CandidateFacts candidates, AddressProbes probes)
 {
-    private readonly CommandTranslator _translator = new(context, candidates);
+    private readonly CommandTranslator _translator = new(context, candidates, probes);
 
     private readonly CommandQueue _queue = new();
 
@@ -31,7 +31,11 @@ internal sealed class OperatorRequests(TermContext context, CandidateFacts candi
         {
             if (pending.Command.DryRun)
             {
-                Answer(key, Rehearse(plan.State, pending.Command));
+                var result = Rehearse(plan.State, pending.Command);
+                if (!probes.IsRunning(key))
+                {
+                    Answer(key, result);
+                }
             }
             else if (context.State.Results.TryGetValue(key, out var result))
             {
@@ -49,6 +53,7 @@ internal sealed class OperatorRequests(TermContext context, CandidateFacts candi
 
     private void Answer(string key, OperatorResult result)
     {
+        probes.Forget(key);
         foreach (var asker in _queue.Remove(key))
         {
             context.Output(new CoordinatorOutput.Send(asker.Channel, new SessionMessage.Answer(result.For(asker.Command.By))));
@@ -69,7 +74,7 @@ internal sealed class OperatorRequests(TermContext context, CandidateFacts candi
         answer ??= began is not null
             ? new OperatorResult(command.By.Key, OperatorOutcome.Done, DescribeHandOver(state, began), began.Election, began.Term)
             : commands is [Command.ChangeVoters change]
-            ? new OperatorResult(command.By.Key, OperatorOutcome.Done, DescribeVoters(command, change))
+            ? new OperatorResult(command.By.Key, OperatorOutcome.Done, DescribeVoters(command, change) + DescribeAddress(command, change.Next))
             : new OperatorResult(
                 command.By.Key,
                 OperatorOutcome.Conflict,
@@ -98,12 +103,16 @@ internal sealed class OperatorRequests(TermContext context, CandidateFacts candi
     /// <summary>The answer itself comes only when the next members have taken over.</summary>
     private static string DescribeVoters(OperatorCommand command, Command.ChangeVoters change) => command switch
     {
-        OperatorCommand.MoveMember move =>
-            $"{move.Member} is at {move.Address.Trim()} for all members; as now, {VoterRules.Describe(change.Before)}",
+        OperatorCommand.MoveMember => $"as now, {VoterRules.Describe(change.Before)}",
         OperatorCommand.ReplaceMember replace when replace.Next == replace.Member =>
             $"{replace.Member} begins with another data directory; as now, {VoterRules.Describe(change.Before)}",
         _ => $"{VoterRules.Describe(change.Next.Names)}; now {VoterRules.Describe(change.Before)}",
     };
+
+    private static string DescribeAddress(OperatorCommand command, VoterList next) =>
+        next.Voters.FirstOrDefault(voter => voter.Name == AddressVerification.SubjectOf(command)) is { } subject
+            ? $"; {VoterAddress.Describe(subject.Name, subject.Address, next.Voters.Select(voter => voter.Address))}"
+            : "";
 
     private static string DescribeDrain(ClusterState state, string member)
     {

@@ -8,7 +8,7 @@ namespace Failover.Coordination.Operators;
 /// Finds the next list of members that vote, where it can take over: a majority of it must be here now. For between the two lists nothing is
 /// decided, and only the next can go on.
 /// </summary>
-internal sealed class VoterChange(TermContext context)
+internal sealed class VoterChange(TermContext context, AddressVerification addresses)
 {
     /// <summary>More would only make each decision slower.</summary>
     private const int MostVoters = 15;
@@ -23,22 +23,29 @@ internal sealed class VoterChange(TermContext context)
                 : Refuse(command, $"a change that {present.By.Actor} asked for is under way: repeat this in a moment");
         }
 
-        if (command is OperatorCommand.ReplaceMember && MayComeYet(state, command.Member))
+        if (command is OperatorCommand.ReplaceMember or OperatorCommand.MoveMember && MayComeYet(state, command.Member))
         {
             return null;
         }
 
         var before = Present(state);
-        return Change(state, command, before) switch
+        var (next, refusal) = Change(state, command, before);
+        if (next is null)
         {
-            (_, { } refusal) => refusal,
-            ({ } next, _) when FindMissing(state, next) is { } missing =>
-                next.Any(voter => MayComeYet(state, voter.Name)) ? null : Refuse(command, missing),
-            ({ } next, _) => new Command.ChangeVoters(
+            return refusal;
+        }
+
+        if (FindMissing(state, next) is { } missing)
+        {
+            return next.Any(voter => MayComeYet(state, voter.Name)) ? null : Refuse(command, missing);
+        }
+
+        var (verified, rejection) = addresses.Verify(state, command, next, member => IsHere(state, member));
+        return verified is null
+            ? next.Any(voter => MayComeYet(state, voter.Name)) ? null : rejection
+            : new Command.ChangeVoters(
                 [.. before.Select(voter => voter.Name)],
-                new VoterList(state.Generation + 1, [.. next.OrderBy(voter => voter.Name, StringComparer.Ordinal)], command.By)),
-            _ => null,
-        };
+                new VoterList(state.Generation + 1, [.. verified.OrderBy(voter => voter.Name, StringComparer.Ordinal)], command.By));
     }
 
     private static Command.Refuse Refuse(
@@ -47,8 +54,12 @@ internal sealed class VoterChange(TermContext context)
 
     private static string List(IEnumerable<string> names) => string.Join(", ", names);
 
-    private ImmutableArray<Voter> Present(ClusterState state) => state.Voters?.Voters
-        ?? [.. context.Settings.Members.Select(member => new Voter(member, context.Settings.Addresses.GetValueOrDefault(member, "")))];
+    /// <summary>Includes offline corrections, so that the next change records them instead of undoing them.</summary>
+    private ImmutableArray<Voter> Present(ClusterState state) =>
+        context.Settings.FindStoredVoters() is { } stored && stored.Id == state.Voters?.Id
+            ? stored.Voters
+            : state.Voters?.Voters
+                ?? [.. context.Settings.Members.Select(member => new Voter(member, context.Settings.FindConfiguredAddress(member) ?? ""))];
 
     private (IReadOnlyList<Voter>? Next, Command.Refuse? Refusal) Change(
         ClusterState state, OperatorCommand.ChangeMember command, ImmutableArray<Voter> before)
@@ -58,7 +69,7 @@ internal sealed class VoterChange(TermContext context)
         {
             return known is not null
                 ? (null, Refuse(command, $"{command.Member} has a vote already"))
-                : before.FirstOrDefault(voter => voter.Address.EndsWith(":0", StringComparison.Ordinal)) is { } hidden
+                : before is [var hidden] && VoterAddress.IsUnknown(hidden.Address)
                 ? (null, Refuse(
                     command,
                     $"others could not find {hidden.Name}, whose port changes with each start: give it a name and an address in its settings, " +
@@ -81,7 +92,7 @@ internal sealed class VoterChange(TermContext context)
             OperatorCommand.ReplaceMember replace when IsHere(state, command.Member) =>
                 (null, Refuse(command, $"{command.Member} is alive: add {replace.Next} first, then remove {command.Member}")),
             OperatorCommand.ReplaceMember replace => Admit(state, command, replace.Next, replace.Address, others, "next"),
-            OperatorCommand.MoveMember move => Move(command, known, move.Address.Trim(), others),
+            OperatorCommand.MoveMember move => Move(state, command, known, move.Address.Trim(), others),
             _ when others.IsEmpty => (null, Refuse(command, $"{command.Member} is the only member that votes: add another first")),
             _ => (others, null),
         };
@@ -101,10 +112,10 @@ internal sealed class VoterChange(TermContext context)
     }
 
     private static (IReadOnlyList<Voter>? Next, Command.Refuse? Refusal) Move(
-        OperatorCommand command, Voter known, string address, ImmutableArray<Voter> others)
+        ClusterState state, OperatorCommand command, Voter known, string address, ImmutableArray<Voter> others)
     {
         var moved = known with { Address = address, IsAddressGiven = true };
-        return moved == known
+        return moved == known && state.Voters?.Voters.Contains(moved) == true
             ? (null, Refuse(command, $"{known.Name} is at {address} already", field: "address"))
             : ([.. others, moved], null);
     }
@@ -113,15 +124,13 @@ internal sealed class VoterChange(TermContext context)
         ClusterState state, OperatorCommand command, string member, string? address, ImmutableArray<Voter> others, string field = "member")
     {
         var session = state.SessionOf(member);
-        var place = address?.Trim() ?? session?.EndPoint;
         var problem = session is null
             ? $"no process called '{member}' has joined: start it with Join, Member, ListenAddress and DataDirectory in its settings, then repeat this"
             : !session.CanVote ? $"{member} keeps no data, so it cannot vote: set its DataDirectory, start it again, then repeat this"
-            : place is null ? $"it is not known where the others reach {member}: say at which address, as host:port"
             : others.Length >= MostVoters ? $"{MostVoters} members vote already, and more cannot"
             : null;
         return problem is null
-            ? ([.. others, new Voter(member, place!) { IsAddressGiven = address is not null }], null)
+            ? ([.. others, new Voter(member, address?.Trim() ?? "") { IsAddressGiven = address is not null }], null)
             : (null, Refuse(command, problem, session is null ? OperatorOutcome.NotFound : OperatorOutcome.Conflict, field));
     }
 
@@ -132,6 +141,11 @@ internal sealed class VoterChange(TermContext context)
         if (context.Voters.Concat(names).FirstOrDefault(name => state.SessionOf(name) is { CanVote: false }) is { } old)
         {
             return $"{old} runs a release that does not know of such changes: update it first";
+        }
+
+        if (next.FirstOrDefault(voter => !voter.IsAddressGiven && VoterAddress.IsUnknown(voter.Address)) is { } unknown)
+        {
+            return $"the coordinator does not know the address of {unknown.Name}: write it in Join as '{unknown.Name}=HOST:PORT'";
         }
 
         var missing = names.Where(name => !IsHere(state, name)).ToArray();

@@ -64,6 +64,9 @@ internal sealed class CoordinatorRole(
             case CoordinatorOutput.Probe probe:
                 _ = ProbeAsync(probe);
                 break;
+            case CoordinatorOutput.ProbeAddresses request:
+                _ = ProbeAddressesAsync(request);
+                break;
             case CoordinatorOutput.Watch watch:
                 Watch(watch.Process);
                 break;
@@ -239,6 +242,13 @@ internal sealed class CoordinatorRole(
         logger.Probed(probe.Member, result.Outcome.ToString());
         inbox.Post(now =>
             coordinator.Probed(probe.Id, new ProbeAnswer(result.Outcome == ProbeOutcome.Refused, process, result.EndPoint), now));
+    }
+
+    private async Task ProbeAddressesAsync(CoordinatorOutput.ProbeAddresses request)
+    {
+        // Off the driver's thread, because TLS handshakes use a lot of CPU.
+        var findings = await Task.Run(() => settings.ProbeAddresses!(request));
+        inbox.Post(now => coordinator.AddressesProbed(request.Id, findings, now));
     }
 
     private async Task ConsultAsync(CoordinatorOutput.Consult consult)

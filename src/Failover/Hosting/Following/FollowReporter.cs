@@ -1,25 +1,35 @@
+using System.Net;
 using Failover.Diagnostics;
+using Failover.Transport;
 using Microsoft.Extensions.Logging;
 
 namespace Failover.Hosting.Following;
 
-/// <summary>Says why a member without a vote takes no part: in the status at once, and in the log when that has lasted, and then rarely.</summary>
-/// <param name="findLog">Finds what knows whom it follows, or what came of trying; null while this member has a vote.</param>
+/// <summary>Reports why a non-voting member cannot lead: in the status at once, and in the log if the problem lasts.</summary>
+/// <param name="findLog">Returns the followed log, or null while this member is a voter.</param>
 /// <param name="hasSession">Whether this member has a session with the coordinator.</param>
-/// <param name="feed">Gets the reason.</param>
-/// <param name="timeProvider">Measures how long it has lasted.</param>
-/// <param name="logger">Takes event id 2407.</param>
+/// <param name="voters">The addresses of the voters.</param>
+/// <param name="probe">Probes a voter's address.</param>
+/// <param name="feed">Receives the reason.</param>
+/// <param name="timeProvider">Measures how long the problem has lasted.</param>
+/// <param name="logger">Receives events 2407 and 4050.</param>
 internal sealed class FollowReporter(
-    Func<FollowedLog?> findLog, Func<bool> hasSession, ClusterFeed feed, TimeProvider timeProvider, ILogger logger)
+    Func<FollowedLog?> findLog,
+    Func<bool> hasSession,
+    IReadOnlyDictionary<string, EndPoint> voters,
+    Func<string, CancellationToken, Task<ProbeResult>> probe,
+    ClusterFeed feed,
+    TimeProvider timeProvider,
+    ILogger logger)
 {
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan WarnAfter = TimeSpan.FromSeconds(10);
     private static readonly TimeSpan RepeatAfter = TimeSpan.FromMinutes(5);
 
     private long _since = timeProvider.GetTimestamp();
     private long? _warnedAt;
 
-    /// <summary>Looks. To be called every second or so, never twice at once.</summary>
-    public void Check()
+    /// <summary>To be called about once a second, never concurrently.</summary>
+    public async Task CheckAsync(CancellationToken cancellationToken)
     {
         if (findLog() is not { } log)
         {
@@ -27,24 +37,45 @@ internal sealed class FollowReporter(
         }
 
         var problem = log.Problem;
-        var outage = hasSession() ? null : problem is null ? log.Outage : $"No member to join: {problem}";
+        var unreachable = problem is null ? await FindUnreachableCoordinatorAsync(cancellationToken) : null;
+        var outage = hasSession() ? null
+            : problem is not null ? $"No member to join: {problem}"
+            : unreachable is var (name, at) ? $"This member cannot reach coordinator {name} at {at}, so it cannot lead."
+            : log.Outage;
         if (outage != feed.Outage)
         {
             feed.Outage = outage;
             feed.Signal();
         }
 
-        if (problem is null)
+        if (problem is null && unreachable is null)
         {
             (_since, _warnedAt) = (timeProvider.GetTimestamp(), null);
             return;
         }
 
         var lasted = timeProvider.GetElapsedTime(_since);
-        if (lasted >= Patience && (_warnedAt is not { } warned || timeProvider.GetElapsedTime(warned) >= RepeatAfter))
+        if (lasted < WarnAfter || (_warnedAt is { } warned && timeProvider.GetElapsedTime(warned) < RepeatAfter))
         {
-            _warnedAt = timeProvider.GetTimestamp();
-            logger.NobodyToJoin(lasted.TotalSeconds, problem);
+            return;
+        }
+
+        _warnedAt = timeProvider.GetTimestamp();
+        if (unreachable is var (coordinator, address))
+        {
+            logger.CoordinatorUnreachable(coordinator, address, lasted.TotalSeconds);
+        }
+        else
+        {
+            logger.NobodyToJoin(lasted.TotalSeconds, problem!);
         }
     }
+
+    private async Task<(string Member, string Address)?> FindUnreachableCoordinatorAsync(CancellationToken cancellationToken) =>
+        !hasSession()
+        && feed.Coordinator is { } coordinator
+        && voters.TryGetValue(coordinator, out var address)
+        && (await probe(coordinator, cancellationToken)).Outcome != ProbeOutcome.Answered
+            ? (coordinator, ClusterPortOptions.Show(address))
+            : null;
 }

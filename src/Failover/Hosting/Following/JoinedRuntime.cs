@@ -55,13 +55,14 @@ internal sealed class JoinedRuntime : IMemberRuntime
             settings.Timing.Lease,
             timeProvider,
             loggers.CreateLogger<FollowedLog>());
-        var reporter = new FollowReporter(() => _log, () => lease.Value is not null, feed, timeProvider, loggers.CreateLogger<FollowedLog>());
+        var reporter = new FollowReporter(
+            () => _log, () => lease.Value is not null, settings.Members, _port.ProbeAsync, feed, timeProvider, loggers.CreateLogger<FollowedLog>());
         var trial = new CertificateTrial(
             _port.Options, network, marks, _port.Peers, settings.ToMemberNames(), settings.Tls?.Mode ?? TlsMode.Required, timeProvider);
         _reports = BackgroundLoop.EverySecond(
             async token =>
             {
-                reporter.Check();
+                await reporter.CheckAsync(token);
                 if (certificates is not null)
                 {
                     await certificates.RefreshWhenDueAsync(trial.FindRefusalAsync, token);

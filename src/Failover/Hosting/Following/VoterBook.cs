@@ -26,6 +26,13 @@ internal sealed class VoterBook(IReadOnlyList<EndPoint> join, IReadOnlyDictionar
 
     public IEnumerable<EndPoint> Values => _known.Values;
 
+    /// <summary>The voter set that this member last adopted from its data directory or its log; null while the settings apply.</summary>
+    public VoterList? Stored
+    {
+        get => Volatile.Read(ref field);
+        private set => Volatile.Write(ref field, value);
+    }
+
     /// <summary>The configured <c>Join</c> addresses, which may be out of date.</summary>
     public IReadOnlyList<EndPoint> Join => join;
 
@@ -36,6 +43,9 @@ internal sealed class VoterBook(IReadOnlyList<EndPoint> join, IReadOnlyDictionar
         ImmutableSortedDictionary.Create<string, EndPoint>(StringComparer.Ordinal);
 
     public EndPoint this[string key] => _known[key];
+
+    /// <summary>The address that the settings have for a member, or null.</summary>
+    public EndPoint? FindConfigured(string member) => configured.GetValueOrDefault(member);
 
     /// <summary>That member answered at that address. From here it may not be reached at the one that the others have for it.</summary>
     public void Answered(string member, EndPoint address)
@@ -69,7 +79,7 @@ internal sealed class VoterBook(IReadOnlyList<EndPoint> join, IReadOnlyDictionar
                 }
             }
 
-            (_answered, _published) = (Empty, Empty);
+            (_answered, _published, Stored) = (Empty, Empty, voters);
             _known = next.ToImmutable();
         }
     }

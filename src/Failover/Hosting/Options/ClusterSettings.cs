@@ -32,6 +32,9 @@ internal sealed record ClusterSettings
     /// </summary>
     public required IReadOnlyDictionary<string, EndPoint> Members { get; init; }
 
+    /// <summary>The address under which a member that joins expects to be reached as a voter; null if its settings have none.</summary>
+    public EndPoint? ClusterAddress { get; init; }
+
     /// <summary>Where to listen, when that is not this member's address; or null.</summary>
     public EndPoint? ListenEndPoint { get; init; }
 

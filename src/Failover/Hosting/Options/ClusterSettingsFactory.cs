@@ -39,6 +39,7 @@ internal static class ClusterSettingsFactory
             options.DataDirectory is { } directory ? Path.GetFullPath(directory) : "") with
         {
             Join = [.. join.Select(address => address.EndPoint)],
+            ClusterAddress = JoinRules.FindClusterAddress(options),
             ListenEndPoint = options.ListenAddress is { } listen ? ParseListen(listen) : anywhere,
         };
     }

@@ -3,6 +3,7 @@ using Failover.Consensus;
 using Failover.Coordination;
 using Failover.Elections;
 using Failover.Hosting.Driver;
+using Failover.Hosting.Following;
 using Failover.Sessions;
 using Failover.Transport;
 using Microsoft.Extensions.Logging;
@@ -68,6 +69,7 @@ internal static class ClusterSettingsMapping
             Process = process,
             IsJoined = settings.IsJoined,
             CanVote = settings.CanVote,
+            ClusterAddress = settings.ClusterAddress is { } own ? ClusterPortOptions.Show(own) : null,
             Address = settings.AdvertisedAddress,
             Labels = settings.Labels,
             Enrolments = settings.IsWitness
@@ -81,11 +83,13 @@ internal static class ClusterSettingsMapping
                 .Select(election => election.Key)
                 .ToFrozenSet(StringComparer.Ordinal),
         };
+        var voters = (VoterBook)settings.Members;
         var coordinator = new CoordinatorSettings
         {
             Self = settings.Self,
             Members = [.. settings.Members.Keys.Order(StringComparer.Ordinal)],
-            Addresses = settings.Members.ToFrozenDictionary(member => member.Key, member => ClusterPortOptions.Show(member.Value)),
+            FindConfiguredAddress = member => voters.FindConfigured(member) is { } address ? ClusterPortOptions.Show(address) : null,
+            FindStoredVoters = () => voters.Stored,
             Timing = settings.Timing,
             LookTimeout = settings.ProbeTimeout + LookMargin,
             ResignationQuarantine = settings.QuarantineAfterResignation,

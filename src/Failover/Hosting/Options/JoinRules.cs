@@ -1,3 +1,5 @@
+using System.Net;
+
 namespace Failover.Hosting;
 
 /// <summary>The rules for a member without a vote: where it joins, and what it cannot have besides.</summary>
@@ -49,6 +51,17 @@ internal static class JoinRules
         }
 
         CheckAddresses(options, problems);
+    }
+
+    /// <summary>The address that the settings state for a member that joins, or null.</summary>
+    public static EndPoint? FindClusterAddress(FailoverOptions options)
+    {
+        var stated = options.ClusterAddress ?? MemberList.Read(options.Join).Where(entry => entry.Name == options.Member)
+            .Select(entry => entry.Address).FirstOrDefault();
+        return MemberAddress.TryParse((stated ?? options.ListenAddress ?? "").Trim(), out var address, out _)
+            && (stated is not null || address.EndPoint is DnsEndPoint)
+            ? address.EndPoint
+            : null;
     }
 
     private static void CheckAddresses(FailoverOptions options, ConfigurationProblems problems)

@@ -10,6 +10,11 @@ internal static class MemberRules
 
     public static void Check(FailoverOptions options, IHostEnvironment? environment, ConfigurationProblems problems)
     {
+        if (options.ClusterAddress is { } own && !MemberAddress.TryParse(own.Trim(), out _, out var problem))
+        {
+            problems.Add(nameof(options.ClusterAddress), own, problem);
+        }
+
         if (options.Join.Count > 0 || options.IsJoinEmpty)
         {
             JoinRules.Check(options, problems);

@@ -19,6 +19,9 @@ internal interface IConnectionSecurity
     /// <exception cref="HandshakeException">It is not, or has not proved it.</exception>
     void Check(ConnectionContext connection, HandshakeRequest request);
 
+    /// <summary>The same protection, with certificates checked against another voter set.</summary>
+    IConnectionSecurity ForVoters(IReadOnlyDictionary<string, EndPoint> voters) => this;
+
     /// <summary>Notes how a member answered on a connection to it, which may say that it wants another kind of connection.</summary>
     void Note(ConnectionContext connection, string member, AnswerCode answer);
 }

@@ -23,6 +23,9 @@ internal sealed class MemberNames(string clusterId, IReadOnlyDictionary<string, 
     /// </summary>
     public bool IsVoter(string member) => members.ContainsKey(member);
 
+    /// <summary>The names that certificates may have in another voter set.</summary>
+    public MemberNames ForVoters(IReadOnlyDictionary<string, EndPoint> voters) => new(clusterId, voters);
+
     /// <summary>Why a certificate is not that of whoever was dialled; null when it is.</summary>
     /// <param name="certificate">The certificate.</param>
     /// <param name="dialled">

@@ -19,7 +19,10 @@ internal sealed class TlsConnections(MemberNames names, TlsMode mode, Func<Crede
     private const int MostRemembered = 1_000;
 
     /// <summary>Members that did not speak TLS when they were last asked to. Empty unless plain connections are allowed.</summary>
-    private readonly ConcurrentDictionary<string, bool> _plainMembers = new(StringComparer.Ordinal);
+    private ConcurrentDictionary<string, bool> _plainMembers = new(StringComparer.Ordinal);
+
+    public IConnectionSecurity ForVoters(IReadOnlyDictionary<string, EndPoint> voters) =>
+        new TlsConnections(names.ForVoters(voters), mode, certificates, timeProvider) { _plainMembers = _plainMembers };
 
     public ConnectionContext SecureDialled(ConnectionContext connection, string member, EndPoint address)
     {

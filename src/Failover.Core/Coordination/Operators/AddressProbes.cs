@@ -1,0 +1,49 @@
+using System.Collections.Immutable;
+
+namespace Failover.Coordination.Operators;
+
+/// <summary>The address probes of pending membership changes. A result serves only the command that requested it.</summary>
+internal sealed class AddressProbes(TermContext context)
+{
+    private readonly List<Round> _rounds = [];
+
+    /// <summary>Returns the findings by member, or null while the probes run. The first call starts them.</summary>
+    /// <param name="key">The key of the command.</param>
+    /// <param name="addresses">The address of every member of the next voter set.</param>
+    /// <param name="members">The members to probe.</param>
+    public IReadOnlyDictionary<string, AddressFinding>? Find(
+        string key, ImmutableSortedDictionary<string, string> addresses, ImmutableArray<string> members)
+    {
+        var round = _rounds.Find(round =>
+            round.Key == key && round.Request.Addresses.SequenceEqual(addresses) && round.Request.Members.SequenceEqual(members));
+        if (round is null)
+        {
+            round = new Round(key, new CoordinatorOutput.ProbeAddresses(context.NextId(), addresses, members));
+            _rounds.Add(round);
+            context.Output(round.Request);
+        }
+
+        return round.Findings;
+    }
+
+    public bool IsRunning(string key) => _rounds.Exists(round => round.Key == key && round.Findings is null);
+
+    /// <summary>Stores the findings. Returns false if no command waits for them any more.</summary>
+    public bool Complete(long id, IReadOnlyDictionary<string, AddressFinding> findings)
+    {
+        if (_rounds.Find(round => round.Request.Id == id) is not { } round)
+        {
+            return false;
+        }
+
+        round.Findings = findings;
+        return true;
+    }
+
+    public void Forget(string key) => _rounds.RemoveAll(round => round.Key == key);
+
+    private sealed record Round(string Key, CoordinatorOutput.ProbeAddresses Request)
+    {
+        public IReadOnlyDictionary<string, AddressFinding>? Findings { get; set; }
+    }
+}
