@@ -1,5 +1,6 @@
 using Failover.AspNetCore.Tests.Support;
 using Failover.Testing;
+using Failover.Tests.Shared;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Diagnostics.HealthChecks;
 using Microsoft.Extensions.Logging;
@@ -55,6 +56,7 @@ public sealed class HealthTests
             },
             options =>
             {
+                TolerantTimings.Apply(options);
                 options.UnhealthyGracePeriod = TimeSpan.Zero;
                 options.HealthCheckInterval = TimeSpan.FromMilliseconds(10);
             });

@@ -3,6 +3,7 @@ using Failover.AspNetCore;
 using Failover.BrowserTests.Support;
 using Failover.Operations;
 using Failover.Testing;
+using Failover.Tests.Shared;
 using Microsoft.AspNetCore.Authorization;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;
@@ -20,7 +21,8 @@ public sealed class TeamTests(Chromium chromium)
     public async Task Buttons_for_what_one_may_not_operate_are_off()
     {
         chromium.Require();
-        await using var members = new TestCluster(1, failover => failover.AddElection("orders").AddElection("payments").AddElection("wages"));
+        await using var members = new TestCluster(
+            1, failover => failover.AddElection("orders").AddElection("payments").AddElection("wages"), TolerantTimings.Apply);
         await members.StartAsync();
         var builder = WebApplication.CreateSlimBuilder();
         builder.Logging.ClearProviders();

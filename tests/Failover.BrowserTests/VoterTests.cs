@@ -2,6 +2,7 @@ using Failover.AspNetCore;
 using Failover.BrowserTests.Support;
 using Failover.Operations;
 using Failover.Testing;
+using Failover.Tests.Shared;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;
 using Microsoft.Extensions.DependencyInjection;
@@ -61,6 +62,7 @@ public sealed class VoterTests(Chromium chromium)
 
     private static void JoinOthers(TestCluster members, FailoverOptions options)
     {
+        TolerantTimings.Apply(options);
         if (!members.Names.Contains(options.Member!))
         {
             foreach (var voter in members.Names)

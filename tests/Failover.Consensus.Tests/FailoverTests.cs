@@ -1,4 +1,4 @@
-using System.Diagnostics;
+using Failover.Tests.Shared;
 
 namespace Failover.Consensus.Tests;
 
@@ -127,7 +127,7 @@ public sealed class FailoverTests
     }
 
     /// <summary>One that leads as well resigns for the sake of that (docs/design/raft.md). It must not be elected again each time.</summary>
-    [Fact]
+    [MoreFact]
     public async Task Who_resigns_lets_another_be_elected()
     {
         const int Resignations = 6;
@@ -198,7 +198,8 @@ public sealed class FailoverTests
     [Fact]
     public async Task A_silent_member_keeps_nobody_from_electing_or_stopping()
     {
-        await using var cluster = await TestCluster.StartAsync(3);
+        await using var cluster = new TestCluster(3) { SnapshotTimeout = TimeSpan.FromMinutes(5) };
+        await cluster.StartAllAsync();
         var first = await cluster.CoordinatorAsync();
         await cluster.ProposeAsync("before");
 
@@ -210,10 +211,8 @@ public sealed class FailoverTests
                 () => other.Observer.Coordinator is { } name && name != first.Name, $"{other.Name} knows a new coordinator");
         }
 
-        // A log that cannot be closed is given up after 30 s (SnapshotTimeout).
-        var watch = Stopwatch.StartNew();
-        await cluster.StopAllAsync();
-        Assert.True(watch.Elapsed < TimeSpan.FromSeconds(10), $"The stop took {watch.Elapsed}.");
+        // A log that cannot be closed would be abandoned only after SnapshotTimeout.
+        await cluster.StopAllAsync().WaitAsync(TimeSpan.FromMinutes(1), Token);
     }
 
     [Fact]

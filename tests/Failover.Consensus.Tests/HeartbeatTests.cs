@@ -155,7 +155,7 @@ public sealed class HeartbeatTests
     [Fact]
     public async Task A_member_whose_driver_hangs_and_that_alone_can_be_elected_coordinates_for_as_long_as_that_is_so()
     {
-        await using var cluster = await TestCluster.StartAsync(3);
+        await using var cluster = await StartPatientAsync();
         var (coordinator, others) = await SettledAsync(cluster);
         await cluster.StopAsync(others[0].Name);
         await cluster.ProposeAsync("b");

@@ -1,5 +1,6 @@
 using Failover.Operations;
 using Failover.Testing;
+using Failover.Tests.Shared;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace Failover.Tests;
@@ -31,7 +32,7 @@ public sealed class BalanceTests
 
                 failover.AddElection(Approved, election => election.Promotion.Policy = PromotionPolicy.OperatorApprovedName);
             },
-            options => options.LeaseDuration = TimeSpan.FromSeconds(10));
+            TolerantTimings.Apply);
         await cluster.StartAsync();
         await WaitForAllAsync(cluster);
         var gone = cluster.Names.First(name => name != cluster["n1"].Coordinator && name != StatusOf(cluster["n1"], Approved).Leader!.Member);

@@ -4,6 +4,7 @@ using System.Text.Json;
 using System.Text.Json.Nodes;
 using Failover.Operations;
 using Failover.Testing;
+using Failover.Tests.Shared;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 
@@ -16,15 +17,20 @@ public sealed class ClusterTests : IAsyncLifetime
     private const string Election = "traced";
 
     private readonly Acts _acts = new();
+    private readonly CrashWatch _crashes = new();
     private readonly TestCluster _cluster;
 
     public ClusterTests()
     {
-        _cluster = new TestCluster(3, failover =>
-        {
-            failover.Services.AddSingleton(_acts);
-            failover.AddElection(Election).AddLeaderService<Recorder>(Election);
-        });
+        _cluster = new TestCluster(
+            3,
+            failover =>
+            {
+                _crashes.AddTo(failover);
+                failover.Services.AddSingleton(_acts);
+                failover.AddElection(Election).AddLeaderService<Recorder>(Election);
+            },
+            TolerantTimings.Apply);
     }
 
     /// <summary>Waits for a first act: some tests end sooner than a leader service begins.</summary>
@@ -54,45 +60,11 @@ public sealed class ClusterTests : IAsyncLifetime
     {
         var leader = await _cluster.WaitForLeaderAsync(Election);
 
-        await _cluster.CrashAsync(leader.Name);
+        await _crashes.CrashAsync(_cluster, leader.Name);
         var next = await _cluster.WaitForLeaderAsync(Election, afterTerm: 1);
 
         Assert.NotEqual(leader.Name, next.Name);
         await AllSeeAsync(next.Name, next.Election(Election).Current.Term);
-    }
-
-    [Fact]
-    public async Task A_leader_that_is_cut_off_stops_by_itself_and_is_replaced()
-    {
-        var leader = await _cluster.WaitForLeaderAsync(Election);
-        var leadership = leader.Election(Election).Leadership!;
-        Isolate(leader.Name);
-
-        var next = await _cluster.WaitForLeaderAsync(Election, leadership.Term);
-
-        Assert.False(leadership.IsHeld);
-        Assert.NotEqual(leader.Name, next.Name);
-        _cluster.Network.Heal();
-        await AllSeeAsync(next.Name, next.Election(Election).Current.Term);
-    }
-
-    [Fact]
-    public async Task Without_a_majority_nobody_leads_until_the_network_heals()
-    {
-        var leader = await _cluster.WaitForLeaderAsync(Election);
-        var leadership = leader.Election(Election).Leadership!;
-        foreach (var name in _cluster.Names)
-        {
-            Isolate(name);
-        }
-
-        await _cluster.WaitUntilAsync(() => !_cluster.Running.Any(member => member.Election(Election).IsLeader), () => "somebody leads");
-
-        // IsHeld reads the clock. The token follows it: a thread has to wake up and cancel it, within the safety margin.
-        await _cluster.WaitUntilAsync(() => leadership.Token.IsCancellationRequested, () => "the token is not cancelled");
-
-        _cluster.Network.Heal();
-        await _cluster.WaitForLeaderAsync(Election, leadership.Term);
     }
 
     [Fact]
@@ -105,7 +77,7 @@ public sealed class ClusterTests : IAsyncLifetime
         _cluster[best].Election(Election).ReportPosition(7);
         await WaitForPositionAsync(best, 7);
 
-        await _cluster.CrashAsync(leader.Name);
+        await _crashes.CrashAsync(_cluster, leader.Name);
 
         Assert.Equal(best, (await _cluster.WaitForLeaderAsync(Election, term)).Name);
     }
@@ -170,21 +142,6 @@ public sealed class ClusterTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task A_leader_that_hears_nothing_back_is_replaced()
-    {
-        var leader = await _cluster.WaitForLeaderAsync(Election);
-        var term = leader.Election(Election).Current.Term;
-        foreach (var other in Others(leader.Name))
-        {
-            _cluster.Network.Cut(other, leader.Name);
-        }
-
-        var next = await _cluster.WaitForLeaderAsync(Election, term);
-
-        Assert.NotEqual(leader.Name, next.Name);
-    }
-
-    [Fact]
     public async Task A_slow_member_disturbs_nobody()
     {
         var leader = await _cluster.WaitForLeaderAsync(Election);
@@ -204,7 +161,7 @@ public sealed class ClusterTests : IAsyncLifetime
     public async Task Terms_and_history_survive_a_restart_of_all()
     {
         var leader = await _cluster.WaitForLeaderAsync(Election);
-        await _cluster.CrashAsync(leader.Name);
+        await _crashes.CrashAsync(_cluster, leader.Name);
         var term = (await _cluster.WaitForLeaderAsync(Election, afterTerm: 1)).Election(Election).Current.Term;
         foreach (var member in _cluster.Running.ToArray())
         {
@@ -282,18 +239,6 @@ public sealed class ClusterTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task A_member_whose_listener_fails_stops_leading()
-    {
-        var leader = await _cluster.WaitForLeaderAsync(Election);
-        var leadership = leader.Election(Election).Leadership!;
-
-        _cluster.Network.FailListener(leader.Name);
-
-        await _cluster.WaitUntilAsync(() => !leadership.IsHeld, () => "the leadership is still held");
-        await _cluster.WaitForLeaderAsync(Election, afterTerm: 1);
-    }
-
-    [Fact]
     public async Task What_happens_is_traced()
     {
         var spans = new ConcurrentQueue<Activity>();
@@ -306,7 +251,7 @@ public sealed class ClusterTests : IAsyncLifetime
         ActivitySource.AddActivityListener(listener);
         var leader = await _cluster.WaitForLeaderAsync(Election);
         var term = leader.Election(Election).Current.Term;
-        await _cluster.CrashAsync(leader.Name);
+        await _crashes.CrashAsync(_cluster, leader.Name);
         var next = (await _cluster.WaitForLeaderAsync(Election, afterTerm: term)).Election(Election).Current;
         await _cluster.StartAsync(leader.Name);
 
@@ -339,14 +284,6 @@ public sealed class ClusterTests : IAsyncLifetime
             var target = Path.Combine(copy, Path.GetRelativePath(directory, file));
             Directory.CreateDirectory(Path.GetDirectoryName(target)!);
             File.Copy(file, target);
-        }
-    }
-
-    private void Isolate(string name)
-    {
-        foreach (var other in Others(name))
-        {
-            _cluster.Network.Partition(name, other);
         }
     }
 

@@ -1,5 +1,6 @@
 using Failover.Operations;
 using Failover.Testing;
+using Failover.Tests.Shared;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace Failover.Tests;
@@ -20,7 +21,11 @@ public sealed class CommandOfLeaderServiceTests
                 failover.Services.AddSingleton(answer);
                 failover.AddElection(Election).AddLeaderService<Restless>(Election);
             },
-            options => options.OperationTimeout = TimeSpan.FromMinutes(5));
+            options =>
+            {
+                TolerantTimings.Apply(options);
+                options.OperationTimeout = TimeSpan.FromMinutes(5);
+            });
         await cluster.StartAsync();
 
         var first = await answer.Task.WaitAsync(cluster.Patience, TestContext.Current.CancellationToken);

@@ -1,5 +1,6 @@
 using Failover.Operations;
 using Failover.Testing;
+using Failover.Tests.Shared;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
 
@@ -15,11 +16,14 @@ public sealed class ConfiguredPolicyTests
     {
         using var log = new EventRecorder();
         var policy = PromotionPolicy.AutomaticName;
-        await using var cluster = new TestCluster(3, failover =>
-        {
-            failover.AddElection("ledger", election => election.Promotion.Policy = policy);
-            failover.Services.AddLogging(logging => logging.AddProvider(log));
-        });
+        await using var cluster = new TestCluster(
+            3,
+            failover =>
+            {
+                failover.AddElection("ledger", election => election.Promotion.Policy = policy);
+                failover.Services.AddLogging(logging => logging.AddProvider(log));
+            },
+            TolerantTimings.Apply);
         await cluster.StartAsync("n1");
         await cluster.StartAsync("n2");
         var leader = await cluster.WaitForLeaderAsync("ledger");

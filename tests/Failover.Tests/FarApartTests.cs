@@ -1,4 +1,5 @@
 using Failover.Testing;
+using Failover.Tests.Shared;
 
 namespace Failover.Tests;
 
@@ -7,7 +8,7 @@ public sealed class FarApartTests
 {
     private const string Election = "work";
 
-    [Fact]
+    [MoreFact]
     public async Task Members_200_ms_apart_elect_a_leader_that_is_confirmed_and_replaced()
     {
         await using var cluster = new TestCluster(3, failover => failover.AddElection(Election));

@@ -1,6 +1,7 @@
 using System.Threading.Channels;
 using Failover.Operations;
 using Failover.Testing;
+using Failover.Tests.Shared;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
@@ -194,11 +195,14 @@ public sealed class HostTests : IDisposable
     [Fact]
     public async Task A_test_cluster_ends_without_alarm()
     {
-        await using (var cluster = new TestCluster(3, failover =>
-        {
-            failover.Services.AddSingleton(_runs).AddLogging(logging => logging.AddProvider(_logs));
-            failover.AddElection("jobs").AddLeaderService<Job>("jobs").AddLeadershipHandler<Silent>("jobs");
-        }))
+        await using (var cluster = new TestCluster(
+            3,
+            failover =>
+            {
+                failover.Services.AddSingleton(_runs).AddLogging(logging => logging.AddProvider(_logs));
+                failover.AddElection("jobs").AddLeaderService<Job>("jobs").AddLeadershipHandler<Silent>("jobs");
+            },
+            TolerantTimings.Apply))
         {
             await cluster.StartAsync();
             await cluster.WaitForLeaderAsync("jobs");

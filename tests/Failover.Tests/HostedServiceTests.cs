@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using Failover.Testing;
+using Failover.Tests.Shared;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 
@@ -14,11 +15,14 @@ public sealed class HostedServiceTests
     public async Task A_background_service_runs_on_the_leader_and_moves_with_it()
     {
         var running = new ConcurrentDictionary<string, bool>();
-        await using var cluster = new TestCluster(3, failover =>
-        {
-            failover.Services.AddSingleton(running);
-            failover.AddElection(Election).AddLeaderHostedService<Report>(Election);
-        });
+        await using var cluster = new TestCluster(
+            3,
+            failover =>
+            {
+                failover.Services.AddSingleton(running);
+                failover.AddElection(Election).AddLeaderHostedService<Report>(Election);
+            },
+            TolerantTimings.Apply);
         await cluster.StartAsync();
         await cluster.WaitForCandidatesAsync(Election);
         var first = await cluster.WaitForLeaderAsync(Election);

@@ -1,5 +1,6 @@
 using System.Diagnostics.Metrics;
 using Failover.Testing;
+using Failover.Tests.Shared;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
 
@@ -22,7 +23,11 @@ public sealed class HungDriverTests
                 failover.Services.AddLogging(logging => logging.AddProvider(events));
                 failover.AddElection(Election);
             },
-            options => options.LeaseDuration = TimeSpan.FromSeconds(60));
+            options =>
+            {
+                TolerantTimings.ApplyWithStableCoordinator(options);
+                options.LeaseDuration = TimeSpan.FromSeconds(60);
+            });
         await cluster.StartAsync();
         var leader = await cluster.WaitForLeaderAsync(Election);
         var leadership = leader.Election(Election).Leadership!;

@@ -1,6 +1,7 @@
 using System.Collections.Concurrent;
 using Failover.Audit;
 using Failover.Testing;
+using Failover.Tests.Shared;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
 
@@ -15,21 +16,26 @@ public sealed class ManyElectionsTests
     public async Task Its_crash_is_one_warning_on_each_member_and_one_of_the_coordinator()
     {
         using var logs = new LogKeeper();
-        await using var cluster = new TestCluster(3, failover =>
-        {
-            failover.Services.AddLogging(logging => logging.AddProvider(logs));
-            foreach (var election in Names())
+        var crashes = new CrashWatch();
+        await using var cluster = new TestCluster(
+            3,
+            failover =>
             {
-                failover.AddElection(election);
-            }
-        });
+                crashes.AddTo(failover);
+                failover.Services.AddLogging(logging => logging.AddProvider(logs));
+                foreach (var election in Names())
+                {
+                    failover.AddElection(election);
+                }
+            },
+            TolerantTimings.ApplyWithStableCoordinator);
         await cluster.StartAsync();
         await WaitForAllAsync(cluster);
         var victim = cluster.Names.MaxBy(name => LedBy(cluster, name))!;
         var led = LedBy(cluster, victim);
         logs.Forget();
 
-        await cluster.CrashAsync(victim);
+        await crashes.CrashAsync(cluster, victim);
         await cluster.WaitUntilAsync(
             () => logs.Alarming.Count(line => line.StartsWith("1006 ", StringComparison.Ordinal)) == 2, () => string.Join('\n', logs.Alarming));
         await WaitForAllAsync(cluster);
@@ -46,11 +52,14 @@ public sealed class ManyElectionsTests
         var written = new ConcurrentQueue<AuditRecord>();
         var opened = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
         string[] names = [.. Enumerable.Range(0, Many).Select(n => $"e{n}")];
-        await using var cluster = new TestCluster(1, failover =>
-        {
-            failover.AddAuditSink<LateSink>().Services.AddSingleton(written).AddSingleton(opened);
-            Array.ForEach(names, name => failover.AddElection(name));
-        });
+        await using var cluster = new TestCluster(
+            1,
+            failover =>
+            {
+                failover.AddAuditSink<LateSink>().Services.AddSingleton(written).AddSingleton(opened);
+                Array.ForEach(names, name => failover.AddElection(name));
+            },
+            TolerantTimings.Apply);
         await cluster.StartAsync();
         var member = Assert.Single(cluster.Running);
         await cluster.WaitUntilAsync(() => names.All(name => member.Election(name).IsLeader), () => "some elections are not led");

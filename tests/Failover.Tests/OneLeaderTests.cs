@@ -2,6 +2,7 @@ using System.Diagnostics;
 using Failover.Hosting;
 using Failover.Operations;
 using Failover.Testing;
+using Failover.Tests.Shared;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.DependencyInjection.Extensions;
 
@@ -88,7 +89,7 @@ public sealed class OneLeaderTests
                 failover.Services.AddSingleton(acts);
                 failover.AddElection(Election).AddLeaderService<Recorder>(Election);
             },
-            options => options.LeaseDuration = TimeSpan.FromSeconds(options.Member == "n3" ? 6 : 2)))
+            options => options.LeaseDuration = TimeSpan.FromSeconds(options.Member == "n3" ? 10 : 4)))
         {
             await cluster.StartAsync();
             await cluster.WaitForCandidatesAsync(Election);
@@ -117,7 +118,12 @@ public sealed class OneLeaderTests
                 failover.Services.Replace(ServiceDescriptor.Singleton<IProcessTerminator>(terminations));
                 failover.AddElection(Election).AddLeaderService<Stuck>(Election);
             },
-            options => options.Elections[Election] = new ElectionOptions { StuckServiceAction = StuckServiceAction.TerminateProcess });
+            options =>
+            {
+                TolerantTimings.Apply(options);
+                options.LeaseSafetyMargin = TimeSpan.FromSeconds(4); // The time in which the process must end.
+                options.Elections[Election] = new ElectionOptions { StuckServiceAction = StuckServiceAction.TerminateProcess };
+            });
         try
         {
             await cluster.StartAsync();

@@ -34,7 +34,7 @@ public sealed class OperationsTests : IAsyncLifetime
             },
             options =>
             {
-                options.PolicyTimeout = TimeSpan.FromMilliseconds(300);
+                options.PolicyTimeout = TimeSpan.FromSeconds(5);
                 options.OperationTimeout = TimeSpan.FromSeconds(8);
 
                 // Nobody has to lose it here, however busy the processors are.

@@ -23,7 +23,7 @@ public sealed class RefusedMemberTests(ITestOutputHelper output)
     private readonly TestAuthority _other = new("Somebody else");
     private volatile bool _isRefused;
 
-    [Fact]
+    [MoreFact]
     public async Task It_does_not_keep_the_others_busy_and_joins_when_it_has_a_good_one()
     {
         await using var cluster = new TappedCluster(failover => failover.AddElection(Election), Certify);

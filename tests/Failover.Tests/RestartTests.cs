@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using Failover.Testing;
+using Failover.Tests.Shared;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace Failover.Tests;
@@ -13,11 +14,14 @@ public sealed class RestartTests
     public async Task A_restarted_member_tells_who_leads_now_and_not_who_led_before()
     {
         ConcurrentQueue<Listener> listeners = new();
-        await using var cluster = new TestCluster(3, failover =>
-        {
-            failover.Services.AddSingleton(listeners);
-            failover.AddElection(Election).AddLeadershipHandler<Listener>(Election);
-        });
+        await using var cluster = new TestCluster(
+            3,
+            failover =>
+            {
+                failover.Services.AddSingleton(listeners);
+                failover.AddElection(Election).AddLeadershipHandler<Listener>(Election);
+            },
+            TolerantTimings.Apply);
         await cluster.StartAsync();
         await cluster.WaitForCandidatesAsync(Election);
         for (var term = 1; term <= 10; term++)
@@ -41,11 +45,15 @@ public sealed class RestartTests
     public async Task A_member_that_comes_back_before_the_others_does_not_tell_what_it_knew_when_it_ended()
     {
         ConcurrentQueue<Listener> listeners = new();
-        await using var cluster = new TestCluster(3, failover =>
-        {
-            failover.Services.AddSingleton(listeners);
-            failover.AddElection(Election).AddLeadershipHandler<Listener>(Election);
-        });
+        Action<FailoverOptions>? timings = TolerantTimings.Apply;
+        await using var cluster = new TestCluster(
+            3,
+            failover =>
+            {
+                failover.Services.AddSingleton(listeners);
+                failover.AddElection(Election).AddLeadershipHandler<Listener>(Election);
+            },
+            options => timings?.Invoke(options));
         await cluster.StartAsync();
         await cluster.WaitForCandidatesAsync(Election);
         var first = await cluster.WaitForLeaderAsync(Election);
@@ -57,6 +65,7 @@ public sealed class RestartTests
         var others = cluster.Names.Where(name => name != early).ToArray();
         await Task.WhenAll(others.Select(cluster.CrashAsync));
 
+        timings = null; // The default lease keeps the following wait short.
         await cluster.StartAsync(early);
         var told = listeners.Last().Told;
         await Task.Delay(new FailoverOptions().LeaseDuration * 1.5, TimeProvider.System, TestContext.Current.CancellationToken);

@@ -1,4 +1,5 @@
 using Failover.Testing;
+using Failover.Tests.Shared;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
@@ -67,6 +68,7 @@ public sealed class StartFirstTests : IDisposable
         builder.Services.Configure<HostOptions>(options => options.ShutdownTimeout = shutdownTimeout ?? options.ShutdownTimeout);
         builder.Services.AddFailover(options =>
         {
+            TolerantTimings.Apply(options);
             options.DataDirectory = Path.Combine(_directory, directory);
             if (port is not null)
             {

@@ -42,7 +42,7 @@ public sealed class FrameChannelTests
         var pair = await MemoryPair.ConnectAsync();
         await using FrameChannel sender = MemoryPair.Channel(pair.A), receiver = MemoryPair.Channel(pair.B);
         var longest = new byte[1024 * 1024];
-        Random.Shared.NextBytes(longest);
+        new Random(1).NextBytes(longest);
 
         Assert.Throws<ArgumentException>(() => sender.TrySend(new byte[longest.Length + 1]));
         Assert.Throws<ArgumentException>(() => sender.TrySend(ReadOnlyMemory<byte>.Empty));

@@ -1,4 +1,5 @@
 using Failover.Testing;
+using Failover.Tests.Shared;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
 
@@ -13,11 +14,14 @@ public sealed class OrdinaryEndTests
     public async Task The_end_of_a_test_cluster_logs_nothing_above_information()
     {
         using var provider = new WarningProvider();
-        var cluster = new TestCluster(3, failover =>
-        {
-            failover.AddElection("jobs");
-            failover.Services.AddLogging(logging => logging.AddProvider(provider));
-        });
+        var cluster = new TestCluster(
+            3,
+            failover =>
+            {
+                failover.AddElection("jobs");
+                failover.Services.AddLogging(logging => logging.AddProvider(provider));
+            },
+            TolerantTimings.Apply);
         await using (cluster)
         {
             await cluster.StartAsync();

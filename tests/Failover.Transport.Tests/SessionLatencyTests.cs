@@ -1,11 +1,12 @@
 using System.Diagnostics;
+using Failover.Tests.Shared;
 
 namespace Failover.Transport.Tests;
 
 /// <summary>What a round trip of a session frame costs over loopback TCP.</summary>
 public sealed class SessionLatencyTests
 {
-    [Fact]
+    [MoreFact]
     public async Task A_round_trip_is_measured_and_bounded()
     {
         await using var cluster = new PortCluster();

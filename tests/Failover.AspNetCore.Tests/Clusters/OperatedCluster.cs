@@ -2,6 +2,7 @@ using System.Net.Http.Json;
 using System.Text.Json;
 using Failover.AspNetCore.Tests.Support;
 using Failover.Testing;
+using Failover.Tests.Shared;
 using Microsoft.AspNetCore.Authentication;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;
@@ -24,7 +25,11 @@ internal sealed class OperatedCluster : IAsyncDisposable
         Members = new TestCluster(
             3,
             failover => failover.AddElection(Election, election => election.Promotion.Policy = policy),
-            options => options.AdvertisedAddress = _apps[options.Member!].Urls.Single());
+            options =>
+            {
+                TolerantTimings.Apply(options);
+                options.AdvertisedAddress = _apps[options.Member!].Urls.Single();
+            });
     }
 
     public TestCluster Members { get; }

@@ -39,7 +39,7 @@ public sealed class SignInTests
     {
         const string scheme = "Authentication:Schemes:Bearer";
         var secret = new byte[32];
-        Random.Shared.NextBytes(secret);
+        new Random(1).NextBytes(secret);
         var builder = CreateBuilder(policy => policy.RequireRole("operators"));
         builder.Configuration[$"{scheme}:ValidAudiences:0"] = "http://localhost:5000";
         builder.Configuration[$"{scheme}:ValidIssuer"] = "dotnet-user-jwts";

@@ -23,8 +23,9 @@ public sealed class StarvedThreadPoolTests
         ThreadPool.UnsafeQueueUserWorkItem(_ => Volatile.Write(ref canaryRan, true), null);
         try
         {
-            var margin = TimeSpan.FromMilliseconds(1_200);
-            var until = clock.GetTimestampIn(TimeSpan.FromMilliseconds(1_500));
+            // A long margin, so that a busy machine cannot use it up. The canary shows that the thread pool had no part in it.
+            var margin = TimeSpan.FromSeconds(30);
+            var until = clock.GetTimestampIn(margin + TimeSpan.FromMilliseconds(300));
             var lease = new SessionLease(clock, until, margin);
             var leadership = new HeldLeadership("orders", 1, lease, watchdog);
             leadership.FollowLease(reason => leadership.End(reason));

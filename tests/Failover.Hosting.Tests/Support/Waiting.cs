@@ -3,7 +3,7 @@ namespace Failover.Hosting.Tests;
 /// <summary>Bounds every wait of a test, so that what never happens fails instead of hanging.</summary>
 internal static class Waiting
 {
-    public static readonly TimeSpan Limit = TimeSpan.FromSeconds(20);
+    public static readonly TimeSpan Limit = TimeSpan.FromSeconds(60);
 
     public static Task Soon(this Task task) => task.WaitAsync(Limit, TestContext.Current.CancellationToken);
 

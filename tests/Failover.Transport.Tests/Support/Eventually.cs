@@ -3,7 +3,7 @@ namespace Failover.Transport.Tests;
 /// <summary>Waits for what another thread brings about and nobody announces.</summary>
 internal static class Eventually
 {
-    public static readonly TimeSpan Patience = TimeSpan.FromSeconds(10);
+    public static readonly TimeSpan Patience = TimeSpan.FromSeconds(60);
 
     public static async Task TrueAsync(Func<bool> condition, Func<string>? otherwise = null)
     {

@@ -2,6 +2,7 @@ using System.Diagnostics;
 using System.Text.Json;
 using System.Text.RegularExpressions;
 using Failover.Testing;
+using Failover.Tests.Shared;
 
 namespace Samples.Tests.Guides;
 
@@ -17,7 +18,11 @@ public sealed partial class AlertTests
         await using var cluster = new TestCluster(
             3,
             failover => failover.AddElection("dispatcher", election => election.Promotion.Policy = "operator-approved"),
-            options => options.Alerts.Webhook = receiver.Address);
+            options =>
+            {
+                TolerantTimings.Apply(options);
+                options.Alerts.Webhook = receiver.Address;
+            });
         await cluster.StartAsync();
         var leader = await cluster.WaitForLeaderAsync("dispatcher");
         await cluster.WaitForCandidatesAsync("dispatcher");
@@ -41,7 +46,11 @@ public sealed partial class AlertTests
         await using var cluster = new TestCluster(
             1,
             failover => failover.AddElection("dispatcher"),
-            options => (options.Alerts.Webhook, options.Alerts.NobodyLeadsFor) = (receiver.Address, TimeSpan.FromSeconds(1)));
+            options =>
+            {
+                TolerantTimings.Apply(options);
+                (options.Alerts.Webhook, options.Alerts.NobodyLeadsFor) = (receiver.Address, TimeSpan.FromSeconds(1));
+            });
         await cluster.StartAsync();
         var leader = await cluster.WaitForLeaderAsync("dispatcher");
 
