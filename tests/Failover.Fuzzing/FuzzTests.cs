@@ -1,11 +1,12 @@
 using System.Globalization;
+using Failover.Consensus;
 using Failover.Fuzzing.Targets;
 
 namespace Failover.Fuzzing;
 
 /// <summary>
 /// Whatever comes from outside is understood or refused; nothing else happens. Runs as many inputs as <c>FAILOVER_FUZZ_RUNS</c> says (20,000 by
-/// default), from <c>FAILOVER_FUZZ_SEED</c> (by default another one each time).
+/// default), from <c>FAILOVER_FUZZ_SEED</c> (1 by default).
 /// </summary>
 public sealed class FuzzTests(ITestOutputHelper output)
 {
@@ -18,7 +19,7 @@ public sealed class FuzzTests(ITestOutputHelper output)
     [InlineData("member")]
     public async Task Any_input_is_understood_or_refused(string name)
     {
-        var seed = Read("FAILOVER_FUZZ_SEED") ?? Random.Shared.Next();
+        var seed = Read("FAILOVER_FUZZ_SEED") ?? 1;
         var inputs = (Read("FAILOVER_FUZZ_RUNS") ?? 20_000) / 1_000;
         output.WriteLine($"FAILOVER_FUZZ_SEED={seed}");
         await using var target = AllTargets.Create(name);
@@ -31,6 +32,20 @@ public sealed class FuzzTests(ITestOutputHelper output)
         output.WriteLine($"{campaign.Understood} understood, {campaign.Refused} refused");
         Assert.True(campaign.Understood > 0 && campaign.Refused > 0, $"The inputs test little: {campaign.Understood} understood, {campaign.Refused} refused.");
         Assert.InRange(Campaign.MeasureMegabytes() - before, double.MinValue, MostGrowthMegabytes);
+    }
+
+    /// <summary>Mutations test little if their originals are already rejected.</summary>
+    [Fact]
+    public async Task The_member_grants_every_Raft_sample_that_is_not_mutated()
+    {
+        await using var target = new MemberTarget();
+        await target.BeginAsync(new Random(1));
+
+        foreach (var request in WireSamples.Raft(raftTerm: 1))
+        {
+            var response = await target.SendRaftAsync(RaftFrame.Ask(RaftFrame.Kind.Question, question: 1, request));
+            Assert.True(response is { Verdict: not RaftVerdict.No }, $"The response to {RaftRequest.Decode(request)} was '{response}'.");
+        }
     }
 
     private static int? Read(string variable) =>

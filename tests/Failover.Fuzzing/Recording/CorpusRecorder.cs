@@ -8,12 +8,11 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace Failover.Fuzzing.Recording;
 
-/// <summary>Lets a cluster do all that clusters do, and writes down what its members say to each other.</summary>
+/// <summary>Lets a cluster do all that clusters do, and writes down the session messages of its members.</summary>
 internal static class CorpusRecorder
 {
     private const string Election = "orders";
     private const int MostOfAKind = 8;
-    private const int LongestMessage = 4_096;
 
     private static readonly TimeSpan QuietTime = TimeSpan.FromSeconds(1);
 
@@ -24,7 +23,7 @@ internal static class CorpusRecorder
         var lines = cluster.Connections.SelectMany(Read).Distinct().ToArray();
         var chosen = lines.GroupBy(KindOf).OrderBy(group => group.Key, StringComparer.Ordinal)
             .SelectMany(group => group.OrderByDescending(line => line.Length).Take(MostOfAKind / 2).Union(group.Take(MostOfAKind)));
-        await File.WriteAllLinesAsync(Path.Combine(Corpus.Folder, "cluster.txt"), chosen);
+        await File.WriteAllLinesAsync(Path.Combine(Corpus.Folder, "session.txt"), chosen);
     }
 
     /// <summary>Elections, hand-overs, approvals, restarts, and each command of operators through each member.</summary>
@@ -76,27 +75,9 @@ internal static class CorpusRecorder
     private static IEnumerable<string> Read(RecordedConnection connection)
     {
         var (requests, answers) = (connection.Requests.ToArray(), connection.Answers.ToArray());
-        if (requests.Length < WireHeader.Size + 1 || answers.Length < WireHeader.Size + 1)
-        {
-            yield break;
-        }
-
-        var (request, answer) = (HandshakeLength(requests), HandshakeLength(answers));
-        yield return Line(Corpus.Request, requests.AsSpan(0, request));
-        yield return Line(Corpus.Answer, answers.AsSpan(0, answer));
-        switch ((StreamKind)requests[WireHeader.Size])
-        {
-            case StreamKind.Session:
-                foreach (var frame in Frames(requests[request..]).Concat(Frames(answers[answer..])))
-                {
-                    yield return $"{Corpus.Session} {Encoding.UTF8.GetString(frame)}";
-                }
-
-                break;
-            case StreamKind.Raft when requests.Length > request:
-                yield return Line(Corpus.Raft, requests.AsSpan(request, Math.Min(requests.Length - request, LongestMessage)));
-                break;
-        }
+        return requests.Length > WireHeader.Size && answers.Length > WireHeader.Size && (StreamKind)requests[WireHeader.Size] == StreamKind.Session
+            ? new[] { requests, answers }.SelectMany(bytes => Frames(bytes[HandshakeLength(bytes)..])).Select(Encoding.UTF8.GetString)
+            : [];
     }
 
     private static int HandshakeLength(byte[] bytes) => WireHeader.Size + WireHeader.Read(bytes).BodyBytes;
@@ -116,19 +97,11 @@ internal static class CorpusRecorder
         }
     }
 
-    private static string Line(string kind, ReadOnlySpan<byte> bytes) => $"{kind} {Convert.ToBase64String(bytes)}";
-
-    /// <summary>A few of each kind of message are enough, and so of each thing that a session says.</summary>
+    /// <summary>A few messages of each kind are enough.</summary>
     private static string KindOf(string line)
     {
-        var (kind, content) = (line.Split(' ')[0], line[(line.IndexOf(' ', StringComparison.Ordinal) + 1)..]);
-        if (kind != Corpus.Session)
-        {
-            return kind == Corpus.Raft ? kind : $"{kind} {Convert.FromBase64String(content)[WireHeader.Size]}";
-        }
-
-        using var message = JsonDocument.Parse(content);
-        var said = message.RootElement.GetProperty("say").GetString();
-        return message.RootElement.TryGetProperty("command", out var command) ? $"{kind} {said} {command.EnumerateObject().First().Value}" : $"{kind} {said}";
+        using var message = JsonDocument.Parse(line);
+        var kind = message.RootElement.GetProperty("say").GetString();
+        return message.RootElement.TryGetProperty("command", out var command) ? $"{kind} {command.EnumerateObject().First().Value}" : $"{kind}";
     }
 }

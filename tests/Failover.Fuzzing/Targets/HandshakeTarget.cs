@@ -9,36 +9,40 @@ internal sealed class HandshakeTarget : FuzzTarget
 {
     private static readonly FrameLimits Limits = new(MaxFrameBytes: 4_096, MaxQueuedFrames: 8, MaxQueuedBytes: 65_536);
 
-    private readonly IReadOnlyList<byte[]>[] _recorded =
-        [Corpus.Of(Corpus.Request), Corpus.Of(Corpus.Answer), [.. Corpus.Of(Corpus.Session).Select(frame => (byte[])[.. BitConverter.GetBytes(frame.Length), .. frame])]];
-
-    private readonly ClusterPortOptions _options = new()
+    private static readonly ClusterPortOptions Options = new()
     {
         ClusterId = "failover",
         Self = "n1",
-        Process = Guid.NewGuid(),
+        Process = StateBuilder.ProcessOf("n1"),
         Members = new[] { "n1", "n2", "n3" }.ToDictionary(name => name, EndPoint (_) => new IPEndPoint(IPAddress.Loopback, 1)),
     };
 
+    private readonly IReadOnlyList<byte[]>[] _samples =
+    [
+        WireSamples.Requests(Options with { Self = "n2" }, "n1"),
+        WireSamples.Responses(Options with { Self = "n2" }, "n1"),
+        [.. Corpus.Session.Select(frame => (byte[])[.. BitConverter.GetBytes(frame.Length), .. frame])],
+    ];
+
     public override string Name => "handshake";
 
-    public override int Share => 600;
+    public override int Share => 595;
 
     public override async ValueTask<bool> TryAsync(Random random)
     {
-        var kind = random.Next(_recorded.Length);
-        var input = PipeReader.Create(new MemoryStream(Mutated(random, _recorded[kind])));
+        var kind = random.Next(_samples.Length);
+        var input = PipeReader.Create(new MemoryStream(Mutated(random, _samples[kind])));
         try
         {
             switch (kind)
             {
                 case 0:
                     var request = await HandshakeReader.ReadRequestAsync(input, ProtocolVersions.Current, CancellationToken.None);
-                    Assert.NotEmpty(HandshakeRules.Explain(HandshakeRules.Judge(request, _options), request, _options));
+                    Assert.NotEmpty(HandshakeRules.Explain(HandshakeRules.Judge(request, Options), request, Options));
                     break;
                 case 1:
                     var answer = await HandshakeReader.ReadAnswerAsync(input, ProtocolVersions.Current, CancellationToken.None);
-                    Assert.NotEmpty(HandshakeRules.Explain(answer, "n2", _options));
+                    Assert.NotEmpty(HandshakeRules.Explain(answer, "n2", Options));
                     break;
                 default:
                     while (await FrameWire.ReadAsync(input, Limits.MaxFrameBytes, CancellationToken.None) is { } frame)

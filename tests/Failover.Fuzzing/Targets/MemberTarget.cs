@@ -1,6 +1,6 @@
+using Failover.Consensus;
 using Failover.Testing;
 using Failover.Transport;
-using Microsoft.AspNetCore.Connections;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging.Abstractions;
@@ -8,77 +8,64 @@ using Microsoft.Extensions.Logging.Abstractions;
 namespace Failover.Fuzzing.Targets;
 
 /// <summary>
-/// A whole member, n1, to which another connects: with a changed handshake, or as the member n2 with changed requests of Raft. What an admitted member
-/// says may end n1, with a named error, since members trust each other; nothing may end the process, hang it, or make it grow.
+/// A whole member, n1, that receives mutated handshakes, and mutated Raft requests from its peer n2. Members trust each other, so an input may
+/// stop n1 with a named error. No input may end the process, hang it, make it grow, or lock the real n2 out.
 /// </summary>
 internal sealed class MemberTarget : FuzzTarget
 {
     private const string Member = "n1";
     private const string Peer = "n2";
 
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan HangTimeout = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan RetryDelay = TimeSpan.FromMilliseconds(5);
 
-    private readonly IReadOnlyList<byte[]> _handshakes = Corpus.Of(Corpus.Request);
-    private readonly IReadOnlyList<byte[]> _requests = Corpus.Of(Corpus.Raft);
     private TestCluster? _cluster;
     private ClusterPort _peer = null!;
     private IClusterNetwork _network = null!;
-    private int _ended;
+    private long _raftTerm;
+    private int _stopped;
 
     public override string Name => "member";
 
-    public override int Share => 5;
+    public override int Share => 10;
 
-    public override string Remark => $"; {_ended} members ended";
+    public override string Remark => $"; {_stopped} members stopped";
 
-    public override async ValueTask BeginAsync(Random random)
-    {
-        if (_cluster is not null && !HasEnded())
-        {
-            return;
-        }
+    /// <summary>Starts a new member, so that a block can be repeated alone.</summary>
+    public override async ValueTask BeginAsync(Random random) => await RestartAsync();
 
-        await DisposeAsync();
-        _cluster = new TestCluster(3, failover => failover.AddElection("orders"));
-        _network = _cluster.Network.For(Peer);
-        _peer = new ClusterPort(
-            new ClusterPortOptions
-            {
-                ClusterId = "failover",
-                Self = Peer,
-                Process = Guid.NewGuid(),
-                Members = _cluster.Names.ToDictionary(name => name, _cluster.Network.AddressOf),
-                ProbeTimeout = Patience,
-            },
-            _network,
-            () => 0,
-            new GhostMarks(),
-            TimeProvider.System,
-            NullLogger.Instance);
-        await _peer.StartAsync(CancellationToken.None);
-        await _cluster.StartAsync(Member);
-    }
-
+    /// <summary>An input counts as understood only if Raft responded to it.</summary>
     public override async ValueTask<bool> TryAsync(Random random)
     {
-        await using var connection = await _network.ConnectAsync(_cluster!.Network.AddressOf(Member));
-        var isAdmitted = random.Next(4) > 0;
-        await connection.Transport.Output.WriteAsync(isAdmitted ? Greeting() : Mutated(random, _handshakes));
-        await connection.Transport.Output.WriteAsync(Mutated(random, _requests));
-        await connection.Transport.Output.CompleteAsync();
-        return await WaitForEndAsync(connection) && isAdmitted;
-    }
-
-    /// <summary>The port answers still; or the member has ended as members do.</summary>
-    public override async ValueTask EndAsync()
-    {
-        if (HasEnded())
+        if (random.Next(4) == 0)
         {
-            _ended++;
-            return;
+            await SendHandshakeAsync(Mutated(random, WireSamples.Requests(_peer.Options, Member)));
+            return false;
         }
 
-        Assert.Equal(ProbeOutcome.Answered, (await _peer.ProbeAsync(Member, CancellationToken.None)).Outcome);
+        var frames = WireSamples.Raft(_raftTerm).Select(request => RaftFrame.Ask(RaftFrame.Kind.Question, question: 1, request));
+        return Mutated(random, [.. frames]) is { Length: > 0 } frame && await SendRaftAsync(frame) is not null;
+    }
+
+    /// <summary>The member still accepts its peer.</summary>
+    public override async ValueTask EndAsync() => await (await ConnectAsync()).DisposeAsync();
+
+    /// <summary>Sends a frame after a valid handshake. Returns the response, or null if the member closed the channel.</summary>
+    public async Task<RaftAnswer?> SendRaftAsync(byte[] frame)
+    {
+        await using var channel = await ConnectAsync();
+        using var timeout = new CancellationTokenSource(HangTimeout);
+        channel.TrySend(frame);
+        await foreach (var received in channel.ReadAllAsync(timeout.Token))
+        {
+            var response = RaftFrame.ReadAnswer(received).Answer;
+
+            // A mutated term that was accepted would make all later requests stale.
+            _raftTerm = Math.Max(_raftTerm, response.RaftTerm);
+            return response;
+        }
+
+        return null;
     }
 
     public override async ValueTask DisposeAsync()
@@ -93,30 +80,69 @@ internal sealed class MemberTarget : FuzzTarget
         await base.DisposeAsync();
     }
 
-    /// <summary>Reads until the member closes. True if it answered that it takes the stream.</summary>
-    private static async Task<bool> WaitForEndAsync(ConnectionContext connection)
+    private async Task RestartAsync()
     {
-        using var patience = new CancellationTokenSource(Patience);
-        var isTaken = false;
+        await DisposeAsync();
+        _raftTerm = 1;
+        _cluster = new TestCluster(3, failover => failover.AddElection("orders"));
+        _network = _cluster.Network.For(Peer);
+        _peer = new ClusterPort(
+            new ClusterPortOptions
+            {
+                ClusterId = "failover",
+                Self = Peer,
+                Process = StateBuilder.ProcessOf(Peer),
+                Members = _cluster.Names.ToDictionary(name => name, _cluster.Network.AddressOf),
+            },
+            _network,
+            () => 0,
+            new GhostMarks(),
+            TimeProvider.System,
+            NullLogger.Instance);
+        await _peer.StartAsync(CancellationToken.None);
+        await _cluster.StartAsync(Member);
+
+        // Before any mutated handshake can decide how the cluster bootstraps.
+        await (await ConnectAsync()).DisposeAsync();
+    }
+
+    /// <summary>Opens a Raft channel as a real peer does, with retries. A member that has stopped is replaced.</summary>
+    private async Task<IFrameChannel> ConnectAsync()
+    {
+        var began = TimeProvider.System.GetTimestamp();
+        while (true)
+        {
+            if (_cluster![Member].Host.Services.GetRequiredService<IHostApplicationLifetime>().ApplicationStopping.IsCancellationRequested)
+            {
+                _stopped++;
+                await RestartAsync();
+            }
+
+            try
+            {
+                return await _peer.DialRaftAsync(Member, CancellationToken.None);
+            }
+            catch (IOException) when (TimeProvider.System.GetElapsedTime(began) < HangTimeout)
+            {
+                await Task.Delay(RetryDelay, TimeProvider.System);
+            }
+        }
+    }
+
+    /// <summary>Sends the bytes, and reads until the member closes the connection or responds.</summary>
+    private async Task SendHandshakeAsync(byte[] handshake)
+    {
+        await using var connection = await _network.ConnectAsync(_cluster!.Network.AddressOf(Member));
+        using var timeout = new CancellationTokenSource(HangTimeout);
         try
         {
-            isTaken = (await HandshakeReader.ReadAnswerAsync(connection.Transport.Input, ProtocolVersions.Current, patience.Token)).Code == AnswerCode.Accepted;
-            while (await connection.Transport.Input.ReadAsync(patience.Token) is { IsCompleted: false } read)
-            {
-                connection.Transport.Input.AdvanceTo(read.Buffer.End);
-            }
+            await connection.Transport.Output.WriteAsync(handshake);
+            await connection.Transport.Output.CompleteAsync();
+            await HandshakeReader.ReadAnswerAsync(connection.Transport.Input, ProtocolVersions.Current, timeout.Token);
         }
         catch (IOException)
         {
-            // The member resets a connection on which it heard something that it does not understand.
+            // The member resets a connection whose bytes are no handshake.
         }
-
-        return isTaken;
     }
-
-    private byte[] Greeting() =>
-        new HandshakeRequest(ProtocolVersions.Current, StreamKind.Raft, "failover", _peer.Options.Identity, Member, _peer.Options.Roster).Encode();
-
-    private bool HasEnded() =>
-        _cluster![Member].Host.Services.GetRequiredService<IHostApplicationLifetime>().ApplicationStopping.IsCancellationRequested;
 }

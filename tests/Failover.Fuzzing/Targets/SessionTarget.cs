@@ -16,7 +16,7 @@ internal sealed partial class SessionTarget : FuzzTarget
     /// <summary>As the port has it.</summary>
     private const int MaxFrameBytes = 1024 * 1024;
 
-    private readonly byte[][] _recorded = [.. Corpus.Of(Corpus.Session).Select(Translate)];
+    private readonly byte[][] _recorded = [.. Corpus.Session.Select(Translate)];
     private CoordinatorHarness _coordinator = null!;
     private MemberHarness _member = null!;
     private int _now;

@@ -1,0 +1,61 @@
+using Failover.Consensus;
+using Failover.Serialization;
+using Failover.Transport;
+
+namespace Failover.Fuzzing;
+
+/// <summary>
+/// Valid binary messages to mutate. They are built with the product's encoders, because recorded bytes are rejected at their first field once
+/// the protocol changes.
+/// </summary>
+internal static class WireSamples
+{
+    private static readonly Mark SomeMark = new(3, StateBuilder.ProcessOf("m"));
+
+    private static readonly Marks[] AllMarks =
+    [
+        default(Marks) with { Founding = new FoundingReport(FoundingState.New) },
+        default(Marks) with { Founding = new FoundingReport(FoundingState.Settled) },
+        new(SomeMark, SomeMark, SomeMark) { Founding = new FoundingReport(FoundingState.UnderWay, StateBuilder.ProcessOf("h"), 7) },
+    ];
+
+    /// <summary>Handshake requests for every kind of stream, from a voter and from a non-voting member.</summary>
+    public static IReadOnlyList<byte[]> Requests(ClusterPortOptions sender, string target) =>
+    [
+        .. from kind in Enum.GetValues<StreamKind>()
+           from marks in AllMarks
+           from joinedPort in new int?[] { null, 7400 }
+           let request = new HandshakeRequest(
+               sender.Versions, kind, sender.ClusterId, sender.Identity, target, sender.Roster, marks, sender.ConfigurationFor(target))
+           select (request with { JoinedPort = joinedPort }).Encode(),
+    ];
+
+    /// <summary>Handshake responses with every code.</summary>
+    public static IReadOnlyList<byte[]> Responses(ClusterPortOptions sender, string target) =>
+    [
+        .. from code in Enum.GetValues<AnswerCode>()
+           from marks in AllMarks
+           select new HandshakeAnswer(
+               sender.Versions, code, sender.Identity, 7, marks, "127.0.0.1:50000 127.0.0.1:7400", sender.ConfigurationFor(target)).Encode(),
+    ];
+
+    /// <summary>Raft requests that a member with an empty log grants, in this order.</summary>
+    public static IReadOnlyList<byte[]> Raft(long raftTerm)
+    {
+        var (first, second) = (Entry("a"), Entry("b"));
+        RaftRequest[] requests =
+        [
+            new RaftRequest.Vote(raftTerm, LastIndex: 0, LastTerm: 0, IsBinding: false),
+            new RaftRequest.Vote(raftTerm, LastIndex: 0, LastTerm: 0, IsBinding: true),
+            new RaftRequest.Append(raftTerm, PrecedingIndex: 0, PrecedingTerm: 0, CommitIndex: 0, [first]),
+            new RaftRequest.Append(raftTerm, PrecedingIndex: 0, PrecedingTerm: 0, CommitIndex: 1, [first, second]),
+            new RaftRequest.Append(raftTerm, PrecedingIndex: 2, raftTerm, CommitIndex: 2, []),
+            new RaftRequest.Install(raftTerm, SnapshotFormat.Encode(new LogPosition(5, raftTerm), CoreCodec.Encode(ClusterState.Initial))),
+        ];
+        return [.. requests.Select(request => request.Encode())];
+
+        SentEntry Entry(string member) => new(
+            raftTerm,
+            EntryEnvelope.Seal(raftTerm, CoreCodec.Encode(new LogEntry("n2", StateBuilder.At, [new Command.OpenSession(StateBuilder.Session(member))]))));
+    }
+}
