@@ -37,7 +37,7 @@ internal static class ReleasedMember
         }
 
         // The rules of the build were checked when it was released.
-        await DotNet.RunAsync(checkout, "build", project, "-c", "Release", "-p:RunAnalyzers=false");
+        await DotNet.RunAsync(checkout, "build", project, "-c", "Release", "-p:RunAnalyzers=false", "-p:TreatWarningsAsErrors=false");
         await File.WriteAllTextAsync(madeOf, sources);
         return program;
     }

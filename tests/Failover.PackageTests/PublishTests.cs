@@ -15,15 +15,15 @@ public sealed class PublishTests(PackedFeed packages)
         var consumer = packages.CreateConsumer(forms[0]);
         var output = Path.Combine(consumer, "published");
 
-        // Remarks of the trimmer on packages of others are no errors here.
-        await DotNet.RunAsync(
+        var log = await DotNet.RunAsync(
             consumer,
-            ["publish", "-c", "Release", "--use-current-runtime", "--self-contained", "-o", output, "-p:TreatWarningsAsErrors=false", .. forms.Select(form => $"-p:{form}=true")]);
+            ["publish", "-c", "Release", "--use-current-runtime", "--self-contained", "-o", output, "-p:TrimmerSingleWarn=false", .. forms.Select(form => $"-p:{form}=true")]);
         var printed = await DotNet.RunProgramAsync(
             Path.Combine(output, OperatingSystem.IsWindows() ? "Consumer.exe" : "Consumer"),
             consumer,
             $"--Failover:DataDirectory={Path.Combine(consumer, "data")}");
 
+        Assert.DoesNotContain("warning", log, StringComparison.Ordinal);
         Assert.Contains("leading dispatcher, held: True", printed, StringComparison.Ordinal);
     }
 

@@ -15,10 +15,15 @@ internal static class LeaderServiceCompiler
 
     /// <summary>Runs none of its code.</summary>
     /// <param name="service">A <see cref="LeaderService"/> or an <see cref="IHostedService"/>.</param>
-    [RequiresDynamicCode("Native code has nothing to compile.")]
     [UnconditionalSuppressMessage("Trimming", "IL2070", Justification = "What was trimmed is never called.")]
     public static void Compile(Type service)
     {
+        // Checked here because the Native AOT compiler does not recognize this guard in an async caller, and warns the application.
+        if (!RuntimeFeature.IsDynamicCodeSupported)
+        {
+            return;
+        }
+
         foreach (var constructor in service.GetConstructors())
         {
             Prepare(constructor);
