@@ -43,8 +43,8 @@ public sealed class FuzzTests(ITestOutputHelper output)
 
         foreach (var request in WireSamples.Raft(raftTerm: 1))
         {
-            var response = await target.SendRaftAsync(RaftFrame.Ask(RaftFrame.Kind.Question, question: 1, request));
-            Assert.True(response is { Verdict: not RaftVerdict.No }, $"The response to {RaftRequest.Decode(request)} was '{response}'.");
+            var response = await target.SendRaftAsync(WireSamples.Frame(request));
+            Assert.True(response is { Verdict: not RaftVerdict.No }, $"The response to {request} was '{response}'.");
         }
     }
 

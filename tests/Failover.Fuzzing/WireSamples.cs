@@ -39,11 +39,14 @@ internal static class WireSamples
                sender.Versions, code, sender.Identity, 7, marks, "127.0.0.1:50000 127.0.0.1:7400", sender.ConfigurationFor(target)).Encode(),
     ];
 
+    /// <summary>The frame that carries a Raft request.</summary>
+    public static byte[] Frame(RaftRequest request) => RaftFrame.Ask(RaftFrame.Kind.Question, question: 1, request.Encode());
+
     /// <summary>Raft requests that a member with an empty log grants, in this order.</summary>
-    public static IReadOnlyList<byte[]> Raft(long raftTerm)
+    public static IReadOnlyList<RaftRequest> Raft(long raftTerm)
     {
         var (first, second) = (Entry("a"), Entry("b"));
-        RaftRequest[] requests =
+        return
         [
             new RaftRequest.Vote(raftTerm, LastIndex: 0, LastTerm: 0, IsBinding: false),
             new RaftRequest.Vote(raftTerm, LastIndex: 0, LastTerm: 0, IsBinding: true),
@@ -52,10 +55,11 @@ internal static class WireSamples
             new RaftRequest.Append(raftTerm, PrecedingIndex: 2, raftTerm, CommitIndex: 2, []),
             new RaftRequest.Install(raftTerm, SnapshotFormat.Encode(new LogPosition(5, raftTerm), CoreCodec.Encode(ClusterState.Initial))),
         ];
-        return [.. requests.Select(request => request.Encode())];
 
-        SentEntry Entry(string member) => new(
-            raftTerm,
-            EntryEnvelope.Seal(raftTerm, CoreCodec.Encode(new LogEntry("n2", StateBuilder.At, [new Command.OpenSession(StateBuilder.Session(member))]))));
+        SentEntry Entry(string member)
+        {
+            var entry = new LogEntry("n2", StateBuilder.At, [new Command.OpenSession(StateBuilder.Session(member))]);
+            return new SentEntry(raftTerm, EntryEnvelope.Seal(raftTerm, CoreCodec.Encode(entry)));
+        }
     }
 }

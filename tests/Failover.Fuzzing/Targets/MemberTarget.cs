@@ -43,8 +43,11 @@ internal sealed class MemberTarget : FuzzTarget
             return false;
         }
 
-        var frames = WireSamples.Raft(_raftTerm).Select(request => RaftFrame.Ask(RaftFrame.Kind.Question, question: 1, request));
-        return Mutated(random, [.. frames]) is { Length: > 0 } frame && await SendRaftAsync(frame) is not null;
+        var requests = WireSamples.Raft(_raftTerm);
+        var frame = random.Next(3) == 0
+            ? Mutated(random, [.. requests.Select(WireSamples.Frame)])
+            : WireSamples.Frame(RaftMutator.Mutate(random, requests[random.Next(requests.Count)]));
+        return frame.Length > 0 && await SendRaftAsync(frame) is not null;
     }
 
     /// <summary>The member still accepts its peer.</summary>
