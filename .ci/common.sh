@@ -1,0 +1,108 @@
+# Shared by run and long: installs what the tests need, and runs the README's test command.
+# shellcheck shell=bash
+set -uo pipefail
+cd "$(dirname "${BASH_SOURCE[0]}")/.." || exit 1
+
+export CI=true DOTNET_NOLOGO=1 DOTNET_CLI_TELEMETRY_OPTOUT=1
+export FAILOVER_TEST_PACKAGES=${FAILOVER_TEST_PACKAGES:-1}
+
+status=0
+scratch=$(mktemp -d)
+
+clean_up() {
+  [ -n "${postgres_data:-}" ] && su postgres -c "$postgres_bin/pg_ctl -D $postgres_data -m immediate stop" >/dev/null
+  [ -n "${mariadb:-}" ] && kill "$mariadb" && wait "$mariadb"
+  rm -rf "$scratch" "${postgres_data:-}"
+}
+trap clean_up EXIT
+
+# Runs a command and prints its duration. A failure is remembered, so that one run reports every problem.
+step() {
+  local began=$SECONDS result=0
+  printf '\n== %s\n' "$*"
+  "$@" || { result=1; status=1; printf 'failed: %s\n' "$*"; }
+  printf '== %d s\n' $((SECONDS - began))
+  return "$result"
+}
+
+install_tools() {
+  local missing=() package
+  local packages=(
+    postgresql mariadb-server-core    # the SQL fence and the sample's store
+    iproute2 nftables gcc libc6-dev   # network and disk faults; the linker of Native AOT
+    chromium                          # the dashboard
+    prometheus jq                     # the alert rules and the alert guide
+  )
+  for package in "${packages[@]}"; do
+    dpkg-query -W -f '${Status}' "$package" 2>/dev/null | grep -q 'ok installed' || missing+=("$package")
+  done
+  [ "${#missing[@]}" -eq 0 ] && return
+  apt-get update -qq && DEBIAN_FRONTEND=noninteractive apt-get install -y -qq --no-install-recommends "${missing[@]}" >/dev/null
+}
+
+start_postgres() {
+  postgres_bin=$(printf '%s\n' /usr/lib/postgresql/*/bin | sort -V | tail -n 1)
+  postgres_data=$(mktemp -d)
+  chown postgres "$postgres_data"
+  su postgres -c "$postgres_bin/initdb -D $postgres_data -A trust >/dev/null &&
+    $postgres_bin/pg_ctl -D $postgres_data -w -l $postgres_data/log -o '-c listen_addresses= -k $postgres_data' start" || return 1
+  export FAILOVER_TEST_POSTGRES="Host=$postgres_data;Username=postgres;Database=postgres"
+}
+
+start_mariadb() {
+  local data=$scratch/mariadb
+  mkdir "$data"
+  mariadbd --no-defaults --user=root --skip-grant-tables --skip-networking --datadir="$data" --socket="$data/socket" 2>"$data/log" &
+  mariadb=$!
+  until [ -S "$data/socket" ]; do kill -0 "$mariadb" || return 1; sleep 0.1; done
+  export FAILOVER_TEST_MYSQL="Server=$data/socket;Protocol=Unix;User ID=root"
+}
+
+# Without root, the tests that need a missing tool are skipped and name it.
+set_up() {
+  [ "$(id -u)" -eq 0 ] || return 0
+  step install_tools
+  step start_postgres
+  step start_mariadb
+}
+
+# Tests what was built before. $1 is the number of minutes after which a silent test counts as hung.
+run_tests() {
+  local command
+  read -ra command < <(sed -n 's|^\(dotnet test[^#]*\).*|\1|p' README.md)
+  [ "${#command[@]}" -gt 0 ] || { echo "README.md has no line that starts with 'dotnet test'"; return 1; }
+  echo "${command[*]}"
+  "${command[@]}" --no-build --results-directory "$scratch/results" --hangdump --hangdump-type Mini --hangdump-timeout "$1m" 2>&1 |
+    tee "$scratch/log"
+}
+
+count() { sed -n "s/^ *$1: *\([0-9][0-9]*\).*/\1/p" "$scratch/log" 2>/dev/null | tail -n 1; }
+
+# Prints "N passed, N failed", with ", N skipped" if there are any, and exits.
+finish() {
+  local passed failed skipped hung
+  passed=$(count succeeded) failed=$(count failed) skipped=$(count skipped)
+  if [ -z "$passed" ]; then
+    echo "no test results were found"
+    passed=0 failed=1
+  fi
+
+  # The test summary counts only tests that ended.
+  if hung=$(cat "$scratch"/results/*_hang.log 2>/dev/null); then
+    printf '\nthese tests hung:\n%s\n' "$hung"
+    failed=$((failed + $(printf '%s\n' "$hung" | wc -l)))
+  fi
+
+  if [ "$failed" -ne 0 ]; then
+    status=1
+  elif [ "$status" -ne 0 ]; then
+    echo "a step failed: see above"
+  fi
+
+  if [ "${skipped:-0}" -gt 0 ]; then
+    echo "$passed passed, $failed failed, $skipped skipped"
+  else
+    echo "$passed passed, $failed failed"
+  fi
+  exit "$status"
+}
