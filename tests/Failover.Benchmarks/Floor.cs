@@ -62,7 +62,9 @@ internal static class Floor
             {
                 var at = Stopwatch.GetTimestamp();
                 await file.WriteAsync(new byte[300]);
+#pragma warning disable RS0030 // Only its duration is measured.
                 file.Flush(flushToDisk: true);
+#pragma warning restore RS0030
                 times.Add(Stopwatch.GetElapsedTime(at).TotalMilliseconds);
             }
         }

@@ -1,3 +1,5 @@
+using System.Runtime.ExceptionServices;
+
 namespace Failover.Consensus.Tests;
 
 /// <summary>Another program that has a file open for a moment does not end a member.</summary>
@@ -43,6 +45,38 @@ public sealed class BusyFilesTests
         Assert.Throws<IOException>(() => BusyFiles.Retry(() => throw new IOException($"no space {++attempts}"), _ => false, None));
 
         Assert.Equal(1, attempts);
+    }
+
+    [Theory]
+    [InlineData("data")]
+    [InlineData("metadata")]
+    public async Task An_entry_is_committed_although_another_program_has_a_log_page_open_for_a_moment(string folder)
+    {
+        await using var cluster = await TestCluster.StartAsync(1);
+        await cluster.ProposeAsync("a");
+        var (member, page) = (cluster.Member("m1"), Path.Combine(cluster.SettingsOf("m1").DataDirectory, "raft", folder, "0"));
+        using var scanner = File.OpenHandle(page, FileMode.Open, FileAccess.Read, OperatingSystem.IsWindows() ? FileShare.Read : FileShare.None);
+        AppDomain.CurrentDomain.FirstChanceException += CloseOnceInTheWay;
+        try
+        {
+            await member.ProposeAsync("b");
+        }
+        finally
+        {
+            AppDomain.CurrentDomain.FirstChanceException -= CloseOnceInTheWay;
+        }
+
+        Assert.True(scanner.IsClosed);
+        Assert.Equal(["a", "b"], member.Machine.Entries);
+        Assert.Null(member.Observer.Failure);
+
+        void CloseOnceInTheWay(object? sender, FirstChanceExceptionEventArgs thrown)
+        {
+            if (thrown.Exception is IOException error && error.Message.Contains(page, StringComparison.Ordinal))
+            {
+                scanner.Dispose();
+            }
+        }
     }
 
     [Fact]

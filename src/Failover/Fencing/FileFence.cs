@@ -51,6 +51,29 @@ public static class FileFence
     public static Task<IDisposable> EnterAsync(string path, long term, CancellationToken cancellationToken = default) =>
         EnterAsync(path, term, writer: null, cancellationToken);
 
+    /// <summary>Persists a higher term. Tests replace <paramref name="flush"/>.</summary>
+    internal static void Raise(FileStream file, long highest, long term, Action<FileStream> flush)
+    {
+        try
+        {
+            Write(term);
+            flush(file);
+            if (highest == 0)
+            {
+                DiskFlush.Name(file.Name);
+            }
+        }
+        catch (IOException)
+        {
+            // Otherwise the next attempt would read its own term from the page cache, and be admitted without a flush.
+            Write(highest);
+            throw;
+        }
+
+        void Write(long value) =>
+            RandomAccess.Write(file.SafeFileHandle, Encoding.ASCII.GetBytes(value.ToString(Format, CultureInfo.InvariantCulture)), 0);
+    }
+
     private static async Task<IDisposable> EnterAsync(string path, long term, Leadership? writer, CancellationToken cancellationToken)
     {
         ArgumentException.ThrowIfNullOrWhiteSpace(path);
@@ -67,9 +90,7 @@ public static class FileFence
 
             if (highest < term)
             {
-                file.Position = 0;
-                file.Write(Encoding.ASCII.GetBytes(term.ToString(Format, CultureInfo.InvariantCulture)));
-                file.Flush(flushToDisk: true);
+                Raise(file, highest, term, DiskFlush.File);
             }
 
             return file;

@@ -26,6 +26,24 @@ public sealed class JsonLinesAuditSinkTests : IDisposable
         Assert.Equal(3, File.ReadLines(FileName).Count());
     }
 
+    [Fact]
+    public async Task Records_whose_flush_failed_do_not_count_as_written()
+    {
+        await new JsonLinesAuditSink(FileName).WriteAsync([Record(1)], Cancelled);
+        var failing = new JsonLinesAuditSink(FileName)
+        {
+            Flush = file =>
+            {
+                file.Flush();
+                throw new IOException("Input/output error");
+            },
+        };
+
+        await Assert.ThrowsAsync<IOException>(async () => await failing.WriteAsync([Record(2)], Cancelled));
+
+        Assert.Equal(1, await failing.ReadLastNumberAsync(Cancelled));
+    }
+
     [Theory]
     [InlineData(1)]
     [InlineData(40)]

@@ -50,7 +50,7 @@ internal sealed class DurableLog : WriteAheadLog, IPersistentState
         _fail = fail;
         _promises = new Promises(directory, fail);
         _flusher = new LogFlusher(directory, this, _promises, freeSpace, fail);
-        DurableFile.FlushDirectory(directory.RaftPath);
+        DiskFlush.Directory(directory.RaftPath);
     }
 
     /// <summary>Called after each commit, of a coordinator or a follower. Must not block or throw.</summary>
@@ -324,7 +324,7 @@ internal sealed class DurableLog : WriteAheadLog, IPersistentState
         var index = 0L;
         await _flusher.WriteAsync(async () =>
         {
-            _flusher.EnsureSpace(entry.Length ?? 0);
+            _flusher.PrepareAppend(entry.Length ?? 0);
             index = await AppendAsync(entry, CancellationToken.None).ConfigureAwait(false);
         }).ConfigureAwait(false);
         _lastTerm = entry.Term;
@@ -366,7 +366,7 @@ internal sealed class DurableLog : WriteAheadLog, IPersistentState
         {
             await _flusher.WriteAsync(async () =>
             {
-                _flusher.EnsureSpace(fresh.Sum(entry => (long)entry.Content.Length));
+                _flusher.PrepareAppend(fresh.Sum(entry => (long)entry.Content.Length));
                 _flusher.Withdraw(startIndex);
                 await AppendAsync(new LogEntryProducer<BinaryLogEntry>(fresh), startIndex, skipCommitted: true, CancellationToken.None)
                     .ConfigureAwait(false);

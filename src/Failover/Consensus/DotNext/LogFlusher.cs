@@ -81,10 +81,16 @@ internal sealed class LogFlusher(
         Record(Math.Max(DurableIndex, snapshotIndex), installed: snapshotIndex);
     });
 
-    /// <summary>Throws where the disk has no room for that many more bytes.</summary>
-    /// <exception cref="IOException">It has not.</exception>
-    public void EnsureSpace(long length)
+    /// <summary>Checks that an append of that many bytes can be flushed. Must not run concurrently with another append.</summary>
+    /// <exception cref="IOException">The disk has no room, or another program keeps a page open.</exception>
+    public void PrepareAppend(long length)
     {
+        if (DurableIndex >= log.LastEntryIndex)
+        {
+            var pages = _durablePages is (-1, -1) ? RaftPageFiles.Newest(directory.RaftPath) : _durablePages;
+            RaftPageFiles.WaitUntilWritable(directory.RaftPath, pages);
+        }
+
         var free = freeSpace();
         if (free < length + DiskSpace.MinFree)
         {

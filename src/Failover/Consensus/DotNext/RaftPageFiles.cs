@@ -30,8 +30,44 @@ internal static class RaftPageFiles
     /// <summary>Makes the names of the page files durable.</summary>
     public static void FlushNames(string raftPath)
     {
-        DurableFile.FlushDirectory(Path.Combine(raftPath, "data"));
-        DurableFile.FlushDirectory(Path.Combine(raftPath, "metadata"));
+        DiskFlush.Directory(Path.Combine(raftPath, "data"));
+        DiskFlush.Directory(Path.Combine(raftPath, "metadata"));
+    }
+
+    /// <summary>
+    /// Waits until no other program, such as a backup, blocks writing to these pages. DotNext opens a page for every flush, and fails
+    /// permanently if that is denied. Call this only while DotNext is not flushing, or it would be denied because of this call.
+    /// </summary>
+    /// <exception cref="IOException">A page is still in use after two seconds.</exception>
+    public static void WaitUntilWritable(string raftPath, (long Data, long Metadata) pages)
+    {
+        WaitUntilWritable(raftPath, "data", pages.Data);
+        WaitUntilWritable(raftPath, "metadata", pages.Metadata);
+    }
+
+    private static void WaitUntilWritable(string raftPath, string directory, long page)
+    {
+        var path = Path.Combine(raftPath, directory, page.ToString(CultureInfo.InvariantCulture));
+        try
+        {
+            BusyFiles.Retry(() =>
+            {
+                if (File.Exists(path))
+                {
+                    File.OpenHandle(path, FileMode.Open, FileAccess.Write, FileShare.Read | FileShare.Delete).Dispose();
+                }
+            });
+        }
+        catch (FileNotFoundException)
+        {
+            // A snapshot has just replaced the page.
+        }
+        catch (IOException error) when (StorageErrors.IsInUse(error))
+        {
+            throw new IOException(
+                $"Another program keeps the log file {path} open. Exclude the data directory from backups, virus scans and indexing.",
+                error.HResult);
+        }
     }
 
     private static long Newest(string raftPath, string directory) =>
@@ -51,7 +87,7 @@ internal static class RaftPageFiles
         {
             using var handle = File.OpenHandle(file.FullName, FileMode.Open, FileAccess.Write);
             RandomAccess.SetLength(handle, length);
-            RandomAccess.FlushToDisk(handle);
+            DiskFlush.File(handle, file.FullName);
         }
     }
 }

@@ -3,7 +3,7 @@ namespace Failover.Consensus;
 /// <summary>
 /// Waits for other programs to let go of our files. On Windows a virus scanner, an indexer or a backup opens what was just written, and for
 /// that moment the system refuses to rename over the file, to open it and to delete it: with a sharing violation, or with <em>access
-/// denied</em>.
+/// denied</em>. On other systems an exclusive <c>flock</c> has the same effect.
 /// </summary>
 internal static class BusyFiles
 {
@@ -36,6 +36,6 @@ internal static class BusyFiles
     }
 
     // Access denied may also be a missing permission: then it is reported two seconds later.
-    private static bool IsPassing(Exception error) => OperatingSystem.IsWindows()
-        && (error is UnauthorizedAccessException || (error is IOException refusal && StorageErrors.IsInUse(refusal)));
+    private static bool IsPassing(Exception error) =>
+        error is IOException refusal ? StorageErrors.IsInUse(refusal) : error is UnauthorizedAccessException && OperatingSystem.IsWindows();
 }

@@ -168,7 +168,7 @@ internal sealed class DataDirectory : IDisposable
     }
 
     /// <summary>The next start is a usual one again.</summary>
-    public void EndRejoining() => File.Delete(_files.Rejoin);
+    public void EndRejoining() => DurableFile.Delete(_files.Rejoin);
 
     public void Dispose()
     {
@@ -181,7 +181,7 @@ internal sealed class DataDirectory : IDisposable
     {
         try
         {
-            Directory.CreateDirectory(path);
+            DurableFile.CreateDirectory(path);
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException)
         {
@@ -218,6 +218,7 @@ internal sealed class DataDirectory : IDisposable
             : throw Damaged(_files.Progress, "The record of the log's progress is missing.");
         LoadSnapshot(progress);
         CheckLog(progress);
+        DurableFile.CreateDirectory(RaftPath);
         RaftPageFiles.Complete(RaftPath);
         _progress = new ProgressFile(_files.Progress, progress);
 
@@ -239,6 +240,8 @@ internal sealed class DataDirectory : IDisposable
             throw Damaged(MemberRecordPath, "The record of this member is missing, although the directory holds a log.");
         }
 
+        // Whoever created the directory may not have flushed its name.
+        DiskFlush.Name(_path);
         ProgressFile.Create(_files.Progress);
         var record = new MemberRecord(settings.ClusterId, settings.Self, 0, null, NamesOf(settings), [new Mark(1, Guid.NewGuid())]);
         CheckedFile.Write(MemberRecordPath, record, ConsensusJson.Default.MemberRecord);

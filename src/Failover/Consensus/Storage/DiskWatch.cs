@@ -85,9 +85,10 @@ internal sealed class DiskWatch(string directory, TimeProvider timeProvider, ILo
         // Before there is a member record the directory may still be moved here from elsewhere.
         if (File.Exists(Path.Combine(directory, "member")))
         {
-            using var file = File.OpenHandle(Path.Combine(directory, "disk-test"), FileMode.OpenOrCreate, FileAccess.Write);
+            var path = Path.Combine(directory, "disk-test");
+            using var file = File.OpenHandle(path, FileMode.OpenOrCreate, FileAccess.Write);
             RandomAccess.Write(file, "?"u8, 0);
-            RandomAccess.FlushToDisk(file);
+            DiskFlush.File(file, path);
         }
     }
 

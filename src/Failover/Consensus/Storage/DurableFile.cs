@@ -7,8 +7,6 @@ namespace Failover.Consensus;
 /// <summary>Small files that are replaced as a whole, and are on disk when the call returns.</summary>
 internal static partial class DurableFile
 {
-    private const int ReadOnlyFlag = 0;
-
     /// <summary>MOVEFILE_REPLACE_EXISTING and MOVEFILE_WRITE_THROUGH.</summary>
     private const uint ReplaceExisting = 0x1;
     private const uint WriteThrough = 0x8;
@@ -26,51 +24,52 @@ internal static partial class DurableFile
         using (var handle = Create(temporary))
         {
             RandomAccess.Write(handle, content, 0);
-            RandomAccess.FlushToDisk(handle);
+            DiskFlush.File(handle, temporary);
         }
 
         Failpoints.Reach(Failpoint.FileNotRenamed);
         BusyFiles.Retry(() => Rename(temporary, path));
-        FlushDirectory(Path.GetDirectoryName(path)!);
+        DiskFlush.Directory(Path.GetDirectoryName(path)!);
     }
 
     /// <summary>Reads a whole file, also while its member writes it.</summary>
     public static byte[] Read(string path)
     {
-        using var stream = new FileStream(path, FileMode.Open, FileAccess.Read, FileShare.ReadWrite | FileShare.Delete);
-        var content = new byte[stream.Length];
-        stream.ReadExactly(content);
+        byte[] content = [];
+        BusyFiles.Retry(() =>
+        {
+            using var stream = new FileStream(path, FileMode.Open, FileAccess.Read, FileShare.ReadWrite | FileShare.Delete);
+            content = new byte[stream.Length];
+            stream.ReadExactly(content);
+        });
         return content;
     }
 
-    /// <summary>
-    /// Makes the names in a directory durable. Windows has no such call: there a rename can be told to wait for the disk, and a file that is
-    /// flushed has its name.
-    /// </summary>
-    public static void FlushDirectory(string directory)
+    /// <summary>Deletes a file, if it exists, so that a power failure cannot bring it back.</summary>
+    public static void Delete(string path)
     {
-        if (OperatingSystem.IsWindows())
+        if (File.Exists(path))
+        {
+            BusyFiles.Retry(() => File.Delete(path));
+            DiskFlush.Directory(Path.GetDirectoryName(path)!);
+        }
+    }
+
+    /// <summary>Creates a directory and its missing parents, so that a power failure cannot remove them with their contents.</summary>
+    public static void CreateDirectory(string path)
+    {
+        if (Directory.Exists(path))
         {
             return;
         }
 
-        var descriptor = Open(directory, ReadOnlyFlag);
-        if (descriptor < 0)
+        if (Path.GetDirectoryName(Path.GetFullPath(path)) is { } parent)
         {
-            throw LastError(directory);
+            CreateDirectory(parent);
         }
 
-        try
-        {
-            if (Fsync(descriptor) != 0)
-            {
-                throw LastError(directory);
-            }
-        }
-        finally
-        {
-            _ = Close(descriptor);
-        }
+        Directory.CreateDirectory(path);
+        DiskFlush.Name(path);
     }
 
     /// <summary>Renames over a file. On Windows <see cref="File.Move(string, string, bool)"/> returns before the disk has the new name.</summary>
@@ -104,19 +103,7 @@ internal static partial class DurableFile
         return handle!;
     }
 
-    private static IOException LastError(string directory) =>
-        new($"The directory {directory} could not be flushed: {Marshal.GetLastPInvokeErrorMessage()}");
-
     [LibraryImport("kernel32", EntryPoint = "MoveFileExW", SetLastError = true, StringMarshalling = StringMarshalling.Utf16)]
     [return: MarshalAs(UnmanagedType.Bool)]
     private static partial bool MoveFile(string from, string to, uint flags);
-
-    [LibraryImport("libc", EntryPoint = "open", SetLastError = true, StringMarshalling = StringMarshalling.Utf8)]
-    private static partial int Open(string path, int flags);
-
-    [LibraryImport("libc", EntryPoint = "fsync", SetLastError = true)]
-    private static partial int Fsync(int descriptor);
-
-    [LibraryImport("libc", EntryPoint = "close", SetLastError = true)]
-    private static partial int Close(int descriptor);
 }

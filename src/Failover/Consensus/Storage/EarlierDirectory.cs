@@ -20,9 +20,11 @@ internal static class EarlierDirectory
         try
         {
             Lock(lone).Dispose();
-            Directory.CreateDirectory(path);
+            DurableFile.CreateDirectory(path);
             Directory.Delete(path);
             Directory.Move(lone, path);
+            DiskFlush.Name(path);
+            DiskFlush.Name(lone);
             return true;
         }
         catch (DirectoryNotFoundException)

@@ -15,12 +15,14 @@ internal sealed class ProgressFile : IDisposable
     private const int RecordLength = 32;
     private const long Format = 0x4C4F_4731;
 
+    private readonly string _path;
     private readonly SafeFileHandle _handle;
     private readonly byte[] _buffer = new byte[RecordLength];
     private LogProgress _current;
 
     public ProgressFile(string path, LogProgress current)
     {
+        _path = path;
         _handle = File.OpenHandle(path, FileMode.Open, FileAccess.ReadWrite, FileShare.Read, FileOptions.WriteThrough);
         _current = current;
     }
@@ -50,7 +52,10 @@ internal sealed class ProgressFile : IDisposable
     /// <summary>Writes the record through to the disk.</summary>
     public void Write(LogProgress progress)
     {
+        // The entries must leave the drive's cache before the record that covers them.
+        DiskFlush.DriveCache(_handle, _path);
         RandomAccess.Write(_handle, Encode(progress, _buffer), 0);
+        DiskFlush.DriveCache(_handle, _path);
         _current = progress;
     }
 

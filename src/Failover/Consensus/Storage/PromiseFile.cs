@@ -35,7 +35,11 @@ internal sealed class PromiseFile(string path) : IDisposable
     }
 
     /// <summary>Writes the record through to the disk.</summary>
-    public ValueTask WriteAsync(Promise promise) => RandomAccess.WriteAsync(_handle, Encode(promise), 0);
+    public async ValueTask WriteAsync(Promise promise)
+    {
+        await RandomAccess.WriteAsync(_handle, Encode(promise), 0).ConfigureAwait(false);
+        DiskFlush.DriveCache(_handle, path);
+    }
 
     public void Dispose() => _handle.Dispose();
 

@@ -29,7 +29,7 @@ internal sealed class SnapshotStore(string path)
 
         foreach (var file in Files())
         {
-            var content = File.ReadAllBytes(file);
+            var content = DurableFile.Read(file);
             if (SnapshotFormat.TryDecode(content, out var position, out var state))
             {
                 return (new StoredSnapshot(file, position, content.Length), state);
@@ -43,10 +43,10 @@ internal sealed class SnapshotStore(string path)
     /// <exception cref="IOException">It could not be written, or what was written cannot be read.</exception>
     public StoredSnapshot Save(LogPosition position, ReadOnlySpan<byte> content)
     {
-        Directory.CreateDirectory(path);
+        DurableFile.CreateDirectory(path);
         var file = System.IO.Path.Combine(path, position.Index.ToString("D20", CultureInfo.InvariantCulture) + Extension);
         DurableFile.Replace(file, content);
-        if (!File.ReadAllBytes(file).AsSpan().SequenceEqual(content))
+        if (!DurableFile.Read(file).AsSpan().SequenceEqual(content))
         {
             throw new IOException($"The snapshot {file} does not read back as it was written.");
         }

@@ -87,14 +87,14 @@ internal sealed class VoterStore(string path, string clusterId, string self) : I
     public string? FindRecovery() => File.Exists(_files.Recover) ? File.ReadAllText(_files.Recover).Trim() : null;
 
     /// <summary>It goes on alone.</summary>
-    public void EndRecovery() => File.Delete(_files.Recover);
+    public void EndRecovery() => DurableFile.Delete(_files.Recover);
 
     /// <summary>Keeps other processes from the directory.</summary>
     public void Lock()
     {
         try
         {
-            Directory.CreateDirectory(path);
+            DurableFile.CreateDirectory(path);
             _lock ??= DirectoryLock.Acquire(path);
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException)
@@ -125,7 +125,7 @@ internal sealed class VoterStore(string path, string clusterId, string self) : I
             Directory.Delete(next.Root, recursive: true);
         }
 
-        Directory.CreateDirectory(next.Root);
+        DurableFile.CreateDirectory(next.Root);
         new SnapshotStore(next.Snapshots).Save(position, SnapshotFormat.Encode(position, state));
         ProgressFile.Create(next.Progress, new LogProgress(position.Index, position.Index, position.Index));
         var raftTerm = Math.Max(position.RaftTerm, File.Exists(old.Promise) ? PromiseFile.Read(old.Promise)?.RaftTerm ?? 0 : 0);

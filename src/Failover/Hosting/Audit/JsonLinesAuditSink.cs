@@ -2,6 +2,7 @@ using System.Runtime.CompilerServices;
 using System.Text;
 using System.Text.Json;
 using Failover.Audit;
+using Failover.Consensus;
 using Failover.Serialization;
 
 namespace Failover.Hosting.Audit;
@@ -10,6 +11,9 @@ namespace Failover.Hosting.Audit;
 /// <remarks>A line that a crash cut short is removed at the next start; the record is written again.</remarks>
 internal sealed class JsonLinesAuditSink(string path) : IAuditSink
 {
+    /// <summary>Flushes the file to the disk. Tests replace it.</summary>
+    internal Action<FileStream> Flush { get; init; } = DiskFlush.File;
+
     public async ValueTask<long> ReadLastNumberAsync(CancellationToken cancellationToken)
     {
         if (!File.Exists(path))
@@ -31,15 +35,29 @@ internal sealed class JsonLinesAuditSink(string path) : IAuditSink
 
     public async ValueTask WriteAsync(IReadOnlyList<AuditRecord> records, CancellationToken cancellationToken)
     {
-        Directory.CreateDirectory(Path.GetDirectoryName(Path.GetFullPath(path))!);
+        DurableFile.CreateDirectory(Path.GetDirectoryName(Path.GetFullPath(path))!);
         await using var file = new FileStream(path, FileMode.Append, FileAccess.Write, FileShare.Read);
+        var before = file.CanSeek ? file.Length : 0;
         foreach (var record in records)
         {
             await JsonSerializer.SerializeAsync(file, record, FailoverJson.Default.AuditRecord, cancellationToken);
             file.WriteByte((byte)'\n');
         }
 
-        file.Flush(flushToDisk: true);
+        try
+        {
+            Flush(file);
+            if (before == 0)
+            {
+                DiskFlush.Name(path);
+            }
+        }
+        catch (IOException) when (file.CanSeek)
+        {
+            // Otherwise the retry would find these records in the page cache, and never write them again.
+            file.SetLength(before);
+            throw;
+        }
     }
 
     /// <summary>The numbers of the complete lines, each with the position after it.</summary>
