@@ -1,5 +1,7 @@
+using System.Collections.Concurrent;
 using System.Net;
 using System.Net.Sockets;
+using System.Runtime.ExceptionServices;
 using Failover.Testing;
 using Failover.Tests.Shared;
 using Microsoft.AspNetCore.Connections.Features;
@@ -56,6 +58,46 @@ public sealed class IdleConnectionTests
         await holding.SoonAsync();
         await Eventually.TrueAsync(() => b.OpenConnections == 0, () => $"{b.OpenConnections} connections");
         Assert.False(hasEnded);
+    }
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public async Task Replacing_it_throws_no_exception_on_either_side(bool isEncrypted)
+    {
+        var isThisTest = new AsyncLocal<bool> { Value = true };
+        var clock = new SteppedClock();
+        await using var cluster = new PortCluster(timeProvider: clock);
+        Func<ClusterPortOptions, ClusterPortOptions>? change = isEncrypted ? options => options with { Security = Secure(options) } : null;
+        var (a, b) = (await cluster.StartAsync("a", change), await cluster.StartAsync("b", change));
+        using var watching = new CancellationTokenSource();
+        var holding = a.WatchAsync(b.Options.Identity, cluster.Addresses["b"].ToString()!, () => { }, watching.Token);
+        await clock.PassAsync(TimeSpan.FromMilliseconds(100));
+        await clock.PassAsync(TimeSpan.FromMilliseconds(500));
+        var thrown = new ConcurrentQueue<Exception>();
+        AppDomain.CurrentDomain.FirstChanceException += Record;
+        try
+        {
+            await clock.PassAsync(TimeSpan.FromMinutes(1));
+            await clock.PassAsync(TimeSpan.FromMilliseconds(500));
+            await Eventually.TrueAsync(() => cluster.Log.Entries.Count(entry => entry.Id == Watched) == 2 && b.OpenConnections == 1);
+        }
+        finally
+        {
+            AppDomain.CurrentDomain.FirstChanceException -= Record;
+            await watching.CancelAsync();
+        }
+
+        await holding.SoonAsync();
+        Assert.Empty(thrown);
+
+        void Record(object? sender, FirstChanceExceptionEventArgs thrownNow)
+        {
+            if (isThisTest.Value)
+            {
+                thrown.Enqueue(thrownNow.Exception);
+            }
+        }
     }
 
     [Fact]

@@ -9,6 +9,9 @@ internal sealed class ConnectionTable(int capacity)
     private readonly HashSet<ConnectionContext> _connections = [];
     private bool _closed;
 
+    /// <summary>Whether a connection that the peer has closed is closed with a FIN instead of a reset. Only for connections nobody reads.</summary>
+    public bool ClosesGracefully { get; init; }
+
     public int Count
     {
         get
@@ -75,7 +78,15 @@ internal sealed class ConnectionTable(int capacity)
     /// </summary>
     private void Release(ConnectionContext connection)
     {
-        connection.Abort();
+        if (ClosesGracefully)
+        {
+            _ = connection.DisposeAsync().AsTask();
+        }
+        else
+        {
+            connection.Abort();
+        }
+
         Remove(connection);
     }
 

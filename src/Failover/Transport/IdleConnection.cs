@@ -43,7 +43,7 @@ internal sealed class IdleConnection(
             var next = await TryOpenAsync(cancellationToken);
             if (next is not null)
             {
-                await CloseAsync(held);
+                await RetireAsync(held, cancellationToken);
                 held = next;
                 logger.ProcessWatched(process.Member, process.Process);
             }
@@ -95,6 +95,17 @@ internal sealed class IdleConnection(
     {
         using var over = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, connection?.ConnectionClosed ?? default);
         await Task.Delay(time, timeProvider, over.Token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+    }
+
+    /// <summary>Lets the peer close its side first. Closing a socket during a pending read throws, and an idle member should not.</summary>
+    private async Task RetireAsync(ConnectionContext? connection, CancellationToken cancellationToken)
+    {
+        if (connection is not null)
+        {
+            await connection.Transport.Output.CompleteAsync();
+            await WaitAsync(SettlingTime, connection, cancellationToken);
+            await connection.DisposeAsync();
+        }
     }
 
     private async Task ReportEndAsync(ConnectionContext connection)

@@ -14,7 +14,7 @@ internal sealed class WatcherTable
     /// </summary>
     private const int MostPerMember = 4;
 
-    private readonly ConnectionTable _connections = new(int.MaxValue);
+    private readonly ConnectionTable _connections = new(int.MaxValue) { ClosesGracefully = true };
     private readonly Lock _lock = new();
     private readonly Dictionary<string, List<ConnectionContext>> _latest = new(StringComparer.Ordinal);
 
