@@ -1,6 +1,9 @@
 using System.Diagnostics.Metrics;
 using Failover.Diagnostics;
+using Failover.Hosting.Driver;
+using Failover.Sessions;
 using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Time.Testing;
 
 namespace Failover.Hosting.Tests.Diagnostics;
 
@@ -28,6 +31,25 @@ public sealed class MetricsTests : IDisposable
         _listener.SetMeasurementEventCallback<int>((instrument, value, tags, _) => Note(instrument, value, tags));
         _listener.SetMeasurementEventCallback<double>((instrument, value, tags, _) => Note(instrument, value, tags));
         _listener.Start();
+    }
+
+    [Fact]
+    public void A_late_renewal_is_counted_once_as_failed()
+    {
+        var time = new FakeTimeProvider();
+        using var watchdog = new LeaseWatchdog(time);
+        var keeper = new SessionLeaseKeeper(TimeSpan.Zero, time, watchdog, _lease, _metrics, _ => { });
+        var (session, lease) = (new SessionId("a", 1), TimeSpan.FromSeconds(2));
+
+        keeper.Extend(session, time.GetElapsedTime(0) + lease);
+        keeper.Extend(session, time.GetElapsedTime(0) + lease);
+        time.Advance(2 * lease);
+        keeper.Extend(session, time.GetElapsedTime(0) + lease);
+
+        Assert.Collection(_measurements, Result("confirmed"), Result("confirmed"), Result("failed"));
+
+        static Action<string> Result(string result) =>
+            measurement => Assert.Contains($"failover.renewal.result={result}", measurement, StringComparison.Ordinal);
     }
 
     [Fact]

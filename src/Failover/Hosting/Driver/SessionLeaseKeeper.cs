@@ -36,7 +36,6 @@ internal sealed class SessionLeaseKeeper(
     /// <returns>Whether the session is new.</returns>
     public bool Extend(SessionId session, TimeSpan until)
     {
-        metrics.Renewed(confirmed: true);
         if (_renewalSentAt is { } sentAt)
         {
             _renewalSentAt = null;
@@ -46,17 +45,14 @@ internal sealed class SessionLeaseKeeper(
         var timestamp = timeProvider.ToTimestampTicks(until);
         if (current.Value is { } lease && _session == session)
         {
-            if (!lease.TryExtend(timestamp))
-            {
-                metrics.Renewed(confirmed: false);
-            }
-
+            metrics.Renewed(confirmed: lease.TryExtend(timestamp));
             return false;
         }
 
         _session = session;
         _since = timeProvider.GetUtcNow();
         lease = new SessionLease(timeProvider, timestamp, safetyMargin);
+        metrics.Renewed(confirmed: lease.IsRunning);
         current.Value = lease;
         watchdog.Watch(lease, () => onLapsed(session));
         return true;
