@@ -39,6 +39,9 @@ internal sealed class Coordinator
     /// <summary>When the coordinator wants <see cref="Tick"/> to be called, if nothing happens before; null for never.</summary>
     public TimeSpan? WakeAt => _term?.Context.WakeAt;
 
+    /// <summary>When the oldest input that is not completely processed arrived; null if there is none. Set it before each call.</summary>
+    public TimeSpan? UnreadSince { get; set; }
+
     /// <summary>Takes what is to be done.</summary>
     public IReadOnlyList<CoordinatorOutput> TakeOutputs() => _outbox.Take();
 
@@ -213,6 +216,7 @@ internal sealed class Coordinator
         if (_term is { } term)
         {
             term.Context.Now = now;
+            term.Context.UnreadSince = UnreadSince;
         }
 
         return _term;
@@ -241,7 +245,7 @@ internal sealed class Coordinator
         switch (change)
         {
             case ClusterEvent.SessionOpened { Session: var session }:
-                term.Leases.Heard(session.Id);
+                term.Leases.Opened(session.Id);
                 term.Admission.Opened(session);
                 break;
             case ClusterEvent.SessionClosed { Session: var session }:

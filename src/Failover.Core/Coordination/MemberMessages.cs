@@ -9,6 +9,12 @@ internal static class MemberMessages
     /// <summary>Hands a message to the part that it concerns; true when it may change what should be decided.</summary>
     public static bool Take(CoordinatorTerm term, Link link, SessionMessage message)
     {
+        if (message is SessionMessage.Enrolments or SessionMessage.Position && term.Admission.MayConfirm(link))
+        {
+            // These come in bursts, and the next renewal may be waiting behind them in the socket, where the driver cannot see it.
+            term.Leases.Heard(link.Id);
+        }
+
         switch (message)
         {
             case SessionMessage.Renew renewal:

@@ -22,6 +22,9 @@ internal sealed class TermContext(
     /// <summary>The time of the input that is being taken.</summary>
     public TimeSpan Now { get; set; } = now;
 
+    /// <inheritdoc cref="Coordinator.UnreadSince" />
+    public TimeSpan? UnreadSince { get; set; }
+
     /// <summary>The state with every entry that was applied here.</summary>
     public ClusterState State { get; set; } = state;
 

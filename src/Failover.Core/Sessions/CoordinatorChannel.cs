@@ -35,6 +35,12 @@ internal sealed class CoordinatorChannel(MemberSettings settings, Action<Session
     /// <summary>When the channel is given up, if nothing is heard before; null while there is none.</summary>
     public TimeSpan? SilentAt => IsGreeting || IsOpen ? _heardAt + settings.SilenceLimit : null;
 
+    /// <summary>
+    /// When the oldest unprocessed input arrived; null if there is none. It may be a message of the coordinator, so the channel does not
+    /// count as silent beyond that time.
+    /// </summary>
+    public TimeSpan? UnreadSince { get; set; }
+
     /// <summary>Whether that channel is the one to the coordinator.</summary>
     public bool IsOn(int number) => (IsGreeting || IsOpen) && number == _number;
 
@@ -95,7 +101,7 @@ internal sealed class CoordinatorChannel(MemberSettings settings, Action<Session
     /// <summary>Gives up a silent channel, and dials when that is due.</summary>
     public void Tick(TimeSpan now)
     {
-        if (now >= SilentAt)
+        if (now >= SilentAt && !(UnreadSince < SilentAt))
         {
             NoteLoss(now);
             Drop($"nothing heard for {settings.SilenceLimit.TotalMilliseconds:F0} ms");

@@ -49,6 +49,9 @@ internal sealed class MemberSession
     public TimeSpan? WakeAt =>
         new[] { _lease.StopAt, _channel.RetryAt, IsOpen ? _renewAt : null, _channel.SilentAt }.Min();
 
+    /// <inheritdoc cref="CoordinatorChannel.UnreadSince" />
+    public TimeSpan? UnreadSince { get => _channel.UnreadSince; set => _channel.UnreadSince = value; }
+
     /// <summary>Takes what is to be done.</summary>
     public IReadOnlyList<SessionOutput> TakeOutputs()
     {
@@ -293,10 +296,12 @@ internal sealed class MemberSession
     private void OnWelcome(TimeSpan now)
     {
         _channel.Open();
+
+        // The renewal goes first, because a coordinator may need longer than a lease to process thousands of registrations.
+        Renew(now);
         _candidacy.SendAll();
         _leaderships.SendReleased();
         _questions.SendAll();
-        Renew(now);
         if (_stopping == StoppingPhase.SaidGoodbye)
         {
             // It was lost with the channel before, or the session would be closed.

@@ -1,6 +1,8 @@
 namespace Failover.Consensus;
 
-/// <summary>Notices that something is blocked for too long: the driver by one input, or the disk by one write (docs/design/raft.md). Not thread-safe.</summary>
+/// <summary>
+/// Detects that the driver's oldest input, or a write to the disk, has waited for too long (docs/design/raft.md). Not thread-safe.
+/// </summary>
 /// <param name="busySince">When it began with what it is busy with; null while it is idle.</param>
 /// <param name="limit">How long is too long.</param>
 /// <param name="interval">How often this is asked.</param>

@@ -3,7 +3,10 @@ namespace Failover.Consensus;
 /// <summary>Hears who coordinates. The calls may come from any thread, and only enqueue: they never block or throw.</summary>
 internal interface IReplicatedLogObserver
 {
-    /// <summary>When it began to handle its present input, on a clock of its own; null when it is idle.</summary>
+    /// <summary>
+    /// When the oldest input of its current batch arrived, on a clock of its own; null when it is idle. The value changes only when all
+    /// inputs that were waiting at the start of the batch have been handled.
+    /// </summary>
     TimeSpan? BusySince { get; }
 
     /// <summary>

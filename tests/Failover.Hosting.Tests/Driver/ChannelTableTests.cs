@@ -12,25 +12,25 @@ public sealed class ChannelTableTests
     public async Task A_member_that_sends_faster_than_the_loop_takes_it_has_to_wait()
     {
         const int Messages = 20_000;
-        var inbox = new Inbox();
+        var inbox = new Inbox(TimeProvider.System);
         var channel = new EagerChannel(Messages);
         var (received, closed) = (0, false);
         new ChannelTable(inbox).Add(channel, (_, _, _) => received++, (_, _, _, _) => closed = true);
 
         // The loop is busy: what it takes is not done yet. One input more than there are messages is the wait for it, or the end.
-        List<Action<TimeSpan>> inputs = [];
+        List<Input> inputs = [];
         while (inputs.Count <= channel.Read)
         {
             inbox.Take(inputs, timeout: null);
         }
 
         Assert.InRange(channel.Read, 1, Messages / 10);
-        inputs.ForEach(input => input(default));
+        inputs.ForEach(input => input.Handle(default));
         while (!closed)
         {
             inputs.Clear();
             inbox.Take(inputs, timeout: null);
-            inputs.ForEach(input => input(default));
+            inputs.ForEach(input => input.Handle(default));
         }
 
         Assert.Equal(Messages, received);

@@ -1,11 +1,14 @@
 using System.Net;
 using System.Security.Cryptography;
+using System.Threading.Channels;
 using Failover.Consensus;
 using Failover.Coordination;
 using Failover.Diagnostics;
+using Failover.Elections;
 using Failover.Hosting.Driver;
 using Failover.Hosting.Operations;
 using Failover.Operations;
+using Failover.Serialization;
 using Failover.Sessions;
 using Failover.Transport;
 using Microsoft.AspNetCore.Connections;
@@ -106,6 +109,109 @@ public sealed class MemberDriverTests
         Assert.False(await calls.ConfirmAsync("e", 1, cancellation).Soon());
     }
 
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task A_session_does_not_expire_while_its_renewal_waits_in_the_inbox(bool renews)
+    {
+        var time = new FakeTimeProvider();
+        var accepted = Channel.CreateUnbounded<IFrameChannel>();
+        await using var port = new SilentPort { AcceptedSessions = accepted.Reader };
+        await using var parts = new Parts(port, time, "a", "b");
+        await using var log = new TooNarrowLog();
+        var driver = parts.Driver;
+        driver.Start(log);
+        var session = OpenSessionOfB(driver);
+        driver.OnBecameCoordinator(1);
+        await using var channel = new ScriptedChannel(new PeerIdentity("b", session.Process));
+        accepted.Writer.TryWrite(channel);
+        await channel.DeliverAsync(new SessionMessage.Hello(session));
+
+        using (await BlockAsync(driver))
+        {
+            await channel.DeliverAsync(new SessionMessage.Seen("a", Reachability.Answers, HeardMsAgo: null));
+            await (renews ? channel.DeliverAsync(new SessionMessage.Renew(1, 0, null, false, false)) : Task.CompletedTask);
+            time.Advance(TimeSpan.FromSeconds(2.1));
+        }
+
+        await driver.CloseAsync();
+        Assert.Equal(!renews, log.Proposed.Any(command => command is Command.CloseSession));
+    }
+
+    [Fact]
+    public async Task The_driver_is_busy_since_its_oldest_input_arrived()
+    {
+        var time = new FakeTimeProvider();
+        await using var port = new SilentPort();
+        await using var parts = new Parts(port, time, "a", "b");
+        await using var log = new TooNarrowLog();
+        parts.Driver.Start(log);
+        TimeSpan arrivedAt;
+        Task<IDisposable> later;
+        using (await BlockAsync(parts.Driver))
+        {
+            time.Advance(TimeSpan.FromSeconds(1));
+            arrivedAt = time.GetElapsedTime(0);
+            parts.Driver.OnCeasedCoordinator(1);
+            time.Advance(TimeSpan.FromSeconds(1));
+            later = BlockAsync(parts.Driver);
+        }
+
+        using (await later)
+        {
+            Assert.Equal(arrivedAt, parts.Driver.BusySince);
+        }
+
+        await parts.Driver.CloseAsync();
+    }
+
+    [Fact]
+    public async Task A_closed_driver_stops_watching_its_peers()
+    {
+        await using var port = new SilentPort();
+        await using var parts = new Parts(port, new FakeTimeProvider(), "a", "b");
+        await using var log = new TooNarrowLog();
+        parts.Driver.Start(log);
+        OpenSessionOfB(parts.Driver);
+        await parts.Driver.SettleAsync();
+
+        await parts.Driver.CloseAsync();
+
+        Assert.True(Assert.Single(port.Watches).IsCancellationRequested);
+    }
+
+    private static SessionState OpenSessionOfB(MemberDriver driver)
+    {
+        var session = new SessionState { Id = new SessionId("b", 1), Process = Guid.NewGuid(), EndPoint = "127.0.0.1:2" };
+        var entry = new LogEntry("a", DateTimeOffset.UnixEpoch, [new Command.OpenSession(session)]);
+        driver.StateMachine.Apply(new LogPosition(1, 1), CoreCodec.Encode(entry));
+        return session;
+    }
+
+    /// <summary>Keeps the driver's thread in one input, its failure callback, until the result is disposed.</summary>
+    private static async Task<IDisposable> BlockAsync(MemberDriver driver)
+    {
+        var entered = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        var block = new Block();
+        driver.Failed = _ =>
+        {
+            entered.SetResult();
+            block.Wait();
+        };
+        driver.OnFailed(new IOException("a test"));
+        await entered.Task.Soon();
+        return block;
+    }
+
+    private sealed class Block : IDisposable
+    {
+        private readonly TaskCompletionSource _ended = new();
+
+        public void Wait() => _ended.Task.GetAwaiter().GetResult();
+
+        public void Dispose() => _ended.SetResult();
+    }
+
     /// <summary>A driver of member "a", with a lease of 2 s and no pause between dials.</summary>
     private sealed class Parts : IAsyncDisposable
     {
@@ -149,12 +255,16 @@ public sealed class MemberDriverTests
 
         public Task SecondTry => _second.Task;
 
+        /// <summary>Written by the driver's thread: read it after the driver has closed.</summary>
+        public List<Command> Proposed { get; } = [];
+
         public long RaftTerm => 0;
 
         public Task StartAsync(CancellationToken cancellationToken) => Task.CompletedTask;
 
         public Task<long> ProposeAsync(ReadOnlyMemory<byte> entry, long raftTerm, CancellationToken cancellationToken)
         {
+            Proposed.AddRange(CoreCodec.DecodeEntry(entry.Span).Commands);
             if (Interlocked.Increment(ref _tries) == 2)
             {
                 _second.SetResult();

@@ -10,6 +10,9 @@ internal sealed class SilentPort : IClusterPort
 
     public ChannelReader<CancellationToken> Dials => _dials.Reader;
 
+    /// <summary>The token of each watch that was started.</summary>
+    public List<CancellationToken> Watches { get; } = [];
+
     /// <summary>What each dial gets.</summary>
     public IFrameChannel? Answer { get; init; }
 
@@ -19,7 +22,7 @@ internal sealed class SilentPort : IClusterPort
     /// <summary>What each probe gets.</summary>
     public ProbeResult Probed { get; init; } = new(ProbeOutcome.Silent);
 
-    public ChannelReader<IFrameChannel> AcceptedSessions { get; } = Channel.CreateUnbounded<IFrameChannel>().Reader;
+    public ChannelReader<IFrameChannel> AcceptedSessions { get; init; } = Channel.CreateUnbounded<IFrameChannel>().Reader;
 
     public ChannelReader<IFrameChannel> AcceptedRaft { get; } = Channel.CreateUnbounded<IFrameChannel>().Reader;
 
@@ -48,7 +51,11 @@ internal sealed class SilentPort : IClusterPort
 
     public Task<ProbeResult> ProbeAsync(string member, CancellationToken cancellationToken) => Task.FromResult(Probed);
 
-    public Task WatchAsync(PeerIdentity process, string endPoint, Action ended, CancellationToken cancellationToken) => Task.CompletedTask;
+    public Task WatchAsync(PeerIdentity process, string endPoint, Action ended, CancellationToken cancellationToken)
+    {
+        Watches.Add(cancellationToken);
+        return Task.CompletedTask;
+    }
 
     public Task<ProbeResult> ProbeAsync(string member, string? endPoint, CancellationToken cancellationToken) => Task.FromResult(Probed);
 

@@ -12,6 +12,9 @@ internal sealed class LeaseExpiry(TermContext context)
     /// <summary>When each open session was last heard to renew, while it may be confirmed.</summary>
     private readonly Dictionary<SessionId, TimeSpan> _heardAt = [];
 
+    /// <summary>The sessions that this coordinator opened and has not heard from since. They hold no lease, and so lead nothing.</summary>
+    private readonly HashSet<SessionId> _new = [];
+
     /// <summary>What members said about their leases, by open session. The log may not have it yet.</summary>
     private readonly Dictionary<SessionId, LeaseRules> _leases = [];
 
@@ -22,14 +25,31 @@ internal sealed class LeaseExpiry(TermContext context)
     public void Greeted(Link link)
     {
         _heardAt.TryAdd(link.Id, context.Now);
+        if (_new.Contains(link.Id))
+        {
+            // It cannot renew before a welcome reaches it. Other sessions get no extension, or a member that only sends would lead forever.
+            _heardAt[link.Id] = context.Now;
+        }
+
         if (link.Session.Lease is { } told)
         {
             _leases[link.Id] = told;
         }
     }
 
-    /// <summary>A session was opened, or has renewed.</summary>
-    public void Heard(SessionId session) => _heardAt[session] = context.Now;
+    /// <summary>A session was opened.</summary>
+    public void Opened(SessionId session)
+    {
+        _heardAt[session] = context.Now;
+        _new.Add(session);
+    }
+
+    /// <summary>A session sent a renewal, or a message that accompanies one.</summary>
+    public void Heard(SessionId session)
+    {
+        _heardAt[session] = context.Now;
+        _new.Remove(session);
+    }
 
     /// <summary>A session was closed.</summary>
     public void Forget(SessionState session)
@@ -44,6 +64,7 @@ internal sealed class LeaseExpiry(TermContext context)
             }
         }
 
+        _new.Remove(session.Id);
         _leases.Remove(session.Id);
     }
 
@@ -62,7 +83,9 @@ internal sealed class LeaseExpiry(TermContext context)
             var heardAt = _heardAt.GetValueOrDefault(session.Id, context.Since);
             var expiryTime = ExpiryTimeOf(session);
             var expiresAt = (heardAt > context.Since ? heardAt : context.Since) + expiryTime;
-            if (context.Now < expiresAt)
+
+            // Input that arrived before the deadline may be a renewal.
+            if (context.Now < expiresAt || context.UnreadSince < expiresAt)
             {
                 context.Wake(expiresAt);
                 continue;

@@ -23,7 +23,9 @@ internal sealed class MarkBook(TimeProvider time, ILogger<MarkBook> logger) : IM
     private Founding? _founding;
     private Action<Exception> _fail = _ => { };
     private bool _isOutdated;
-    private bool _isDirty;
+
+    /// <summary>The pending write of <see cref="_remembered"/>; null while nothing has changed.</summary>
+    private ITimer? _save;
 
     /// <summary>Distinguishes members from processes that only use their names; null where there is no port to ask through.</summary>
     public SenderCheck? Senders { get; init; }
@@ -149,7 +151,8 @@ internal sealed class MarkBook(TimeProvider time, ILogger<MarkBook> logger) : IM
             Save();
             lock (_lock)
             {
-                _directory = null;
+                _save?.Dispose();
+                (_save, _directory) = (null, null);
             }
         }
     }
@@ -181,11 +184,7 @@ internal sealed class MarkBook(TimeProvider time, ILogger<MarkBook> logger) : IM
         }
 
         _remembered[member] = marks.Speaker;
-        if (!_isDirty)
-        {
-            _isDirty = true;
-            _ = SaveLaterAsync();
-        }
+        _save ??= time.CreateTimer(_ => SaveWhenDue(), null, SaveDelay, Timeout.InfiniteTimeSpan);
     }
 
     private bool Accepts(DataDirectory directory, string member, FoundingReport founding)
@@ -252,9 +251,8 @@ internal sealed class MarkBook(TimeProvider time, ILogger<MarkBook> logger) : IM
         directory.EndRejoining();
     }
 
-    private async Task SaveLaterAsync()
+    private void SaveWhenDue()
     {
-        await Task.Delay(SaveDelay, time).ConfigureAwait(false);
         lock (_saving)
         {
             Save();
@@ -267,12 +265,13 @@ internal sealed class MarkBook(TimeProvider time, ILogger<MarkBook> logger) : IM
         Dictionary<string, Mark> remembered;
         lock (_lock)
         {
-            if (_directory is null || !_isDirty)
+            if (_directory is null || _save is null)
             {
                 return;
             }
 
-            _isDirty = false;
+            _save.Dispose();
+            _save = null;
             (path, remembered) = (_directory.PeersPath, new Dictionary<string, Mark>(_remembered));
         }
 

@@ -89,7 +89,7 @@ internal sealed class CoordinatorRole(
         }
     }
 
-    /// <summary>The loop ends.</summary>
+    /// <summary>Closes the idle connections, which would otherwise be retried forever. Called when the loop ends.</summary>
     public void Stop()
     {
         foreach (var watching in _watches.Values)

@@ -4,11 +4,23 @@ namespace Failover.Hosting.Driver;
 /// What waits for the driver's loop. Any thread posts; one thread takes. The wait has an end, so that one thread serves
 /// both messages and timers.
 /// </summary>
-internal sealed class Inbox
+internal sealed class Inbox(TimeProvider timeProvider)
 {
     private readonly object _gate = new();
-    private readonly List<Action<TimeSpan>> _waiting = [];
+    private readonly List<Input> _waiting = [];
     private bool _closed;
+
+    /// <summary>When the oldest input that has not been taken arrived; null if there is none.</summary>
+    public TimeSpan? WaitingSince
+    {
+        get
+        {
+            lock (_gate)
+            {
+                return _waiting is [var oldest, ..] ? oldest.ArrivedAt : null;
+            }
+        }
+    }
 
     /// <summary>
     /// Posts an input, which is called with the time at which it is taken. False, and ignored, after <see cref="Close"/>.
@@ -22,7 +34,7 @@ internal sealed class Inbox
                 return false;
             }
 
-            _waiting.Add(input);
+            _waiting.Add(new Input(input, timeProvider.GetElapsedTime(0)));
             Monitor.Pulse(_gate);
             return true;
         }
@@ -36,7 +48,7 @@ internal sealed class Inbox
     }
 
     /// <summary>Waits for inputs, at most that long (null: without limit), and takes them all. False once closed and empty.</summary>
-    public bool Take(List<Action<TimeSpan>> into, TimeSpan? timeout)
+    public bool Take(List<Input> into, TimeSpan? timeout)
     {
         lock (_gate)
         {

@@ -24,6 +24,7 @@ namespace Failover.Hosting.Driver;
 /// <item>Outputs are done in the order in which they were given. None of them waits.</item>
 /// <item>Applications learn of the end of a leadership before anything that may come after it, and of a new leader before the
 /// leadership that begins here.</item>
+/// <item>The core learns when the oldest unprocessed input arrived, so that it does not mistake a backlog for a silent peer.</item>
 /// <item>The thread is the driver's own: a starved thread pool delays no decision, and the lease is watched elsewhere.</item>
 /// </list>
 /// </remarks>
@@ -36,7 +37,7 @@ internal sealed class MemberDriver : IReplicatedLogObserver
     private readonly FailoverMetrics _metrics;
     private readonly ClusterFeed _feed;
     private readonly PromotionPolicyInvoker _policies;
-    private readonly Inbox _inbox = new();
+    private readonly Inbox _inbox;
     private readonly ChannelTable _channels;
     private readonly MemberSession _session;
     private readonly Coordinator _coordinator;
@@ -73,6 +74,7 @@ internal sealed class MemberDriver : IReplicatedLogObserver
         _policies = policies;
         _metrics = metrics;
         _logger = logger;
+        _inbox = new Inbox(timeProvider);
         _channels = new ChannelTable(_inbox);
         _session = new MemberSession(settings.Session);
         _coordinator = new Coordinator(settings.Coordinator);
@@ -198,13 +200,14 @@ internal sealed class MemberDriver : IReplicatedLogObserver
     {
         // While the log is being opened. Later, on a busy machine, it would make a new coordinator look as if it hung.
         CoreCodec.Prepare();
-        List<Action<TimeSpan>> inputs = [];
+        List<Input> inputs = [];
         while (_inbox.Take(inputs, UntilWake()))
         {
+            // Set once for the whole batch: many short inputs delay the last one as much as a single long one.
+            Volatile.Write(ref _busySince, (inputs is [var oldest, ..] ? oldest.ArrivedAt : Now).Ticks);
             foreach (var input in inputs)
             {
-                input(Begin());
-                DoOutputs();
+                Handle(input);
             }
 
             inputs.Clear();
@@ -212,23 +215,32 @@ internal sealed class MemberDriver : IReplicatedLogObserver
             Volatile.Write(ref _busySince, 0);
         }
 
+        _role.Stop();
         _channels.CloseAll();
         Calls.Close();
         _feed.Coordinator = null;
+        _feed.Signal();
         _stopped.TrySetResult();
     }
 
-    /// <summary>The time at which the next thing is done.</summary>
-    private TimeSpan Begin()
+    private void Handle(Input input)
     {
-        var now = Now;
-        Volatile.Write(ref _busySince, now.Ticks);
-        return now;
+        _session.UnreadSince = _coordinator.UnreadSince = input.ArrivedAt;
+        if (Now >= _session.WakeAt)
+        {
+            // A renewal that is due does not wait for the end of the batch.
+            _session.Tick(Now);
+            DoOutputs();
+        }
+
+        input.Handle(Now);
+        DoOutputs();
     }
 
     private void Tick()
     {
-        var now = Begin();
+        var now = Now;
+        _session.UnreadSince = _coordinator.UnreadSince = _inbox.WaitingSince;
         _notifier.Tick(now);
         _session.Tick(now);
         DoOutputs();
