@@ -164,7 +164,7 @@ public sealed class OpenApiTests : IAsyncLifetime
     [Fact]
     public void Every_route_of_the_reference_page_is_described_and_the_reverse()
     {
-        var page = File.ReadAllText(Path.Combine(Repository.Root, "docs", "reference", "http.md"));
+        var page = File.ReadAllText(Path.Combine(Repository.Root, "docs", "reference", "http-api.md"));
         foreach (var path in _document.GetProperty("paths").EnumerateObject())
         {
             foreach (var operation in path.Value.EnumerateObject())

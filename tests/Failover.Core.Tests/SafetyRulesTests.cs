@@ -13,7 +13,7 @@ public sealed partial class SafetyRulesTests
 
     private static readonly string[] Folders = ["src", "tests"];
 
-    private static readonly string Page = File.ReadAllText(Path.Combine(Repository, "docs", "internals", "safety-rules.md"));
+    private static readonly string Page = File.ReadAllText(Path.Combine(Repository, "docs", "design", "leases.md"));
 
     [Fact]
     public void Every_rule_that_the_code_mentions_stands_on_the_page()
@@ -42,7 +42,7 @@ public sealed partial class SafetyRulesTests
 
     private static int Number(Group digits) => int.Parse(digits.ValueSpan, CultureInfo.InvariantCulture);
 
-    [GeneratedRegex(@"^## (\d+)\. ", RegexOptions.Multiline)]
+    [GeneratedRegex(@"^### (\d+)\. ", RegexOptions.Multiline)]
     private static partial Regex Heading();
 
     [GeneratedRegex(@"^\| \d+ \|.*$", RegexOptions.Multiline)]

@@ -68,7 +68,7 @@ public sealed partial class PackedFeed : IAsyncLifetime
     public void WriteSources(string folder)
     {
         // As the manual gives it to a team.
-        var guide = File.ReadAllText(Path.Combine(Root, "docs", "guides", "packages.md"));
+        var guide = File.ReadAllText(Path.Combine(Root, "docs", "deploy", "private-feed.md"));
         File.WriteAllText(Path.Combine(folder, "nuget.config"), Configuration().Match(guide).Groups[1].Value.Replace("/srv/packages", Feed, StringComparison.Ordinal));
     }
 

@@ -12,7 +12,7 @@ public sealed partial class GuideTests
         var source = File.ReadAllText(Path.Combine(
             Repository.Root, "tests", "Failover.AspNetCore.Tests", "Guides", "OperatorsHttpSnippets.cs"));
         string[] built = [.. Snippet().Matches(source).Select(match => Unindent(match.Groups[1].Value))];
-        var page = File.ReadAllText(Path.Combine(Repository.Root, "docs", "guides", "operators-http.md"));
+        var page = File.ReadAllText(Path.Combine(Repository.Root, "docs", "operations", "authentication.md"));
         string[] shown = [.. Block().Matches(page).Select(match => match.Groups[1].Value.TrimEnd())];
 
         Assert.NotEmpty(built);

@@ -157,23 +157,6 @@ internal static class OperatorsHttpSnippets
         // end-snippet
     }
 
-    public static void Redirect(WebApplication app)
-    {
-        // begin-snippet: redirect
-        app.MapPost("/orders", (Order order, OrderDesk desk) => desk.Accept(order)).RedirectToLeader("orders");
-        // end-snippet
-    }
-
-    public static void Health(WebApplicationBuilder builder, WebApplication app)
-    {
-        // begin-snippet: health
-        builder.Services.AddHealthChecks().AddFailover("orders");
-        app.MapHealthChecks("/health/live", new() { Predicate = check => check.Tags.Contains("live") });
-        app.MapHealthChecks("/health/ready", new() { Predicate = check => check.Tags.Contains("ready") });
-        app.MapHealthChecks("/health/leader", new() { Predicate = check => check.Tags.Contains("leader") });
-        // end-snippet
-    }
-
     // begin-snippet: ownteam
     internal sealed class OwnTeam : AuthorizationHandler<OwnTeam, ElectionResource>, IAuthorizationRequirement
     {
@@ -190,11 +173,4 @@ internal static class OperatorsHttpSnippets
         }
     }
     // end-snippet
-
-    internal sealed record Order(int Number);
-
-    internal sealed class OrderDesk
-    {
-        public string Accept(Order order) => $"order {order.Number}";
-    }
 }

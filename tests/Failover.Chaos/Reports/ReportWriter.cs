@@ -22,7 +22,7 @@ internal static class ReportWriter
         var text = new StringBuilder();
         Line(text, $"# A chaos campaign");
         Line(text, $"");
-        Line(text, $"Seed {summary.Seed}, {summary.Minutes:F1} minutes, {summary.Rounds} rounds, each with a cluster of its own. How it is run and what is checked: [chaos](chaos.md).");
+        Line(text, $"Seed {summary.Seed}, {summary.Minutes:F1} minutes, {summary.Rounds} rounds, each with a cluster of its own. See docs/design/verification.md for the method.");
         Line(text, $"");
         Line(text, $"| | | must be |");
         Line(text, $"| --- | --- | --- |");

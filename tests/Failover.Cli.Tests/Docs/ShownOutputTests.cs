@@ -8,7 +8,7 @@ namespace Failover.Cli.Tests.Docs;
 /// <summary>What the manual shows of the tool's output is what the tool prints, on a terminal of 80 columns.</summary>
 public sealed partial class ShownOutputTests
 {
-    private const string Guide = "docs/guides/operators-cli.md";
+    private const string Guide = "docs/operations/approving-promotions.md";
 
     [Fact]
     public async Task The_state_of_a_cluster_without_a_leader()

@@ -12,10 +12,15 @@ namespace Samples.Tests.Docs;
 /// </summary>
 internal sealed partial class DocsPage
 {
-    private const string ImplicitUsings =
+    private const string ConsoleUsings =
         """
         global using System; global using System.Collections.Generic; global using System.IO; global using System.Linq; global using System.Net.Http;
-        global using System.Net.Http.Json; global using System.Threading; global using System.Threading.Tasks; global using Microsoft.AspNetCore.Builder;
+        global using System.Threading; global using System.Threading.Tasks;
+        """;
+
+    private const string WebUsings = ConsoleUsings +
+        """
+        global using System.Net.Http.Json; global using Microsoft.AspNetCore.Builder;
         global using Microsoft.AspNetCore.Hosting; global using Microsoft.AspNetCore.Http; global using Microsoft.AspNetCore.Routing;
         global using Microsoft.Extensions.Configuration; global using Microsoft.Extensions.DependencyInjection; global using Microsoft.Extensions.Hosting;
         global using Microsoft.Extensions.Logging; global using Xunit;
@@ -27,7 +32,7 @@ internal sealed partial class DocsPage
 
     private readonly List<CSharpCompilation> _examples = [];
 
-    public DocsPage(string path)
+    public DocsPage(string path, bool isWebProject = true)
     {
         List<MemberDeclarationSyntax> types = [];
         List<UsingDirectiveSyntax> usings = [];
@@ -41,7 +46,7 @@ internal sealed partial class DocsPage
             _examples.Add(CSharpCompilation.Create(
                 $"{Path.GetFileNameWithoutExtension(path)}-{line}",
                 [
-                    CSharpSyntaxTree.ParseText(ImplicitUsings, Language),
+                    CSharpSyntaxTree.ParseText(isWebProject ? WebUsings : ConsoleUsings, Language),
                     CSharpSyntaxTree.ParseText(earlier.NormalizeWhitespace().ToFullString(), Language),
                     CSharpSyntaxTree.ParseText(WithContext(example, usings).ToFullString(), Language, $"{path}:{line}"),
                 ],

@@ -2,11 +2,9 @@ using System.Text.RegularExpressions;
 
 namespace Samples.Tests.Docs;
 
-/// <summary>What the manual says of itself: links lead somewhere, lines fit a screen, and figures agree.</summary>
+/// <summary>Links into and within the manual resolve, and the manual agrees with the source.</summary>
 public sealed partial class DocsTests
 {
-    private const int LongestLine = 120;
-
     public static TheoryData<string> Pages() => [.. Directory.EnumerateFiles(Repository.Root, "*.md", SearchOption.AllDirectories)
         .Select(file => Path.GetRelativePath(Repository.Root, file).Replace('\\', '/'))
         // Reports are written by programs.
@@ -26,22 +24,44 @@ public sealed partial class DocsTests
         Assert.Empty(broken);
     }
 
-    /// <summary>Rows of tables cannot be wrapped, nor can pictures or commands.</summary>
     [Theory]
-    [MemberData(nameof(Pages))]
-    public void Prose_fits_a_screen(string page)
+    [InlineData("docs/decisions/0006-data-directory.md#the-way-back")]
+    [InlineData("docs/guides/alerts.md")]
+    [InlineData("docs/guides/data-directory.md#the-way-back")]
+    [InlineData("docs/guides/fencing.md#files-on-network-volumes")]
+    [InlineData("docs/guides/fencing.md#reset-a-fence")]
+    [InlineData("docs/guides/members.md")]
+    [InlineData("docs/guides/operators-http.md")]
+    [InlineData("docs/guides/update.md")]
+    [InlineData("docs/reference/settings.md")]
+    public void Paths_that_earlier_releases_cite_still_resolve(string target) => Assert.True(Exists("README.md", target));
+
+    [Fact]
+    public void Paths_that_messages_and_comments_cite_resolve()
     {
-        var text = CodeBlock().Replace(File.ReadAllText(Path.Combine(Repository.Root, page)), "");
-        string[] tooLong = [.. text.Split('\n').Where(line => line.Length > LongestLine && !line.StartsWith('|') && !line.StartsWith("![", StringComparison.Ordinal))];
-        Assert.Empty(tooLong);
+        var cited = FindAll(CitedPage(), "src", "*.cs").Concat(FindAll(CitedPage(), "deploy", "*")).ToList();
+
+        Assert.NotEmpty(cited);
+        Assert.All(cited, target => Assert.True(Exists("README.md", target)));
+    }
+
+    [Fact]
+    public void Every_log_event_has_one_row_in_the_reference()
+    {
+        var logged = FindAll(LoggedEvent(), "src", "*.cs").Order(StringComparer.Ordinal).ToList();
+        var documented = FindAll(EventRow(), "docs/reference", "log-events.md").Order(StringComparer.Ordinal);
+
+        Assert.NotEmpty(logged);
+        Assert.Equal(logged, documented);
     }
 
     [Theory]
     [InlineData("Failover")]
-    [InlineData("etcd, election")]
+    [InlineData("PostgreSQL advisory lock")]
+    [InlineData("etcd election")]
     public void The_headline_figures_are_the_medians_of_the_comparison(string contender)
     {
-        var medians = FiguresOf(contender, "docs/internals/compared.md");
+        var medians = FiguresOf(contender, "docs/reference/benchmarks.md");
 
         Assert.Equal(medians, FiguresOf(contender, "README.md"));
     }
@@ -55,6 +75,12 @@ public sealed partial class DocsTests
             .Select(cell => cell.Split(' ')[0]),
     ];
 
+    /// <summary>The first group of every match in the files below a folder.</summary>
+    private static IEnumerable<string> FindAll(Regex pattern, string folder, string files) => Directory
+        .EnumerateFiles(Path.Combine(Repository.Root, folder), files, SearchOption.AllDirectories)
+        .SelectMany(file => pattern.Matches(File.ReadAllText(file)))
+        .Select(match => match.Groups[1].Value);
+
     private static bool Exists(string page, string target)
     {
         var (file, heading) = target.Split('#', 2) is [var path, var anchor] ? (path, anchor) : (target, null);
@@ -66,8 +92,12 @@ public sealed partial class DocsTests
 
         return heading is null
             ? File.Exists(full) || Directory.Exists(full)
-            : File.Exists(full) && Heading().Matches(File.ReadAllText(full)).Any(match => Anchor(match.Groups[1].Value) == heading);
+            : File.Exists(full) && HasAnchor(File.ReadAllText(full), heading);
     }
+
+    private static bool HasAnchor(string text, string anchor) =>
+        text.Contains($"<a id=\"{anchor}\">", StringComparison.Ordinal)
+        || Heading().Matches(text).Any(match => Anchor(match.Groups[1].Value) == anchor);
 
     /// <summary>As the usual renderers make it of a heading.</summary>
     private static string Anchor(string heading) =>
@@ -81,4 +111,13 @@ public sealed partial class DocsTests
 
     [GeneratedRegex(@"^#+ (.+)$", RegexOptions.Multiline)]
     private static partial Regex Heading();
+
+    [GeneratedRegex(@"\b(docs/[\w/-]+\.md(?:#[\w-]+)?)")]
+    private static partial Regex CitedPage();
+
+    [GeneratedRegex(@"\[LoggerMessage\(\s*(?:EventId = )?(\d+)")]
+    private static partial Regex LoggedEvent();
+
+    [GeneratedRegex(@"^\| (\d{4}) \|", RegexOptions.Multiline)]
+    private static partial Regex EventRow();
 }

@@ -10,12 +10,15 @@ public sealed class ExampleTests
         .Where(page => page == "README.md" || page.StartsWith("docs/", StringComparison.Ordinal))
         .Where(page => File.ReadAllText(Path.Combine(Repository.Root, page)).Contains("```csharp", StringComparison.Ordinal))
         // Its examples need an application around them; Failover.AspNetCore.Tests has it.
-        .Where(page => page != "docs/guides/operators-http.md")
+        .Where(page => page != "docs/operations/authentication.md")
         .Order(StringComparer.Ordinal)];
 
     [Theory]
     [MemberData(nameof(Pages))]
     public void Examples_compile(string page) => Assert.Empty(new DocsPage(page).Errors);
+
+    [Fact]
+    public void The_readme_example_compiles_in_a_console_project() => Assert.Empty(new DocsPage("README.md", isWebProject: false).Errors);
 
     /// <summary>Otherwise the leader on a Thai machine would run the job of 2026-12-31 again, as that of 2569-12-31.</summary>
     [Theory]

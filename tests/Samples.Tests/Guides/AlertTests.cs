@@ -124,7 +124,7 @@ public sealed partial class AlertTests
         var folder = Directory.CreateTempSubdirectory("failover-pager-");
         try
         {
-            var guide = await File.ReadAllTextAsync(Path.Combine(Repository.Root, "docs/guides/alerts.md"), Cancelled);
+            var guide = await File.ReadAllTextAsync(Path.Combine(Repository.Root, "docs/operations/monitoring.md"), Cancelled);
             var script = Script().Matches(guide).Select(match => match.Value).Single(text => text.Contains($"page-{pager}", StringComparison.Ordinal));
             var program = await WriteProgramAsync(folder, "page", script);
             foreach (var exitCode in new[] { 0, 22 })
@@ -164,7 +164,7 @@ public sealed partial class AlertTests
     }
 
     private static ReceivedAlert ShownInTheGuide() =>
-        Parse(Example().Match(File.ReadAllText(Path.Combine(Repository.Root, "docs/guides/alerts.md"))).Value);
+        Parse(Example().Match(File.ReadAllText(Path.Combine(Repository.Root, "docs/operations/monitoring.md"))).Value);
 
     private static ReceivedAlert Read(string file) => Parse(File.ReadAllText(file));
 

@@ -7,10 +7,10 @@ using Samples.Tests.Docs;
 
 namespace Samples.Tests.Guides;
 
-/// <summary>The job of <c>docs/guides/nightly-job.md</c>, as the page has it, runs once a night, whatever happens.</summary>
+/// <summary>The job of <c>docs/guides/scheduled-jobs.md</c>, as the page has it, runs once a night, whatever happens.</summary>
 public sealed class NightlyJobTests : IDisposable
 {
-    private static readonly Type Job = new DocsPage("docs/guides/nightly-job.md").Load("DailyReport");
+    private static readonly Type Job = new DocsPage("docs/guides/scheduled-jobs.md").Load("DailyReport");
 
     private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory("failover-night-");
     private readonly FakeTimeProvider _clock = new();
