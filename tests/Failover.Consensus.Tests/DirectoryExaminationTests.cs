@@ -173,13 +173,12 @@ public sealed class DirectoryExaminationTests : IAsyncDisposable
         var found = await ExamineAsync(First);
         using (DirectoryLock.Acquire(First))
         {
-            Assert.Equal("a process uses it now", RecoveryOrder.Write(found, "both other sites burnt down"));
+            Assert.Equal("a process uses it now", RecoveryOrder.Write(found, new RecoveryRequest("both other sites burnt down")));
         }
 
-        Assert.Null(RecoveryOrder.Write(found, "both other sites burnt down"));
+        Assert.Null(RecoveryOrder.Write(found, new RecoveryRequest("both other sites burnt down")));
 
-        using var store = new VoterStore(First, "shop", "n1");
-        Assert.Equal("both other sites burnt down", store.FindRecovery());
+        Assert.Equal("both other sites burnt down", new RecoveryStore(found.Directory).FindRequest()?.Reason);
         Assert.Equal("both other sites burnt down", (await ExamineAsync(First)).Recover);
     }
 
@@ -200,7 +199,7 @@ public sealed class DirectoryExaminationTests : IAsyncDisposable
         await cluster.StopAllAsync();
         await cluster.StartAllAsync();
         await cluster.StopAllAsync();
-        return RecoveryOrder.Write(found, "too late");
+        return RecoveryOrder.Write(found, new RecoveryRequest("too late"));
     }
 
     /// <summary>Every file, with what is in it.</summary>

@@ -2,6 +2,7 @@ using Failover.Elections;
 using Failover.Hosting;
 using Failover.Hosting.Driver;
 using Failover.Hosting.Voting;
+using Failover.Transport;
 using Microsoft.Extensions.Logging.Abstractions;
 
 namespace Failover.Consensus.Tests;
@@ -95,13 +96,14 @@ public sealed class DirectoryOwnerTests : IDisposable
         return new MemberLog(
             ClusterSettingsFactory.Create(options, "test"),
             new ClusterStateMachine((_, _) => { }, _ => { }),
+            new HistoryGuard(),
             new RecordingObserver(),
             TimeProvider.System,
             NullLogger<MemberLog>.Instance)
         {
             CreateOwn = (_, _) => throw new InvalidOperationException("The directory was accepted."),
             CreateFollowed = (_, _) => throw new InvalidOperationException("The directory was accepted."),
-            DialState = null!,
+            CatchUp = null!,
             Recovery = null!,
         };
     }

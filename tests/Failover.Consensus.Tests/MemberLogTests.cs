@@ -5,6 +5,7 @@ using Failover.Hosting.Driver;
 using Failover.Hosting.Voting;
 using Failover.Operations;
 using Failover.Serialization;
+using Failover.Transport;
 using Microsoft.Extensions.Logging.Abstractions;
 
 namespace Failover.Consensus.Tests;
@@ -84,12 +85,12 @@ public sealed class MemberLogTests : IDisposable
         var options = new FailoverOptions { ClusterId = "test", Member = "a", Members = { ["a"] = "127.0.0.1:1" }, DataDirectory = _directory.FullName };
         var settings = ClusterSettingsFactory.Create(options, "test");
         return new MemberLog(
-            settings, new ClusterStateMachine((_, _) => { }, _ => { }), _observer, TimeProvider.System, NullLogger<MemberLog>.Instance)
+            settings, new ClusterStateMachine((_, _) => { }, _ => { }), new HistoryGuard(), _observer, TimeProvider.System, NullLogger<MemberLog>.Instance)
         {
             CreateOwn = (consensus, machine) => new RaftLog(
                 consensus, machine, _observer, _port, (_, _) => Task.CompletedTask, TestMarks.Create(), NullLogger<RaftLog>.Instance, TimeProvider.System),
             CreateFollowed = (_, _) => throw new InvalidOperationException("It votes."),
-            DialState = (_, _) => throw new IOException("Nobody is there."),
+            CatchUp = null!,
             Recovery = null!,
         };
     }

@@ -155,9 +155,6 @@ public sealed class MemberChangeTests : IAsyncDisposable
         await _cluster.CrashAsync("n1");
         var word = Path.Combine(_cluster.DataDirectory("n1"), "recover");
         await File.WriteAllTextAsync(word, "both other sites burnt down\n", TestContext.Current.CancellationToken);
-        var refused = await Assert.ThrowsAsync<DataDirectoryException>(() => _cluster.StartAsync("n1"));
-        Assert.Contains("answers at its address", refused.Message, StringComparison.Ordinal);
-
         await Task.WhenAll(_cluster.CrashAsync("n2"), _cluster.CrashAsync("n3"));
         await _cluster.StartAsync("n1");
         await SeesAsync("n1");
@@ -172,7 +169,7 @@ public sealed class MemberChangeTests : IAsyncDisposable
         await _cluster.StartAsync("n2");
         await DoAsync(by => new OperatorCommand.MoveMember("n4", _cluster.Network.AddressOf("n4").ToString()!, by));
         await SeesInAsync(_cluster["n1"], "n1", "n4");
-        await SeesInAsync(_cluster["n2"], "n1", "n2", "n3");
+        await _cluster.WaitUntilAsync(() => File.Exists(Path.Combine(_cluster.DataDirectory("n2"), "abandoned")), () => "n2 still serves");
     }
 
     public ValueTask DisposeAsync() => _cluster.DisposeAsync();

@@ -1,3 +1,4 @@
+using Failover.Elections;
 using Failover.Hosting.Offline;
 
 namespace Failover.Cli.Output;
@@ -42,6 +43,7 @@ internal static class DirectoryView
 
     private static Piece Verdict(DirectoryReport found) => found.Condition switch
     {
+        DirectoryCondition.Usable when found.IsAbandoned => Piece.Warning("it is intact, but its member no longer serves."),
         DirectoryCondition.Usable => Piece.Good("its member can start with it."),
         DirectoryCondition.InUse => Piece.Good($"process {found.UsedBy} uses it."),
         DirectoryCondition.Empty => "it holds nothing. A member that starts with it begins anew.",
@@ -61,6 +63,11 @@ internal static class DirectoryView
             found.LastRaftTerm > 0 ? $" of Raft term {Words.Number(found.LastRaftTerm)}" : "",
             found.LastRecordAt is { } at ? $"; last audit record {Words.Time(at)}" : "");
         printer.Line("  Raft term  ", Words.Number(found.RaftTerm));
+        if (found.TermFloor > 0)
+        {
+            printer.Line("  recovered  ", $"terms continue from {found.TermFloor}");
+        }
+
         printer.Line("  format     ", found.Format == 1 ? "1, which every release reads" : $"{Words.Number(found.Format)}, since operators have changed who votes");
         printer.Line("  size       ", $"{(found.Bytes / Mebibyte).ToString("0.0", System.Globalization.CultureInfo.InvariantCulture)} MiB");
     }
@@ -71,6 +78,13 @@ internal static class DirectoryView
         {
             printer.Line(Piece.Warning(
                 $"  At its next start this member goes on alone, as the file recover says: {reason}. To take that back, delete the file."));
+        }
+
+        if (found.IsAbandoned)
+        {
+            printer.Line(Piece.Warning(
+                "  The cluster was recovered without this member. To rejoin, move this directory away and start the member. If the " +
+                "recovery was a mistake, see docs/operations/disaster-recovery.md#undo-a-recovery."));
         }
 
         if (found.IsRejoining)
@@ -120,20 +134,21 @@ internal static class DirectoryView
             return;
         }
 
-        var stopped = found.Where(one => one is { Condition: DirectoryCondition.Usable, Recover: null, IsOnlyVoter: false }).ToArray();
+        var stopped = found.Where(one => one is { Condition: DirectoryCondition.Usable, Recover: null, IsOnlyVoter: false, IsAbandoned: false }).ToArray();
         if (stopped.Length == 0)
         {
             return;
         }
 
-        if (stopped.Select(one => one.Cluster).Distinct().Count() > 1 || stopped.Select(one => one.Origin).OfType<string>().Distinct().Count() > 1)
+        if (stopped.Select(one => one.Cluster).Distinct().Count() > 1
+            || stopped.Select(one => ClusterHistory.Of(one.Origin)?.Root).OfType<long>().Distinct().Count() > 1)
         {
             printer.Line("These are directories of different clusters, or of one that was begun anew: they cannot be compared.");
             return;
         }
 
         // As Raft compares logs: the later term has all that was committed before it.
-        var furthest = stopped.MaxBy(one => (one.List, one.LastRaftTerm, one.LastIndex))!;
+        var furthest = stopped.MaxBy(one => (one.TermFloor, one.List, one.LastRaftTerm, one.LastIndex))!;
         if (stopped.Length > 1)
         {
             printer.Line($"None goes further than that of {furthest.Member}: {furthest.Directory}");

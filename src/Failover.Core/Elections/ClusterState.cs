@@ -43,7 +43,7 @@ internal sealed record ClusterState
 
     /// <summary>
     /// Tells this history from that of another cluster of the same name, as there is when all data directories were deleted. The first entry
-    /// that has one decides; an earlier release wrote none.
+    /// that has one decides; an earlier release wrote none. A recovery extends it: see <see cref="ClusterHistory"/>.
     /// </summary>
     public string? Origin { get; init; }
 

@@ -5,8 +5,8 @@ namespace Failover.Elections;
 /// <summary>How the list of members that vote changes. Each rule returns why it changes nothing, or null.</summary>
 internal static class VoterRules
 {
-    /// <summary>More leaderships than the lost members can have begun alone.</summary>
-    private const long RecoveryLeap = 1_000_000;
+    /// <summary>The verb of the audit record with which a recovered history starts.</summary>
+    public const string RecoveredVerb = "recovered";
 
     /// <summary>
     /// Ends the present list. Whoever applies this leaves the Raft group of that list, so nothing that follows it there counts (docs/design/membership.md).
@@ -53,26 +53,26 @@ internal static class VoterRules
         return null;
     }
 
-    /// <summary>
-    /// The state with which a member goes on alone, because the others are lost: a history of its own, with terms far beyond all that the
-    /// others may have used.
-    /// </summary>
-    /// <param name="state">All that this member has.</param>
-    /// <param name="next">The next list, which has only this member.</param>
-    /// <param name="before">The names of those who voted before.</param>
-    /// <param name="raftTerm">The highest Raft term that it knows.</param>
-    /// <param name="entry">Says when, and names the new history.</param>
-    public static ClusterState Recover(ClusterState state, VoterList next, IReadOnlyCollection<string> before, long raftTerm, LogEntry entry)
+    /// <summary>Returns the first state of a recovered history, in which one member is the only voter.</summary>
+    /// <param name="state">Everything that the member has stored.</param>
+    /// <param name="next">The next voter set, which has only this member.</param>
+    /// <param name="before">The names of the previous voters.</param>
+    /// <param name="raftTerm">The highest Raft term that the member knows.</param>
+    /// <param name="entry">The time, and a random id for the new history.</param>
+    /// <param name="floor">The lowest term of the new history; see <see cref="TermFloor"/>.</param>
+    /// <param name="remark">An addition to the audit record, or null.</param>
+    public static ClusterState Recover(
+        ClusterState state, VoterList next, IReadOnlyCollection<string> before, long raftTerm, LogEntry entry, long floor, string? remark = null)
     {
         var transition = new Transition(state, state.Index + 1, raftTerm, entry);
         Take(transition, next, before);
-        transition.RaiseTerms(state.Elections.Values.Select(election => election.Term).Append(state.LowestTerm).Max() + RecoveryLeap);
+        transition.RaiseTerms(floor);
         transition.Audit(
-            "recovered",
+            RecoveredVerb,
             member: next.Voters[0].Name,
             by: next.By,
-            detail: $"from {string.Join(", ", before)}; terms go on from {transition.State.LowestTerm}");
-        return transition.Finish().State with { Origin = entry.Origin };
+            detail: $"from {string.Join(", ", before)}; terms continue from {floor}{(remark is null ? "" : $"; {remark}")}");
+        return transition.Finish().State with { Origin = ClusterHistory.Branch(state.Origin, floor, entry.Origin!) };
     }
 
     /// <summary>Who votes, and how many of them may fail, in words.</summary>

@@ -58,7 +58,7 @@ internal sealed class RecentEntries(int mostBytes = 1024 * 1024)
         {
             (state, raftTerm) = (_state, _raftTerm);
             var isSame = query.Origin == state.Origin;
-            if (state.Origin is null || (isSame && query.Index >= state.Index))
+            if (state.Origin is null || (isSame ? query.Index >= state.Index : IsLaterHistory(query.Origin, state.Origin)))
             {
                 return new StateNews { Origin = state.Origin, Index = state.Index };
             }
@@ -83,4 +83,8 @@ internal sealed class RecentEntries(int mostBytes = 1024 * 1024)
 
         return new StateNews { Origin = state.Origin, Index = state.Index, RaftTerm = raftTerm, Snapshot = snapshot };
     }
+
+    /// <summary>A follower of f416d8c takes any snapshot, so it must not be offered one of a history that a recovery has replaced.</summary>
+    private static bool IsLaterHistory(string? origin, string other) =>
+        (ClusterHistory.Of(origin), ClusterHistory.Of(other)) is ({ } history, { } replaced) && history.Supersedes(replaced);
 }

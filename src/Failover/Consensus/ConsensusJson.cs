@@ -8,4 +8,6 @@ namespace Failover.Consensus;
 [JsonSerializable(typeof(MemberRecord))]
 [JsonSerializable(typeof(Dictionary<string, Mark>))]
 [JsonSerializable(typeof(VoterList))]
+[JsonSerializable(typeof(Abandonment))]
+[JsonSerializable(typeof(string[]))]
 internal sealed partial class ConsensusJson : JsonSerializerContext;

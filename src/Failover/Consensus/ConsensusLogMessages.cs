@@ -1,3 +1,4 @@
+using System.Net;
 using Microsoft.Extensions.Logging;
 
 namespace Failover.Consensus;
@@ -28,12 +29,29 @@ internal static partial class ConsensusLogMessages
     public static partial void TakesOver(this ILogger logger, long generation, string members, string standing);
 
     [LoggerMessage(4023, LogLevel.Warning,
-        "This member was recovered: it goes on alone, with everything that it had up to entry {Index}. Other members join it, with empty data directories")]
+        "This member was recovered: it is now the only voter, with everything that it had stored up to entry {Index}. Add the other " +
+        "members again with empty data directories")]
     public static partial void Recovered(this ILogger logger, long index);
 
-    [LoggerMessage(4024, LogLevel.Warning,
-        "Member '{Member}' was recovered, and goes on without the history of this one. To follow it, stop this member, move its data directory away, and let it join")]
-    public static partial void GoesOnWithoutThis(this ILogger logger, string member);
+    [LoggerMessage(4024, LogLevel.Error,
+        "Member '{Member}' reports that the cluster was recovered without this member, which has stopped serving and keeps its data. " +
+        "To rejoin, stop this member, move its data directory away and start it again. If the recovery was a mistake, see " +
+        "docs/operations/disaster-recovery.md#undo-a-recovery")]
+    public static partial void HistoryAbandoned(this ILogger logger, string member);
+
+    [LoggerMessage(4030, LogLevel.Warning,
+        "Member '{Member}' at {Address} has the same ClusterId but an unrelated history, and is ignored. It belongs to another " +
+        "installation, was recovered by a release before 1.0, or one of the two was bootstrapped on an empty data directory. If " +
+        "this member has lost its data, stop it now and see docs/operations/disaster-recovery.md")]
+    public static partial void UnrelatedHistory(this ILogger logger, string member, EndPoint address);
+
+    [LoggerMessage(4031, LogLevel.Error,
+        "This member bootstrapped a new cluster on an empty data directory, but member '{Member}' has a cluster that awaits it as a " +
+        "replaced voter. It stops leading and rejoins that cluster. To prevent this, replace Failover:Members with Failover:Join")]
+    public static partial void BootstrappedByMistake(this ILogger logger, string member);
+
+    [LoggerMessage(4032, LogLevel.Warning, "The cluster {Change}; this member now follows the history of member '{Member}'")]
+    public static partial void HistorySwitched(this ILogger logger, string change, string member);
 
     [LoggerMessage(4025, LogLevel.Information,
         "The settings name the members {Configured}, but operators have changed who votes: {Voters}. 'failover members' changes that, the settings do not")]

@@ -31,6 +31,13 @@ internal sealed class ClusterFeed
     /// <summary>Why nothing can be decided, for people; null while this member has a session, or does not know.</summary>
     public string? Outage
     {
+        get => Abandonment ?? Volatile.Read(ref field);
+        set => Volatile.Write(ref field, value);
+    }
+
+    /// <summary>Why this voter has stopped serving for good, if a recovery has replaced its history; otherwise null.</summary>
+    public string? Abandonment
+    {
         get => Volatile.Read(ref field);
         set => Volatile.Write(ref field, value);
     }

@@ -24,6 +24,8 @@ internal sealed class MemberRuntime : IMemberRuntime
     private readonly DiskWatch _disk;
     private readonly BackgroundLoop _reports;
     private readonly StateServer _states;
+    private readonly FormerVoterProbe _formerVoters;
+    private BackgroundLoop? _formerVoterProbes;
 
     public MemberRuntime(
         ClusterSettings settings,
@@ -70,8 +72,12 @@ internal sealed class MemberRuntime : IMemberRuntime
             feed,
             policies,
             loggers.CreateLogger<MemberDriver>());
+        var history = _port.Options.History;
+        var recoveries = new RecoveryStore(settings.DataDirectory);
+        Driver.StateMachine.HistoryEntered = history.Enter;
+        _formerVoters = new FormerVoterProbe(recoveries, settings.Members, _port.DialStateAsync, timeProvider);
         _disk = new DiskWatch(settings.DataDirectory, timeProvider, loggers.CreateLogger<DiskWatch>());
-        _log = new MemberLog(settings, Driver.StateMachine, Driver, timeProvider, loggers.CreateLogger<MemberLog>())
+        _log = new MemberLog(settings, Driver.StateMachine, history, Driver, timeProvider, loggers.CreateLogger<MemberLog>())
         {
             CreateOwn = (consensus, machine) => new RaftLog(
                 consensus, machine, Driver, _port, _port.ProbeAsync, _marks, loggers.CreateLogger<RaftLog>(), timeProvider)
@@ -83,19 +89,28 @@ internal sealed class MemberRuntime : IMemberRuntime
                 new VoterConnector((VoterBook)settings.Members, network, _port.DialStateAsync, settings.Timing.Lease, timeProvider),
                 machine,
                 Driver,
+                history,
                 state,
                 settings.Timing.Lease,
                 timeProvider,
                 loggers.CreateLogger<FollowedLog>()),
-            DialState = _port.DialStateAsync,
-            Recovery = new Recovery(settings, _port.ProbeAsync, timeProvider),
+            CatchUp = new CatchUp(
+                settings, process, history, Driver.StateMachine, _port.DialStateAsync, timeProvider, loggers.CreateLogger<MemberLog>()),
+            Recovery = new Recovery(recoveries, new PresenceProbe(network, timeProvider), timeProvider),
+            EndSession = Driver.EndSession,
+            Abandoned = abandonment =>
+            {
+                feed.Abandonment = abandonment.Describe(settings.Self);
+                feed.Signal();
+            },
         };
         var trial = new CertificateTrial(
             _port.Options, network, _marks, _port.Peers, settings.ToMemberNames(), settings.Tls?.Mode ?? TlsMode.Required, timeProvider)
         {
             Joined = () => FindJoined(feed.State),
         };
-        _states = new StateServer(Driver.StateMachine.Recent!, feed, settings.Members, () => _log.Membership.HasVote, timeProvider);
+        _states = new StateServer(
+            Driver.StateMachine.Recent!, feed, settings.Members, () => _log.Membership.HasVote && history.Abandonment is null, timeProvider);
         _reports = CreateReports(lease, feed, certificates, trial, timeProvider, loggers.CreateLogger<ClusterPort>());
     }
 
@@ -113,6 +128,7 @@ internal sealed class MemberRuntime : IMemberRuntime
             await _port.StartAsync(cancellationToken);
             await _log.StartAsync(cancellationToken);
             _ = _states.RunAsync(_port.AcceptedFollowers);
+            _formerVoterProbes = new BackgroundLoop(_formerVoters.RunAsync);
             _metrics.LogSize = MeasureLog;
         }
         catch
@@ -137,6 +153,11 @@ internal sealed class MemberRuntime : IMemberRuntime
         }
 
         await _reports.DisposeAsync();
+        if (Interlocked.Exchange(ref _formerVoterProbes, null) is { } probes)
+        {
+            await probes.DisposeAsync();
+        }
+
         await _disk.DisposeAsync();
         await _port.CloseSessionsAsync();
         await _log.DisposeAsync();
@@ -222,8 +243,11 @@ internal sealed class MemberRuntime : IMemberRuntime
                     return;
                 }
 
-                await joining.CheckAsync(token);
-                await outages.CheckAsync(token);
+                if (feed.Abandonment is null)
+                {
+                    await joining.CheckAsync(token);
+                    await outages.CheckAsync(token);
+                }
             },
             timeProvider);
     }

@@ -16,6 +16,12 @@ internal sealed record ClusterPortOptions
     /// <summary>By which list this member goes now. Default: that of the settings, on which it is.</summary>
     public Func<Membership> FindMembership { get; init; } = static () => new Membership(HasVote: true);
 
+    /// <summary>The history that this process belongs to. Default: none.</summary>
+    public HistoryGuard History { get; init; } = new();
+
+    /// <summary>Whether a process that is not a known voter may report a recovery, which stops this member. Default: true.</summary>
+    public bool TrustsNonVoters { get; init; } = true;
+
     /// <summary>Whether this member has no vote. Then <see cref="Members"/> are those that it has heard of.</summary>
     public bool IsJoined => !FindMembership().HasVote;
 

@@ -38,6 +38,7 @@ internal sealed class PortDialler(
         {
             JoinedPort = options.IsJoined ? Port : null,
             Generation = options.FindMembership().Generation,
+            History = options.History.Stated,
         }.Encode();
 
     /// <summary>Connects and sends the request, without waiting for the answer.</summary>
@@ -98,7 +99,7 @@ internal sealed class PortDialler(
     {
         try
         {
-            var answer = await TakeAnswerAsync(connection, input, target, isProbe, cancellationToken);
+            var answer = await TakeAnswerAsync(connection, input, kind, target, isProbe, cancellationToken);
             refused.Forget(target, kind);
             return answer;
         }
@@ -125,8 +126,16 @@ internal sealed class PortDialler(
 
     public Task CloseAsync() => _connections.CloseAsync();
 
+    private HistoryVerdict JudgeHistory(HandshakeAnswer answer, string target)
+    {
+        var isVoter = target == HandshakeRequest.AnyMember || options.Members.ContainsKey(target);
+        return answer.Code == AnswerCode.WrongCluster
+            ? HistoryVerdict.Unrelated
+            : options.History.Judge(answer.History, answer.Identity.Member, isVoter || options.TrustsNonVoters);
+    }
+
     private async ValueTask<HandshakeAnswer> TakeAnswerAsync(
-        ConnectionContext connection, PipeReader input, string target, bool isProbe, CancellationToken cancellationToken)
+        ConnectionContext connection, PipeReader input, StreamKind kind, string target, bool isProbe, CancellationToken cancellationToken)
     {
         HandshakeAnswer answer;
         try
@@ -139,13 +148,14 @@ internal sealed class PortDialler(
             throw;
         }
 
+        var history = JudgeHistory(answer, target);
         if (answer.Generation > options.FindMembership().Generation && connection.RemoteEndPoint is { } there)
         {
             LaterListSeen?.Invoke(there);
         }
 
         var isRight = answer.Identity.Member == target || target == HandshakeRequest.AnyMember;
-        Learn(isRight);
+        Learn(isRight && history != HistoryVerdict.Unrelated);
         options.Security.Note(connection, target, answer.Code);
         if (options.Members.ContainsKey(target))
         {
@@ -157,9 +167,14 @@ internal sealed class PortDialler(
             throw new HandshakeException(HandshakeRules.Explain(answer, target, options), answer.Code);
         }
 
+        if (history != HistoryVerdict.Compatible && !isProbe && kind != StreamKind.State)
+        {
+            throw HistoryRules.Reject(history);
+        }
+
         // A member without a vote has promised nothing, and remembers nothing. What is remembered of this one's directory before the list of
         // members changed says nothing of the present one.
-        var heard = answer.Generation == options.FindMembership().Generation ? answer.Marks : default;
+        var heard = answer.Generation == options.FindMembership().Generation ? HistoryRules.Filter(answer.Marks, history) : default;
         var verdict = options.Members.ContainsKey(target) ? marks.Hear(target, heard) : MarksVerdict.Fits;
         return verdict == MarksVerdict.Fits || (isProbe && verdict == MarksVerdict.Undecided)
             ? answer

@@ -190,7 +190,13 @@ internal sealed class PortListener : IAsyncDisposable
             var request = await HandshakeReader.ReadRequestAsync(connection.Transport.Input, _options.Versions, cancellationToken);
             _options.Security.Check(connection, request);
             var membership = _options.FindMembership();
+            var history = JudgeHistory(request);
             Follow(request, connection, membership.Generation);
+            if (HistoryRules.FindRejection(history, request.Kind) is { } rejection)
+            {
+                throw rejection;
+            }
+
             var code = HandshakeRules.Judge(request, _options);
             var isVoter = request.JoinedPort is null && membership.HasVote && request.Generation == membership.Generation;
             var sender = code == AnswerCode.Accepted && isVoter
@@ -203,7 +209,7 @@ internal sealed class PortListener : IAsyncDisposable
             }
 
             if (sender == SenderCheckResult.Itself
-                && _marks.Hear(request.Sender.Member, request.Marks) is not MarksVerdict.Fits and var verdict
+                && _marks.Hear(request.Sender.Member, HistoryRules.Filter(request.Marks, history)) is not MarksVerdict.Fits and var verdict
                 && request.Kind != StreamKind.Probe)
             {
                 throw new HandshakeException(HandshakeRules.Explain(verdict), AnswerCode.NotServing);
@@ -216,12 +222,12 @@ internal sealed class PortListener : IAsyncDisposable
                 throw new HandshakeException(HandshakeRules.Explain(code, request, _options), code);
             }
 
-            if (isVoter && sender != SenderCheckResult.Another)
+            if (isVoter && sender != SenderCheckResult.Another && history == HistoryVerdict.Compatible)
             {
                 _peers.Note(request.Sender, request.Configuration);
             }
 
-            var marks = sender == SenderCheckResult.Itself ? _marks.For(request.Sender.Member) : default;
+            var marks = sender == SenderCheckResult.Itself ? HistoryRules.Filter(_marks.For(request.Sender.Member), history) : default;
             await AnswerAsync(connection, code, request.Sender.Member, marks, cancellationToken);
             if (request.Kind != StreamKind.Probe)
             {
@@ -252,6 +258,15 @@ internal sealed class PortListener : IAsyncDisposable
         return false;
     }
 
+    private HistoryVerdict JudgeHistory(HandshakeRequest request)
+    {
+        // Only a sender that claims a voter's name has had to present a voter's certificate.
+        var isVoter = request.JoinedPort is null && _options.Members.ContainsKey(request.Sender.Member);
+        return request.ClusterId == _options.ClusterId
+            ? _options.History.Judge(request.History, request.Sender.Member, isVoter || _options.TrustsNonVoters)
+            : HistoryVerdict.Compatible; // Rejected for its cluster id, which is the clearer reason.
+    }
+
     /// <summary>
     /// A member that goes by a later list calls, perhaps because this one has never heard of it. What it says of its machine is not believed.
     /// </summary>
@@ -274,6 +289,7 @@ internal sealed class PortListener : IAsyncDisposable
             _options.Versions, code, _options.Identity, _raftTerm(), marks, Route.OfAccepted(connection), _options.ConfigurationFor(peer))
         {
             Generation = _options.FindMembership().Generation,
+            History = _options.History.Stated,
         };
         await connection.Transport.Output.WriteAsync(answer.Encode(), cancellationToken);
     }

@@ -116,12 +116,21 @@ public sealed class DirectoryTests : IDisposable
         Assert.Equal(exitCode, await tool.RunAsync("recover", First, "--reason", "both other sites burnt down"));
 
         Assert.Contains("Make sure that the others (n2, n3) are off and stay off", tool.Error.Text, StringComparison.Ordinal);
-        Assert.Contains("Let n1 go on alone? [y/N]", tool.Error.Text, StringComparison.Ordinal);
+        Assert.Contains("Make n1 the only voter? [y/N]", tool.Error.Text, StringComparison.Ordinal);
         Assert.Equal(isOrdered, File.Exists(Order));
         if (isOrdered)
         {
             Assert.Equal("both other sites burnt down\n", await File.ReadAllTextAsync(Order, TestContext.Current.CancellationToken));
         }
+    }
+
+    [Fact]
+    public async Task The_override_and_the_minimum_term_reach_the_member()
+    {
+        Assert.Equal(2, await new Tool().RunAsync("recover", First, "--reason", "fire", "--yes", "--minimum-term", $"{1L << 53}"));
+        Assert.Equal(0, await new Tool().RunAsync("recover", First, "--reason", "fire", "--yes", "--force", "--minimum-term", "5000"));
+
+        Assert.Equal("fire\nminimum-term: 5000\nforce: true\n", await File.ReadAllTextAsync(Order, TestContext.Current.CancellationToken));
     }
 
     [Fact]
@@ -131,7 +140,7 @@ public sealed class DirectoryTests : IDisposable
         Assert.Equal(2, await new Tool().RunAsync("recover", First, "--reason", "fire"));
         var tool = new Tool();
         Assert.Equal(0, await tool.RunAsync("recover", First, "--reason", "fire", "--dry-run"));
-        Assert.Contains("Would be done: n1 goes on alone at its next start", tool.Out.Text, StringComparison.Ordinal);
+        Assert.Contains("Would be done: n1 becomes the only voter at its next start", tool.Out.Text, StringComparison.Ordinal);
 
         await using (new FileStream(Path.Combine(First, "lock"), FileMode.Open, FileAccess.ReadWrite, FileShare.None))
         {

@@ -59,6 +59,14 @@ public sealed class RecentEntriesTests
     }
 
     [Fact]
+    public void A_follower_of_a_recovered_history_is_offered_nothing_of_the_replaced_one()
+    {
+        Apply(3);
+
+        Assert.True(_recent.FindNews(new StateQuery(ClusterHistory.Branch("first", 100, "a"), 2, 0)).IsEmpty);
+    }
+
+    [Fact]
     public void After_a_snapshot_only_later_entries_are_known()
     {
         Apply(5);

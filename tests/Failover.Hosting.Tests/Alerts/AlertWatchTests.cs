@@ -29,6 +29,27 @@ public sealed class AlertWatchTests
     }
 
     [Fact]
+    public void An_abandoned_voter_alerts_at_once_and_only_once()
+    {
+        var status = new ClusterStatus
+        {
+            ClusterId = "shop",
+            Member = "n2",
+            HasSession = false,
+            Index = 7,
+            Members = [],
+            Elections = [],
+            AuditCount = 0,
+            AuditHead = "",
+        };
+
+        var alert = Assert.Single(_watch.Look(status, TimeSpan.Zero, "The cluster was recovered."));
+
+        Assert.Equal((Alert.HistoryAbandoned, "The cluster was recovered."), (alert.Event, alert.Text));
+        Assert.Empty(_watch.Look(status, 10 * Patience, "The cluster was recovered."));
+    }
+
+    [Fact]
     public void The_next_coordinator_tells_what_the_last_had_no_time_for()
     {
         Assert.Empty(Look(0, coordinator: "n2"));

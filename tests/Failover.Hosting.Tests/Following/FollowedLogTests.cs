@@ -33,6 +33,7 @@ public sealed class FollowedLogTests
                 time),
             stateMachine: null!,
             observer: null!,
+            new HistoryGuard(),
             state: null,
             lease: TimeSpan.FromSeconds(10),
             time,

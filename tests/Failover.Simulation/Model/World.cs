@@ -163,7 +163,8 @@ internal sealed class World
         var next = new VoterList(
             state.Generation + 1, [new Voter(host.Member, NameTable.EndPointOf(host.Place))], new OperatorNote("ann", "the others are lost", $"{Random.NextGuid()}", "file"));
         var entry = new LogEntry(host.Member, WallClock(host), []) { Origin = $"{Random.NextGuid()}" };
-        var recovered = VoterRules.Recover(state, next, [.. Hosts.Select(other => other.Member)], host.Raft.Term, entry);
+        var recovered = VoterRules.Recover(
+            state, next, [.. Hosts.Select(other => other.Member)], host.Raft.Term, entry, TermFloor.Choose(state, entry.At));
         if (Settings.ListBug == ListBug.RecoversWithoutLeap)
         {
             recovered = recovered with { LowestTerm = state.LowestTerm };

@@ -36,6 +36,15 @@ internal sealed class DirectoryFiles(string path)
     /// <summary>An operator's word that this member is to go on alone, with the reason.</summary>
     public string Recover => Path.Combine(path, "recover");
 
+    /// <summary>A <see cref="Recover"/> request that the member has rejected.</summary>
+    public string RejectedRecovery => Path.Combine(path, "recover.rejected");
+
+    /// <summary>The addresses of the voters that this member's recoveries have left behind.</summary>
+    public string FormerVoters => Path.Combine(path, "former-voters");
+
+    /// <summary>Records that a recovery has replaced the history in this directory.</summary>
+    public string Abandoned => Path.Combine(path, "abandoned");
+
     /// <summary>The list of members that vote, once operators have changed it.</summary>
     public string Voters => Path.Combine(path, "voters");
 

@@ -83,12 +83,6 @@ internal sealed class VoterStore(string path, string clusterId, string self) : I
         return voters;
     }
 
-    /// <summary>Why an operator wants this member to go on alone, as the file says; null if nobody does.</summary>
-    public string? FindRecovery() => File.Exists(_files.Recover) ? File.ReadAllText(_files.Recover).Trim() : null;
-
-    /// <summary>It goes on alone.</summary>
-    public void EndRecovery() => DurableFile.Delete(_files.Recover);
-
     /// <summary>Keeps other processes from the directory.</summary>
     public void Lock()
     {

@@ -17,6 +17,7 @@ internal sealed record Alert(string Id, string Event, string Cluster, string? El
     public const string RequestEscalated = "request-escalated";
     public const string NobodyLeads = "nobody-leads";
     public const string NoMajority = "no-majority";
+    public const string HistoryAbandoned = "history-abandoned";
     public const string LeadsAgain = "leads-again";
     public const string MajorityAgain = "majority-again";
     public const string Test = "test";

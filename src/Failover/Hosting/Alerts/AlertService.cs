@@ -9,6 +9,7 @@ namespace Failover.Hosting.Alerts;
 /// <summary>Watches the cluster, and calls the receivers that are configured. Without any it does nothing.</summary>
 internal sealed class AlertService(
     IFailoverOperations operations,
+    ClusterFeed feed,
     AlertReceivers receivers,
     IOptions<FailoverOptions> options,
     [FromKeyedServices(FailoverServices.ClockKey)] TimeProvider time,
@@ -35,7 +36,7 @@ internal sealed class AlertService(
         using var timer = new PeriodicTimer(Interval, time);
         while (await timer.WaitForNextTickAsync(stoppingToken))
         {
-            foreach (var alert in watch.Look(operations.Status, time.GetElapsedTime(began)))
+            foreach (var alert in watch.Look(operations.Status, time.GetElapsedTime(began), feed.Abandonment))
             {
                 Array.ForEach(deliveries, delivery => delivery.Post(alert));
             }

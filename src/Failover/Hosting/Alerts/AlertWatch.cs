@@ -1,3 +1,5 @@
+using System.Security.Cryptography;
+using System.Text;
 using Failover.Operations;
 using Failover.Shared;
 
@@ -22,8 +24,17 @@ internal sealed class AlertWatch(TimeSpan patience)
     /// <summary>Looks at the cluster, and returns what is to be told now.</summary>
     /// <param name="status">What this member knows.</param>
     /// <param name="now">A monotonic time.</param>
-    public IReadOnlyList<Alert> Look(ClusterStatus status, TimeSpan now)
+    /// <param name="abandonment">See <see cref="ClusterFeed.Abandonment"/>.</param>
+    public IReadOnlyList<Alert> Look(ClusterStatus status, TimeSpan now, string? abandonment = null)
     {
+        if (abandonment is not null)
+        {
+            // The text names the recovery's term floor, so its hash is the same after a restart, and differs for another recovery.
+            var hash = Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(abandonment)), 0, 4);
+            var id = $"{status.ClusterId}/{status.Member}-abandoned-{hash}";
+            return Note([new Alert(id, Alert.HistoryAbandoned, status.ClusterId, null, status.Member, abandonment)], isMine: true, now);
+        }
+
         // What a member knows without a majority is old: it neither begins nor ends anything else.
         if (!status.HasSession)
         {

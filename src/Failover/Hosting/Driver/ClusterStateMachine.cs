@@ -14,7 +14,7 @@ namespace Failover.Hosting.Driver;
 internal sealed class ClusterStateMachine(Action<ClusterState, IReadOnlyList<ClusterEvent>?> applied, Action<int> snapshotTaken)
     : IReplicatedStateMachine
 {
-    private ClusterState _state = ClusterState.Initial;
+    private volatile ClusterState _state = ClusterState.Initial;
 
     /// <summary>Keeps what was applied, for members without a vote that follow this one; null where none does.</summary>
     public RecentEntries? Recent { get; init; }
@@ -22,13 +22,16 @@ internal sealed class ClusterStateMachine(Action<ClusterState, IReadOnlyList<Clu
     /// <summary>Takes the audit records of each entry, before anybody learns of its state. Must not block.</summary>
     public Action<IReadOnlyList<AuditRecord>>? Audited { get; init; }
 
-    /// <summary>The state after the last applied entry. For the thread that applies.</summary>
+    /// <summary>Takes the first state of each history, before the driver does. Must be set before the log starts, and must not block.</summary>
+    public Action<ClusterState>? HistoryEntered { get; set; }
+
+    /// <summary>The state after the last applied entry.</summary>
     public ClusterState State => _state;
 
     public void Apply(LogPosition position, ReadOnlyMemory<byte> entry)
     {
         var result = StateMachine.Apply(_state, position.Index, position.RaftTerm, CoreCodec.DecodeEntry(entry.Span));
-        _state = result.State;
+        Set(result.State);
         Recent?.Applied(new CommittedEntry(position.Index, position.RaftTerm, entry), _state);
         Audited?.Invoke(result.Audit);
         applied(result.State, result.Events);
@@ -43,8 +46,18 @@ internal sealed class ClusterStateMachine(Action<ClusterState, IReadOnlyList<Clu
 
     public void Restore(LogPosition position, ReadOnlyMemory<byte> snapshot)
     {
-        _state = CoreCodec.DecodeState(snapshot.Span);
+        Set(CoreCodec.DecodeState(snapshot.Span));
         Recent?.Restored(_state, position.RaftTerm);
         applied(_state, null);
+    }
+
+    private void Set(ClusterState state)
+    {
+        var isOtherHistory = state.Origin != _state.Origin;
+        _state = state;
+        if (isOtherHistory)
+        {
+            HistoryEntered?.Invoke(state);
+        }
     }
 }

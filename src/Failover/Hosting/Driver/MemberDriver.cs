@@ -144,6 +144,9 @@ internal sealed class MemberDriver : IReplicatedLogObserver
         }
     }
 
+    /// <summary>Ends the session, and with it every leadership of this process, without waiting for the lease to expire.</summary>
+    public void EndSession(string reason) => _inbox.Post(now => _session.Abandon(reason, now));
+
     /// <inheritdoc cref="Inbox.SettleAsync" />
     public Task SettleAsync() => _inbox.SettleAsync();
 

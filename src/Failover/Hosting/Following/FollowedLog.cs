@@ -2,6 +2,7 @@ using Failover.Consensus;
 using Failover.Diagnostics;
 using Failover.Elections;
 using Failover.Following;
+using Failover.Transport;
 using Microsoft.Extensions.Logging;
 
 namespace Failover.Hosting.Following;
@@ -14,6 +15,7 @@ namespace Failover.Hosting.Following;
 /// <param name="connector">Chooses a voter and connects to it.</param>
 /// <param name="stateMachine">What the entries are applied to.</param>
 /// <param name="observer">Is told who coordinates.</param>
+/// <param name="history">The history of this process.</param>
 /// <param name="state">The state that it has already, from which it never goes back; or null.</param>
 /// <param name="lease">How long this member's lease is: in that time it finds another to follow.</param>
 /// <param name="timeProvider">Measures how long nothing has come.</param>
@@ -23,15 +25,15 @@ internal sealed class FollowedLog(
     VoterConnector connector,
     IReplicatedStateMachine stateMachine,
     IReplicatedLogObserver observer,
+    HistoryGuard history,
     ClusterState? state,
     TimeSpan lease,
     TimeProvider timeProvider,
     ILogger logger) : IReplicatedLog
 {
     private readonly CancellationTokenSource _stopping = new();
+    private readonly StateCursor _cursor = new(history, state, lease, timeProvider);
     private Task _following = Task.CompletedTask;
-    private string? _origin = state?.Origin;
-    private long _index = state?.Index ?? 0;
     private string? _coordinator;
     private long _heardAt;
 
@@ -81,7 +83,8 @@ internal sealed class FollowedLog(
         {
             try
             {
-                if (await connector.ConnectAsync(CreateQuery(lease / 8), Rate, _stopping.Token) is { } connection)
+                GiveUpCoordinator();
+                if (await connector.ConnectAsync(_cursor.CreateQuery(lease / 8), Rate, _stopping.Token) is { } connection)
                 {
                     await using (connection)
                     {
@@ -90,7 +93,7 @@ internal sealed class FollowedLog(
                 }
                 else
                 {
-                    GiveUpCoordinator();
+                    _cursor.OnSearchFailed();
                     await Task.Delay(connector.Backoff, timeProvider, _stopping.Token);
                 }
             }
@@ -109,57 +112,82 @@ internal sealed class FollowedLog(
 
     /// <summary>Rates a member by its latest response.</summary>
     /// <exception cref="IOException">It must not be followed.</exception>
-    private VoterRating Rate(VoterConnection connection) => connection.News switch
+    private VoterRating Rate(VoterConnection connection) => (IsCurrent: Accepts(connection), connection.News) switch
     {
         // New entries are taken even without a coordinator: one of them may make this member a voter, whose vote the others need.
-        { IsEmpty: false } => VoterRating.Ready,
-        { IsJoined: true } => throw new IOException($"Member '{connection.Channel.Remote.Member}' is not a voter."),
-        { Coordinator: not null } news when news.Index >= _index => VoterRating.Ready,
+        (true, { IsEmpty: false }) => VoterRating.Ready,
+        (_, { IsJoined: true }) => throw new IOException($"Member '{connection.Channel.Remote.Member}' is not a voter."),
+        (true, { Coordinator: not null }) => VoterRating.Ready,
         _ => VoterRating.Waiting,
     };
 
+    /// <inheritdoc cref="StateCursor.Accepts" />
+    private bool Accepts(VoterConnection connection) =>
+        _cursor.Accepts(connection.News, connection.Channel.Remote.Member, connection.IsFreshJoinAddress);
+
     /// <summary>Follows a member until another one may be more useful.</summary>
-    /// <exception cref="IOException">The connection ended.</exception>
+    /// <exception cref="IOException">The connection ended, or the member must not be followed.</exception>
     private async Task FollowAsync(VoterConnection connection)
     {
-        Apply(connection.News);
-        if (connection.News.IsJoined)
-        {
-            return;
-        }
-
-        voters.Answered(connection.Channel.Remote.Member, connection.Address);
-        logger.Follows(connection.Channel.Remote.Member);
-        var namesCoordinator = false;
+        var member = connection.Channel.Remote.Member;
+        var (isFollowed, namesCoordinator) = (false, false);
         long? waitingSince = null;
-        while (!connection.News.IsJoined)
+        while (true)
         {
+            // Nothing is taken from a member that is behind. Its voter set is outdated, and its coordinator could promote this member
+            // in entries that would never be applied here.
+            var (news, isCurrent) = (connection.News, Accepts(connection));
+            if (isCurrent)
+            {
+                Apply(news, member);
+            }
+            else
+            {
+                Outage = $"Voter {member} is behind the state that this member has already applied. {news.Outage}".TrimEnd();
+            }
+
+            if (news.IsJoined)
+            {
+                return;
+            }
+
+            if (isCurrent && !isFollowed)
+            {
+                isFollowed = true;
+                voters.Answered(member, connection.Address);
+                logger.Follows(member);
+            }
+
             // A voter that has just started does not know the coordinator yet, which does not mean that there is none.
-            var news = connection.News;
-            namesCoordinator |= news.Coordinator is not null;
-            if (namesCoordinator)
+            namesCoordinator |= isCurrent && news.Coordinator is not null;
+            if (namesCoordinator && isCurrent)
             {
                 NameCoordinator(news.Coordinator);
             }
 
             // A partitioned voter may never catch up or learn the coordinator, so it gets only a small part of the lease to do so.
-            waitingSince = news.Coordinator is null || news.Index < _index ? waitingSince ?? timeProvider.GetTimestamp() : null;
+            waitingSince = news.Coordinator is null || !isCurrent ? waitingSince ?? timeProvider.GetTimestamp() : null;
             if (waitingSince is { } since && timeProvider.GetElapsedTime(since) >= lease / 10)
             {
                 return;
             }
 
-            await connection.RequestAsync(CreateQuery(waitingSince is null ? lease / 4 : lease / 8), _stopping.Token);
-            Apply(connection.News);
+            await connection.RequestAsync(_cursor.CreateQuery(waitingSince is null ? lease / 4 : lease / 8), _stopping.Token);
         }
     }
 
-    private StateQuery CreateQuery(TimeSpan maxWait) => new(_origin, _index, (int)maxWait.TotalMilliseconds);
-
-    private void Apply(StateNews news)
+    private void Apply(StateNews news, string member)
     {
         _heardAt = timeProvider.GetTimestamp();
         Outage = news.Outage;
+        if (_cursor.Advance(news))
+        {
+            logger.HistorySwitched(ClusterHistory.Of(news.Origin) is { Floor: > 0 } ? "was recovered" : "was replaced by another", member);
+
+            // The same name may stand for another process there.
+            NameCoordinator(null);
+        }
+
         if (!news.IsJoined || !news.IsEmpty)
         {
             voters.Replace(news.Voters);
@@ -173,11 +201,6 @@ internal sealed class FollowedLog(
         foreach (var entry in news.Entries)
         {
             stateMachine.Apply(new LogPosition(entry.Index, entry.RaftTerm), entry.Entry);
-        }
-
-        if (!news.IsEmpty)
-        {
-            (_origin, _index) = (news.Origin, news.Index);
         }
     }
 

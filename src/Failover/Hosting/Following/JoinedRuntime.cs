@@ -46,11 +46,13 @@ internal sealed class JoinedRuntime : IMemberRuntime
             feed,
             policies,
             loggers.CreateLogger<MemberDriver>());
+        Driver.StateMachine.HistoryEntered = _port.Options.History.Enter;
         _log = new FollowedLog(
             (VoterBook)settings.Members,
             new VoterConnector((VoterBook)settings.Members, network, _port.DialStateAsync, settings.Timing.Lease, timeProvider),
             Driver.StateMachine,
             Driver,
+            _port.Options.History,
             state: null,
             settings.Timing.Lease,
             timeProvider,

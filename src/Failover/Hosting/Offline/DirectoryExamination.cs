@@ -16,7 +16,7 @@ internal static class DirectoryExamination
 {
     /// <summary>What may be in a directory that holds no member's data.</summary>
     private static readonly string[] Harmless =
-        ["lock", "lock.holder", "recover", "rejoin", "progress", "progress.new", "member.new", "lost+found"];
+        ["lock", "lock.holder", "recover", "recover.rejected", "rejoin", "progress", "progress.new", "member.new", "lost+found"];
 
     /// <summary>Examines a directory. While a process uses it, only its small records are read.</summary>
     /// <param name="directory">The directory; it need not be one of a member.</param>
@@ -145,6 +145,7 @@ internal static class DirectoryExamination
             RaftTerm = Math.Max(record?.RaftTerm ?? 0, promise?.RaftTerm ?? 0),
             LastIndex = progress?.LastIndex ?? 0,
             Newest = record?.Marks[^1],
+            IsAbandoned = File.Exists(files.Abandoned),
             IsRejoining = report.IsRejoining || File.Exists(present.Rejoin),
         };
     }
@@ -179,6 +180,7 @@ internal static class DirectoryExamination
             LastRecordAt = state.Audit.Records is [.., var newest] ? newest.At : null,
             Elections = ClusterStatusMapping.Elections(state),
             Origin = state.Origin,
+            TermFloor = state.LowestTerm,
             IsChanging = state.Voters is { IsSettled: false },
         };
     }

@@ -66,6 +66,12 @@ internal sealed record DirectoryReport
     /// <summary>Tells the history of this cluster from that of another of the same name, as there is after a recovery.</summary>
     public string? Origin { get; init; }
 
+    /// <summary>The lowest term since the latest recovery; 0 if there was none.</summary>
+    public long TermFloor { get; init; }
+
+    /// <summary>Whether the member has found that a recovery replaced its history, and so no longer serves.</summary>
+    public bool IsAbandoned { get; init; }
+
     /// <summary>The reason in the file <c>recover</c>: with it, the member goes on alone at its next start. Null without the file.</summary>
     public string? Recover { get; init; }
 

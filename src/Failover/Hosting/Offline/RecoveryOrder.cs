@@ -14,10 +14,10 @@ internal static class RecoveryOrder
 
     /// <summary>Writes it, if the directory is as it was. Returns what has changed instead, for people, or null.</summary>
     /// <param name="found">What was found there, and shown to the operator.</param>
-    /// <param name="reason">Why, in one line, for the audit trail.</param>
+    /// <param name="request">The reason and the options.</param>
     /// <exception cref="IOException">It could not be written.</exception>
     /// <exception cref="UnauthorizedAccessException">This user may not write there.</exception>
-    public static string? Write(DirectoryReport found, string reason)
+    public static string? Write(DirectoryReport found, RecoveryRequest request)
     {
         var files = new DirectoryFiles(found.Directory);
 
@@ -34,7 +34,7 @@ internal static class RecoveryOrder
             return "its member has run since";
         }
 
-        DurableFile.Replace(files.Recover, Encoding.UTF8.GetBytes(reason + "\n"));
+        DurableFile.Replace(files.Recover, Encoding.UTF8.GetBytes(request.Format()));
         if (!OperatingSystem.IsWindows())
         {
             File.SetUnixFileMode(files.Recover, Readable);

@@ -4,10 +4,8 @@ using System.Threading.Channels;
 using Failover.Consensus;
 using Failover.Diagnostics;
 using Failover.Elections;
-using Failover.Following;
 using Failover.Hosting.Driver;
 using Failover.Hosting.Following;
-using Failover.Serialization;
 using Failover.Transport;
 using Microsoft.Extensions.Logging;
 
@@ -26,11 +24,13 @@ internal sealed class MemberLog : IReplicatedLog
     private readonly ClusterSettings _settings;
     private readonly VoterBook _book;
     private readonly VoterStore _store;
+    private readonly RecoveryStore _recoveries;
+    private readonly HistoryGuard _history;
     private readonly ClusterStateMachine _machine;
     private readonly IReplicatedLogObserver _observer;
     private readonly ILogger _logger;
     private readonly TimeProvider _timeProvider;
-    private readonly Channel<TakenState> _ended = Channel.CreateUnbounded<TakenState>();
+    private readonly Channel<Func<Task>> _changes = Channel.CreateUnbounded<Func<Task>>();
     private readonly CancellationTokenSource _stopping = new();
     private Task _changing = Task.CompletedTask;
     private volatile Present? _present;
@@ -38,12 +38,14 @@ internal sealed class MemberLog : IReplicatedLog
 
     /// <param name="settings">The cluster as this member sees it.</param>
     /// <param name="machine">What entries are applied to.</param>
+    /// <param name="history">The history of this process.</param>
     /// <param name="observer">Hears who coordinates, and of a failure.</param>
     /// <param name="timeProvider">What all limits run on.</param>
     /// <param name="logger">Says by which list this member goes.</param>
     public MemberLog(
         ClusterSettings settings,
         ClusterStateMachine machine,
+        HistoryGuard history,
         IReplicatedLogObserver observer,
         TimeProvider timeProvider,
         ILogger<MemberLog> logger)
@@ -55,6 +57,11 @@ internal sealed class MemberLog : IReplicatedLog
         _observer = observer;
         _timeProvider = timeProvider;
         _logger = logger;
+        _recoveries = new RecoveryStore(settings.DataDirectory);
+        _history = history;
+        history.IsLoading = true;
+        history.Abandoned += _ => _changes.Writer.TryWrite(AbandonAsync);
+        history.Switched += ForgetGeneration;
     }
 
     /// <summary>Makes the log of a member that votes.</summary>
@@ -63,11 +70,17 @@ internal sealed class MemberLog : IReplicatedLog
     /// <summary>Makes the log of a member that follows another from that state on.</summary>
     public required Func<IReplicatedStateMachine, ClusterState, FollowedLog> CreateFollowed { get; init; }
 
-    /// <summary>Opens a channel on which another member tells the state.</summary>
-    public required Func<EndPoint, CancellationToken, Task<IFrameChannel>> DialState { get; init; }
+    /// <summary>Fetches a later voter set from another member.</summary>
+    public required CatchUp CatchUp { get; init; }
 
-    /// <summary>Lets this member go on alone, if an operator wants it.</summary>
+    /// <summary>Makes this member the only voter, if an operator has requested it.</summary>
     public required Recovery Recovery { get; init; }
+
+    /// <summary>Ends this member's session at once, for the given reason.</summary>
+    public Action<string>? EndSession { get; init; }
+
+    /// <summary>Called when this voter has stopped serving because a recovery has replaced its history.</summary>
+    public Action<Abandonment>? Abandoned { get; init; }
 
     /// <summary>By which list this member goes now.</summary>
     public Membership Membership => _present?.Membership ?? new Membership(HasVote: !_settings.IsJoined);
@@ -83,6 +96,11 @@ internal sealed class MemberLog : IReplicatedLog
     public void Open()
     {
         _store.CheckOwner(isJoining: _settings.IsJoined);
+        if (_recoveries.FindRequest() is null && _recoveries.FindAbandonment() is { } abandonment)
+        {
+            _history.Restore(abandonment);
+        }
+
         if (_store.Open() is { } voters)
         {
             if (!_settings.IsJoined && !voters.Names.Order(StringComparer.Ordinal).SequenceEqual(_book.Keys))
@@ -107,26 +125,21 @@ internal sealed class MemberLog : IReplicatedLog
     /// <inheritdoc />
     public async Task StartAsync(CancellationToken cancellationToken)
     {
-        if (_store.FindRecovery() is { } reason)
+        if (_recoveries.FindRequest() is { } request)
         {
-            if (_present is not { Membership: { HasVote: true, Generation: var before } })
-            {
-                throw new DataDirectoryException(
-                    _settings.DataDirectory,
-                    new DirectoryFiles(_settings.DataDirectory).Recover,
-                    $"The file 'recover' in {_settings.DataDirectory} lets this member go on alone, but it has no vote, and no data to go on with. " +
-                    "Delete the file, or recover a member that voted.");
-            }
-
-            var taken = await Recovery.ReadAsync(reason, SettingsOf(before), before, cancellationToken);
-            _store.Begin(taken.Voters, before, taken.Position, taken.State.Span);
-            _store.EndRecovery();
-            _book.Replace(taken.Voters);
-            _present = Vote(taken.Voters);
-            _logger.Recovered(taken.Position.Index);
+            await RecoverAsync(request, cancellationToken);
         }
 
-        await _present!.Log.StartAsync(cancellationToken);
+        if (Membership.HasVote && _history.Abandonment is not null)
+        {
+            await AbandonAsync();
+        }
+        else
+        {
+            await _present!.Log.StartAsync(cancellationToken);
+        }
+
+        _history.IsLoading = false;
         _changing = Task.Run(ChangeAsync, CancellationToken.None);
     }
 
@@ -154,7 +167,8 @@ internal sealed class MemberLog : IReplicatedLog
     /// <summary>A member at that address goes by a later list. Returns at once.</summary>
     public void OnLaterListSeen(EndPoint address)
     {
-        if (Membership.HasVote && !_stopping.IsCancellationRequested && Interlocked.Exchange(ref _isAsking, 1) == 0)
+        if (Membership.HasVote && _history.Abandonment is null && !_stopping.IsCancellationRequested
+            && Interlocked.Exchange(ref _isAsking, 1) == 0)
         {
             _ = AskAsync(address);
         }
@@ -163,7 +177,7 @@ internal sealed class MemberLog : IReplicatedLog
     public async ValueTask DisposeAsync()
     {
         await _stopping.CancelAsync();
-        _ended.Writer.TryComplete();
+        _changes.Writer.TryComplete();
         await _changing;
         if (_present is { } present)
         {
@@ -190,22 +204,44 @@ internal sealed class MemberLog : IReplicatedLog
 
     private Present Follow(long generation)
     {
-        var machine = new ListedMachine(_machine, next => next.Generation > generation && next.Has(_settings.Self), EndWith);
+        var machine = new ListedMachine(_machine, next => next.Generation > Membership.Generation && next.Has(_settings.Self), EndWith);
         return new Present(CreateFollowed(machine, _machine.State), machine, new Membership(HasVote: false, generation));
     }
 
-    private void EndWith(TakenState state) => _ended.Writer.TryWrite(state);
+    /// <summary>Generations start over in another history, and no log in the data directory belongs to it.</summary>
+    private void ForgetGeneration()
+    {
+        if (_present is { Membership.HasVote: false } present)
+        {
+            _present = present with { Membership = new Membership(HasVote: false), IsOtherHistory = true };
+        }
+    }
+
+    private async Task RecoverAsync(RecoveryRequest request, CancellationToken cancellationToken)
+    {
+        if (Membership is not { HasVote: true, Generation: var before })
+        {
+            throw _recoveries.Reject("This member is not a voter, and has no data to recover from. Recover a voter instead.");
+        }
+
+        var (taken, formerVoters) = await Recovery.PrepareAsync(request, SettingsOf(before), before, cancellationToken);
+        _store.Begin(taken.Voters, before, taken.Position, taken.State.Span);
+        _recoveries.Complete(formerVoters);
+        _book.Replace(taken.Voters);
+        _present = Vote(taken.Voters);
+        _logger.Recovered(taken.Position.Index);
+    }
+
+    private void EndWith(TakenState state) => _changes.Writer.TryWrite(() =>
+        state.Voters.Generation > Membership.Generation && _history.Abandonment is null ? TakeOverAsync(state) : Task.CompletedTask);
 
     private async Task ChangeAsync()
     {
         try
         {
-            await foreach (var taken in _ended.Reader.ReadAllAsync(_stopping.Token))
+            await foreach (var change in _changes.Reader.ReadAllAsync(_stopping.Token))
             {
-                if (taken.Voters.Generation > Membership.Generation)
-                {
-                    await TakeOverAsync(taken);
-                }
+                await change();
             }
         }
         catch (OperationCanceledException) when (_stopping.IsCancellationRequested)
@@ -218,9 +254,37 @@ internal sealed class MemberLog : IReplicatedLog
         }
     }
 
+    /// <summary>Stops a voter for good, and leaves its data as it is. A non-voting member follows the successor instead.</summary>
+    private async Task AbandonAsync()
+    {
+        if (_present is { Membership.HasVote: true } present && _history.Abandonment is { } abandonment)
+        {
+            const string reason = "a recovery has replaced this member's history";
+            StopLeading(reason);
+            await present.Log.DisposeAsync();
+            StopLeading(reason);
+            _store.Lock();
+            _recoveries.Abandon(abandonment);
+            _logger.HistoryAbandoned(abandonment.ReportedBy);
+            Abandoned?.Invoke(abandonment);
+        }
+    }
+
+    /// <summary>A log that is still open may name a coordinator again, and so lead to a new session.</summary>
+    private void StopLeading(string reason)
+    {
+        _observer.OnCoordinatorChanged(null);
+        EndSession?.Invoke(reason);
+    }
+
     private async Task TakeOverAsync(TakenState taken)
     {
         var (voters, before) = (taken.Voters, _present!);
+        if (taken.IsOtherHistory)
+        {
+            StopLeading("this member bootstrapped a cluster by mistake");
+        }
+
         Failpoints.Reach(Failpoint.ListEnded);
         await before.Log.DisposeAsync();
         if (before.Log is RaftLog { HasClosed: false })
@@ -235,7 +299,7 @@ internal sealed class MemberLog : IReplicatedLog
         var hasVote = voters.Has(_settings.Self);
         if (hasVote)
         {
-            _store.Begin(voters, before.Membership.Generation, taken.Position, taken.State.Span);
+            _store.Begin(voters, before.IsOtherHistory ? Membership.None : before.Membership.Generation, taken.Position, taken.State.Span);
         }
 
         _book.Replace(voters);
@@ -251,7 +315,7 @@ internal sealed class MemberLog : IReplicatedLog
     {
         try
         {
-            if (await ReadStateAsync(address) is { } taken)
+            if (await CatchUp.FetchAsync(address, _stopping.Token) is { } taken && taken.Voters.Generation > Membership.Generation)
             {
                 Failpoints.Reach(Failpoint.LaterListReceived);
                 EndWith(taken);
@@ -269,32 +333,10 @@ internal sealed class MemberLog : IReplicatedLog
         }
     }
 
-    private async Task<TakenState?> ReadStateAsync(EndPoint address)
-    {
-        using var deadline = new CancellationTokenSource(_settings.Timing.Lease, _timeProvider);
-        using var ended = CancellationTokenSource.CreateLinkedTokenSource(deadline.Token, _stopping.Token);
-        await using var channel = await DialState(address, ended.Token);
-        await using var frames = channel.ReadAllAsync(ended.Token).GetAsyncEnumerator(CancellationToken.None);
-        var question = CoreCodec.Encode(new StateQuery(Origin: null, Index: 0, PatienceMs: 1));
-        var news = CoreCodec.DecodeNews((await StateFrames.AskAsync(
-            channel, frames, question, () => deadline.CancelAfter(_settings.Timing.Lease))).Span);
-        if (news.Snapshot is not { } snapshot || CoreCodec.DecodeState(snapshot.Span) is not { Voters: { } voters } state)
-        {
-            return null;
-        }
-
-        if (_machine.State.Origin is { } own && own != state.Origin)
-        {
-            _logger.GoesOnWithoutThis(channel.Remote.Member);
-
-            // Only people can change that.
-            await Task.Delay(_settings.Timing.Lease, _timeProvider, _stopping.Token);
-            return null;
-        }
-
-        return voters.Generation > Membership.Generation ? new TakenState(voters, new LogPosition(news.Index, news.RaftTerm), snapshot) : null;
-    }
-
     /// <summary>The log of the present list.</summary>
-    private sealed record Present(IReplicatedLog Log, ListedMachine Machine, Membership Membership);
+    private sealed record Present(IReplicatedLog Log, ListedMachine Machine, Membership Membership)
+    {
+        /// <summary>Whether this non-voting member has moved to another history since it last had a log.</summary>
+        public bool IsOtherHistory { get; init; }
+    }
 }

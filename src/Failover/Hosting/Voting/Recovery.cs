@@ -1,3 +1,4 @@
+using System.Net;
 using Failover.Consensus;
 using Failover.Elections;
 using Failover.Operations;
@@ -8,54 +9,82 @@ using Failover.Transport;
 namespace Failover.Hosting.Voting;
 
 /// <summary>
-/// Lets a member go on alone when a majority of the others is lost for good: with all that is in its data directory, whether others had it or
-/// not. An operator asks for it by a file named <c>recover</c> there.
+/// Recovers from permanent quorum loss by making this member the only voter, with everything in its data directory, committed or not.
 /// </summary>
-/// <param name="settings">The cluster as this member sees it.</param>
-/// <param name="probe">Asks who answers at another member's address.</param>
-/// <param name="timeProvider">The time for the audit trail.</param>
-internal sealed class Recovery(ClusterSettings settings, Func<string, CancellationToken, Task<ProbeResult>> probe, TimeProvider timeProvider)
+/// <param name="store">Holds the operator's request.</param>
+/// <param name="probe">Detects voters that are still alive.</param>
+/// <param name="timeProvider">The time for the audit trail and for the term floor.</param>
+internal sealed class Recovery(RecoveryStore store, PresenceProbe probe, TimeProvider timeProvider)
 {
-    /// <summary>The state with which the member goes on.</summary>
-    /// <param name="reason">What the operator has written into the file.</param>
-    /// <param name="consensus">Where the log is, and who voted.</param>
-    /// <param name="generation">By which list of members that is.</param>
-    /// <param name="cancellationToken">Ends it; nothing is changed then.</param>
-    /// <exception cref="DataDirectoryException">Another member is there, or the directory must not be used.</exception>
-    public async Task<TakenState> ReadAsync(
-        string reason, ConsensusSettings consensus, long generation, CancellationToken cancellationToken)
+    /// <summary>Returns the first state of the recovered history, and the addresses of the voters that it leaves behind.</summary>
+    /// <param name="request">The operator's request.</param>
+    /// <param name="consensus">Where the log is, and who its voters are.</param>
+    /// <param name="generation">The number of that voter set.</param>
+    /// <param name="cancellationToken">Cancels the recovery; nothing is changed then.</param>
+    /// <exception cref="DataDirectoryException">Another voter is alive, or the directory must not be used.</exception>
+    public async Task<(TakenState State, string[] FormerVoters)> PrepareAsync(
+        RecoveryRequest request, ConsensusSettings consensus, long generation, CancellationToken cancellationToken)
     {
-        await CheckOthersAsync(consensus, cancellationToken);
+        var self = consensus.Self;
         var (state, _, raftTerm) = await StoredState.ReadAsync(consensus, generation, timeProvider, cancellationToken);
-        var by = new OperatorNote(
-            "recovery",
-            PlainText.OneLine(reason) is { Length: > 0 and <= CommandLimits.Reason } text && PlainText.IsPlain(text) ? text : "no reason given",
-            $"recovery-{Guid.NewGuid():N}",
-            "file");
-        var next = new VoterList(
-            state.Generation + 1, [new Voter(settings.Self, ClusterPortOptions.Show(consensus.Members[settings.Self]))], by);
+        KeyValuePair<string, EndPoint>[] others = [.. consensus.Members.Concat(FindProposed(state, generation)).Where(voter => voter.Key != self)];
+        var alive = string.Join(", ", await probe.FindPresentAsync(others, cancellationToken));
+        if (alive.Length > 0 && !request.IsForced)
+        {
+            throw store.Reject(
+                $"A process accepts connections at the address of {alive}, so a recovery could leave two clusters with two leaders. If a " +
+                "majority of the voters can run, start them. Otherwise stop the others and run 'failover recover' again; add --force " +
+                "only if something other than a voter, such as a proxy, accepts these connections.");
+        }
+
+        var now = timeProvider.GetUtcNow();
+        var floor = ChooseFloor(request, state, now);
+        var by = new OperatorNote("recovery", FindReason(request), $"recovery-{Guid.NewGuid():N}", "file");
+        var next = new VoterList(state.Generation + 1, [new Voter(self, ClusterPortOptions.Show(consensus.Members[self]))], by);
         var recovered = VoterRules.Recover(
             state,
             next,
             [.. consensus.Members.Keys.Order(StringComparer.Ordinal)],
             raftTerm,
-            new LogEntry(settings.Self, timeProvider.GetUtcNow(), []) { Origin = Guid.NewGuid().ToString("N") });
-        return new TakenState(next, new LogPosition(recovered.Index, raftTerm), CoreCodec.Encode(recovered));
+            new LogEntry(self, now, []) { Origin = Guid.NewGuid().ToString("N") },
+            floor,
+            Describe(request, alive));
+        return (
+            new TakenState(next, new LogPosition(recovered.Index, raftTerm), CoreCodec.Encode(recovered)),
+            [.. others.Select(voter => ClusterPortOptions.Show(voter.Value))]);
     }
 
-    private async Task CheckOthersAsync(ConsensusSettings consensus, CancellationToken cancellationToken)
+    /// <summary>The log may end with a membership change that the others have committed. Its voters may be serving.</summary>
+    private static IEnumerable<KeyValuePair<string, EndPoint>> FindProposed(ClusterState state, long generation)
     {
-        foreach (var member in consensus.Members.Keys.Where(member => member != settings.Self))
+        foreach (var voter in state.Generation > generation ? state.Voters!.Voters : [])
         {
-            if ((await probe(member, cancellationToken)).Outcome == ProbeOutcome.Answered)
+            if (MemberAddress.TryParse(voter.Address, out var address, out _))
             {
-                throw new DataDirectoryException(
-                    settings.DataDirectory,
-                    new DirectoryFiles(settings.DataDirectory).Recover,
-                    $"The file 'recover' in {settings.DataDirectory} lets this member go on alone, but member '{member}' answers at its address. " +
-                    "Beside others there would be two clusters, with two leaders. If a majority can run, delete the file and start the members; " +
-                    "else stop the others first: they join afterwards.");
+                yield return KeyValuePair.Create(voter.Name, address.EndPoint);
             }
         }
+    }
+
+    private static string FindReason(RecoveryRequest request) =>
+        PlainText.OneLine(request.Reason) is { Length: > 0 and <= CommandLimits.Reason } text && PlainText.IsPlain(text) ? text : "no reason given";
+
+    private long ChooseFloor(RecoveryRequest request, ClusterState state, DateTimeOffset now)
+    {
+        var aboveSuccessor = store.FindAbandonment()?.Successor.Floor + TermFloor.Leap ?? 0;
+        var floor = TermFloor.Choose(state, now, Math.Max(request.MinimumTerm, aboveSuccessor));
+        return floor <= TermFloor.Max
+            ? floor
+            : throw store.Reject($"Terms would continue from {floor}, above the limit of {TermFloor.Max}. Check the system clock, which reads {now:u}.");
+    }
+
+    private string? Describe(RecoveryRequest request, string alive)
+    {
+        string?[] remarks =
+        [
+            store.FindAbandonment() is { } abandoned ? $"replaces the recovery with terms from {abandoned.Successor.Floor}" : null,
+            !request.IsForced ? null : alive.Length > 0 ? $"forced, although {alive} accepted connections" : "forced",
+        ];
+        return string.Join("; ", remarks.OfType<string>()) is { Length: > 0 } text ? text : null;
     }
 }

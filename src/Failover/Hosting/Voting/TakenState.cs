@@ -7,4 +7,8 @@ namespace Failover.Hosting.Voting;
 /// <param name="Voters">The list, which is in the state, too.</param>
 /// <param name="Position">The last entry in the state.</param>
 /// <param name="State">The state, as a snapshot has it.</param>
-internal sealed record TakenState(VoterList Voters, LogPosition Position, ReadOnlyMemory<byte> State);
+internal sealed record TakenState(VoterList Voters, LogPosition Position, ReadOnlyMemory<byte> State)
+{
+    /// <summary>Whether the state replaces a history that this member bootstrapped by mistake.</summary>
+    public bool IsOtherHistory { get; init; }
+}

@@ -37,4 +37,10 @@ internal enum AnswerCode : byte
 
     /// <summary>The sender must encrypt.</summary>
     EncryptionRequired = 11,
+
+    /// <summary>The sender belongs to another history of the cluster, or to an unrelated cluster with the same id.</summary>
+    OtherHistory = 12,
+
+    /// <summary>A recovery has replaced this member's history, so it serves no one.</summary>
+    HistoryAbandoned = 13,
 }

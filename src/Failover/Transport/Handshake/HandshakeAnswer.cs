@@ -1,3 +1,5 @@
+using Failover.Elections;
+
 namespace Failover.Transport;
 
 /// <summary>What a port answers to a request.</summary>
@@ -22,6 +24,9 @@ internal sealed record HandshakeAnswer(
     /// <summary>The number of the list of members by which the answering process goes; see <see cref="Membership"/>.</summary>
     public long Generation { get; init; } = Membership.First;
 
+    /// <summary>See <see cref="HistoryGuard.Stated"/>; null from releases before 1.0.</summary>
+    public ClusterHistory? History { get; init; }
+
     public byte[] Encode()
     {
         using var body = new MemoryStream();
@@ -40,6 +45,7 @@ internal sealed record HandshakeAnswer(
             WireBody.WriteConfiguration(body, Configuration);
             WireBody.WriteFounding(body, Marks.Founding);
             WireBody.WriteInt64(body, Generation);
+            WireBody.WriteHistory(body, History);
         }
 
         return WireHeader.Frame(WireHeader.AnswerMagic, Versions, body.ToArray());
@@ -60,6 +66,7 @@ internal sealed record HandshakeAnswer(
         return new HandshakeAnswer(versions, code, identity, term, marks, route.Length == 0 ? null : route, configuration)
         {
             Generation = body.ReadGeneration(),
+            History = body.ReadHistory(),
         };
     }
 }

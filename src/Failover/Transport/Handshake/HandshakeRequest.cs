@@ -1,4 +1,5 @@
 using System.Net;
+using Failover.Elections;
 
 namespace Failover.Transport;
 
@@ -32,6 +33,9 @@ internal sealed record HandshakeRequest(
     /// <summary>The number of the list of members by which the sender goes; see <see cref="Membership"/>.</summary>
     public long Generation { get; init; } = Membership.First;
 
+    /// <summary>See <see cref="HistoryGuard.Stated"/>; null from releases before 1.0.</summary>
+    public ClusterHistory? History { get; init; }
+
     public byte[] Encode()
     {
         using var body = new MemoryStream();
@@ -48,6 +52,7 @@ internal sealed record HandshakeRequest(
             WireBody.WriteFounding(body, Marks.Founding);
             WireBody.WriteInt64(body, JoinedPort ?? NoPort);
             WireBody.WriteInt64(body, Generation);
+            WireBody.WriteHistory(body, History);
         }
 
         return WireHeader.Frame(WireHeader.RequestMagic, Versions, body.ToArray());
@@ -79,6 +84,7 @@ internal sealed record HandshakeRequest(
             {
                 JoinedPort = port == NoPort ? null : (int)port,
                 Generation = generation,
+                History = body.ReadHistory(),
             };
     }
 }

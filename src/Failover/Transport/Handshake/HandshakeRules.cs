@@ -55,6 +55,11 @@ internal static class HandshakeRules
     /// <summary>A member that votes and finds its data directory empty asks for the state, as one that joins does.</summary>
     private static bool HasLostItsData(HandshakeRequest request) => request is { Kind: StreamKind.State, Generation: not Membership.None };
 
+    /// <summary>
+    /// Generations compare only within one history. A member that states its history detects a stale state itself, so it may read any.
+    /// </summary>
+    private static bool ChecksState(HandshakeRequest request) => request is { Kind: StreamKind.State, History: not null };
+
     private static bool IsMeant(HandshakeRequest request, ClusterPortOptions options) =>
         request.Target == options.Self || request.Target == HandshakeRequest.AnyMember;
 
@@ -62,7 +67,7 @@ internal static class HandshakeRules
 
     /// <summary>A member without a vote may have a session, follow the state, and look who is there: nothing else, whatever it says.</summary>
     private static AnswerCode JudgeJoined(HandshakeRequest request, ClusterPortOptions options) =>
-        request.Generation > options.FindMembership().Generation ? AnswerCode.NotServing
+        request.Generation > options.FindMembership().Generation && !ChecksState(request) ? AnswerCode.NotServing
         : options.Members.ContainsKey(request.Sender.Member) && !HasLostItsData(request) ? AnswerCode.DuplicateMember
         : !IsMeant(request, options) ? AnswerCode.WrongTarget
         : request.Kind is StreamKind.Session or StreamKind.State or StreamKind.Probe ? AnswerCode.Accepted
@@ -118,6 +123,9 @@ internal static class HandshakeRules
         AnswerCode.Malformed => "it could not make sense of the request",
         AnswerCode.WrongCertificate => $"it does not accept this member's certificate; its log says why",
         AnswerCode.EncryptionRequired => "it requires encryption, and this member has no certificate (Failover:Tls)",
+        AnswerCode.OtherHistory => "it belongs to another history than this member: another installation with the same ClusterId, or a " +
+            "cluster that was recovered or bootstrapped again",
+        AnswerCode.HistoryAbandoned => "it has stopped serving, because a recovery has replaced its history",
         AnswerCode.Accepted => $"member '{answer.Identity.Member}' answered, not '{target}'",
         _ => $"it gave reason {(byte)answer.Code}, which this version does not know",
     };

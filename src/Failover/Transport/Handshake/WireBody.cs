@@ -1,6 +1,7 @@
 using System.Buffers.Binary;
 using System.Text;
 using System.Text.Unicode;
+using Failover.Elections;
 
 namespace Failover.Transport;
 
@@ -84,6 +85,17 @@ internal ref struct WireBody(ReadOnlySpan<byte> bytes)
         WriteInt64(stream, founding.Index);
     }
 
+    /// <summary>Writes a history, or nothing. It is the last field, which releases before 1.0 skip.</summary>
+    public static void WriteHistory(Stream stream, ClusterHistory? history)
+    {
+        if (history is var (root, floor, id))
+        {
+            WriteInt64(stream, root);
+            WriteInt64(stream, floor);
+            WriteInt64(stream, id);
+        }
+    }
+
     /// <exception cref="HandshakeException">The body is too short. So too for the other fields.</exception>
     public byte ReadByte() => Take(1)[0];
 
@@ -98,6 +110,20 @@ internal ref struct WireBody(ReadOnlySpan<byte> bytes)
 
     /// <summary>The number of a list of members; that of the settings from a version that ended its message before.</summary>
     public long ReadGeneration() => IsAtEnd ? Membership.First : ReadInt64();
+
+    /// <summary>Reads the sender's history; null if it has none yet, or if its release does not state one.</summary>
+    public ClusterHistory? ReadHistory()
+    {
+        if (IsAtEnd)
+        {
+            return null;
+        }
+
+        var history = new ClusterHistory(ReadInt64(), ReadInt64(), ReadInt64());
+        return history.Floor is >= 0 and <= TermFloor.Max
+            ? history
+            : throw new HandshakeException($"the term floor {history.Floor} is out of range", AnswerCode.Malformed);
+    }
 
     public long ReadInt64() => BinaryPrimitives.ReadInt64LittleEndian(Take(sizeof(long)));
 
