@@ -8,7 +8,7 @@ namespace Failover.Audit;
 /// Records come in order, one call at a time, outside all locks; a slow sink delays nobody. After a restart the member starts with the
 /// first record that it still has after <see cref="ReadLastNumberAsync"/>; a gap in the numbers means that the member was away for
 /// longer than the cluster keeps records, or that the sink fell 120,000 records behind. A call that throws is repeated until it
-/// succeeds.
+/// succeeds. Numbers can repeat only after the cluster was recovered or bootstrapped again while this member was running.
 /// </remarks>
 public interface IAuditSink
 {

@@ -29,6 +29,14 @@ internal sealed class AuditBacklog
         }
     }
 
+    public void Clear()
+    {
+        lock (_gate)
+        {
+            _records.Clear();
+        }
+    }
+
     /// <summary>Forgets what the sink has, and returns the oldest of the others, with no gap among them.</summary>
     /// <param name="number">The last record that the sink has.</param>
     /// <param name="most">How many it takes at once.</param>

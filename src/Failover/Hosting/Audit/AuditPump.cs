@@ -1,5 +1,6 @@
 using Failover.Audit;
 using Failover.Diagnostics;
+using Failover.Elections;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
@@ -32,16 +33,30 @@ internal sealed class AuditPump(
     protected override Task ExecuteAsync(CancellationToken stoppingToken) =>
         Task.WhenAll(_sinks.Select(each => FeedAsync(each.Sink, each.Backlog, stoppingToken)));
 
+    /// <summary>How many records a history has taken over from the one that it was recovered from.</summary>
+    private static long CountInherited(ClusterState state) =>
+        state.Audit.Records.LastOrDefault(record => record.Verb == VoterRules.RecoveredVerb)?.Number - 1 ?? 0;
+
     private async Task FeedAsync(IAuditSink sink, AuditBacklog backlog, CancellationToken stoppingToken)
     {
         long? last = null;
+        string? origin = null;
         while (true)
         {
             var changed = feed.NextChange;
             try
             {
                 last ??= await sink.ReadLastNumberAsync(stoppingToken);
-                var records = backlog.After(last.Value, MostAtOnce, feed.State.Audit);
+                var state = feed.State;
+                if (origin is not null && origin != state.Origin)
+                {
+                    // Another history uses record numbers again, and the sink would miss its first records.
+                    backlog.Clear();
+                    last = Math.Min(last.Value, CountInherited(state));
+                }
+
+                origin = state.Origin;
+                var records = backlog.After(last.Value, MostAtOnce, state.Audit);
                 if (records.Count > 0)
                 {
                     if (last > 0 && records[0].Number > last + 1)

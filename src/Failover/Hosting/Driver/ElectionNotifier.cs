@@ -45,7 +45,11 @@ internal sealed class ElectionNotifier(MemberSettings member, MemberSession sess
     /// <param name="events">What changed; null where a snapshot replaced the state.</param>
     public void TellChanges(ClusterState before, IReadOnlyList<ClusterEvent>? events)
     {
-        if (_knowsPresent)
+        if (before.Origin is not null && before.Origin != feed.State.Origin)
+        {
+            SwitchHistory(before);
+        }
+        else if (_knowsPresent)
         {
             Tell(events is null ? ChangesSince(before) : ChangesOf(events));
         }
@@ -80,6 +84,23 @@ internal sealed class ElectionNotifier(MemberSettings member, MemberSession sess
         PresentDueAt = null;
         var state = feed.State;
         Tell(state.Elections.Values.Where(election => election.Term > 0).Select(election => ElectionSnapshots.Of(state, election, session.Id)));
+    }
+
+    /// <summary>Terms and leaders of different histories cannot be compared, so every election starts over from the new state.</summary>
+    private void SwitchHistory(ClusterState before)
+    {
+        foreach (var observer in _observers.Values)
+        {
+            observer.OnHistoryEnded();
+        }
+
+        if (_knowsPresent)
+        {
+            Tell(before.Elections.Values
+                .Where(election => election.Term > 0 && feed.State.Elections.GetValueOrDefault(election.Name) is not { Term: > 0 })
+                .Select(election => new ElectionSnapshot { Election = election.Name, Term = 0, Cause = VacancyCause.FirstElection }));
+            TellPresent();
+        }
     }
 
     private void Tell(IEnumerable<ElectionSnapshot> changes)

@@ -23,4 +23,7 @@ internal interface IElectionObserver
 
     /// <summary>The leadership is over now, whatever its services still do.</summary>
     void OnLeadershipEnded(long term, string reason);
+
+    /// <summary>This process has moved to another history of the cluster, whose terms may be lower than those seen so far.</summary>
+    void OnHistoryEnded();
 }

@@ -241,6 +241,17 @@ internal sealed class LeaderElection : ILeaderElection, IElectionObserver
         }
     }
 
+    /// <inheritdoc />
+    public void OnHistoryEnded()
+    {
+        lock (_gate)
+        {
+            End(_leadership, "the cluster was recovered or bootstrapped again");
+            Volatile.Write(ref _leadership, null);
+            _releasedTerm = 0;
+        }
+    }
+
     /// <summary>Adds a handler, which gets every event from now on.</summary>
     public void AddHandler(HandlerPump handler)
     {
@@ -311,14 +322,23 @@ internal sealed class LeaderElection : ILeaderElection, IElectionObserver
 
         _logger.Released(Name, term);
         Failpoints.Reach(Failpoint.Releasing);
-        _driver.ReportReleased(Name, term);
+        ReportReleased(term, leadership);
     }
 
     /// <summary>A member may have to be silent until nothing of its last session runs any longer.</summary>
     private async Task ReportStoppedAsync(long term, HeldLeadership? leadership)
     {
         await (leadership?.ServicesEnded ?? Task.CompletedTask).ConfigureAwait(ConfigureAwaitOptions.ForceYielding);
-        _driver.ReportReleased(Name, term);
+        ReportReleased(term, leadership);
+    }
+
+    /// <summary>A service of the previous history may end late, while this process holds the same term in the current one.</summary>
+    private void ReportReleased(long term, HeldLeadership? leadership)
+    {
+        if (Held is not { } held || held.Term != term || held == leadership)
+        {
+            _driver.ReportReleased(Name, term);
+        }
     }
 
     private void EndFromOutside(HeldLeadership leadership, string reason)
