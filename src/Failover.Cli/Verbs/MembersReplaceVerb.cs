@@ -17,9 +17,6 @@ internal sealed class MembersReplaceVerb : VoterActVerb
         Options.Add(_address);
     }
 
-    protected override Task TellOutcomeAsync(Call call, Plan plan, CancellationToken cancellationToken) =>
-        ShowAddressAsync(call, call.Get(_next), cancellationToken);
-
     protected override Plan MakePlan(Call call, string member, ClusterStatus? status)
     {
         var next = KnownNames.FindMember(call.Get(_next), status?.Members.Select(known => known.Name) ?? []);
@@ -28,5 +25,18 @@ internal sealed class MembersReplaceVerb : VoterActVerb
             "replace",
             member == next ? $"Let {member} come back with an empty data directory?" : $"Give the vote of {member} to {next}?",
             new ActBody { Next = next, Address = call.Get(_address) });
+    }
+
+    protected override Task TellOutcomeAsync(Call call, Plan plan, CancellationToken cancellationToken)
+    {
+        var member = call.Get(Member);
+        if (string.Equals(member, call.Get(_next), StringComparison.OrdinalIgnoreCase))
+        {
+            call.Printer.Remark(Piece.Warning(
+                $"If Failover:Members of {member} lists only {member}, replace it with Failover:Join and Failover:ListenAddress before you " +
+                "start it. Otherwise it bootstraps a second cluster, and leads until the others reach it."));
+        }
+
+        return ShowAddressAsync(call, call.Get(_next), cancellationToken);
     }
 }
