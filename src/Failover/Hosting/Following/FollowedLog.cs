@@ -70,11 +70,11 @@ internal sealed class FollowedLog(
         // Those that vote notice it themselves.
     }
 
+    /// <summary>Idempotent: after a failed switch to the next log, this one is disposed again when the member stops.</summary>
     public async ValueTask DisposeAsync()
     {
         await _stopping.CancelAsync();
         await _following;
-        _stopping.Dispose();
     }
 
     private async Task FollowAllAsync()
