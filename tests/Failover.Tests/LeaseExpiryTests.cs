@@ -59,7 +59,7 @@ public sealed class LeaseExpiryTests : IAsyncLifetime
             Isolate(name);
         }
 
-        await _cluster.WaitUntilAsync(() => !_cluster.Running.Any(member => member.Election(Election).IsLeader), () => "somebody leads");
+        await _cluster.WaitUntilAsync(() => !_cluster.Running.Any(member => member.Election(Election).IsLeader), () => "a member still leads");
 
         // IsHeld reads the clock. The token follows it: a thread has to wake up and cancel it, within the safety margin.
         await _cluster.WaitUntilAsync(() => leadership.Token.IsCancellationRequested, () => "the token is not cancelled");
