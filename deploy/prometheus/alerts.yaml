@@ -1,27 +1,26 @@
-# Alerting rules for Prometheus: rule_files: [alerts.yaml]. What to do for each is in docs/operations/monitoring.md.
-# Applications may have elections of one name: they are told apart by the labels cluster, namespace and job of their targets.
+# Alerting rules for Prometheus: rule_files: [alerts.yaml]. docs/operations/monitoring.md explains how to respond to each alert.
+# A cluster is identified by its ClusterId (failover_cluster) and by the target labels cluster and namespace, if present.
+# The job label is ignored, because voters and workers may be separate jobs. Give every cluster a distinct ClusterId.
 groups:
   - name: failover
     rules:
-      # Also where no member is left that could say so: whatever led within the last day should be led now.
+      # Also fires when no member is left to scrape: an election that existed within the last day should have a leader.
+      # The last two clauses cover rolling upgrades from releases whose metrics lack failover_cluster: such a member may
+      # be the leader, and its series must not look like a vanished cluster afterwards.
       - alert: NobodyLeads
         expr: |
-          max by (failover_election) (
-            count by (cluster, namespace, job, failover_election) (last_over_time(failover_leadership_held[1d]))
-            unless
-            sum by (cluster, namespace, job, failover_election) (failover_leadership_held) > 0
-          )
+          count by (cluster, namespace, failover_cluster, failover_election) (last_over_time(failover_leadership_held[1d]))
+          unless on (cluster, namespace, failover_cluster, failover_election)
+            failover_leadership_held > 0
+          unless on (cluster, namespace, failover_election)
+            failover_leadership_held{failover_cluster=""} > 0
+          unless on (cluster, namespace, failover_cluster, failover_election)
+            count by (cluster, namespace, failover_election) (last_over_time(failover_leadership_held{failover_cluster!=""}[1d]))
         for: 15s
         labels: { severity: page }
         annotations: { summary: "Nobody leads {{ $labels.failover_election }}." }
-      # A request may wait for days, and its counter rises only once.
       - alert: PromotionWaits
-        expr: |
-          max by (failover_election) (
-            sum by (cluster, namespace, job, failover_election) (increase(failover_requests_total[7d])) > 0
-            unless
-            sum by (cluster, namespace, job, failover_election) (failover_leadership_held) > 0
-          )
+        expr: max by (cluster, namespace, failover_cluster, failover_election) (failover_requests_open) > 0
         for: 15s
         labels: { severity: page }
         annotations: { summary: "A promotion in {{ $labels.failover_election }} waits for approval." }
@@ -31,7 +30,10 @@ groups:
         labels: { severity: page }
         annotations: { summary: "{{ $labels.instance }} has reached no majority for 30 s." }
       - alert: LeadersChange
-        expr: max by (cluster, namespace, job) (sum by (cluster, namespace, job, instance) (increase(failover_promotions_total[10m]))) > 5
+        expr: |
+          max by (cluster, namespace, failover_cluster) (
+            sum by (cluster, namespace, failover_cluster, job, instance) (increase(failover_promotions_total[10m]))
+          ) > 5
         labels: { severity: ticket }
         annotations: { summary: "{{ $value | humanize }} promotions in 10 minutes." }
       - alert: ServiceIsStuck

@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Diagnostics.Metrics;
 using System.Text.Json;
 using Failover.Hosting;
@@ -16,7 +17,9 @@ internal sealed class FailoverMetrics : IDisposable
     /// <summary>From a crash that is noticed at once to an approval that takes a minute. Without them the first would end at 5 s.</summary>
     private static readonly double[] VacancyBuckets = [0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5, 10, 30, 60];
 
+    private readonly KeyValuePair<string, object?> _cluster;
     private readonly CurrentLease _lease;
+    private readonly ClusterFeed? _feed;
     private readonly Meter _meter;
     private readonly Counter<long> _renewals;
     private readonly Counter<long> _promotions;
@@ -30,6 +33,9 @@ internal sealed class FailoverMetrics : IDisposable
     private readonly Counter<long> _requests;
     private readonly Counter<long> _refusedRaftTerms;
     private readonly Counter<long> _alerts;
+
+    /// <summary>Never shrinks: an exporter may repeat the last value of a series that is no longer observed.</summary>
+    private readonly ConcurrentDictionary<string, bool> _electionsWithRequestGauge = new(StringComparer.Ordinal);
     private Func<long>? _logSize;
     private CertificateStore? _certificates;
     private bool _isStarted;
@@ -37,9 +43,13 @@ internal sealed class FailoverMetrics : IDisposable
     /// <summary>Creates the instruments.</summary>
     /// <param name="lease">The lease that <c>failover.lease.remaining</c> shows.</param>
     /// <param name="meterFactory">The host's factory, or null for a meter of our own.</param>
-    public FailoverMetrics(CurrentLease lease, IMeterFactory? meterFactory = null)
+    /// <param name="clusterId">The tag <c>failover.cluster</c> of every measurement.</param>
+    /// <param name="feed">The state that <c>failover.requests.open</c> shows.</param>
+    public FailoverMetrics(CurrentLease lease, IMeterFactory? meterFactory = null, string clusterId = "", ClusterFeed? feed = null)
     {
+        _cluster = new KeyValuePair<string, object?>("failover.cluster", clusterId);
         _lease = lease;
+        _feed = feed;
         _meter = meterFactory?.Create(MeterName) ?? new Meter(MeterName);
         _renewals = _meter.CreateCounter<long>("failover.renewals", "{renewal}", "Renewals of this member's session, by result.");
         _promotions = _meter.CreateCounter<long>("failover.promotions", "{promotion}", "Promotions applied here, by cause.");
@@ -56,6 +66,8 @@ internal sealed class FailoverMetrics : IDisposable
         _handlerErrors = _meter.CreateCounter<long>("failover.handler.errors", "{error}", "Leadership handlers that threw.");
         _stuckServices = _meter.CreateUpDownCounter<int>("failover.service.stuck", "{service}", "Leader services that do not stop.");
         _requests = _meter.CreateCounter<long>("failover.requests", "{request}", "Promotion requests that were opened or escalated.");
+        _meter.CreateObservableGauge(
+            "failover.requests.open", ObserveOpenRequests, "{request}", "Promotion requests that are waiting for an operator.");
         _refusedRaftTerms = _meter.CreateCounter<long>(
             "failover.raft_terms.refused", "{message}", "Messages refused for their Raft term, by member.");
         _alerts = _meter.CreateCounter<long>("failover.alerts", "{alert}", "Alerts that a receiver took, or tries that failed.");
@@ -88,47 +100,49 @@ internal sealed class FailoverMetrics : IDisposable
         Volatile.Write(ref _isStarted, true);
         foreach (var election in elections)
         {
-            _leadershipsHeld.Add(0, Election(election));
-            _requests.Add(0, Election(election), Change("opened"));
+            _leadershipsHeld.Add(0, _cluster, Election(election));
+            _requests.Add(0, _cluster, Election(election), Change("opened"));
+            _electionsWithRequestGauge.TryAdd(election, true);
         }
     }
 
     public void Renewed(bool confirmed) =>
-        _renewals.Add(1, new KeyValuePair<string, object?>("failover.renewal.result", confirmed ? "confirmed" : "failed"));
+        _renewals.Add(1, _cluster, new KeyValuePair<string, object?>("failover.renewal.result", confirmed ? "confirmed" : "failed"));
 
     public void Promoted(VacancyCause cause, TimeSpan vacancy)
     {
         var tag = Cause(cause);
-        _promotions.Add(1, tag);
-        _vacancyDuration.Record(vacancy.TotalSeconds, tag);
+        _promotions.Add(1, _cluster, tag);
+        _vacancyDuration.Record(vacancy.TotalSeconds, _cluster, tag);
     }
 
     public void RequestChanged(string election, string what) =>
-        _requests.Add(1, Election(election), Change(what["request-".Length..]));
+        _requests.Add(1, _cluster, Election(election), Change(what["request-".Length..]));
 
-    public void SessionsCounted(int open) => _sessions.Record(open);
+    public void SessionsCounted(int open) => _sessions.Record(open, _cluster);
 
-    public void CoordinatorChanged() => _coordinatorChanges.Add(1);
+    public void CoordinatorChanged() => _coordinatorChanges.Add(1, _cluster);
 
-    public void LeadershipBegan(string election) => _leadershipsHeld.Add(1, Election(election));
+    public void LeadershipBegan(string election) => _leadershipsHeld.Add(1, _cluster, Election(election));
 
-    public void LeadershipEnded(string election) => _leadershipsHeld.Add(-1, Election(election));
+    public void LeadershipEnded(string election) => _leadershipsHeld.Add(-1, _cluster, Election(election));
 
-    public void RaftTermRefused(string member) => _refusedRaftTerms.Add(1, new KeyValuePair<string, object?>("failover.member", member));
+    public void RaftTermRefused(string member) =>
+        _refusedRaftTerms.Add(1, _cluster, new KeyValuePair<string, object?>("failover.member", member));
 
     /// <summary>Alerts will be sent there. What has not failed yet is shown as 0.</summary>
-    public void AlertsGoTo(string receiver) => _alerts.Add(0, Receiver(receiver), AlertResult(isTaken: false));
+    public void AlertsGoTo(string receiver) => _alerts.Add(0, _cluster, Receiver(receiver), AlertResult(isTaken: false));
 
-    public void AlertSent(string receiver, bool isTaken) => _alerts.Add(1, Receiver(receiver), AlertResult(isTaken));
+    public void AlertSent(string receiver, bool isTaken) => _alerts.Add(1, _cluster, Receiver(receiver), AlertResult(isTaken));
 
-    public void SnapshotSized(long bytes) => _snapshotSize.Record(bytes);
+    public void SnapshotSized(long bytes) => _snapshotSize.Record(bytes, _cluster);
 
     public void HandlerFailed(string election, string handler) =>
-        _handlerErrors.Add(1, Election(election), new KeyValuePair<string, object?>("failover.handler", handler));
+        _handlerErrors.Add(1, _cluster, Election(election), new KeyValuePair<string, object?>("failover.handler", handler));
 
-    public void ServiceStuck(string election) => _stuckServices.Add(1, Election(election));
+    public void ServiceStuck(string election) => _stuckServices.Add(1, _cluster, Election(election));
 
-    public void StuckServiceEnded(string election) => _stuckServices.Add(-1, Election(election));
+    public void StuckServiceEnded(string election) => _stuckServices.Add(-1, _cluster, Election(election));
 
     /// <inheritdoc />
     public void Dispose() => _meter.Dispose();
@@ -147,17 +161,33 @@ internal sealed class FailoverMetrics : IDisposable
 
     private static KeyValuePair<string, object?> Cause(VacancyCause cause) => new(CauseTag, NameOf(cause));
 
+    /// <summary>A member without a valid lease reports 0: the request that it last saw may have been decided since.</summary>
+    private IEnumerable<Measurement<int>> ObserveOpenRequests()
+    {
+        HashSet<string> open = _feed is not null && _lease.Value?.Remaining > TimeSpan.Zero
+            ? [.. _feed.State.Elections.Values.Where(election => election.Request is not null).Select(election => election.Name)]
+            : [];
+        foreach (var election in open)
+        {
+            _electionsWithRequestGauge.TryAdd(election, true);
+        }
+
+        return _electionsWithRequestGauge.Keys.Select(name => new Measurement<int>(open.Contains(name) ? 1 : 0, _cluster, Election(name)));
+    }
+
     private IEnumerable<Measurement<long>> ObserveLogSize() =>
-        LogSize is { } measure ? [new Measurement<long>(measure())] : [];
+        LogSize is { } measure ? [new Measurement<long>(measure(), _cluster)] : [];
 
     private IEnumerable<Measurement<double>> ObserveLease() =>
-        _lease.Value is { } lease ? [new Measurement<double>(lease.Remaining.TotalSeconds)]
-        : Volatile.Read(ref _isStarted) ? [new Measurement<double>(0)]
+        _lease.Value is { } lease ? [new Measurement<double>(lease.Remaining.TotalSeconds, _cluster)]
+        : Volatile.Read(ref _isStarted) ? [new Measurement<double>(0, _cluster)]
         : [];
 
     private IEnumerable<Measurement<double>> ObserveCertificate() =>
-        Certificates is { } certificates ? [new Measurement<double>(certificates.Remaining.TotalSeconds)] : [];
+        Certificates is { } certificates ? [new Measurement<double>(certificates.Remaining.TotalSeconds, _cluster)] : [];
 
     private IEnumerable<Measurement<double>> ObserveLifetime() =>
-        Certificates is { } certificates ? [new Measurement<double>((certificates.Expires - certificates.Begins).TotalSeconds)] : [];
+        Certificates is { } certificates
+            ? [new Measurement<double>((certificates.Expires - certificates.Begins).TotalSeconds, _cluster)]
+            : [];
 }

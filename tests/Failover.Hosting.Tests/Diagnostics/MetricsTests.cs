@@ -1,6 +1,8 @@
 using System.Diagnostics.Metrics;
 using Failover.Diagnostics;
+using Failover.Elections;
 using Failover.Hosting.Driver;
+using Failover.Operations;
 using Failover.Sessions;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Time.Testing;
@@ -12,6 +14,7 @@ public sealed class MetricsTests : IDisposable
 {
     private readonly ServiceProvider _provider = new ServiceCollection().AddMetrics().BuildServiceProvider();
     private readonly CurrentLease _lease = new();
+    private readonly ClusterFeed _feed = new();
     private readonly FailoverMetrics _metrics;
     private readonly List<string> _measurements = [];
     private readonly MeterListener _listener = new();
@@ -19,7 +22,7 @@ public sealed class MetricsTests : IDisposable
     public MetricsTests()
     {
         var factory = _provider.GetRequiredService<IMeterFactory>();
-        _metrics = new FailoverMetrics(_lease, factory);
+        _metrics = new FailoverMetrics(_lease, factory, "shop", _feed);
         _listener.InstrumentPublished = (instrument, listener) =>
         {
             if (instrument.Meter.Name == FailoverMetrics.MeterName && instrument.Meter.Scope == factory)
@@ -108,6 +111,43 @@ public sealed class MetricsTests : IDisposable
         Assert.Equal(["failover.log.size By 4096 ", "failover.log.size By 8192 "], _measurements);
     }
 
+    [Fact]
+    public void A_request_is_counted_as_open_while_it_waits_and_this_member_has_a_valid_lease()
+    {
+        var (time, session) = (new ManualTime(), new SessionId("n1", 1));
+        var lease = new SessionLease(time, time.GetTimestampIn(TimeSpan.FromSeconds(2)), TimeSpan.FromSeconds(0.5));
+        var evidence = new Evidence
+        {
+            Cause = VacancyCause.FirstElection,
+            LeaseHasRunOut = true,
+            Candidates = [],
+            Connected = 1,
+            Quorum = 1,
+            Members = 1,
+        };
+        Apply(new Command.OpenSession(new SessionState { Id = session, Process = Guid.Empty }));
+        Apply(new Command.Enrol(session, [new Enrolment("orders", 0, new PromotionPolicy { Name = PromotionPolicy.OperatorApprovedName })]));
+        Apply(new Command.OpenRequest("orders", 0, _feed.State.Elections["orders"].PolicyRevision, session, "asked", evidence));
+
+        _lease.Value = lease;
+        Assert.Equal("failover.requests.open {request} 1 failover.election=orders", Observe());
+        _lease.Value = null;
+        Assert.Equal("failover.requests.open {request} 0 failover.election=orders", Observe());
+        _lease.Value = lease;
+        Apply(new Command.CloseRequest("orders", 1, "no longer needed"));
+        Assert.Equal("failover.requests.open {request} 0 failover.election=orders", Observe());
+
+        void Apply(Command command) =>
+            _feed.State = StateMachine.Apply(_feed.State, _feed.State.Index + 1, 1, new LogEntry("n1", default, [command])).State;
+
+        string Observe()
+        {
+            _measurements.Clear();
+            _listener.RecordObservableInstruments();
+            return Assert.Single(_measurements, line => line.StartsWith("failover.requests.open", StringComparison.Ordinal));
+        }
+    }
+
     public void Dispose()
     {
         _listener.Dispose();
@@ -118,7 +158,8 @@ public sealed class MetricsTests : IDisposable
     private void Note<T>(Instrument instrument, T value, ReadOnlySpan<KeyValuePair<string, object?>> tags)
         where T : struct, IFormattable
     {
-        var list = string.Join(",", tags.ToArray().Select(tag => $"{tag.Key}={tag.Value}"));
+        Assert.Equal(new KeyValuePair<string, object?>("failover.cluster", "shop"), tags[0]);
+        var list = string.Join(",", tags[1..].ToArray().Select(tag => $"{tag.Key}={tag.Value}"));
         _measurements.Add(FormattableString.Invariant($"{instrument.Name} {instrument.Unit} {value} {list}"));
     }
 }

@@ -57,6 +57,8 @@ public sealed partial class PrometheusTests
         Assert.Equal(rare, missing.Order());
         Assert.Matches("(?m)^failover_vacancy_duration_seconds_bucket\\{.*le=\"0.005\"", text);
         Assert.Matches("(?m)^failover_requests_total\\{.*failover_election=\"dispatcher\".*\\} 0( |$)", text);
+        Assert.Matches("(?m)^failover_requests_open\\{.*failover_election=\"dispatcher\".*\\} 0( |$)", text);
+        Assert.DoesNotMatch("(?m)^failover_(?!.*failover_cluster=\"failover\")", text);
     }
 
     /// <summary>The cases are in <c>deploy/prometheus/test.yaml</c>.</summary>
@@ -87,6 +89,6 @@ public sealed partial class PrometheusTests
         }
     }
 
-    [GeneratedRegex(@"\bfailover_(?!election|receiver|alert_result)\w+")]
+    [GeneratedRegex(@"\bfailover_(?!cluster|election|receiver|alert_result)\w+")]
     private static partial Regex Metric();
 }

@@ -83,7 +83,10 @@ internal static class FailoverServices
         services.AddSingleton<CurrentLease>();
         services.AddSingleton<MemberDriverProxy>();
         services.AddSingleton(provider => new FailoverMetrics(
-            provider.GetRequiredService<CurrentLease>(), provider.GetService<IMeterFactory>()));
+            provider.GetRequiredService<CurrentLease>(),
+            provider.GetService<IMeterFactory>(),
+            provider.GetRequiredService<ClusterSettings>().ClusterId,
+            provider.GetRequiredService<ClusterFeed>()));
         services.AddSingleton(provider => new LeaseWatchdog(
             LeaseClock(provider), provider.GetRequiredService<ILogger<LeaseWatchdog>>()));
         services.AddSingleton(provider => new PromotionPolicyInvoker(
