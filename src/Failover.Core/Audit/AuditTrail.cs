@@ -19,6 +19,12 @@ internal sealed class AuditTrail(IReadOnlyList<AuditRecord> older, string head, 
     /// <summary>The kept records, oldest first.</summary>
     public IReadOnlyList<AuditRecord> Records => field ??= older.Concat(Newer.Reverse()).TakeLast(Length).ToArray();
 
+    /// <summary>The latest records that operators caused, including those that are no longer among <see cref="Records"/>.</summary>
+    public OperatorDecisions Decisions { get; private init; } = OperatorDecisions.Empty;
+
+    /// <summary>The decisions that are older than all <see cref="Records"/>, oldest first.</summary>
+    public IEnumerable<AuditRecord> EarlierDecisions => Decisions.Records.TakeWhile(record => record.Number <= count - Records.Count);
+
     /// <summary>The hash of the newest record.</summary>
     public string Head => head;
 
@@ -31,6 +37,13 @@ internal sealed class AuditTrail(IReadOnlyList<AuditRecord> older, string head, 
     /// <summary>What follows the older records, newest first.</summary>
     private ImmutableStack<AuditRecord> Newer { get; init; } = [];
 
+    /// <summary>Rebuilds a trail from a snapshot.</summary>
+    public static AuditTrail Restore(
+        IEnumerable<AuditRecord> earlierDecisions, IReadOnlyList<AuditRecord> records, string head, long count) => new(records, head, count)
+        {
+            Decisions = earlierDecisions.Concat(records).Aggregate(OperatorDecisions.Empty, (decisions, record) => decisions.With(record)),
+        };
+
     /// <summary>The kept records after that number, oldest first.</summary>
     public IReadOnlyList<AuditRecord> After(long number, int most)
     {
@@ -42,8 +55,9 @@ internal sealed class AuditTrail(IReadOnlyList<AuditRecord> older, string head, 
     public AuditTrail Append(AuditRecord record)
     {
         var hashed = record with { Hash = AuditHash.Of(Head, record) };
+        var decisions = Decisions.With(hashed);
         return count % Length == 0
-            ? new AuditTrail(Records, hashed.Hash, record.Number) { Newer = [hashed] }
-            : new AuditTrail(older, hashed.Hash, record.Number) { Newer = Newer.Push(hashed) };
+            ? new AuditTrail(Records, hashed.Hash, record.Number) { Newer = [hashed], Decisions = decisions }
+            : new AuditTrail(older, hashed.Hash, record.Number) { Newer = Newer.Push(hashed), Decisions = decisions };
     }
 }

@@ -22,6 +22,9 @@ internal sealed record CoordinatorSettings
     /// <summary>Whether a refused connection proves a crash (rule 6).</summary>
     public bool ConfirmCrashes { get; init; } = true;
 
+    /// <summary>Which operator commands are accepted through non-voting members.</summary>
+    public NonVoterCommands NonVoterCommands { get; init; }
+
     /// <summary>How long a new election waits for the other configured members before its first promotion.</summary>
     public TimeSpan FirstLeaderWait { get; init; } = TimeSpan.FromMilliseconds(500);
 

@@ -22,11 +22,11 @@ internal sealed class CoordinatorTerm
         Releases = new LeadershipReleases(context, Candidates);
         Agenda = new ElectionAgenda(Timers);
         Visits = new ElectionVisits(context, Timers, Candidates);
-        Deadlines = new ElectionDeadlines(context, Timers, Candidates);
-        Evidence = new VacancyEvidence(context, Leases, Candidates);
-        Vacancies = new VacancyFilling(context, Timers, Candidates, Evidence);
         AddressProbes = new AddressProbes(context);
         Operators = new OperatorRequests(context, Candidates, AddressProbes);
+        Deadlines = new ElectionDeadlines(context, Timers, Candidates, Operators);
+        Evidence = new VacancyEvidence(context, Leases, Candidates);
+        Vacancies = new VacancyFilling(context, Timers, Candidates, Evidence);
         Explainer = new ElectionExplainer(context, Agenda, Candidates, Releases, Vacancies, Evidence);
     }
 

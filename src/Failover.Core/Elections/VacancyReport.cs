@@ -18,10 +18,16 @@ internal sealed record VacancyReport(string Why, string? NextStep)
             return null;
         }
 
-        var cause = VacancyText.WhileVacant(election.Cause, election.Reason);
+        var cause = DescribeCause(state, election);
         var (what, nextStep) = FindObstacle(state, election);
         return new VacancyReport($"{cause}; {what}{Forecast(election)}", nextStep);
     }
+
+    /// <summary>A leader may have been deposed because of another election, so this one's own records do not name the operator.</summary>
+    private static string DescribeCause(ClusterState state, ElectionState election) =>
+        election is { Cause: VacancyCause.Operator, Last: { } last } && state.Audit.Decisions.FindDeposal(last.Leader) is { } deposal
+            ? $"{last.Leader.Member} was deposed by {deposal.Actor}{(deposal.Reason is null ? "" : $" ({deposal.Reason})")}"
+            : VacancyText.WhileVacant(election.Cause, election.Reason);
 
     private static (string What, string? NextStep) FindObstacle(ClusterState state, ElectionState election)
     {

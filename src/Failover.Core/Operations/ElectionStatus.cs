@@ -12,6 +12,12 @@ public sealed record ElectionStatus
     /// <summary>The leader, or null while the seat is vacant.</summary>
     public LeaderInfo? Leader { get; init; }
 
+    /// <summary>
+    /// Why the responding member's view may be out of date, or null. While it is set,
+    /// <see cref="Leader"/> is only the last known leader.
+    /// </summary>
+    public string? Outage { get; init; }
+
     /// <summary>Why the seat is vacant, or was before the present leader.</summary>
     public required VacancyCause Cause { get; init; }
 

@@ -10,6 +10,12 @@ public interface IFailoverOperations
     ClusterStatus Status { get; }
 
     /// <summary>
+    /// Why this member's view of the cluster may be out of date, as a message for people; null while the member has a valid lease. While it
+    /// is set, a reported leader is only the last known one. Much cheaper than reading <see cref="Status"/>.
+    /// </summary>
+    string? Outage => Status is { HasSession: false } status ? OutageText.Of(status.Member, status.Outage) : null;
+
+    /// <summary>
     /// Streams the cluster's state: the present one first, then the newest after each change. A slow reader skips states in between.
     /// </summary>
     /// <param name="cancellationToken">Ends the stream.</param>
@@ -20,6 +26,15 @@ public interface IFailoverOperations
     /// <param name="most">How many to return at the most. From 1 to 1,000.</param>
     /// <exception cref="ArgumentOutOfRangeException">A number is out of range.</exception>
     IReadOnlyList<Audit.AuditRecord> ReadAudit(long after, int most);
+
+    /// <summary>
+    /// Returns the audit records that operators caused, oldest first. The latest 1,000 are retained, however many automatic records follow
+    /// them. Their numbers have gaps, so they cannot be verified as a chain.
+    /// </summary>
+    /// <param name="after">The number of the last known record; 0 for all that are retained.</param>
+    /// <exception cref="ArgumentOutOfRangeException"><paramref name="after"/> is negative.</exception>
+    IReadOnlyList<Audit.AuditRecord> ReadDecisions(long after) =>
+        [.. ReadAudit(after, Audit.AuditTrail.Length).Where(Audit.OperatorDecisions.IsDecision)];
 
     /// <summary>
     /// Does what an operator asks, once, however often it is repeated under the same key, through whichever member. Never throws for

@@ -22,6 +22,12 @@ public sealed record MemberStatus
     /// <summary>Its open session, or null.</summary>
     public SessionId? Session { get; init; }
 
+    /// <summary>
+    /// Why the responding member's view may be out of date, or null. While it is set,
+    /// <see cref="Session"/> and <see cref="Leads"/> are only the last known values.
+    /// </summary>
+    public string? Outage { get; init; }
+
     /// <summary>The address it advertises to applications, or null.</summary>
     public string? Address { get; init; }
 

@@ -102,10 +102,19 @@ public abstract record OperatorCommand(OperatorNote By)
         /// <inheritdoc/>
         public override string? About => Election;
 
+        /// <summary>
+        /// Deposing a leader ends all of its leaderships. If you authorize operators per election, set this to the
+        /// <see cref="ClusterStatus.AuditCount"/> of the status in which you checked them: a leader that was promoted anywhere since
+        /// then is not deposed. Default: null, for no such check.
+        /// </summary>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        public long? AuthorizedAtAuditCount { get; init; }
+
         private protected override (string Field, string Message)? CheckFields() =>
             Name("election", Election)
             ?? Name("candidate", Candidate)
             ?? NotNegative("expectedTerm", ExpectedTerm)
+            ?? NotNegative("authorizedAtAuditCount", AuthorizedAtAuditCount)
             ?? Reason(By, "to promote");
     }
 

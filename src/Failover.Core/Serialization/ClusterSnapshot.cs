@@ -23,6 +23,13 @@ internal sealed record ClusterSnapshot
 
     public required ImmutableArray<AuditRecord> Audit { get; init; }
 
+    /// <summary>
+    /// Operators' records that are older than all of <see cref="Audit"/>; null if there are none. Earlier releases skip this property,
+    /// which is safe because no rule reads it, so it needs no new format.
+    /// </summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public IReadOnlyList<AuditRecord>? EarlierDecisions { get; init; }
+
     public required string AuditHead { get; init; }
 
     public required long AuditCount { get; init; }

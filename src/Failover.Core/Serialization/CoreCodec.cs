@@ -62,6 +62,7 @@ internal static class CoreCodec
     public static ClusterState DecodeState(ReadOnlySpan<byte> bytes)
     {
         var snapshot = Read(bytes, CoreJson.Default.ClusterSnapshot);
+        Complete<ClusterSnapshot, AuditRecord>(snapshot, [.. snapshot.EarlierDecisions ?? [], .. snapshot.Audit]);
         return snapshot.Format is SnapshotFormat or SnapshotFormatWithVoters
             ? FromSnapshot(snapshot)
             : throw new InvalidDataException(
@@ -97,6 +98,7 @@ internal static class CoreCodec
         Results = [.. state.ResultOrder.Select(key => state.Results[key])],
         LastRequest = state.LastRequest,
         Audit = [.. state.Audit.Records],
+        EarlierDecisions = state.Audit.EarlierDecisions.ToArray() is { Length: > 0 } earlier ? earlier : null,
         AuditHead = state.Audit.Head,
         AuditCount = state.Audit.Count,
         Origin = state.Origin,
@@ -113,7 +115,7 @@ internal static class CoreCodec
         Results = Ordinal.Map(snapshot.Results, result => result.Key),
         ResultOrder = ImmutableQueue.CreateRange(snapshot.Results.Select(result => result.Key)),
         LastRequest = snapshot.LastRequest,
-        Audit = new AuditTrail([.. snapshot.Audit], snapshot.AuditHead, snapshot.AuditCount),
+        Audit = AuditTrail.Restore(snapshot.EarlierDecisions ?? [], [.. snapshot.Audit], snapshot.AuditHead, snapshot.AuditCount),
         Origin = snapshot.Origin,
         LastForgotten = snapshot.LastForgotten,
         LowestTerm = snapshot.LowestTerm,

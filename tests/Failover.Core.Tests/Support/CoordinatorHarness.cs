@@ -12,7 +12,11 @@ internal sealed class CoordinatorHarness
     private readonly List<CoordinatorOutput> _outputs = [];
     private readonly Dictionary<string, (long Number, long LastConfirmed)> _renewals = [];
 
-    public CoordinatorHarness(StateBuilder? log = null, bool confirmCrashes = true, TimeSpan? firstStepDownDelay = null)
+    public CoordinatorHarness(
+        StateBuilder? log = null,
+        bool confirmCrashes = true,
+        TimeSpan? firstStepDownDelay = null,
+        NonVoterCommands nonVoterCommands = default)
     {
         Log = log ?? StateBuilder.ThreeCandidates();
         var settings = new CoordinatorSettings
@@ -22,6 +26,7 @@ internal sealed class CoordinatorHarness
             FindConfiguredAddress = member => Addresses.GetValueOrDefault(member),
             FindStoredVoters = () => StoredVoters,
             ConfirmCrashes = confirmCrashes,
+            NonVoterCommands = nonVoterCommands,
             Timing = new Timing
             {
                 Lease = TimeSpan.FromMilliseconds(2_000),
@@ -57,9 +62,10 @@ internal sealed class CoordinatorHarness
         StateBuilder? log = null,
         bool confirmCrashes = true,
         TimeSpan? firstStepDownDelay = null,
-        TimeSpan missed = default)
+        TimeSpan missed = default,
+        NonVoterCommands nonVoterCommands = default)
     {
-        var harness = new CoordinatorHarness(log, confirmCrashes, firstStepDownDelay);
+        var harness = new CoordinatorHarness(log, confirmCrashes, firstStepDownDelay, nonVoterCommands);
         harness.Become(missed);
         foreach (var member in Members)
         {

@@ -1,10 +1,11 @@
 using Failover.Coordination.Members;
+using Failover.Coordination.Operators;
 using Failover.Elections;
 
 namespace Failover.Coordination.Leaderships;
 
 /// <summary>Ends what lasts a while: quarantines, pauses, the windows of policies, hand-overs.</summary>
-internal sealed class ElectionDeadlines(TermContext context, Timers timers, CandidateFacts candidates)
+internal sealed class ElectionDeadlines(TermContext context, Timers timers, CandidateFacts candidates, OperatorRequests operators)
 {
     /// <summary>Timers run only for what is in the log: what is merely planned may never happen.</summary>
     public void Visit(EntryPlan plan, string name)
@@ -83,6 +84,12 @@ internal sealed class ElectionDeadlines(TermContext context, Timers timers, Cand
             var isGone = context.Links.Of(leader) is null && !candidates.IsGathering(plan.State, election);
             if (isGone || timers.HasElapsed(TimerKey.ForcedRelease(election, handOver)))
             {
+                if (DeposalScope.WhyUnauthorized(plan.State, leader, operators.Find(handOver.By.Key)) is { } unauthorized)
+                {
+                    plan.Add(new Command.AbortHandOver(election.Name, election.Term, unauthorized));
+                    return;
+                }
+
                 // Rule 7: no renewal of a leader that does not release is confirmed from now on.
                 plan.Add(new Command.Depose(leader, election.Name, handOver.By));
             }

@@ -126,7 +126,8 @@ internal sealed class LeadershipReleases(TermContext context, ICandidateFacts ca
     /// Whether a leader was promoted by force although its member was drained: the same drain does not end its leadership then. The audit
     /// trail knows the order; where it is too old for that, nobody has drained the member lately.
     /// </summary>
-    private bool WasDrainedBefore(ElectionState election, SessionId leader) => context.State.Audit.Records.LastOrDefault(record =>
-        (record.Verb == "drained" && record.Member == leader.Member)
-        || (record.Verb == "promoted" && record.Election == election.Name && record.Term == election.Term))?.Verb != "drained";
+    private bool WasDrainedBefore(ElectionState election, SessionId leader) =>
+        context.State.Audit.EarlierDecisions.Concat(context.State.Audit.Records).LastOrDefault(record =>
+            (record.Verb == "drained" && record.Member == leader.Member)
+            || (record.Verb == "promoted" && record.Election == election.Name && record.Term == election.Term))?.Verb != "drained";
 }

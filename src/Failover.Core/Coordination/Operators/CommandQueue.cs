@@ -18,6 +18,9 @@ internal sealed class CommandQueue
     /// <summary>What waits, as it is now.</summary>
     public IReadOnlyList<KeyValuePair<string, PendingCommand>> All => [.. _pending];
 
+    /// <summary>The waiting command with that key, or null.</summary>
+    public OperatorCommand? Find(string key) => _pending.GetValueOrDefault(key)?.Command;
+
     /// <summary>Takes a command in, or says why not.</summary>
     public OperatorResult? Add(Link link, OperatorCommand command)
     {

@@ -125,6 +125,11 @@ internal sealed class CommandTranslator(TermContext context, CandidateFacts cand
             return [new Command.PromoteByOperator(command.Election, command.ExpectedTerm, session, command.Force, command.By)];
         }
 
+        if (DeposalScope.WhyUnauthorized(state, election.Leader!.Value, command) is { } unauthorized)
+        {
+            return [Refuse(command, OperatorOutcome.Conflict, unauthorized)];
+        }
+
         return WhyNotMovable(election) is { } fixedBy
             ? [Refuse(command, OperatorOutcome.Conflict, fixedBy)]
             : [new Command.BeginHandOver(command.Election, election.Term, command.Candidate, command.By) { Force = true }];

@@ -2,6 +2,7 @@ using Failover.Coordination.Members;
 using Failover.Elections;
 using Failover.Promotion;
 using Failover.Sessions;
+using Failover.Shared;
 
 namespace Failover.Coordination.Operators;
 
@@ -21,6 +22,9 @@ internal sealed class OperatorRequests(TermContext context, CandidateFacts candi
         }
     }
 
+    /// <inheritdoc cref="CommandQueue.Find"/>
+    public OperatorCommand? Find(string key) => _queue.Find(key);
+
     /// <summary>The log has an answer.</summary>
     public void Answered(OperatorResult result) => Answer(result.Key, result);
 
@@ -31,7 +35,7 @@ internal sealed class OperatorRequests(TermContext context, CandidateFacts candi
         {
             if (pending.Command.DryRun)
             {
-                var result = Rehearse(plan.State, pending.Command);
+                var result = Rehearse(plan.State, pending);
                 if (!probes.IsRunning(key))
                 {
                     Answer(key, result);
@@ -43,7 +47,7 @@ internal sealed class OperatorRequests(TermContext context, CandidateFacts candi
             }
             else if (!plan.IsFull)
             {
-                foreach (var command in _translator.Translate(plan.State, pending.Command))
+                foreach (var command in Translate(plan.State, pending))
                 {
                     plan.Add(command);
                 }
@@ -60,10 +64,16 @@ internal sealed class OperatorRequests(TermContext context, CandidateFacts candi
         }
     }
 
+    private IEnumerable<Command> Translate(ClusterState state, PendingCommand pending) =>
+        NonVoterRules.WhyRejected(context, state, pending.Sender, pending.Command) is { } rejection
+            ? [CommandTranslator.Refuse(pending.Command, OperatorOutcome.Conflict, rejection)]
+            : _translator.Translate(state, pending.Command);
+
     /// <summary>What would come of a command, by trying it on a copy of the state.</summary>
-    private OperatorResult Rehearse(ClusterState state, OperatorCommand command)
+    private OperatorResult Rehearse(ClusterState state, PendingCommand pending)
     {
-        var commands = _translator.Translate(state, command).ToArray();
+        var command = pending.Command;
+        var commands = Translate(state, pending).ToArray();
         var tried = StateMachine.Apply(state, state.Index, 0, new LogEntry(context.Settings.Self, default, [.. commands]));
         var answer = tried.Events
             .OfType<ClusterEvent.OperatorAnswered>()
@@ -81,7 +91,24 @@ internal sealed class OperatorRequests(TermContext context, CandidateFacts candi
                 $"already in progress, or the {awaited} have not connected to this coordinator yet",
                 command.About);
         var message = command is OperatorCommand.DrainMember drain && answer.Done ? DescribeDrain(state, drain.Member) : answer.Message;
-        return answer with { IsDryRun = true, Message = answer.Done ? $"would be done: {message}" : message };
+        message = answer.Done ? $"would be done: {message}{DescribeDeposal(state, commands)}" : message;
+        return answer with { IsDryRun = true, Message = message };
+    }
+
+    private static string DescribeDeposal(ClusterState state, IReadOnlyList<Command> commands)
+    {
+        var (election, condition) = commands switch
+        {
+            [Command.BeginHandOver { Force: true } forced] => (forced.Election, "unless it releases in time, "),
+            [Command.Depose depose] => (depose.Election, ""),
+            _ => (null, ""),
+        };
+        return election is not null
+            && state.Elections[election].Leader is { } leader
+            && DeposalScope.OtherElections(state, leader, election) is { Count: > 0 } others
+                ? $"; {condition}{leader.Member} is deposed and also loses {CountText.Of(others.Count, "other election")}: "
+                    + OperatorRules.List(others)
+                : "";
     }
 
     private string DescribeHandOver(ClusterState state, ClusterEvent.HandOverBegan began)

@@ -13,6 +13,9 @@ internal sealed class PendingCommand
     /// <summary>The command that is done: the first.</summary>
     public OperatorCommand Command => _askers[0].Command;
 
+    /// <summary>The member that sent <see cref="Command"/>.</summary>
+    public string Sender => _askers[0].Member;
+
     /// <summary>That member, if it asked for the same before; or null.</summary>
     public Asker? Find(string member, OperatorCommand command) =>
         _askers.Find(asker => asker.Member == member && asker.Command.By.Digest == command.By.Digest);

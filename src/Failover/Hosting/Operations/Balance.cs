@@ -1,5 +1,6 @@
 using System.Security.Cryptography;
 using System.Text;
+using Failover.Audit;
 using Failover.Elections;
 using Failover.Operations;
 using Failover.Promotion;
@@ -14,7 +15,7 @@ namespace Failover.Hosting.Operations;
 internal sealed class Balance(
     FailoverOperations operations, ClusterFeed feed, OperatorNote by, IReadOnlySet<string>? elections, TimeProvider timeProvider)
 {
-    private const string Purpose = "balance: ";
+    private const string Purpose = OperatorDecisions.BalanceReason;
 
     /// <summary>So few at once that the applications keep up, and that the answer comes in time.</summary>
     private const int MostMoves = 40;

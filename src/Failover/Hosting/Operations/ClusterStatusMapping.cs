@@ -37,7 +37,7 @@ internal static class ClusterStatusMapping
             AuditHead = state.Audit.Head,
             CertificateBegins = certificates?.Begins,
             CertificateExpires = certificates?.Expires,
-        };
+        }.WithOutageMarked();
     }
 
     /// <summary>Every election, as the state has it.</summary>

@@ -35,6 +35,9 @@ internal sealed class FailoverOperations(
         feed.State, settings, feed.Coordinator, feed.Outage, lease.Value, metrics.Certificates);
 
     /// <inheritdoc/>
+    public string? Outage => lease.Value?.Remaining > TimeSpan.Zero ? null : OutageText.Of(settings.Self, feed.Outage);
+
+    /// <inheritdoc/>
     public async IAsyncEnumerable<ClusterStatus> WatchAsync([EnumeratorCancellation] CancellationToken cancellationToken = default)
     {
         while (true)
@@ -53,6 +56,13 @@ internal sealed class FailoverOperations(
         ArgumentOutOfRangeException.ThrowIfLessThan(most, 1);
         ArgumentOutOfRangeException.ThrowIfGreaterThan(most, MostAuditRecords);
         return feed.State.Audit.After(after, most);
+    }
+
+    /// <inheritdoc/>
+    public IReadOnlyList<AuditRecord> ReadDecisions(long after)
+    {
+        ArgumentOutOfRangeException.ThrowIfNegative(after);
+        return [.. feed.State.Audit.Decisions.Records.Where(record => record.Number > after)];
     }
 
     /// <inheritdoc/>

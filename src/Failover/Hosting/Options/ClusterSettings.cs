@@ -75,6 +75,8 @@ internal sealed record ClusterSettings
 
     public CrashDetection CrashDetection { get; init; }
 
+    public NonVoterCommands NonVoterCommands { get; init; }
+
     /// <summary>How connections between members are protected; null where they are not.</summary>
     public TlsOptions? Tls { get; init; }
 

@@ -88,6 +88,7 @@ internal static class ClusterSettingsFactory
                 ConnectTimeout = options.ConnectTimeout,
             },
             CrashDetection = options.CrashDetection,
+            NonVoterCommands = options.NonVoterCommands,
             Tls = options.Tls.IsConfigured ? options.Tls : null,
             ConfirmTimeout = options.ConfirmTimeout,
             OperationTimeout = options.OperationTimeout,

@@ -92,6 +92,7 @@ internal static class ClusterSettingsMapping
             FindStoredVoters = () => voters.Stored,
             Timing = settings.Timing,
             LookTimeout = settings.ProbeTimeout + LookMargin,
+            NonVoterCommands = settings.NonVoterCommands,
             ResignationQuarantine = settings.QuarantineAfterResignation,
             ConfirmCrashes = settings.CanVote && settings.CrashDetection != CrashDetection.LeaseExpiryOnly,
         };

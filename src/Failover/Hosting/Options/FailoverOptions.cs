@@ -141,6 +141,12 @@ public sealed class FailoverOptions
     /// </summary>
     public bool TrustNetwork { get; set; }
 
+    /// <summary>
+    /// Which operator commands are accepted through non-voting members. The coordinator's value applies, so set it on every voter and on
+    /// every member that may become one. Default: <see cref="NonVoterCommands.All"/>.
+    /// </summary>
+    public NonVoterCommands NonVoterCommands { get; set; }
+
     /// <summary>The certificates with which members encrypt their connections and authenticate each other. Default: none.</summary>
     public TlsOptions Tls { get; } = new();
 

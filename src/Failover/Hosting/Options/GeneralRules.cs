@@ -11,6 +11,7 @@ internal static class GeneralRules
     {
         problems.CheckName(nameof(options.ClusterId), options.ClusterId ?? string.Empty, "a cluster's id");
         problems.CheckEnum(nameof(options.CrashDetection), options.CrashDetection);
+        problems.CheckEnum(nameof(options.NonVoterCommands), options.NonVoterCommands);
         if (options.AdvertisedAddress is { Length: > MaxAddressLength } address)
         {
             problems.Add(nameof(options.AdvertisedAddress), address, $"must be at most {MaxAddressLength} characters long.");

@@ -1,0 +1,53 @@
+using System.Collections.Immutable;
+using Failover.Sessions;
+using Failover.Shared;
+
+namespace Failover.Audit;
+
+/// <summary>
+/// The latest audit records that operators caused. They are retained separately because one crash can write more automatic records than
+/// the trail keeps. Immutable.
+/// </summary>
+/// <remarks>
+/// The state machine's rules must never read this: a snapshot from an earlier release lacks it, so it can differ between members.
+/// </remarks>
+internal sealed class OperatorDecisions(ImmutableList<AuditRecord> records)
+{
+    public const int Capacity = 1_000;
+
+    /// <summary>The start of the reason of every handover that a balance makes.</summary>
+    public const string BalanceReason = "balance: ";
+
+    public static readonly OperatorDecisions Empty = new([]);
+
+    /// <summary>The retained records, oldest first.</summary>
+    public IReadOnlyList<AuditRecord> Records => records;
+
+    /// <summary>Indexed on first use: the status looks up every vacant election.</summary>
+    private ILookup<string?, AuditRecord> Deposals =>
+        field ??= records.Where(DeposalRecords.IsDeposal).ToLookup(record => record.Member);
+
+    /// <summary>Whether an operator caused a record, rather than the cluster or a member's own code.</summary>
+    public static bool IsDecision(AuditRecord record) => record.Actor is not null && record.Method != OperatorNote.Application;
+
+    /// <summary>Adds a record if an operator caused it.</summary>
+    public OperatorDecisions With(AuditRecord record)
+    {
+        if (!IsDecision(record))
+        {
+            return this;
+        }
+
+        var next = records.Add(record);
+        return new OperatorDecisions(next.Count <= Capacity ? next : next.RemoveAt(Math.Max(0, next.FindIndex(IsBulk))));
+    }
+
+    /// <summary>The record of the operator who deposed a session, or null.</summary>
+    public AuditRecord? FindDeposal(SessionId session) => Deposals[session.ToString()].FirstOrDefault();
+
+    /// <summary>Rejections and the handovers of a balance can also come in thousands, so they are evicted first.</summary>
+    private static bool IsBulk(AuditRecord record) =>
+        record.Refused
+        || (record.Verb is "hand-over-began" or "hand-over-aborted" or "promoted"
+            && record.Reason?.StartsWith(BalanceReason, StringComparison.Ordinal) == true);
+}
