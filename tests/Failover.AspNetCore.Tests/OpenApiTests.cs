@@ -41,7 +41,7 @@ public sealed class OpenApiTests : IAsyncLifetime
         ];
 
         Assert.Equal(endpoints, described);
-        Assert.Equal(28, described.Length);
+        Assert.Equal(29, described.Length);
     }
 
     /// <summary>The dashboard's files are for browsers.</summary>

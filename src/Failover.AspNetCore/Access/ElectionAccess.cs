@@ -19,25 +19,32 @@ internal sealed record ElectionAccess(ElectionFilter? See, ElectionFilter? Opera
         await SeesAsync(election) && (Operate is null || await Operate.AdmitsAsync(election));
 
     /// <summary>
-    /// Whether the caller may operate every election that a member leads, or could: to drain it takes a candidate from all of them.
+    /// Whether the caller may drain or undrain a member, which affects every election that it leads or could lead. A member without known
+    /// elections, such as a stopped non-voting member, may return as a candidate of any of them.
     /// </summary>
-    public async ValueTask<bool> OperatesAllOfAsync(string member, ClusterStatus status)
+    public async ValueTask<bool> OperatesMemberAsync(string member, string? actor, ClusterStatus status)
     {
-        foreach (var election in status.Elections.Where(election => IsCandidate(member, election)))
+        if (status.Elections.Where(election => IsCandidate(member, election)).ToArray() is { Length: > 0 } affected)
         {
-            if (!await OperatesAsync(election.Name))
-            {
-                return false;
-            }
+            return await OperatesEachAsync(affected);
         }
 
-        return true;
+        // Whoever drained it was authorized while its elections were still known.
+        var isOwnDrain = actor is not null && status.Members.Any(known => known.Name == member && known.Drained?.Actor == actor);
+        return (isOwnDrain && await OperatesAnyAsync(status.Elections)) || await OperatesAllAsync(status);
     }
 
-    /// <summary>Whether the caller may operate every election that there is: all of them rest on the members that vote.</summary>
-    public async ValueTask<bool> OperatesAllAsync(ClusterStatus status)
+    /// <summary>Whether the caller may operate every election that a member leads: deposing it ends all of those leaderships.</summary>
+    public ValueTask<bool> OperatesAllLedByAsync(string member, ClusterStatus status) =>
+        OperatesEachAsync([.. status.Elections.Where(election => election.Leader?.Member == member)]);
+
+    /// <summary>Whether the caller may operate every election that exists: all of them depend on the voters.</summary>
+    public ValueTask<bool> OperatesAllAsync(ClusterStatus status) => OperatesEachAsync(status.Elections);
+
+    /// <summary>An empty list grants nothing to a caller who is authorized per election.</summary>
+    private async ValueTask<bool> OperatesEachAsync(IReadOnlyList<ElectionStatus> elections)
     {
-        foreach (var election in status.Elections)
+        foreach (var election in elections)
         {
             if (!await OperatesAsync(election.Name))
             {
@@ -45,7 +52,20 @@ internal sealed record ElectionAccess(ElectionFilter? See, ElectionFilter? Opera
             }
         }
 
-        return true;
+        return elections.Count > 0 || this == Everything;
+    }
+
+    private async ValueTask<bool> OperatesAnyAsync(IReadOnlyList<ElectionStatus> elections)
+    {
+        foreach (var election in elections)
+        {
+            if (await OperatesAsync(election.Name))
+            {
+                return true;
+            }
+        }
+
+        return false;
     }
 
     private static bool IsCandidate(string member, ElectionStatus election) =>

@@ -1,5 +1,6 @@
 using Failover.AspNetCore.Answers;
 using Failover.Audit;
+using Failover.Shared;
 using Microsoft.AspNetCore.Http;
 
 namespace Failover.AspNetCore.Access;
@@ -47,13 +48,28 @@ internal sealed class Sight(IFailoverOperations operations, ElectionAccess acces
     /// <summary>Kept records after a number, oldest first.</summary>
     public async ValueTask<IReadOnlyList<AuditRecord>> ReadAuditAsync(long after, int limit, string? election)
     {
-        if (access.SeesAll && election is null)
+        if (election is not null)
         {
-            return operations.ReadAudit(after, limit);
+            return await SelectAsync(ReadWithEarlierDecisions(after, MostRecords), limit, election);
         }
 
-        var wanted = operations.ReadAudit(after, MostRecords).Where(record => election is null || record.Election == election);
-        return [.. (await LimitAsync([.. wanted])).Take(limit)];
+        // Without earlier decisions: clients verify this as one chain.
+        return access.SeesAll
+            ? operations.ReadAudit(after, limit)
+            : await SelectAsync(operations.ReadAudit(after, MostRecords), limit, election);
+    }
+
+    /// <summary>Retained records that operators caused, oldest first.</summary>
+    public ValueTask<IReadOnlyList<AuditRecord>> ReadDecisionsAsync(long after, int limit, string? election) =>
+        SelectAsync(operations.ReadDecisions(after), limit, election);
+
+    /// <summary>Kept records after a number, preceded by the retained decisions in the gap before them. Not filtered.</summary>
+    public IReadOnlyList<AuditRecord> ReadWithEarlierDecisions(long after, int limit)
+    {
+        var records = operations.ReadAudit(after, limit);
+        return records is [var first, ..] && first.Number - 1 > after
+            ? [.. operations.ReadDecisions(after).TakeWhile(decision => decision.Number < first.Number), .. records]
+            : records;
     }
 
     /// <summary>What may be seen of records that were just read.</summary>
@@ -75,6 +91,11 @@ internal sealed class Sight(IFailoverOperations operations, ElectionAccess acces
             if (record.Election is null || (known.Contains(record.Election) && await access.SeesAsync(record.Election)))
             {
                 seen.Add(record);
+            }
+            else if (DeposalRecords.IsDeposal(record))
+            {
+                // Like a drain it concerns the whole member, so only the name of the election is withheld.
+                seen.Add(record with { Election = null });
             }
         }
 
@@ -102,5 +123,18 @@ internal sealed class Sight(IFailoverOperations operations, ElectionAccess acces
         {
             Election = name,
         });
+    }
+
+    private async ValueTask<IReadOnlyList<AuditRecord>> SelectAsync(IReadOnlyList<AuditRecord> records, int limit, string? election)
+    {
+        // Names are withheld first, so that the filter cannot be used to guess one.
+        var seen = await LimitAsync(records);
+        var status = election is not null && seen.Any(DeposalRecords.IsDeposal) && await access.SeesAsync(election)
+            ? operations.Status.Elections.FirstOrDefault(known => known.Name == election)
+            : null;
+        return
+        [
+            .. seen.Where(record => election is null || record.Election == election || DeposalRecords.Affects(record, status)).Take(limit),
+        ];
     }
 }

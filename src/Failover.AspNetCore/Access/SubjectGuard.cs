@@ -35,6 +35,44 @@ internal sealed class SubjectGuard(OperatorInterface http)
         }
     }
 
+    /// <summary>Checks what only the body reveals: a forced promotion may depose a leader, which ends all of its leaderships.</summary>
+    /// <returns>The command to execute.</returns>
+    /// <exception cref="Refusal">The leader also leads an election that the caller may not operate (403).</exception>
+    public async ValueTask<OperatorCommand> CheckAsync(OperatorCommand command, Caller caller)
+    {
+        if (caller.Elections == ElectionAccess.Everything || command is not OperatorCommand.PromoteMember { Force: true } promotion)
+        {
+            return command;
+        }
+
+        var status = CurrentStatus();
+        var election = status.Elections.FirstOrDefault(election => election.Name == promotion.Election);
+        if (election?.Leader?.Member is { } leader
+            && election.Term == promotion.ExpectedTerm
+            && leader != promotion.Candidate
+            && !await caller.Elections.OperatesAllLedByAsync(leader, status))
+        {
+            throw Forbid(
+                $"deposing '{leader}' would also end its leadership of elections that you may not operate: " +
+                "use a handover instead, or contact an operator of all elections that it leads");
+        }
+
+        // The leader may be promoted elsewhere before it is deposed; only the coordinator can see that.
+        return await caller.Elections.OperatesAllAsync(status)
+            ? promotion
+            : promotion with { AuthorizedAtAuditCount = status.AuditCount };
+    }
+
+    private ClusterStatus CurrentStatus()
+    {
+        var status = http.Operations.Status;
+        return status.HasSession
+            ? status
+            : throw new Refusal(
+                StatusCodes.Status503ServiceUnavailable,
+                $"{status.Member} has no session, so it cannot check which elections the command affects: try another member, or later");
+    }
+
     private async Task CheckElectionAsync(Audience audience, Caller caller, string name)
     {
         _ = await http.See(caller).FindElectionAsync(name);
@@ -46,20 +84,13 @@ internal sealed class SubjectGuard(OperatorInterface http)
 
     private async Task CheckMemberAsync(Caller caller, string name, bool concernsAll)
     {
-        var status = http.Operations.Status;
-        if (!status.HasSession)
-        {
-            throw new Refusal(
-                StatusCodes.Status503ServiceUnavailable,
-                $"{status.Member} has no session now, and does not know which elections '{name}' may lead: ask another member, or later");
-        }
-
+        var status = CurrentStatus();
         if (concernsAll && !await caller.Elections.OperatesAllAsync(status))
         {
             throw Forbid("every election rests on the members that vote, and you may not operate all of them: ask somebody who may");
         }
 
-        if (!await caller.Elections.OperatesAllOfAsync(name, status))
+        if (!await caller.Elections.OperatesMemberAsync(name, caller.Actor, status))
         {
             throw Forbid($"'{name}' may lead elections that you may not operate: ask somebody who may operate all of them");
         }

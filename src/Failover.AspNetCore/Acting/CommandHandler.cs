@@ -13,6 +13,7 @@ namespace Failover.AspNetCore.Acting;
 internal sealed class CommandHandler(OperatorInterface http)
 {
     private readonly RefusalLog _refusals = new(http);
+    private readonly SubjectGuard _subjects = new(http);
 
     /// <summary>Handles one command of an admitted caller.</summary>
     public async Task HandleAsync<TBody>(HttpContext context, Caller caller, Command<TBody> command)
@@ -32,6 +33,7 @@ internal sealed class CommandHandler(OperatorInterface http)
             throw;
         }
 
+        asked = await _subjects.CheckAsync(asked, caller);
         var result = command.IsDrill && asked is OperatorCommand.HandOverLeadership there
             ? await http.Operations.DrillAsync(there, context.RequestAborted)
             : await http.Operations.ExecuteAsync(asked, context.RequestAborted);

@@ -21,6 +21,15 @@ internal static class Answer
         response.Headers.ContentSecurityPolicy = DocumentPolicy;
     }
 
+    /// <summary>Reports an outage in a header, because a JSON array has no place for it. Header values must be printable ASCII.</summary>
+    public static void SetOutage(HttpResponse response, string? outage)
+    {
+        if (outage is not null)
+        {
+            response.Headers["Failover-Outage"] = string.Concat(outage.Select(letter => letter is >= ' ' and <= '~' ? letter : '?'));
+        }
+    }
+
     /// <summary>Answers 200 with a value.</summary>
     public static Task JsonAsync<T>(HttpContext context, T value, JsonTypeInfo<T> type) =>
         WriteAsync(context, value, type, "application/json");

@@ -25,6 +25,10 @@ internal static class Problems
         Outcome = OutcomeOf(status),
     };
 
+    /// <summary>The outage for callers who are not authenticated: its cause names members and addresses.</summary>
+    public static string DescribeUnknownLeader(string election) =>
+        $"the leader of '{election}' is unknown, because this member is not connected to a majority of the voters";
+
     /// <summary>The status of each outcome.</summary>
     public static int StatusOf(OperatorOutcome outcome) => outcome switch
     {

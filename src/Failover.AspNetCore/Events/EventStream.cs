@@ -75,7 +75,7 @@ internal sealed class EventStream(OperatorInterface http, Sight sight, HttpRespo
     private async Task SendAsync(ClusterStatus status, CancellationToken cancellationToken)
     {
         _last ??= status.AuditCount;
-        while (http.Operations.ReadAudit(_last.Value, RecordsAtOnce) is { Count: > 0 } records)
+        while (sight.ReadWithEarlierDecisions(_last.Value, RecordsAtOnce) is { Count: > 0 } records)
         {
             foreach (var record in await sight.LimitAsync(records))
             {

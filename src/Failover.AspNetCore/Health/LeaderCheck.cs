@@ -1,3 +1,4 @@
+using Failover.AspNetCore.Answers;
 using Failover.AspNetCore.Routing;
 using Microsoft.Extensions.Diagnostics.HealthChecks;
 
@@ -14,6 +15,8 @@ internal sealed class LeaderCheck(IServiceProvider services, string election) : 
             ? HealthCheckResult.Healthy($"this member leads '{election}'")
             : new HealthCheckResult(
                 context.Registration.FailureStatus,
-                $"this member does not lead '{election}'; leader: {here.Current.Leader?.Member ?? "none"}"));
+                services.GetOutage(here) is not null
+                    ? Problems.DescribeUnknownLeader(election)
+                    : $"this member does not lead '{election}'; leader: {here.Current.Leader?.Member ?? "none"}"));
     }
 }

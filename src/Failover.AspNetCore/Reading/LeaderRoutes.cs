@@ -21,7 +21,7 @@ internal sealed class LeaderRoutes(OperatorInterface http)
         Get(
             "/elections/{name}/leader",
             "getLeader",
-            "Who leads, as this member has it; 503 while nobody does.",
+            "The current leader; 503 while there is none, or while this member is not connected to a majority.",
             typeof(LeaderInfo),
             LeaderAsync),
     ];
@@ -48,25 +48,33 @@ internal sealed class LeaderRoutes(OperatorInterface http)
             return Task.CompletedTask;
         }
 
-        _ = FindLeader(name);
+        _ = FindLeader(context, name);
         return Answer.ProblemAsync(context, NotNow(name, $"this member does not lead '{name}' now"));
     }
 
     private Task LeaderAsync(HttpContext context)
     {
         var name = RequestValues.ReadName(context);
-        return FindLeader(name) is { } leader
+        return FindLeader(context, name) is { } leader
             ? Answer.JsonAsync(context, leader, FailoverJson.Default.LeaderInfo)
             : Answer.ProblemAsync(context, NotNow(name, $"nobody leads '{name}' now"));
     }
 
     private bool IsEnrolled(string name) => http.Elections.Names.Contains(name);
 
-    // An election of other members is known to the cluster, though not registered at this one.
-    private LeaderInfo? FindLeader(string name) =>
-        IsEnrolled(name) ? http.Election(name).Current.Leader
-        : http.Operations.Status.Elections.FirstOrDefault(election => election.Name == name) is { } election ? election.Leader
-        : throw new Refusal(StatusCodes.Status404NotFound, $"there is no election '{name}'", RequestValues.Name);
+    private LeaderInfo? FindLeader(HttpContext context, string name)
+    {
+        var local = IsEnrolled(name) ? http.Election(name) : null;
+        if ((local is null ? http.Operations.Outage : context.RequestServices.GetOutage(local)) is not null)
+        {
+            throw new Refusal(NotNow(name, Problems.DescribeUnknownLeader(name)));
+        }
+
+        // An election of other members is known to the cluster, though not registered at this one.
+        return local is not null ? local.Current.Leader
+            : http.Operations.Status.Elections.FirstOrDefault(election => election.Name == name) is { } election ? election.Leader
+            : throw new Refusal(StatusCodes.Status404NotFound, $"there is no election '{name}'", RequestValues.Name);
+    }
 
     private static Problem NotNow(string election, string detail) =>
         Problems.Create(StatusCodes.Status503ServiceUnavailable, detail) with { Election = election };

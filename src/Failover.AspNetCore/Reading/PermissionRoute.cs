@@ -40,7 +40,7 @@ internal sealed class PermissionRoute(OperatorInterface http)
             var all = http.Operations.Status;
             foreach (var member in all.Members)
             {
-                if (!await operated.OperatesAllOfAsync(member.Name, all))
+                if (!await operated.OperatesMemberAsync(member.Name, caller.Actor, all))
                 {
                     members.Add(member.Name);
                 }

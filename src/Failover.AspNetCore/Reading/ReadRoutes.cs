@@ -12,6 +12,8 @@ internal sealed class ReadRoutes(OperatorInterface http)
 {
     private const int UsualRecords = 100;
 
+    private delegate ValueTask<IReadOnlyList<AuditRecord>> RecordReader(long after, int limit, string? election);
+
     private static FailoverJson Json => FailoverJson.Default;
 
     /// <summary>The routes.</summary>
@@ -35,9 +37,16 @@ internal sealed class ReadRoutes(OperatorInterface http)
         Get("/requests", "getRequests", "The promotion requests that wait for a decision.", typeof(IReadOnlyList<PromotionRequest>),
             async (context, sight) =>
                 await Answer.JsonAsync(context, OpenRequests(await sight.StatusAsync()), Json.IReadOnlyListPromotionRequest)),
-        Get("/audit", "getAudit", "Kept records of the audit trail, oldest first.", typeof(IReadOnlyList<AuditRecord>),
+        GetRecords("/audit", "getAudit", "Kept records of the audit trail, oldest first.", sight => sight.ReadAuditAsync),
+        GetRecords("/audit/decisions", "getDecisions",
+            "The audit records that operators caused, oldest first. The latest 1000 are retained, however many automatic records follow.",
+            sight => sight.ReadDecisionsAsync),
+    ];
+
+    private FailoverRoute GetRecords(string pattern, string id, string summary, Func<Sight, RecordReader> reader) =>
+        Get(pattern, id, summary, typeof(IReadOnlyList<AuditRecord>),
             async (context, sight) =>
-                await Answer.JsonAsync(context, await ReadAuditAsync(context.Request, sight), Json.IReadOnlyListAuditRecord)) with
+                await Answer.JsonAsync(context, await ReadRecordsAsync(context.Request, reader(sight)), Json.IReadOnlyListAuditRecord)) with
         {
             Problems = [400],
             Query =
@@ -46,8 +55,7 @@ internal sealed class ReadRoutes(OperatorInterface http)
                 new QueryParameter("limit", true, "How many to return at most, from 1 to 1000. Default: 100."),
                 new QueryParameter("election", false, "Only records of that election."),
             ],
-        },
-    ];
+        };
 
     private FailoverRoute Get(string pattern, string id, string summary, Type answer, Func<HttpContext, Sight, Task> handle) => new()
     {
@@ -57,7 +65,11 @@ internal sealed class ReadRoutes(OperatorInterface http)
         Id = id,
         Summary = summary,
         Answer = answer,
-        Handle = (context, caller) => handle(context, http.See(caller)),
+        Handle = (context, caller) =>
+        {
+            Answer.SetOutage(context.Response, http.Operations.Outage);
+            return handle(context, http.See(caller));
+        },
     };
 
     private async Task ExplainAsync(HttpContext context, Sight sight)
@@ -70,11 +82,11 @@ internal sealed class ReadRoutes(OperatorInterface http)
     private static IReadOnlyList<PromotionRequest> OpenRequests(ClusterStatus status) =>
         [.. status.Elections.Select(election => election.Request).OfType<PromotionRequest>()];
 
-    private static async Task<IReadOnlyList<AuditRecord>> ReadAuditAsync(HttpRequest request, Sight sight)
+    private static async Task<IReadOnlyList<AuditRecord>> ReadRecordsAsync(HttpRequest request, RecordReader read)
     {
         RequestValues.CheckQuery(request, "after", "limit", "election");
         var after = RequestValues.ReadInteger(request, "after", otherwise: 0, least: 0);
         var limit = (int)RequestValues.ReadInteger(request, "limit", UsualRecords, 1, Sight.MostRecords);
-        return await sight.ReadAuditAsync(after, limit, RequestValues.ReadOptionalName(request, "election"));
+        return await read(after, limit, RequestValues.ReadOptionalName(request, "election"));
     }
 }

@@ -25,6 +25,11 @@ internal sealed class LeaderRedirect(string election, RequestDelegate next)
             return next(context);
         }
 
+        if (context.RequestServices.GetOutage(here) is not null)
+        {
+            return RefuseAsync(context, Problems.DescribeUnknownLeader(election));
+        }
+
         var now = here.Current;
         return now.Leader is not { } leader ? RefuseAsync(context, $"nobody leads '{election}' now")
             : now.IsSelf ? RefuseAsync(context, $"this member is named as leader of '{election}', and may not act now")

@@ -111,7 +111,8 @@ public sealed class TeamTests : IAsyncLifetime
         Assert.Equal(HttpStatusCode.Forbidden, (await DrainAsync("n2", Teams.Elsewhere)).Status);
         Assert.Equal(HttpStatusCode.Forbidden, (await DrainAsync("n2", Teams.Orders)).Status);
         Assert.Equal(HttpStatusCode.OK, (await DrainAsync("n2", Teams.Platform)).Status);
-        Assert.Equal(HttpStatusCode.OK, (await DrainAsync("n1", Teams.Orders)).Status);
+        Assert.Equal(HttpStatusCode.Forbidden, (await DrainAsync("n1", Teams.Orders)).Status);
+        Assert.Equal(HttpStatusCode.OK, (await DrainAsync("n1", Teams.Platform)).Status);
 
         // A member that was just started may know of no election yet.
         _host.Operations.Change(status => status with { HasSession = false, Elections = [] });
@@ -181,8 +182,8 @@ public sealed class TeamTests : IAsyncLifetime
     }
 
     [Theory]
-    [InlineData(Teams.Orders, false, true, false, "", "n2")]
-    [InlineData(Teams.Elsewhere, false, true, false, "orders", "n2")]
+    [InlineData(Teams.Orders, false, true, false, "", "n1 n2")]
+    [InlineData(Teams.Elsewhere, false, true, false, "orders", "n1 n2")]
     [InlineData(Teams.Platform, false, true, true, "", "")]
     [InlineData(Teams.Support, false, false, false, "", "")]
     public async Task Everybody_may_know_what_they_may(

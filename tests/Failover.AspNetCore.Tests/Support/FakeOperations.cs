@@ -50,6 +50,18 @@ internal sealed class FakeOperations : IFailoverOperations
         }
     }
 
+    /// <summary>The number of the oldest record that <see cref="ReadAudit"/> still returns.</summary>
+    public long OldestKept { get; set; }
+
+    /// <summary>Changes the newest record of the audit trail.</summary>
+    public void ChangeNewest(Func<AuditRecord, AuditRecord> change)
+    {
+        lock (_lock)
+        {
+            _audit[^1] = change(_audit[^1]);
+        }
+    }
+
     /// <summary>Changes the status, and tells those that watch.</summary>
     public void Change(Func<ClusterStatus, ClusterStatus> change)
     {
@@ -92,7 +104,15 @@ internal sealed class FakeOperations : IFailoverOperations
         ArgumentOutOfRangeException.ThrowIfGreaterThan(most, 1_000);
         lock (_lock)
         {
-            return [.. _audit.Where(record => record.Number > after).Take(most)];
+            return [.. _audit.Where(record => record.Number > after && record.Number >= OldestKept).Take(most)];
+        }
+    }
+
+    public IReadOnlyList<AuditRecord> ReadDecisions(long after)
+    {
+        lock (_lock)
+        {
+            return [.. _audit.Where(record => record.Number > after && record.Actor is not null)];
         }
     }
 

@@ -57,7 +57,11 @@ export class Audit {
   }
 
   #shown() {
-    return [...this.#records.values()].filter(record => !this.election || record.election === this.election).sort((a, b) => b.number - a.number);
+    const all = [...this.#records.values()];
+    const removed = new Set(all.filter(record => record.election === this.election && record.verb === 'vacated' && record.cause === 'Operator').map(record => record.member));
+    return all
+      .filter(record => !this.election || record.election === this.election || (record.verb === 'deposed' && removed.has(record.member)))
+      .sort((a, b) => b.number - a.number);
   }
 
   #first() {
@@ -73,6 +77,7 @@ export class Audit {
       return false;
     }
     this.add(await read(`audit?limit=${KEPT}`));
+    this.add(await read(`audit/decisions?limit=${KEPT}`));
     this.#isWhole = true;
     return true;
   }
