@@ -38,12 +38,20 @@ internal sealed class Call(ParseResult parse, CliHost host, ClusterClient client
         {
             if (status.HasSession || others == 0)
             {
-                return status.HasSession ? status : first;
+                return status.HasSession ? status : first.WithOutageMarked();
             }
 
             Client.MoveOn();
             status = await Client.GetAsync<ClusterStatus>("status", cancellationToken);
         }
+    }
+
+    /// <summary>Reads the status for a command that displays part of it, and first reports an outage if there is one.</summary>
+    public async Task<ClusterStatus> GetStatusAndWarnAsync(CancellationToken cancellationToken)
+    {
+        var status = await GetStatusAsync(cancellationToken);
+        StatusView.Warn(Printer, status);
+        return status;
     }
 
     /// <summary>

@@ -66,7 +66,10 @@ internal static class ElectionView
             History(printer, election.History);
         }
 
-        VacancyView.Print(printer, [election], clock);
+        if (election.Outage is null)
+        {
+            VacancyView.Print(printer, [election], clock);
+        }
     }
 
     /// <summary>That nobody leads, and for how long: what an operator has to know first.</summary>
@@ -74,9 +77,14 @@ internal static class ElectionView
         $"Nobody has led {election.Name} for {Words.Since(election.Since, clock)}";
 
     /// <summary>Who leads, or why nobody does.</summary>
-    public static Piece Headline(ElectionStatus election) => election.Leader is { } leader
-        ? Piece.Good($"{leader.Member}#{Words.Number(leader.Incarnation)} leads in term {Words.Number(election.Term)}")
-        : Piece.Bad($"nobody leads ({VacancyText.WhileVacant(election.Cause)}); the last term was {Words.Number(election.Term)}");
+    public static Piece Headline(ElectionStatus election) => election switch
+    {
+        { Leader: { } last, Outage: not null } =>
+            Piece.Bad($"no confirmed leader; the last known was {last.Member}, in term {Words.Number(election.Term)}"),
+        { Leader: { } leader } =>
+            Piece.Good($"{leader.Member}#{Words.Number(leader.Incarnation)} leads in term {Words.Number(election.Term)}"),
+        _ => Piece.Bad($"nobody leads ({VacancyText.WhileVacant(election.Cause)}); the last term was {Words.Number(election.Term)}"),
+    };
 
     /// <summary>The candidates, with what speaks against each.</summary>
     /// <param name="printer">Where to.</param>

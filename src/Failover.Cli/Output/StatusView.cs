@@ -25,17 +25,24 @@ internal static class StatusView
         }
     }
 
-    /// <summary>Says that what follows may be old, where that is so.</summary>
-    public static void Warn(Printer printer, ClusterStatus status)
+    /// <summary>Reports an outage, if there is one; on standard error if standard output is for programs.</summary>
+    public static void Warn(Printer printer, ClusterStatus status, bool isOutputData = false)
     {
-        if (status.Outage is { } outage)
+        Piece[] warning = status.Outage is { } outage ? [Piece.Bad(outage), " The last known state follows."]
+            : !status.HasSession ? [Piece.Warning(OutageText.Of(status.Member, cause: null))]
+            : [];
+        if (warning.Length == 0)
         {
-            printer.Line(Piece.Bad(outage), " What follows is what was.");
+            return;
         }
-        else if (!status.HasSession)
+
+        if (isOutputData || printer.IsJson)
         {
-            printer.Line(
-                Piece.Warning($"{status.Member} is not connected to the cluster now: what it says may be old. Ask another member."));
+            printer.ErrorLine(warning);
+        }
+        else
+        {
+            printer.Line(warning);
         }
     }
 
@@ -85,20 +92,23 @@ internal static class StatusView
         {
             grid.Add(
                 Piece.Strong(member.Name),
-                member.Session is { } session ? Piece.Good(session.ToString()) : Piece.Bad("none"),
+                member.Session is not { } session ? Piece.Bad("none")
+                    : member.Outage is null ? Piece.Good(session.ToString())
+                    : Piece.Quiet($"last {session}"),
                 member.ClusterAddress.Length > 0 ? member.ClusterAddress : "-",
                 member.Address ?? "-",
                 Words.Labels(member.Labels),
-                Leads(member),
+                member is { Outage: not null, Leads.Count: > 0 } ? Piece.Quiet($"last {Leads(member)}") : Leads(member),
                 Note(member));
         }
 
         printer.Grid(grid);
     }
 
-    private static Piece Leader(ElectionStatus election) => election.Leader is { } leader
-        ? Piece.Good($"{leader.Member}#{Words.Number(leader.Incarnation)}")
-        : Piece.Bad($"vacant: {VacancyText.WhileVacant(election.Cause)}");
+    private static Piece Leader(ElectionStatus election) =>
+        election.Leader is not { } leader ? Piece.Bad($"vacant: {VacancyText.WhileVacant(election.Cause)}")
+        : election.Outage is not null ? Piece.Warning($"unknown (last {leader.Member})")
+        : Piece.Good($"{leader.Member}#{Words.Number(leader.Incarnation)}");
 
     private static string Leads(MemberStatus member) => member.Leads.Count switch
     {

@@ -63,6 +63,7 @@ internal sealed class AuditExportVerb : Verb
 
     private async Task<long> WriteAsync(Call call, TextWriter writer, CancellationToken cancellationToken)
     {
+        StatusView.Warn(call.Printer, await call.GetStatusAsync(cancellationToken), isOutputData: true);
         var count = 0L;
         await foreach (var record in AuditReader.ReadAllAsync(call, call.Get(_after) ?? 0, call.Get(_election), cancellationToken))
         {
@@ -81,6 +82,7 @@ internal sealed class AuditExportVerb : Verb
                     [
                         "Look for them in the audit sinks of the members. To export what there is, as another file:",
                         call.Repeat(("--after", Words.Number(record.Number - 1))),
+                        "Operators' decisions among them are retained: failover audit list --decisions",
                     ],
                 };
             }

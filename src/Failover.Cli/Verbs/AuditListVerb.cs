@@ -11,6 +11,10 @@ internal sealed class AuditListVerb : Verb
         "--after", "Begin after this number, oldest first. Default: the latest records.", 0);
     private readonly Option<int?> _limit = Parsers.Count(
         "--limit", $"How many to show. Default: {DefaultLimit}.", 1, AuditReader.LongestPage);
+    private readonly Option<bool> _decisions = new("--decisions")
+    {
+        Description = "Only records that operators caused. The latest 1,000 are retained, however many automatic records follow them.",
+    };
     private readonly Option<bool> _follow = new("--follow", "-f")
     {
         Description = "Go on with new records as they come, at another member when this one dies. Ctrl+C ends it.",
@@ -21,12 +25,14 @@ internal sealed class AuditListVerb : Verb
             "list",
             "Lists audit records: the latest ones, or a page after a number.",
             new Example("audit list --election dispatcher", "The latest records of an election."),
+            new Example("audit list --decisions", "The latest decisions of operators, even after thousands of automatic records."),
             new Example("audit list --after 1200 --limit 100", "A page; the line to get the next one is printed below it."),
             new Example("audit list --follow --output json", "Every new record as a line of JSON."))
     {
         Options.Add(_election);
         Options.Add(_after);
         Options.Add(_limit);
+        Options.Add(_decisions);
         Options.Add(_follow);
     }
 
@@ -34,14 +40,16 @@ internal sealed class AuditListVerb : Verb
     {
         var election = call.Get(_election);
         var limit = call.Get(_limit) ?? DefaultLimit;
-        var newest = call.Get(_after) is null ? (await call.GetStatusAsync(cancellationToken)).AuditCount : 0;
-        var records = call.Get(_after) is { } after
-            ? await AuditReader.ReadPageAsync(call, after, limit, election, cancellationToken)
+        var status = await call.GetStatusAndWarnAsync(cancellationToken);
+        var newest = call.Get(_after) is null ? status.AuditCount : 0;
+        var records = call.Get(_decisions) ? await ReadDecisionsAsync(call, limit, election, cancellationToken)
+            : call.Get(_after) is { } after ? await AuditReader.ReadPageAsync(call, after, limit, election, cancellationToken)
             : await ReadLatestAsync(call, newest, limit, election, cancellationToken);
         if (call.Get(_follow))
         {
             await FollowAsync(
                 call,
+                status,
                 records,
                 Math.Max(newest, records is [.., var last] ? last.Number : call.Get(_after) ?? 0),
                 cancellationToken);
@@ -60,6 +68,18 @@ internal sealed class AuditListVerb : Verb
             call.Printer.Line();
             call.Printer.Line("The next page: ", Piece.Strong(call.Repeat(("--after", Words.Number(records[^1].Number)))));
         }
+
+        if (!call.Get(_decisions) && election is null && status.AuditCount > AuditTrail.Length)
+        {
+            call.Printer.Remark("Earlier decisions of operators: ", Piece.Command("failover audit list --decisions"));
+        }
+    }
+
+    private async Task<IReadOnlyList<AuditRecord>> ReadDecisionsAsync(
+        Call call, int limit, string? election, CancellationToken cancellationToken)
+    {
+        var decisions = await AuditReader.ReadDecisionsAsync(call, call.Get(_after) ?? 0, election, cancellationToken);
+        return [.. call.Get(_after) is null ? decisions.TakeLast(limit) : decisions.Take(limit)];
     }
 
     private static async Task<IReadOnlyList<AuditRecord>> ReadLatestAsync(
@@ -86,7 +106,8 @@ internal sealed class AuditListVerb : Verb
         return all[Math.Max(0, all.Count - limit)..];
     }
 
-    private async Task FollowAsync(Call call, IReadOnlyList<AuditRecord> known, long after, CancellationToken cancellationToken)
+    private async Task FollowAsync(
+        Call call, ClusterStatus status, IReadOnlyList<AuditRecord> known, long after, CancellationToken cancellationToken)
     {
         foreach (var record in known)
         {
@@ -98,12 +119,13 @@ internal sealed class AuditListVerb : Verb
         bool? seesAll = null;
         await foreach (var happened in new EventStream(call.Client, call.Printer, call.Clock).FollowAsync(after, cancellationToken))
         {
+            status = happened.Status ?? status;
             if (happened.Audit is not { } record)
             {
                 continue;
             }
 
-            if (record.Number != next && (seesAll ??= await call.SeesAllAsync(cancellationToken)))
+            if (record.Number != next && !call.Get(_decisions) && (seesAll ??= await call.SeesAllAsync(cancellationToken)))
             {
                 call.Printer.Remark(
                     Piece.Warning(
@@ -112,7 +134,8 @@ internal sealed class AuditListVerb : Verb
             }
 
             next = record.Number + 1;
-            if (call.Get(_election) is not { } election || record.Election == election)
+            if (AuditReader.Concerns(record, call.Get(_election), status)
+                && (!call.Get(_decisions) || OperatorDecisions.IsDecision(record)))
             {
                 Print(call, record);
             }

@@ -14,11 +14,19 @@ internal static class AuditReader
         long after,
         int limit,
         string? election,
-        CancellationToken cancellationToken) =>
-        call.Client.GetAsync<IReadOnlyList<AuditRecord>>(
-            $"audit?after={Words.Number(after)}&limit={Words.Number(limit)}" +
-            (election is null ? "" : $"&election={Uri.EscapeDataString(election)}"),
-            cancellationToken);
+        CancellationToken cancellationToken) => ReadAsync(call, "audit", after, limit, election, cancellationToken);
+
+    /// <summary>The retained records that operators caused, oldest first. They all fit on one page.</summary>
+    public static Task<IReadOnlyList<AuditRecord>> ReadDecisionsAsync(
+        Call call, long after, string? election, CancellationToken cancellationToken) =>
+        ReadAsync(call, "audit/decisions", after, LongestPage, election, cancellationToken);
+
+    /// <summary>Whether a streamed record belongs in the view of an election; every record does if the election is null.</summary>
+    public static bool Concerns(AuditRecord record, string? election, ClusterStatus status) =>
+        election is null
+        || record.Election == election
+        || (DeposalRecords.IsDeposal(record)
+            && DeposalRecords.Affects(record, status.Elections.FirstOrDefault(known => known.Name == election)));
 
     /// <summary>All records after that number, oldest first.</summary>
     public static async IAsyncEnumerable<AuditRecord> ReadAllAsync(
@@ -40,4 +48,11 @@ internal static class AuditReader
             after = page[^1].Number;
         }
     }
+
+    private static Task<IReadOnlyList<AuditRecord>> ReadAsync(
+        Call call, string route, long after, int limit, string? election, CancellationToken cancellationToken) =>
+        call.Client.GetAsync<IReadOnlyList<AuditRecord>>(
+            $"{route}?after={Words.Number(after)}&limit={Words.Number(limit)}" +
+            (election is null ? "" : $"&election={Uri.EscapeDataString(election)}"),
+            cancellationToken);
 }

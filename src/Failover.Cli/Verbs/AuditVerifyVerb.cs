@@ -67,7 +67,7 @@ internal sealed class AuditVerifyVerb : Verb
         }
 
         // Asked for afterwards: it can only be as new, or newer.
-        var status = await call.GetStatusAsync(cancellationToken);
+        var status = await call.GetStatusAndWarnAsync(cancellationToken);
         return check.Report(check.Last is { } last && last.Number == status.AuditCount && last.Hash != status.AuditHead
             ? $"The last record, {Words.Number(last.Number)}, has another hash than the member's state says."
             : null);

@@ -18,7 +18,10 @@ internal abstract class ElectionActVerb : ActVerb
     {
         try
         {
-            return MakePlan(call, await KnownNames.FindElectionAsync(call, call.Get(Election), cancellationToken));
+            var election = await KnownNames.FindElectionAsync(call, call.Get(Election), cancellationToken);
+            var plan = MakePlan(call, election);
+            await PreviewAsync(call, election, cancellationToken);
+            return plan;
         }
         catch (CliException error) when (error.Outcome == OperatorOutcome.Conflict)
         {
@@ -34,6 +37,9 @@ internal abstract class ElectionActVerb : ActVerb
 
     /// <summary>Makes the plan for an election that was looked up, and shows what has to be seen before.</summary>
     protected abstract Plan MakePlan(Call call, ElectionStatus election);
+
+    /// <summary>Shows effects beyond the election itself, before the confirmation prompt.</summary>
+    protected virtual Task PreviewAsync(Call call, ElectionStatus election, CancellationToken cancellationToken) => Task.CompletedTask;
 
     /// <summary>Makes it of the command line alone; null where that does not say enough.</summary>
     protected abstract Plan? MakePlan(Call call, string election);

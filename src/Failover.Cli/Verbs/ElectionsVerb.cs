@@ -23,19 +23,19 @@ internal sealed class ElectionsVerb : Verb
             return;
         }
 
-        var elections = await call.Client.GetAsync<IReadOnlyList<ElectionStatus>>("elections", cancellationToken);
+        var status = await call.GetStatusAndWarnAsync(cancellationToken);
         if (call.IsJson)
         {
-            call.Printer.Json(elections, FailoverJson.Default.IReadOnlyListElectionStatus);
+            call.Printer.Json(status.Elections, FailoverJson.Default.IReadOnlyListElectionStatus);
             return;
         }
 
-        StatusView.Elections(call.Printer, elections, call.Clock);
+        StatusView.Elections(call.Printer, status.Elections, call.Clock, isOld: status.Outage is not null);
     }
 
     private static async Task ShowAsync(Call call, string name, CancellationToken cancellationToken)
     {
-        var election = await KnownNames.FindElectionAsync(call, name, cancellationToken);
+        var election = await KnownNames.FindElectionAndWarnAsync(call, name, cancellationToken);
         if (call.IsJson)
         {
             call.Printer.Json(election, FailoverJson.Default.ElectionStatus);

@@ -43,7 +43,7 @@ internal sealed class HealthVerb() : Verb(
                 Milliseconds = Math.Round(call.Clock.GetElapsedTime(started).TotalMilliseconds, 1),
                 Member = status.Member,
                 Coordinator = status.Coordinator,
-                Problem = status.HasSession ? null : "it is cut off from the cluster, or a coordinator is being elected",
+                Problem = status.HasSession ? null : status.Outage ?? "it is cut off from the cluster, or a coordinator is being elected",
             };
         }
         catch (CliException error)

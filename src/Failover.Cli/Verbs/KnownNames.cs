@@ -8,6 +8,15 @@ internal static class KnownNames
     public static Task<ElectionStatus> FindElectionAsync(Call call, string typed, CancellationToken cancellationToken) =>
         ReadAsync(call, typed, name => call.GetElectionAsync(name, cancellationToken), cancellationToken);
 
+    /// <summary>Finds an election to display: at a connected member if possible, otherwise after reporting the outage.</summary>
+    /// <exception cref="CliException">There is no such election.</exception>
+    public static async Task<ElectionStatus> FindElectionAndWarnAsync(Call call, string typed, CancellationToken cancellationToken)
+    {
+        var status = await call.GetStatusAndWarnAsync(cancellationToken);
+        return (status.HasSession ? null : status.Elections.FirstOrDefault(election => election.Name == typed))
+            ?? await FindElectionAsync(call, typed, cancellationToken);
+    }
+
     /// <summary>Reads something about an election and, where there is none of that name, about the one that is meant.</summary>
     /// <exception cref="CliException">There is none; the advice has those that there are.</exception>
     public static async Task<T> ReadAsync<T>(Call call, string typed, Func<string, Task<T>> read, CancellationToken cancellationToken)

@@ -19,7 +19,7 @@ internal sealed class MembersVerb : Verb
 
     public override async Task RunAsync(Call call, CancellationToken cancellationToken)
     {
-        var members = await call.Client.GetAsync<IReadOnlyList<MemberStatus>>("members", cancellationToken);
+        var members = (await call.GetStatusAndWarnAsync(cancellationToken)).Members;
         if (call.IsJson)
         {
             call.Printer.Json(members, FailoverJson.Default.IReadOnlyListMemberStatus);

@@ -12,7 +12,7 @@ internal sealed class PolicyShowVerb : Verb
 
     public override async Task RunAsync(Call call, CancellationToken cancellationToken)
     {
-        var election = await KnownNames.FindElectionAsync(call, call.Get(_election), cancellationToken);
+        var election = await KnownNames.FindElectionAndWarnAsync(call, call.Get(_election), cancellationToken);
         if (call.IsJson)
         {
             call.Printer.Json(election.Policy, FailoverJson.Default.PromotionPolicy);

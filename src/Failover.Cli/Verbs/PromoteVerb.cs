@@ -1,3 +1,5 @@
+using Failover.Elections;
+
 namespace Failover.Cli.Verbs;
 
 internal sealed class PromoteVerb : ElectionActVerb
@@ -57,6 +59,24 @@ internal sealed class PromoteVerb : ElectionActVerb
                 ? $"depose {leader.Member}, which leads in term {Words.Number(election.Term)}, and "
                 : "";
         return MakePlan(election.Name, candidate, election.Term, deposes);
+    }
+
+    /// <summary>A dry run gets the same information from the coordinator.</summary>
+    protected override async Task PreviewAsync(Call call, ElectionStatus election, CancellationToken cancellationToken)
+    {
+        if (!IsForced(call) || call.IsJson || call.Get(DryRun) || election.Leader?.Member is not { } leader)
+        {
+            return;
+        }
+
+        var elections = await call.Client.GetAsync<IReadOnlyList<ElectionStatus>>("elections", cancellationToken);
+        string[] others =
+            [.. elections.Where(other => other.Leader?.Member == leader && other.Name != election.Name).Select(other => other.Name)];
+        if (others.Length > 0)
+        {
+            call.Printer.Remark(Piece.Warning(
+                $"If {leader} is deposed, it also loses {Words.Count(others.Length, "other election")}: {OperatorRules.List(others)}."));
+        }
     }
 
     protected override Plan? MakePlan(Call call, string election) =>

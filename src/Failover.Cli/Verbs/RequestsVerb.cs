@@ -19,12 +19,12 @@ internal sealed class RequestsVerb : Verb
     {
         if (call.Get(_election) is { Length: > 0 } name)
         {
-            Show(call, await KnownNames.FindElectionAsync(call, name, cancellationToken));
+            Show(call, await KnownNames.FindElectionAndWarnAsync(call, name, cancellationToken));
             return;
         }
 
-        var requests = await call.Client.GetAsync<IReadOnlyList<PromotionRequest>>("requests", cancellationToken);
-
+        var status = await call.GetStatusAndWarnAsync(cancellationToken);
+        IReadOnlyList<PromotionRequest> requests = [.. status.Elections.Select(election => election.Request).OfType<PromotionRequest>()];
         if (call.IsJson)
         {
             call.Printer.Json(requests, FailoverJson.Default.IReadOnlyListPromotionRequest);
@@ -39,8 +39,6 @@ internal sealed class RequestsVerb : Verb
 
         // That nothing waits for approval does not mean that all is well.
         call.Printer.Line("No promotion waits for approval.");
-        var status = await call.GetStatusAsync(cancellationToken);
-        StatusView.Warn(call.Printer, status);
         if (status.Outage is null)
         {
             VacancyView.Print(call.Printer, status.Elections, call.Clock);
@@ -60,7 +58,7 @@ internal sealed class RequestsVerb : Verb
         else
         {
             call.Printer.Line($"No promotion waits for approval in {election.Name}: {ElectionView.Headline(election).Text}.");
-            VacancyView.Print(call.Printer, [election], call.Clock);
+            VacancyView.Print(call.Printer, election.Outage is null ? [election] : [], call.Clock);
         }
     }
 }

@@ -40,7 +40,7 @@ internal sealed class StatusChanges(Call call, string? election)
 
     private void ShowChanges(ClusterStatus before, ClusterStatus after)
     {
-        if (before.HasSession && !after.HasSession)
+        if (!after.HasSession && (before.HasSession || before.Outage != after.Outage))
         {
             StatusView.Warn(call.Printer, after);
         }

@@ -61,7 +61,7 @@ internal sealed class WaitVerb : Verb
                     $"{ElectionView.Headline(election).Text}.")
                 {
                     Election = election.Name,
-                    Next = [$"See why: failover explain {ShellWords.Quote(election.Name)}"],
+                    Next = [election.Outage ?? $"See why: failover explain {ShellWords.Quote(election.Name)}"],
                 };
             }
 

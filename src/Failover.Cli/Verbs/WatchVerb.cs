@@ -23,7 +23,8 @@ internal sealed class WatchVerb : Verb
         var stream = new EventStream(call.Client, call.Printer, call.Clock);
         await foreach (var happened in stream.FollowAsync(status.AuditCount, cancellationToken))
         {
-            if (happened.Audit is { } record && election is not null && record.Election != election)
+            status = happened.Status ?? status;
+            if (happened.Audit is { } record && !AuditReader.Concerns(record, election, status))
             {
                 continue;
             }

@@ -140,6 +140,21 @@ public sealed class ActVerbTests
     }
 
     [Fact]
+    public async Task A_forced_promotion_names_the_other_elections_of_the_leader_before_the_prompt()
+    {
+        await using var member = await FakeMember.StartAsync();
+        IReadOnlyList<ElectionStatus> elections =
+            [FakeCluster.Led("n1", 5), FakeCluster.Led("n1", 2) with { Name = "billing" }, FakeCluster.Led("n3", 2) with { Name = "mail" }];
+        member.Always("GET elections", Reply.Json(elections, FailoverJson.Default.IReadOnlyListElectionStatus));
+        var tool = new Tool(member) { Answer = "n" };
+
+        Assert.Equal(1, await tool.RunAsync("promote", "dispatcher", "n2", "--force", "--reason", "it hangs"));
+
+        Assert.StartsWith("If n1 is deposed, it also loses 1 other election: billing.", tool.Error.Text, StringComparison.Ordinal);
+        Assert.Empty(member.Acts);
+    }
+
+    [Fact]
     public async Task A_stale_promotion_is_answered_with_the_line_to_repeat()
     {
         var cluster = new FakeCluster { Election = FakeCluster.Led("n3", 6) };

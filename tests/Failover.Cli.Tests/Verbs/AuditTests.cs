@@ -32,8 +32,24 @@ public sealed class AuditTests : IDisposable
 
         Assert.Equal(0, await tool.RunAsync("audit", "list", "--after", "10", "--limit", "5", "--election", "dispatcher"));
 
-        Assert.Equal("?after=10&limit=5&election=dispatcher", Assert.Single(member.Received).Query);
+        Assert.Equal("?after=10&limit=5&election=dispatcher", member.Received[^1].Query);
         Assert.Contains("failover audit list --limit 5 --election dispatcher --after 15", tool.Out.Text, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Decisions_are_listed_after_they_have_left_the_trail()
+    {
+        var cluster = new FakeCluster(records: 1_200);
+        await using var member = await FakeMember.StartAsync(cluster);
+        member.Always("GET audit/decisions", Reply.Json(new FakeCluster(records: 3).Records, FailoverJson.Default.IReadOnlyListAuditRecord));
+        var (list, decisions) = (new Tool(member), new Tool(member));
+
+        Assert.Equal(0, await list.RunAsync("audit", "list"));
+        Assert.Equal(0, await decisions.RunAsync("audit", "list", "--decisions", "--limit", "2", "-o", "json"));
+
+        Assert.Contains("failover audit list --decisions", list.Error.Text, StringComparison.Ordinal);
+        using var json = JsonDocument.Parse(decisions.Out.Text);
+        Assert.Equal([2, 3], json.RootElement.EnumerateArray().Select(record => record.GetProperty("number").GetInt64()));
     }
 
     [Fact]

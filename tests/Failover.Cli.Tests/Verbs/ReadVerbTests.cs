@@ -6,12 +6,12 @@ public sealed class ReadVerbTests
 {
     [Theory]
     [InlineData("status", "GET /failover/status", "shop|coordinator n3|dispatcher|n1#4|3m 0s ago|operator-approved|n2:7101|zone=a")]
-    [InlineData("elections", "GET /failover/elections", "dispatcher|n1#4|5")]
-    [InlineData("elections dispatcher", "GET /failover/elections/dispatcher", "n1#4 leads in term 5|after 1m escalate|VACANT BEFORE|12.5 ms")]
-    [InlineData("members", "GET /failover/members", "n1|none|n3#3|coordinator")]
-    [InlineData("requests", "GET /failover/requests, GET /failover/status", "No promotion waits")]
+    [InlineData("elections", "GET /failover/status", "dispatcher|n1#4|5")]
+    [InlineData("elections dispatcher", "GET /failover/status, GET /failover/elections/dispatcher", "n1#4 leads in term 5|after 1m escalate|VACANT BEFORE|12.5 ms")]
+    [InlineData("members", "GET /failover/status", "n1|none|n3#3|coordinator")]
+    [InlineData("requests", "GET /failover/status", "No promotion waits")]
     [InlineData("explain dispatcher", "GET /failover/elections/dispatcher/explain", "n1 leads because|n2 would follow|it is drained")]
-    [InlineData("policy show dispatcher", "GET /failover/elections/dispatcher", "--request-timeout|1m|--on-timeout|escalate")]
+    [InlineData("policy show dispatcher", "GET /failover/status, GET /failover/elections/dispatcher", "--request-timeout|1m|--on-timeout|escalate")]
     public async Task Reads_and_shows(string line, string expected, string shown)
     {
         await using var member = await FakeMember.StartAsync();
@@ -91,7 +91,7 @@ public sealed class ReadVerbTests
 
         await tool.RunAsync("status");
 
-        Assert.Contains("what it says may be old", tool.Out.Text, StringComparison.Ordinal);
+        Assert.Contains("its view may be out of date", tool.Out.Text, StringComparison.Ordinal);
     }
 
     [Fact]
