@@ -16,7 +16,7 @@ internal sealed class LeaderCheck(IServiceProvider services, string election) : 
             : new HealthCheckResult(
                 context.Registration.FailureStatus,
                 services.GetOutage(here) is not null
-                    ? Problems.DescribeUnknownLeader(election)
+                    ? $"this member does not lead '{election}'; {Problems.DescribeUnknownLeader(election)}"
                     : $"this member does not lead '{election}'; leader: {here.Current.Leader?.Member ?? "none"}"));
     }
 }

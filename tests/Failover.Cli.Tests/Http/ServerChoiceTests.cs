@@ -83,16 +83,16 @@ public sealed class ServerChoiceTests
         await using var slow = await FakeMember.StartAsync();
         await using var hung = await FakeMember.StartAsync();
         var asked = new TaskCompletionSource();
-        hung.Always("GET members", context =>
+        hung.Always("GET status", context =>
         {
             asked.SetResult();
             return Reply.Hang()(context);
         });
-        slow.Always("GET members", async context =>
+        slow.Always("GET status", async context =>
         {
             // It answers after the other one was asked, and is heard all the same.
             await asked.Task;
-            await Reply.Text("[]", "application/json")(context);
+            await Reply.Json(new FakeCluster().Status, FailoverJson.Default.ClusterStatus)(context);
         });
         var tool = new Tool(slow, hung);
 
@@ -107,7 +107,7 @@ public sealed class ServerChoiceTests
     {
         await using var hung = await FakeMember.StartAsync();
         await using var alive = await FakeMember.StartAsync();
-        hung.Always("GET members", Reply.Hang());
+        hung.Always("GET status", Reply.Hang());
         var tool = new Tool(hung, alive);
 
         Assert.Equal(0, await tool.RunAsync("members", "--timeout", "1h"));
@@ -172,15 +172,15 @@ public sealed class ServerChoiceTests
     {
         await using var other = await FakeMember.StartAsync();
         await using var member = await FakeMember.StartAsync();
-        member.Always("GET members", context =>
+        member.Always("GET elections/dispatcher", context =>
         {
-            context.Response.Redirect($"{other.Url}/failover/members");
+            context.Response.Redirect($"{other.Url}/failover/elections/dispatcher");
             return Task.CompletedTask;
         });
         var tool = new Tool(member).With("FAILOVER_TOKEN", "secret");
 
         Assert.Equal(0, await tool.RunAsync("status"));
-        Assert.Equal(1, await tool.RunAsync("members"));
+        Assert.Equal(1, await tool.RunAsync("elections", "dispatcher"));
 
         Assert.All(member.Received, request => Assert.Equal("Bearer secret", request.Headers["Authorization"]));
         Assert.Empty(other.Received);
