@@ -4,7 +4,7 @@ namespace Failover.Consensus;
 internal interface IReplicatedLogObserver
 {
     /// <summary>
-    /// When the oldest input of its current batch arrived, on a clock of its own; null when it is idle. The value changes only when all
+    /// When the oldest input of its current batch arrived, on the driver's clock; null when it is idle. The value changes only when all
     /// inputs that were waiting at the start of the batch have been handled.
     /// </summary>
     TimeSpan? BusySince { get; }
