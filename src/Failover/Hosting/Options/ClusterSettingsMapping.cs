@@ -24,6 +24,7 @@ internal static class ClusterSettingsMapping
             Self = settings.Self,
             FindMembership = membership,
             ServesState = settings.CanVote,
+            TrustsNonVoters = settings.NonVoterCommands == NonVoterCommands.All,
             Process = process,
             Members = settings.Members,
             ListenEndPoint = settings.ListenEndPoint,
