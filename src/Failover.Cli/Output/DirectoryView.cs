@@ -83,8 +83,8 @@ internal static class DirectoryView
         if (found.IsAbandoned)
         {
             printer.Line(Piece.Warning(
-                "  The cluster was recovered without this member. To rejoin, move this directory away and start the member. If the " +
-                "recovery was a mistake, see docs/operations/disaster-recovery.md#undo-a-recovery."));
+                "  The cluster was recovered without this member. To rejoin, move this directory away and start the member with Join. " +
+                "If the recovery was a mistake, see docs/operations/disaster-recovery.md#undo-a-recovery."));
         }
 
         if (found.IsRejoining)
