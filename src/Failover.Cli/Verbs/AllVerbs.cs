@@ -48,6 +48,7 @@ internal static class AllVerbs
             new ContextUseVerb(),
             new ContextRemoveVerb()),
         new DoctorVerb(),
+        new SetAddressVerb(),
         new RecoverVerb(),
         new ServeVerb(),
         new CertsVerb(),

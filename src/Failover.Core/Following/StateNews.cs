@@ -46,6 +46,10 @@ internal sealed record StateNews
         init => field = value ?? ReadOnlyDictionary<string, string>.Empty;
     } = ReadOnlyDictionary<string, string>.Empty;
 
+    /// <summary>The hosts of the members that were voters earlier, by name. Null if there are none.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public IReadOnlyDictionary<string, string>? FormerVoters { get; init; }
+
     /// <summary>Whether the other has the state already.</summary>
     [JsonIgnore]
     public bool IsEmpty => Snapshot is null && Entries.IsEmpty;

@@ -7,6 +7,7 @@ namespace Failover.Consensus;
 /// <summary>The JSON that this folder writes to disk.</summary>
 [JsonSerializable(typeof(MemberRecord))]
 [JsonSerializable(typeof(Dictionary<string, Mark>))]
+[JsonSerializable(typeof(Dictionary<string, string>))]
 [JsonSerializable(typeof(VoterList))]
 [JsonSerializable(typeof(Abandonment))]
 [JsonSerializable(typeof(string[]))]

@@ -25,6 +25,8 @@ internal sealed class MemberRuntime : IMemberRuntime
     private readonly BackgroundLoop _reports;
     private readonly StateServer _states;
     private readonly FormerVoterProbe _formerVoters;
+    private readonly VoterLocator _locator;
+    private readonly FormerVoterFile? _formerHosts;
     private BackgroundLoop? _formerVoterProbes;
 
     public MemberRuntime(
@@ -109,8 +111,11 @@ internal sealed class MemberRuntime : IMemberRuntime
         {
             Joined = () => FindJoined(feed.State),
         };
+        var voters = (VoterBook)settings.Members;
         _states = new StateServer(
-            Driver.StateMachine.Recent!, feed, settings.Members, () => _log.Membership.HasVote && history.Abandonment is null, timeProvider);
+            Driver.StateMachine.Recent!, feed, voters, () => _log.Membership.HasVote && history.Abandonment is null, timeProvider);
+        _locator = new VoterLocator(voters, _port, network, feed, timeProvider, _logger);
+        _formerHosts = settings.Tls is null ? null : new FormerVoterFile(settings.DataDirectory, voters);
         _reports = CreateReports(lease, feed, certificates, trial, timeProvider, loggers.CreateLogger<ClusterPort>());
     }
 
@@ -124,6 +129,7 @@ internal sealed class MemberRuntime : IMemberRuntime
         try
         {
             await EarlierProcess.WaitForDirectoryAsync(_settings, _timeProvider, _logger, cancellationToken);
+            _formerHosts?.Load();
             _log.Open();
             await _port.StartAsync(cancellationToken);
             await _log.StartAsync(cancellationToken);
@@ -243,8 +249,10 @@ internal sealed class MemberRuntime : IMemberRuntime
                     return;
                 }
 
+                _formerHosts?.Save();
                 if (feed.Abandonment is null)
                 {
+                    await _locator.CheckAsync(token);
                     await joining.CheckAsync(token);
                     await outages.CheckAsync(token);
                 }

@@ -34,7 +34,7 @@ public sealed class MemberNamesTests
         Assert.Null(_names.FindProblemOfJoined(joined, "x"));
         Assert.NotNull(_names.FindProblem(joined, "n1"));
         Assert.NotNull(_names.FindProblem(joined, HandshakeRequest.AnyMember, new DnsEndPoint("n1", 7101)));
-        Assert.NotNull(_names.FindProblemOfJoined(Authority.Issue("n1"), "n1"));
+        Assert.NotNull(_names.FindProblemOfJoined(Authority.Issue("n9"), "n9"));
         Assert.NotNull(_names.FindProblemOfJoined(Authority.Issue("failover://other/~joined"), "x"));
     }
 
@@ -48,12 +48,25 @@ public sealed class MemberNamesTests
         Assert.NotNull(_names.FindProblemOfJoined(own, "n5"));
         Assert.Null(_names.FindProblem(own, "n4"));
         Assert.Contains(
-            "that of a member that is to get a vote must be for failover://shop/n4",
+            "that of member 'n4' must be for n4 or failover://shop/n4",
             _names.JudgeOf("n4", isJoined: true, canVote: true)(Authority.Issue("failover://shop/~joined")),
             StringComparison.Ordinal);
     }
 
     [Theory]
+    [InlineData("n9", "n9", true)]
+    [InlineData("n9", "shop9.example", true)]
+    [InlineData("n9", "shop8.example", false)]
+    [InlineData("n8", "n8", false)]
+    public void A_former_voter_may_keep_a_certificate_for_its_name_or_host(string member, string name, bool isAccepted)
+    {
+        var names = new MemberNames("shop", new Dictionary<string, EndPoint>()) { FindKnownHost = known => known == "n9" ? "shop9.example" : null };
+
+        Assert.Equal(isAccepted, names.FindProblemOfJoined(Authority.Issue(name), member) is null);
+    }
+
+    [Theory]
+    [InlineData("shop1.example", true)]
     [InlineData("failover://shop/n9", true)]
     [InlineData("failover://other/n9", false)]
     [InlineData("Voter.example", true)]

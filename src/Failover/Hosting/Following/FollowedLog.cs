@@ -190,6 +190,7 @@ internal sealed class FollowedLog(
 
         if (!news.IsJoined || !news.IsEmpty)
         {
+            voters.RememberFormer(news.FormerVoters);
             voters.Replace(news.Voters);
         }
 

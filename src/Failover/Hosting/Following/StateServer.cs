@@ -1,4 +1,3 @@
-using System.Net;
 using System.Threading.Channels;
 using Failover.Following;
 using Failover.Serialization;
@@ -13,7 +12,7 @@ namespace Failover.Hosting.Following;
 /// <param name="hasVote">Whether this member is one of them.</param>
 /// <param name="timeProvider">Measures how long a question may wait.</param>
 internal sealed class StateServer(
-    RecentEntries recent, ClusterFeed feed, IReadOnlyDictionary<string, EndPoint> voters, Func<bool> hasVote, TimeProvider timeProvider)
+    RecentEntries recent, ClusterFeed feed, VoterBook voters, Func<bool> hasVote, TimeProvider timeProvider)
 {
     private static readonly TimeSpan LongestWait = TimeSpan.FromMinutes(1);
 
@@ -73,6 +72,7 @@ internal sealed class StateServer(
                 Coordinator = feed.Coordinator,
                 Outage = feed.Outage,
                 Voters = Voters,
+                FormerVoters = voters.FormerHosts is { Count: > 0 } former ? former : null,
                 IsJoined = !hasVote(),
             };
             var left = patience - timeProvider.GetElapsedTime(began);

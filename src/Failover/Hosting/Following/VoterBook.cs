@@ -16,9 +16,19 @@ namespace Failover.Hosting.Following;
 internal sealed class VoterBook(IReadOnlyList<EndPoint> join, IReadOnlyDictionary<string, EndPoint> configured) : IReadOnlyDictionary<string, EndPoint>
 {
     private readonly Lock _lock = new();
+    private volatile ImmutableSortedDictionary<string, EndPoint> _configured = Empty.AddRange(configured);
+    private volatile ImmutableSortedDictionary<string, string> _hosts =
+        configured.ToImmutableSortedDictionary(voter => voter.Key, voter => MemberNames.HostOf(voter.Value), StringComparer.Ordinal);
+
     private ImmutableSortedDictionary<string, EndPoint> _answered = Empty;
     private ImmutableSortedDictionary<string, EndPoint> _published = Empty;
     private volatile ImmutableSortedDictionary<string, EndPoint> _known = Empty.AddRange(configured);
+
+    /// <summary>Stands for the address of a voter that has not been located yet.</summary>
+    public static EndPoint Unknown { get; } = new IPEndPoint(IPAddress.Any, 0);
+
+    /// <summary>The members that once were voters, with their hosts. Their certificates stay valid for non-voting members.</summary>
+    public IReadOnlyDictionary<string, string> FormerHosts => _hosts.RemoveRange(_known.Keys);
 
     public int Count => _known.Count;
 
@@ -45,7 +55,29 @@ internal sealed class VoterBook(IReadOnlyList<EndPoint> join, IReadOnlyDictionar
     public EndPoint this[string key] => _known[key];
 
     /// <summary>The address that the settings have for a member, or null.</summary>
-    public EndPoint? FindConfigured(string member) => configured.GetValueOrDefault(member);
+    public EndPoint? FindConfigured(string member) => _configured.GetValueOrDefault(member);
+
+    /// <summary>Sets the address of an initial voter, unless it has one.</summary>
+    public void Locate(string member, EndPoint address)
+    {
+        lock (_lock)
+        {
+            if (Unknown.Equals(FindConfigured(member)))
+            {
+                (_configured, _known) = (_configured.SetItem(member, address), _known.SetItem(member, address));
+                RememberHosts(_known);
+            }
+        }
+    }
+
+    /// <summary>Adds former voters that another member, or an earlier process of this one, knew.</summary>
+    public void RememberFormer(IEnumerable<KeyValuePair<string, string>>? hosts)
+    {
+        lock (_lock)
+        {
+            _hosts = _hosts.SetItems(hosts ?? []);
+        }
+    }
 
     /// <summary>That member answered at that address. From here it may not be reached at the one that the others have for it.</summary>
     public void Answered(string member, EndPoint address)
@@ -66,10 +98,11 @@ internal sealed class VoterBook(IReadOnlyList<EndPoint> join, IReadOnlyDictionar
     {
         lock (_lock)
         {
+            _configured = _configured.RemoveRange(_configured.Where(voter => Unknown.Equals(voter.Value)).Select(voter => voter.Key));
             var next = Empty.ToBuilder();
             foreach (var voter in voters.Voters)
             {
-                if (!voter.IsAddressGiven && configured.TryGetValue(voter.Name, out var known))
+                if (!voter.IsAddressGiven && _configured.TryGetValue(voter.Name, out var known))
                 {
                     next[voter.Name] = known;
                 }
@@ -80,6 +113,7 @@ internal sealed class VoterBook(IReadOnlyList<EndPoint> join, IReadOnlyDictionar
             }
 
             (_answered, _published, Stored) = (Empty, Empty, voters);
+            RememberHosts(next);
             _known = next.ToImmutable();
         }
     }
@@ -101,6 +135,7 @@ internal sealed class VoterBook(IReadOnlyList<EndPoint> join, IReadOnlyDictionar
             // The address at which a voter once responded is obsolete when that voter has been moved or removed.
             _answered = _answered.RemoveRange(_answered.Keys.Where(name => !voters.ContainsKey(name)
                 || (_published.TryGetValue(name, out var before) && !before.Equals(next.GetValueOrDefault(name)))));
+            RememberHosts(next);
             _published = next.ToImmutable();
             _known = _published.SetItems(_answered);
         }
@@ -113,4 +148,7 @@ internal sealed class VoterBook(IReadOnlyList<EndPoint> join, IReadOnlyDictionar
     public IEnumerator<KeyValuePair<string, EndPoint>> GetEnumerator() => _known.GetEnumerator();
 
     IEnumerator IEnumerable.GetEnumerator() => GetEnumerator();
+
+    private void RememberHosts(IEnumerable<KeyValuePair<string, EndPoint>> voters) =>
+        _hosts = _hosts.SetItems(voters.Select(voter => KeyValuePair.Create(voter.Key, MemberNames.HostOf(voter.Value))));
 }

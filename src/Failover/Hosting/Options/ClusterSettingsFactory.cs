@@ -15,15 +15,18 @@ internal static class ClusterSettingsFactory
     /// <param name="advice">Remarks on the options, for the log.</param>
     /// <exception cref="InvalidOperationException">There is no place for the default data directory.</exception>
     public static ClusterSettings Create(FailoverOptions options, string applicationName, IEnumerable<string>? advice = null) =>
-        (options.Join.Count > 0 ? CreateJoined(options) : CreateVoter(options, applicationName)) with
-        {
-            Application = applicationName,
-            Advice = [.. advice ?? []],
-        };
+        InitialVoter.Apply(
+            (options.Join.Count > 0 || JoinRules.JoinsMembers(options) ? CreateJoined(options) : CreateVoter(options, applicationName)) with
+            {
+                Application = applicationName,
+                Advice = [.. advice ?? []],
+            });
 
     private static ClusterSettings CreateJoined(FailoverOptions options)
     {
-        var entries = MemberList.Read(options.Join).Select(entry => (entry.Name, Address: Read(entry.Address))).ToArray();
+        var entries = MemberList.Read(options.Join).Concat(MemberList.Read(options.Members))
+            .Select(entry => (entry.Name, Address: Read(entry.Address)))
+            .ToArray();
         MemberAddress[] join = [.. entries.Select(entry => entry.Address)];
 
         // Where the others can reach it: on the same interface of this machine, or on all of them.
@@ -56,6 +59,7 @@ internal static class ClusterSettingsFactory
         var directory = Path.GetFullPath(options.DataDirectory ?? DefaultDirectory(applicationName, options.ClusterId, self));
         return CreateCommon(options, self, new VoterBook([], members), directory) with
         {
+            ClusterAddress = options.ClusterAddress is { } own ? Read(own).EndPoint : null,
             ListenEndPoint = options.ListenAddress is { } address ? ParseListen(address) : null,
             EarlierDirectory = options.DataDirectory is null && self != ClusterSettings.LoneMember
                 ? DefaultDirectory(applicationName, options.ClusterId, ClusterSettings.LoneMember)

@@ -38,7 +38,13 @@ internal static class ClusterSettingsMapping
         };
 
     /// <summary>What the members' certificates may call them.</summary>
-    public static MemberNames ToMemberNames(this ClusterSettings settings) => new(settings.ClusterId, settings.Members);
+    public static MemberNames ToMemberNames(this ClusterSettings settings) => new(settings.ClusterId, settings.Members)
+    {
+        FindKnownHost = member => member == settings.Self && settings.ClusterAddress is { } own
+            ? MemberNames.HostOf(own)
+            : settings.Tls?.JoiningHosts.Where(entry => entry.Member == member).Select(entry => entry.Host).FirstOrDefault()
+                ?? ((VoterBook)settings.Members).FormerHosts.GetValueOrDefault(member),
+    };
 
     /// <summary>This member's certificates; null where its connections are not encrypted.</summary>
     public static CertificateStore? LoadCertificates(this ClusterSettings settings, TimeProvider timeProvider, ILogger logger) =>

@@ -27,6 +27,12 @@ internal static class ConfigurationAdvice
                 $"List all members there; if one is all there is to be, list that one.{SettingsSearch.Describe(environment)}";
         }
 
+        if (JoinRules.JoinsMembers(options))
+        {
+            yield return $"'{options.Member}' is not in {section}:Members, so it joins those members, and votes only once 'failover members " +
+                $"add {options.Member}' has added it. If it is meant to be one of them, correct {section}:Member.";
+        }
+
         if (members > 0 && members % 2 == 0)
         {
             yield return $"A cluster of {members} members survives the loss of {(members - 1) / 2}, " +

@@ -31,6 +31,7 @@ public sealed class FailoverOptions
     /// <summary>
     /// The name of this process's member: one of <see cref="Members"/>. A name: 1 to 100 letters, digits, <c>-</c>, <c>_</c> or
     /// <c>.</c>. Required when members are configured, and else left out; a member that joins may have any name of its own.
+    /// A member that is not in <see cref="Members"/> joins them if it has a <see cref="ListenAddress"/> and a <see cref="DataDirectory"/>.
     /// </summary>
     public string? Member { get; set; }
 
@@ -62,7 +63,7 @@ public sealed class FailoverOptions
     /// <summary>
     /// The address (<c>host:port</c>) at which the voters reach a member that joins. <c>failover members add</c> verifies and records it. Use a
     /// host name that stays the same when the host or pod is replaced. Changing it later does not move a voter. Default: this member's
-    /// entry in <see cref="Members"/> or <see cref="Join"/>, a host name in <see cref="ListenAddress"/>, or else what the coordinator finds.
+    /// entry in <see cref="Join"/>, a host name in <see cref="ListenAddress"/>, or else what the coordinator finds.
     /// </summary>
     public string? ClusterAddress { get; set; }
 

@@ -1,4 +1,5 @@
 using System.Net;
+using Failover.Elections;
 
 namespace Failover.Hosting;
 
@@ -53,11 +54,22 @@ internal static class JoinRules
         CheckAddresses(options, problems);
     }
 
+    /// <summary>
+    /// Whether this member joins the voters in <c>Members</c>, as a further pod of a StatefulSet does: it is not listed there, but has
+    /// its own port and data directory. A name that differs from a listed one only by case is a mistake.
+    /// </summary>
+    public static bool JoinsMembers(FailoverOptions options) =>
+        options is { Join.Count: 0, Members.Count: > 0, Member.Length: > 0, ListenAddress: not null, DataDirectory: not null }
+        && !MemberList.Read(options.Members).Any(entry => entry.Name.Equals(options.Member, StringComparison.OrdinalIgnoreCase));
+
     /// <summary>The address that the settings state for a member that joins, or null.</summary>
     public static EndPoint? FindClusterAddress(FailoverOptions options)
     {
-        var stated = options.ClusterAddress ?? MemberList.Read(options.Join).Where(entry => entry.Name == options.Member)
-            .Select(entry => entry.Address).FirstOrDefault();
+        var stated = options.ClusterAddress ?? MemberList.Read(options.Join)
+            .Where(entry => options.Member is { Length: > 0 } self
+                && (entry.Name.Length > 0 ? entry.Name == self : VoterAddress.IsNamedAfter(entry.Address, self)))
+            .Select(entry => entry.Address)
+            .FirstOrDefault();
         return MemberAddress.TryParse((stated ?? options.ListenAddress ?? "").Trim(), out var address, out _)
             && (stated is not null || address.EndPoint is DnsEndPoint)
             ? address.EndPoint

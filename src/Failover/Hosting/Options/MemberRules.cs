@@ -45,7 +45,15 @@ internal static class MemberRules
                 $"{problems.Key("Members")}, or leave this out.");
         }
 
-        CheckSelf(options.Member, members, environment, problems);
+        if (JoinRules.JoinsMembers(options))
+        {
+            problems.CheckName("Member", options.Member!, "a member's name");
+        }
+        else
+        {
+            CheckSelf(options.Member, members, environment, problems);
+        }
+
         CheckListenAddress(options.ListenAddress, exposed, problems);
         var protects = options.Tls is { IsConfigured: true, Mode: TlsMode.Required };
         if (exposed.Count > 0 && !options.TrustNetwork && !protects)
@@ -129,7 +137,10 @@ internal static class MemberRules
         else if (!members.Any(member => member.Name == self))
         {
             problems.Add(
-                "Member", self, $"is not in {problems.Key("Members")}: {known}. Add it there with its address, or correct the name.");
+                "Member",
+                self,
+                $"is not in {problems.Key("Members")}: {known}. Correct the name. To run an additional member, set its ListenAddress and " +
+                "DataDirectory, and then run 'failover members add'.");
         }
     }
 

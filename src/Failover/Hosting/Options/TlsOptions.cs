@@ -35,6 +35,12 @@ public sealed class TlsOptions
     /// <summary>Whether plain connections are allowed, too. Default: <see cref="TlsMode.Required"/>.</summary>
     public TlsMode Mode { get; set; }
 
+    /// <summary>
+    /// Members that join with a certificate that has only their name or host, each as <c>name</c> or <c>name=host</c>. Set it on the
+    /// voters before you add such a member. Not needed for former voters, or for certificates with the cluster's URI. Default: none.
+    /// </summary>
+    public IList<string> JoiningMembers { get; } = [];
+
     /// <summary>Gives the present certificate with its private key, instead of files.</summary>
     internal Func<X509Certificate2>? CertificateSource { get; private set; }
 
@@ -43,6 +49,11 @@ public sealed class TlsOptions
 
     /// <summary>Whether anything of it was configured.</summary>
     internal bool IsConfigured => Certificate is not null || Key is not null || Authority is not null || CertificateSource is not null;
+
+    /// <summary>The entries of <see cref="JoiningMembers"/>. The host is empty if none is specified.</summary>
+    internal IEnumerable<(string Member, string Host)> JoiningHosts => JoiningMembers.SelectMany(Hosting.MemberList.Split)
+        .Select(entry => entry.Split('=', 2, StringSplitOptions.TrimEntries))
+        .Select(parts => (parts[0], parts is [_, var host] ? WithoutPort(host) : ""));
 
     /// <summary>Takes certificates from code instead of files, for example from a key vault.</summary>
     /// <remarks>
@@ -58,4 +69,7 @@ public sealed class TlsOptions
         CertificateSource = certificate;
         AuthoritySource = authorities;
     }
+
+    private static string WithoutPort(string host) =>
+        Hosting.MemberAddress.TryParse(host, out var address, out _) ? Transport.MemberNames.HostOf(address.EndPoint) : host;
 }

@@ -9,6 +9,11 @@ internal static class TlsRules
     {
         var tls = options.Tls;
         problems.CheckEnum("Tls:Mode", tls.Mode);
+        foreach (var (member, _) in tls.JoiningHosts)
+        {
+            problems.CheckName("Tls:JoiningMembers", member, "a member's name");
+        }
+
         if (!tls.IsConfigured)
         {
             return;
@@ -35,11 +40,15 @@ internal static class TlsRules
             .ToDictionary(
                 member => member.Name,
                 member => MemberAddress.TryParse(member.Address, out var address, out _) ? address.EndPoint : null!);
+        var names = new MemberNames(options.ClusterId, members)
+        {
+            FindKnownHost = _ => JoinRules.FindClusterAddress(options) is { } own ? MemberNames.HostOf(own) : null,
+        };
         try
         {
             new CertificateLoader(
                 options.Tls,
-                new MemberNames(options.ClusterId, members).JudgeOf(
+                names.JudgeOf(
                     options.Member ?? ClusterSettings.LoneMember,
                     options.Join.Count > 0,
                     canVote: options.Join.Count == 0 || options.DataDirectory is not null)).Load();

@@ -12,6 +12,12 @@ namespace Failover.Transport;
 /// <param name="members">All members that vote, with the addresses at which they are dialled.</param>
 internal sealed class MemberNames(string clusterId, IReadOnlyDictionary<string, EndPoint> members)
 {
+    /// <summary>
+    /// Returns the host of a non-voting member that may use a voter's forms of certificate: a former voter, or one that the settings name.
+    /// Empty if its host is unknown, and null for any other member, which must prove with the URI that it belongs to this cluster.
+    /// </summary>
+    public Func<string, string?> FindKnownHost { get; init; } = static _ => null;
+
     /// <summary>What a certificate for members without a vote names, instead of a member. No member can be called that.</summary>
     private string Joined => $"{Cluster}~joined";
 
@@ -24,7 +30,7 @@ internal sealed class MemberNames(string clusterId, IReadOnlyDictionary<string, 
     public bool IsVoter(string member) => members.ContainsKey(member);
 
     /// <summary>The names that certificates may have in another voter set.</summary>
-    public MemberNames ForVoters(IReadOnlyDictionary<string, EndPoint> voters) => new(clusterId, voters);
+    public MemberNames ForVoters(IReadOnlyDictionary<string, EndPoint> voters) => new(clusterId, voters) { FindKnownHost = FindKnownHost };
 
     /// <summary>Why a certificate is not that of whoever was dialled; null when it is.</summary>
     /// <param name="certificate">The certificate.</param>
@@ -42,9 +48,7 @@ internal sealed class MemberNames(string clusterId, IReadOnlyDictionary<string, 
     /// <param name="isJoined">Whether it starts without a vote.</param>
     /// <param name="canVote">Whether it votes, or can get a vote.</param>
     public Func<X509Certificate2, string?> JudgeOf(string member, bool isJoined, bool canVote) => certificate =>
-        !isJoined ? FindProblem(certificate, member)
-        : canVote ? FindProblemOfNext(certificate, member)
-        : FindProblemOfJoined(certificate, member);
+        !isJoined || canVote ? FindProblem(certificate, member) : FindProblemOfJoined(certificate, member);
 
     /// <summary>Why a certificate is not that of this member, which votes; null when it is.</summary>
     public string? FindProblem(X509Certificate2 certificate, string member)
@@ -61,18 +65,22 @@ internal sealed class MemberNames(string clusterId, IReadOnlyDictionary<string, 
 
     /// <summary>Why a certificate is not that of this member, which has no vote; null when it is.</summary>
     /// <remarks>One that is to get a vote, or has lost it, has a certificate of its own.</remarks>
-    public string? FindProblemOfJoined(X509Certificate2 certificate, string member) => FindProblem(
-        certificate,
-        name => name.Equals(Joined, StringComparison.OrdinalIgnoreCase) || IsOwn(name, member),
-        $"that of a member without a vote must be for {Joined}",
-        isVoter: false);
+    public string? FindProblemOfJoined(X509Certificate2 certificate, string member) =>
+        (IsVoter(member) || FindKnownHost(member) is not null) && FindProblem(certificate, member) is null
+            ? null
+            : FindProblem(
+                certificate,
+                name => name.Equals(Joined, StringComparison.OrdinalIgnoreCase) || IsOwn(name, member),
+                $"that of a member without a vote must be for {Joined} or {Cluster}{member}, unless the voters list that member in " +
+                    "Tls:JoiningMembers",
+                isVoter: false);
 
-    /// <summary>Why a certificate will not do for this member, which joins to get a vote; null when it does.</summary>
-    public string? FindProblemOfNext(X509Certificate2 certificate, string member) => FindProblem(
-        certificate,
-        name => IsOwn(name, member),
-        $"that of a member that is to get a vote must be for {Cluster}{member}",
-        isVoter: true);
+    public static string HostOf(EndPoint address) => address switch
+    {
+        DnsEndPoint name => name.Host,
+        IPEndPoint { Address: var host } => host.ToString(),
+        _ => "",
+    };
 
     private bool IsOwn(string name, string member) => name.Equals($"{Cluster}{member}", StringComparison.OrdinalIgnoreCase);
 
@@ -84,7 +92,8 @@ internal sealed class MemberNames(string clusterId, IReadOnlyDictionary<string, 
         certificate,
         name => name.StartsWith(Cluster, StringComparison.OrdinalIgnoreCase)
             || IsSameHost(name, HostOf(address))
-            || members.Keys.Contains(name, StringComparer.OrdinalIgnoreCase),
+            || members.Any(voter => name.Equals(voter.Key, StringComparison.OrdinalIgnoreCase) || IsSameHost(name, HostOf(voter.Value)))
+            || FindKnownHost(name) is not null,
         $"that of a member that votes must be for {Cluster}… or {HostOf(address)}, or for the name that it has in Failover:Join, " +
             $"as in 'n1={ClusterPortOptions.Show(address)}'",
         isVoter: true);
@@ -109,18 +118,10 @@ internal sealed class MemberNames(string clusterId, IReadOnlyDictionary<string, 
 
     /// <summary>A member's host; null where several members share it, for then it names none of them.</summary>
     private string? OwnHostOf(string member) =>
-        members.TryGetValue(member, out var address)
-        && HostOf(address) is { Length: > 0 } host
-        && members.Values.Count(other => IsSameHost(HostOf(other), host)) == 1
+        (members.TryGetValue(member, out var address) ? HostOf(address) : FindKnownHost(member)) is { Length: > 0 } host
+        && !members.Any(other => other.Key != member && IsSameHost(HostOf(other.Value), host))
             ? host
             : null;
-
-    private static string HostOf(EndPoint address) => address switch
-    {
-        DnsEndPoint name => name.Host,
-        IPEndPoint { Address: var host } => host.ToString(),
-        _ => "",
-    };
 
     /// <summary>A full name may end with a dot, and one with letters beyond ASCII has two spellings.</summary>
     private static bool IsSameHost(string one, string other) =>
