@@ -89,7 +89,7 @@ public sealed class VoterAddressTests : IAsyncDisposable
         await DoAsync(by => new OperatorCommand.AddMember("n4", by));
         await DoAsync(by => new OperatorCommand.RemoveMember("n4", by));
         await _cluster.WaitUntilAsync(
-            () => _cluster.Names.All(member => File.Exists(Path.Combine(_cluster.DataDirectory(member), "former-voters"))),
+            () => _cluster.Names.All(member => File.Exists(Path.Combine(_cluster.DataDirectory(member), "former-hosts"))),
             () => "the voters have not stored the former voter");
 
         joining = [];

@@ -26,7 +26,7 @@ internal sealed class MemberRuntime : IMemberRuntime
     private readonly StateServer _states;
     private readonly FormerVoterProbe _formerVoters;
     private readonly VoterLocator _locator;
-    private readonly FormerVoterFile? _formerHosts;
+    private readonly FormerHostFile? _formerHosts;
     private BackgroundLoop? _formerVoterProbes;
 
     public MemberRuntime(
@@ -115,7 +115,7 @@ internal sealed class MemberRuntime : IMemberRuntime
         _states = new StateServer(
             Driver.StateMachine.Recent!, feed, voters, () => _log.Membership.HasVote && history.Abandonment is null, timeProvider);
         _locator = new VoterLocator(voters, _port, network, feed, timeProvider, _logger);
-        _formerHosts = settings.Tls is null ? null : new FormerVoterFile(settings.DataDirectory, voters);
+        _formerHosts = settings.Tls is null ? null : new FormerHostFile(settings.DataDirectory, voters);
         _reports = CreateReports(lease, feed, certificates, trial, timeProvider, loggers.CreateLogger<ClusterPort>());
     }
 

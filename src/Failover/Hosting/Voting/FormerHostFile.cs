@@ -7,9 +7,9 @@ namespace Failover.Hosting.Voting;
 /// Persists <see cref="VoterBook.FormerHosts"/>, so that a removed voter's certificate stays valid across restarts. Earlier releases ignore
 /// the file. Losing it affects only certificates without the cluster's URI, so a failure never stops the member.
 /// </summary>
-internal sealed class FormerVoterFile(string directory, VoterBook voters)
+internal sealed class FormerHostFile(string directory, VoterBook voters)
 {
-    private readonly string _path = Path.Combine(directory, "former-voters");
+    private readonly string _path = Path.Combine(directory, "former-hosts");
     private Dictionary<string, string> _saved = [];
 
     public void Load()
