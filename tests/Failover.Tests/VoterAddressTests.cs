@@ -66,7 +66,8 @@ public sealed class VoterAddressTests : IAsyncDisposable
         await StartAsync("n1", "n2");
         await DoAsync(by => new OperatorCommand.MoveMember("n2", moved["n2"], by));
 
-        Assert.Equal(moved.Values, Operations("n1").Status.Members.Where(member => !member.IsJoined).Select(member => member.ClusterAddress));
+        Assert.Equal(
+            moved.Values, Operations("n1").Status.Members.Where(member => !member.IsJoined).Select(member => member.ClusterAddress));
 
         string WithOtherPort(string member) => $"{HostOf(member)}:7500";
     }
@@ -113,7 +114,8 @@ public sealed class VoterAddressTests : IAsyncDisposable
                 var coordinator = Operations("n1").Status.Coordinator ?? "n1";
                 _cluster.Network.Partition("app", coordinator);
                 _cluster.Names.Where(voter => voter != coordinator).ToList().ForEach(voter => _cluster.Network.Heal("app", voter));
-                return Operations("app").Status.Outage?.Contains($"{coordinator} at {AddressOf(coordinator)}", StringComparison.Ordinal) == true;
+                return Operations("app").Status.Outage?.Contains(
+                    $"{coordinator} at {AddressOf(coordinator)}", StringComparison.Ordinal) == true;
             },
             () => $"the outage is '{Operations("app").Status.Outage}'");
     }

@@ -5,7 +5,8 @@ namespace Failover.Cli.Verbs;
 
 internal sealed class SetAddressVerb : Verb
 {
-    private readonly Argument<string> _directory = new("directory") { Description = "The data directory of a stopped voter, on this machine." };
+    private readonly Argument<string> _directory =
+        new("directory") { Description = "The data directory of a stopped voter, on this machine." };
 
     private readonly Argument<string[]> _addresses = new("addresses")
     {
@@ -18,8 +19,9 @@ internal sealed class SetAddressVerb : Verb
     public SetAddressVerb()
         : base(
             "set-address",
-            "Corrects voters' addresses in the data directory of a stopped voter, when 'members move' has no majority. Run it on every voter.",
-            new Example("set-address /var/lib/shop n2=shop9.example:7101", "This voter connects to n2 at that address from its next start."))
+            "Corrects voters' addresses in a stopped voter's data directory, when 'members move' has no majority. Run it on every voter.",
+            new Example("set-address /var/lib/shop n2=shop9.example:7101",
+                "This voter connects to n2 at that address from its next start."))
     {
         Arguments.Add(_directory);
         Arguments.Add(_addresses);
@@ -44,13 +46,15 @@ internal sealed class SetAddressVerb : Verb
         var message = $"{found.Member} uses {string.Join(", ", addresses.Select(pair => $"{pair.Key}={pair.Value}"))} from its next start";
         if (call.IsJson)
         {
-            call.Printer.Json(new OperatorResult("", OperatorOutcome.Done, message) { IsDryRun = isDryRun }, FailoverJson.Default.OperatorResult);
+            call.Printer.Json(
+                new OperatorResult("", OperatorOutcome.Done, message) { IsDryRun = isDryRun }, FailoverJson.Default.OperatorResult);
             return;
         }
 
         var (member, address) = addresses.First();
         call.Printer.Line(isDryRun ? Piece.Warning("Would be done: ") : Piece.Good("Done: "), $"{message}.");
-        call.Printer.Remark("Repeat this on the other voters and start them. Then record the correction in the cluster and its audit trail:");
+        call.Printer.Remark(
+            "Repeat this on the other voters and start them. Then record the correction in the cluster and its audit trail:");
         call.Printer.Remark("  ", Piece.Command($"failover members move {member} {ShellWords.Quote(address)} --reason TEXT"));
     }
 

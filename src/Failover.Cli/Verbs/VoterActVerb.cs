@@ -33,7 +33,8 @@ internal abstract class VoterActVerb(string name, string description, params Exa
             var voters = (await call.GetStatusAsync(cancellationToken)).Members.Where(known => !known.IsJoined).ToArray();
             if (voters.FirstOrDefault(voter => voter.Name.Equals(member, StringComparison.OrdinalIgnoreCase)) is { } added)
             {
-                call.Printer.Remark($"{VoterAddress.Describe(added.Name, added.ClusterAddress, voters.Select(voter => voter.ClusterAddress))}.");
+                call.Printer.Remark(
+                    $"{VoterAddress.Describe(added.Name, added.ClusterAddress, voters.Select(voter => voter.ClusterAddress))}.");
             }
         }
         catch (CliException)

@@ -14,7 +14,9 @@ internal sealed record CoordinatorSettings
     /// <summary>Returns the address that this member's settings have for a member, or null.</summary>
     public Func<string, string?> FindConfiguredAddress { get; init; } = static _ => null;
 
-    /// <summary>Returns the voter set in this member's data directory, or null. An operator may have corrected its addresses offline.</summary>
+    /// <summary>
+    /// Returns the voter set in this member's data directory, or null. An operator may have corrected its addresses offline.
+    /// </summary>
     public Func<Elections.VoterList?> FindStoredVoters { get; init; } = static () => null;
 
     public required Timing Timing { get; init; }

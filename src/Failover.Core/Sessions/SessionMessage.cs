@@ -40,7 +40,9 @@ internal abstract record SessionMessage
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
         public string? Origin { get; init; }
 
-        /// <summary>The address under which the member expects to be reached as a voter, or null. Only an operator's command records it.</summary>
+        /// <summary>
+        /// The address under which the member expects to be reached as a voter, or null. Only an operator's command records it.
+        /// </summary>
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
         public string? ClusterAddress { get; init; }
 

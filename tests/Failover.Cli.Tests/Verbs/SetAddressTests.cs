@@ -8,7 +8,8 @@ public sealed class SetAddressTests : IDisposable
 {
     private readonly string _root = Directory.CreateTempSubdirectory("failover-addresses-").FullName;
 
-    public SetAddressTests() => ZipFile.ExtractToDirectory(Path.Combine(AppContext.BaseDirectory, "Fixtures", "released-f416d8c.zip"), _root);
+    public SetAddressTests() =>
+        ZipFile.ExtractToDirectory(Path.Combine(AppContext.BaseDirectory, "Fixtures", "released-f416d8c.zip"), _root);
 
     private string First => Path.Combine(_root, "n1");
 

@@ -236,7 +236,8 @@ internal sealed class CoordinatorHarness
     {
         while (Take<CoordinatorOutput.ProbeAddresses>() is { } request)
         {
-            Coordinator.AddressesProbed(request.Id, request.Members.ToDictionary(name => name, name => Find(name, request.Addresses[name])), Now);
+            Coordinator.AddressesProbed(
+                request.Id, request.Members.ToDictionary(name => name, name => Find(name, request.Addresses[name])), Now);
         }
 
         AddressFinding Find(string member, string address) => Findings.GetValueOrDefault(address)

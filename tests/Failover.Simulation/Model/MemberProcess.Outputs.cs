@@ -162,7 +162,8 @@ internal sealed partial class MemberProcess
         {
             World.Probe(this, member, endPoint: null, answer => Post(now =>
             {
-                findings[member] = new AddressFinding(answer.Process is null ? AddressOutcome.NoResponse : AddressOutcome.Responded, answer.Process);
+                findings[member] =
+                    new AddressFinding(answer.Process is null ? AddressOutcome.NoResponse : AddressOutcome.Responded, answer.Process);
                 if (findings.Count == request.Members.Length)
                 {
                     Coordinator.AddressesProbed(request.Id, findings, now);

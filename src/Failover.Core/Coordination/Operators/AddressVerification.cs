@@ -38,7 +38,8 @@ internal sealed class AddressVerification(TermContext context, AddressProbes pro
                 return (null, null);
             }
 
-            if (subject is not null && FindProblem(state, command, subject, addresses[subject], findings[subject], isConnected) is { } found)
+            if (subject is not null
+                && FindProblem(state, command, subject, addresses[subject], findings[subject], isConnected) is { } found)
             {
                 problem = found;
                 outcome = findings[subject].Outcome == AddressOutcome.Malformed ? OperatorOutcome.Invalid : OperatorOutcome.Conflict;
@@ -71,7 +72,8 @@ internal sealed class AddressVerification(TermContext context, AddressProbes pro
             AddressOutcome.Malformed or AddressOutcome.Taken or AddressOutcome.WrongCertificate =>
                 $"{address} cannot be the address of {member}: {finding.Problem}",
             _ when Responds(state, member, finding) || !(isNew || isConnected(member)) => null,
-            AddressOutcome.Responded => $"a second process named {member} responds at {address}: stop one of the two, or correct the address",
+            AddressOutcome.Responded =>
+                $"a second process named {member} responds at {address}: stop one of the two, or correct the address",
             _ when isNew => $"{member} does not respond at {address} ({finding.Problem}): pass the address at which the other voters " +
                 "reach it with --address HOST:PORT",
             _ => $"{member} is running, but does not respond at {address} ({finding.Problem}): correct the address, or stop {member} " +
@@ -82,7 +84,8 @@ internal sealed class AddressVerification(TermContext context, AddressProbes pro
     private string? FindUnreachable(
         ClusterState state, ImmutableSortedDictionary<string, string> addresses, IReadOnlyDictionary<string, AddressFinding> findings)
     {
-        if (addresses.Keys.FirstOrDefault(name => findings.GetValueOrDefault(name)?.Outcome == AddressOutcome.WrongCertificate) is { } member)
+        if (addresses.Keys.FirstOrDefault(name => findings.GetValueOrDefault(name)?.Outcome == AddressOutcome.WrongCertificate)
+            is { } member)
         {
             return $"the other voters would reject {member} after this change: {findings[member].Problem}";
         }
@@ -92,8 +95,9 @@ internal sealed class AddressVerification(TermContext context, AddressProbes pro
             name != context.Settings.Self && !(findings.TryGetValue(name, out var finding) && Responds(state, name, finding)))];
         return addresses.Count - missing.Length >= Roster.QuorumOf(addresses.Count)
             ? null
-            : $"the next voter set would have no majority, because there is no response from " +
-                $"{string.Join(", ", missing.Select(name => $"{name} at {addresses[name]}"))}: start those members, or correct their addresses";
+            : "the next voter set would have no majority, because there is no response from " +
+                string.Join(", ", missing.Select(name => $"{name} at {addresses[name]}")) +
+                ": start those members, or correct their addresses";
     }
 
     /// <summary>The address that this member will connect to: its settings take precedence unless an operator gave the address.</summary>
@@ -117,7 +121,9 @@ internal sealed class AddressVerification(TermContext context, AddressProbes pro
         }
     }
 
-    /// <summary>Host names come before the IP address of the session, because a container keeps only its name when it is recreated.</summary>
+    /// <summary>
+    /// Host names come before the IP address of the session, because a container keeps only its name when it is recreated.
+    /// </summary>
     private IEnumerable<string?> ListAddresses(SessionState session, string? configured, Voter[] others)
     {
         if (context.Links.Of(session.Id)?.ClusterAddress is { } stated)

@@ -84,7 +84,8 @@ internal sealed class OperatorRequests(TermContext context, CandidateFacts candi
         answer ??= began is not null
             ? new OperatorResult(command.By.Key, OperatorOutcome.Done, DescribeHandOver(state, began), began.Election, began.Term)
             : commands is [Command.ChangeVoters change]
-            ? new OperatorResult(command.By.Key, OperatorOutcome.Done, DescribeVoters(command, change) + DescribeAddress(command, change.Next))
+            ? new OperatorResult(
+                command.By.Key, OperatorOutcome.Done, DescribeVoters(command, change) + DescribeAddress(command, change.Next))
             : new OperatorResult(
                 command.By.Key,
                 OperatorOutcome.Conflict,

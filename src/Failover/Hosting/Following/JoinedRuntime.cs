@@ -58,7 +58,13 @@ internal sealed class JoinedRuntime : IMemberRuntime
             timeProvider,
             loggers.CreateLogger<FollowedLog>());
         var reporter = new FollowReporter(
-            () => _log, () => lease.Value is not null, settings.Members, _port.ProbeAsync, feed, timeProvider, loggers.CreateLogger<FollowedLog>());
+            () => _log,
+            () => lease.Value is not null,
+            settings.Members,
+            _port.ProbeAsync,
+            feed,
+            timeProvider,
+            loggers.CreateLogger<FollowedLog>());
         var trial = new CertificateTrial(
             _port.Options, network, marks, _port.Peers, settings.ToMemberNames(), settings.Tls?.Mode ?? TlsMode.Required, timeProvider);
         _reports = BackgroundLoop.EverySecond(

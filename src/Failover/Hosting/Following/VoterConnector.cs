@@ -36,7 +36,9 @@ internal sealed class VoterConnector(
 
     private TimeSpan AttemptTimeout => lease / 2;
 
-    /// <summary>Returns the best connection, with its first response in <see cref="VoterConnection.News"/>; null if there is none.</summary>
+    /// <summary>
+    /// Returns the best connection, with its first response in <see cref="VoterConnection.News"/>; null if there is none.
+    /// </summary>
     /// <param name="query">The state that this member has.</param>
     /// <param name="rate">
     /// Rates a connection by its latest response, or rejects it by throwing an <see cref="IOException"/> with the reason. It is called
@@ -154,7 +156,8 @@ internal sealed class VoterConnector(
         }
         catch (Exception error) when (error is IOException or OperationCanceledException)
         {
-            search.Errors.Add(error as IOException ?? new IOException($"The member at {ClusterPortOptions.Show(address)} did not respond."));
+            search.Errors.Add(error as IOException
+                ?? new IOException($"The member at {ClusterPortOptions.Show(address)} did not respond."));
             return null;
         }
         finally
@@ -173,7 +176,9 @@ internal sealed class VoterConnector(
         return await connect(target, ended.Token);
     }
 
-    /// <summary>During a Raft election all voters are polled, so that the first to learn the result wins without another handshake.</summary>
+    /// <summary>
+    /// During a Raft election all voters are polled, so that the first to learn the result wins without another handshake.
+    /// </summary>
     private async Task PollAsync(Search search, VoterConnection connection, CancellationToken cancellationToken)
     {
         do

@@ -9,7 +9,9 @@ namespace Failover.Hosting.Following;
 /// <param name="timeProvider">Measures the delay.</param>
 internal sealed class VoterRace(TimeSpan delay, Func<VoterConnection, VoterRating> rate, TimeProvider timeProvider)
 {
-    /// <summary>Returns the first connection that is ready, otherwise the best one once all attempts have ended. Closes the others.</summary>
+    /// <summary>
+    /// Returns the first connection that is ready, otherwise the best one once all attempts have ended. Closes the others.
+    /// </summary>
     /// <param name="attempts">In order of preference. An attempt that fails or is cancelled returns null.</param>
     /// <param name="cancellationToken">Cancels the attempts.</param>
     public async Task<VoterConnection?> RunAsync(
@@ -51,7 +53,8 @@ internal sealed class VoterRace(TimeSpan delay, Func<VoterConnection, VoterRatin
         }
     }
 
-    private static async Task CloseOthersAsync(List<Task<VoterConnection?>> attempts, VoterConnection? winner, CancellationTokenSource decided)
+    private static async Task CloseOthersAsync(
+        List<Task<VoterConnection?>> attempts, VoterConnection? winner, CancellationTokenSource decided)
     {
         using (decided)
         {

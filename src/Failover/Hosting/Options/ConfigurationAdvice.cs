@@ -29,8 +29,8 @@ internal static class ConfigurationAdvice
 
         if (JoinRules.JoinsMembers(options))
         {
-            yield return $"'{options.Member}' is not in {section}:Members, so it joins those members, and votes only once 'failover members " +
-                $"add {options.Member}' has added it. If it is meant to be one of them, correct {section}:Member.";
+            yield return $"'{options.Member}' is not in {section}:Members, so it joins those members, and votes only once " +
+                $"'failover members add {options.Member}' has added it. If it is meant to be one of them, correct {section}:Member.";
         }
 
         if (members > 0 && members % 2 == 0)

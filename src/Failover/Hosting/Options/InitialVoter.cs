@@ -32,8 +32,8 @@ internal static class InitialVoter
                 [
                     .. settings.Advice,
                     $"The data directory {files.Root} holds a cluster in which {settings.Self} is the only voter, but Join lists other " +
-                    "addresses, so this member joins those without a vote. To continue the stored cluster, replace Join with " +
-                    $"Members:{settings.Self}.",
+                    "addresses, so this member joins those as a non-voting member. To continue the stored cluster, replace Join " +
+                    $"with Members:{settings.Self}.",
                 ],
             };
         }
@@ -57,7 +57,9 @@ internal static class InitialVoter
         ?? (member == settings.Self ? settings.Join.FirstOrDefault(address => address.Equals(settings.ListenEndPoint)) : null)
         ?? VoterBook.Unknown;
 
-    /// <summary>The initial voters, if this member has taken part in a Raft election with them and has adopted no later voter set.</summary>
+    /// <summary>
+    /// The initial voters, if this member has taken part in a Raft election with them and has adopted no later voter set.
+    /// </summary>
     private static string[]? ReadVoters(DirectoryFiles files, ClusterSettings settings)
     {
         try

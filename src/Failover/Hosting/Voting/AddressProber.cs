@@ -71,7 +71,8 @@ internal sealed class AddressProber(ClusterPort port, IClusterNetwork network, T
         catch (Exception error)
         {
             // Whatever the cause, the command is waiting for a result.
-            return new AddressFinding(AddressOutcome.NoResponse, Problem: error is OperationCanceledException ? "timed out" : error.Message);
+            return new AddressFinding(
+                AddressOutcome.NoResponse, Problem: error is OperationCanceledException ? "timed out" : error.Message);
         }
     }
 

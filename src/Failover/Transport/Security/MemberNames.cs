@@ -71,7 +71,7 @@ internal sealed class MemberNames(string clusterId, IReadOnlyDictionary<string, 
             : FindProblem(
                 certificate,
                 name => name.Equals(Joined, StringComparison.OrdinalIgnoreCase) || IsOwn(name, member),
-                $"that of a member without a vote must be for {Joined} or {Cluster}{member}, unless the voters list that member in " +
+                $"that of a non-voting member must be for {Joined} or {Cluster}{member}, unless the voters list that member in " +
                     "Tls:JoiningMembers",
                 isVoter: false);
 
