@@ -1,20 +1,22 @@
-# Three members on one machine: docker compose -f deploy/docker/compose.yaml up --build
+# Three voters on one machine: docker compose -f deploy/docker/compose.yaml up --build
 name: shop
 
 x-member: &member
-  build: # Without a name each service has an image of its own; one name for all would be written three times at once.
+  build: # No image name, because all three services would build an image of that name concurrently.
     context: ../..
     dockerfile: deploy/docker/Dockerfile
-  init: true # .NET as process 1 would reap no orphans.
+  init: true # .NET does not reap orphaned processes when it runs as PID 1.
   restart: unless-stopped
-  stop_grace_period: 40s # Docker's 10 s would cut a hand-over short.
+  stop_grace_period: 40s # The default of 10 s could interrupt a handover.
   networks: [members]
 
 x-environment: &environment
+  Failover__ClusterId: failover # Change this before the first start: data directories and certificates are bound to it.
   Failover__Members__n1: n1:7101
   Failover__Members__n2: n2:7101
   Failover__Members__n3: n3:7101
-  Failover__TrustNetwork: "true" # Only these containers are on the network "members".
+  Failover__TrustNetwork: "true" # Port 7101 is not published, and only these containers are on the network.
+  Operators__admin: ${FAILOVER_TOKEN:-} # The CLI's token. Without one, the management API rejects all requests.
 
 services:
   n1:

@@ -1,4 +1,5 @@
-# A member that votes and never leads, without an application. From the repository's root: docker build -f deploy/docker/failover.Dockerfile -t failover .
+# A standalone voter, which runs no application and never leads.
+# From the repository root: docker build -f deploy/docker/failover.Dockerfile -t failover .
 FROM mcr.microsoft.com/dotnet/sdk:10.0 AS build
 WORKDIR /source
 COPY . .
@@ -7,9 +8,12 @@ RUN dotnet publish src/Failover.Cli -c Release -o /app
 FROM mcr.microsoft.com/dotnet/aspnet:10.0
 WORKDIR /app
 COPY --from=build /app .
+ENV PATH=/app:$PATH
 RUN mkdir /data && chown $APP_UID /data
+# Change this before the first start: data directories and certificates are bound to it.
+ENV Failover__ClusterId=failover
 ENV Failover__DataDirectory=/data \
-    Failover__ListenAddress=0.0.0.0:7101
+    Failover__ListenAddress=*:7101
 USER $APP_UID
 VOLUME /data
 EXPOSE 8080 7101

@@ -1,4 +1,6 @@
-# Three members with a disk each. Replace the image, then: kubectl apply -f deploy/kubernetes/shop.yaml
+# Three voters, each with its own volume and node. See docs/deploy/kubernetes.md. Replace the image, then run:
+#   kubectl create secret generic shop-operators --from-literal=admin="$(openssl rand -hex 16)"
+#   kubectl apply -f deploy/kubernetes/shop.yaml
 apiVersion: v1
 kind: Service
 metadata:
@@ -6,10 +8,11 @@ metadata:
   labels: { app: shop }
 spec:
   clusterIP: None
-  publishNotReadyAddresses: true # Members must find each other before any of them is ready.
+  publishNotReadyAddresses: true # Voters and operators must reach the pods before they are ready, and during an outage.
   selector: { app: shop }
   ports:
     - { name: cluster, port: 7101 }
+    - { name: http, port: 8080 }
 ---
 apiVersion: v1
 kind: Service
@@ -17,6 +20,8 @@ metadata:
   name: shop
   labels: { app: shop }
 spec:
+  # Without a majority no pod is ready, so this Service has no endpoints. If the application can serve requests without a leader, add
+  # "publishNotReadyAddresses: true". Pods then also receive requests while they start.
   selector: { app: shop }
   ports:
     - { name: http, port: 80, targetPort: http }
@@ -29,26 +34,29 @@ metadata:
 spec:
   serviceName: shop-members
   replicas: 3
-  podManagementPolicy: Parallel # None is ready before all run, so one by one the second would never be started.
+  podManagementPolicy: Parallel # No pod is ready until all run, so OrderedReady would never start the second one.
+  updateStrategy:
+    # With Parallel, a RollingUpdate can delete a pod while another is down, which loses the majority. Use restart.sh instead.
+    type: OnDelete
   selector:
     matchLabels: { app: shop }
   template:
     metadata:
       labels: { app: shop }
     spec:
-      terminationGracePeriodSeconds: 40 # More than the host's shutdown timeout of 30 s.
+      terminationGracePeriodSeconds: 40 # Longer than the host's shutdown timeout of 30 s.
       automountServiceAccountToken: false
       securityContext:
         runAsNonRoot: true
         runAsUser: 1654 # The user "app" of the .NET images.
         fsGroup: 1654
         seccompProfile: { type: RuntimeDefault }
-      topologySpreadConstraints:
-        - maxSkew: 1
-          topologyKey: kubernetes.io/hostname
-          whenUnsatisfiable: ScheduleAnyway
-          labelSelector:
-            matchLabels: { app: shop }
+      affinity: # A node with two voters would be a single point of failure. Remove this only on a single-node test cluster.
+        podAntiAffinity:
+          requiredDuringSchedulingIgnoredDuringExecution:
+            - topologyKey: kubernetes.io/hostname
+              labelSelector:
+                matchLabels: { app: shop }
       containers:
         - name: shop
           image: shop:latest
@@ -56,30 +64,35 @@ spec:
             - { name: http, containerPort: 8080 }
             - { name: cluster, containerPort: 7101 }
           env:
+            # Change this before the first start: data directories and certificates are bound to it.
+            # It must be the same in shop.yaml and workers.yaml.
+            - { name: Failover__ClusterId, value: failover }
             - name: Failover__Member
               valueFrom: { fieldRef: { fieldPath: metadata.name } }
-            # As a list: a shell that starts the application may drop variables with a '-' in their names.
+            # A list, because some shells drop variables whose names contain '-'.
             - { name: Failover__Members__0, value: "shop-0=shop-0.shop-members:7101" }
             - { name: Failover__Members__1, value: "shop-1=shop-1.shop-members:7101" }
             - { name: Failover__Members__2, value: "shop-2=shop-2.shop-members:7101" }
-            - { name: Failover__ListenAddress, value: "0.0.0.0:7101" }
+            - { name: Failover__ListenAddress, value: "*:7101" } # IPv4 and IPv6.
             - { name: Failover__AdvertisedAddress, value: "http://$(Failover__Member).shop-members:8080" }
             - { name: Failover__DataDirectory, value: /data }
-            - { name: Failover__TrustNetwork, value: "true" } # The NetworkPolicy below admits members only.
+            - { name: Failover__TrustNetwork, value: "true" } # The NetworkPolicy below allows only members on port 7101.
+            - name: Operators__admin # The CLI's token. Without the Secret, the management API rejects all requests.
+              valueFrom: { secretKeyRef: { name: shop-operators, key: admin, optional: true } }
           startupProbe:
             httpGet: { path: /health/live, port: http }
             periodSeconds: 1
-            failureThreshold: 300 # A start on a busy node takes long, and one that is killed begins anew.
+            failureThreshold: 300 # Allows for a slow start on a busy node.
           livenessProbe:
             httpGet: { path: /health/live, port: http }
             timeoutSeconds: 5
-          readinessProbe:
+          readinessProbe: # Fails on every pod while the voters have no majority.
             httpGet: { path: /health/ready, port: http }
             periodSeconds: 5
             timeoutSeconds: 2
           resources:
             requests: { cpu: 250m, memory: 256Mi }
-            limits: { memory: 512Mi } # No limit of processor time: a throttled leader loses its lease.
+            limits: { memory: 512Mi } # No CPU limit, because a throttled leader can lose its lease.
           securityContext:
             allowPrivilegeEscalation: false
             capabilities: { drop: [ALL] }
@@ -121,7 +134,7 @@ spec:
         - podSelector:
             matchLabels: { app: shop }
         - podSelector:
-            matchLabels: { app: shop-worker } # Those of workers.yaml, which join.
+            matchLabels: { app: shop-worker } # The non-voting members of workers.yaml.
       ports:
         - { port: 7101 }
     - ports:

@@ -1,5 +1,15 @@
-# Any number of pods that join the members of shop.yaml, and lead, but do not vote and keep nothing. Replace the image, then:
-# kubectl apply -f deploy/kubernetes/workers.yaml
+# Any number of non-voting members, which join the voters of shop.yaml. They can lead, and need no volume. Replace the image, then run:
+#   kubectl apply -f deploy/kubernetes/workers.yaml
+apiVersion: v1
+kind: Service
+metadata:
+  name: shop-workers
+  labels: { app: shop-worker }
+spec:
+  selector: { app: shop-worker } # The comment on the Service "shop" in shop.yaml applies here as well.
+  ports:
+    - { name: http, port: 80, targetPort: http }
+---
 apiVersion: apps/v1
 kind: Deployment
 metadata:
@@ -13,7 +23,7 @@ spec:
     metadata:
       labels: { app: shop-worker }
     spec:
-      terminationGracePeriodSeconds: 40 # More than the host's shutdown timeout of 30 s.
+      terminationGracePeriodSeconds: 40 # Longer than the host's shutdown timeout of 30 s.
       automountServiceAccountToken: false
       securityContext:
         runAsNonRoot: true
@@ -26,27 +36,37 @@ spec:
             - { name: http, containerPort: 8080 }
             - { name: cluster, containerPort: 7101 }
           env:
+            # Change this before the first start: data directories and certificates are bound to it.
+            # It must be the same in shop.yaml and workers.yaml.
+            - { name: Failover__ClusterId, value: failover }
             - name: Failover__Member
               valueFrom: { fieldRef: { fieldPath: metadata.name } }
             - { name: Failover__Join__0, value: "shop-0=shop-0.shop-members:7101" }
             - { name: Failover__Join__1, value: "shop-1=shop-1.shop-members:7101" }
             - { name: Failover__Join__2, value: "shop-2=shop-2.shop-members:7101" }
-            - { name: Failover__ListenAddress, value: "0.0.0.0:7101" }
-            - { name: Failover__TrustNetwork, value: "true" } # The NetworkPolicies admit members only.
+            - { name: Failover__ListenAddress, value: "*:7101" } # IPv4 and IPv6.
+            - name: POD_IP
+              valueFrom: { fieldRef: { fieldPath: status.podIP } }
+            # Clients are redirected here while this pod leads. With IPv6, use "http://[$(POD_IP)]:8080".
+            - { name: Failover__AdvertisedAddress, value: "http://$(POD_IP):8080" }
+            - { name: Failover__DataDirectory, value: "" } # Overrides the image's /data, because a worker stores nothing.
+            - { name: Failover__TrustNetwork, value: "true" } # The NetworkPolicies allow only members on port 7101.
+            - name: Operators__admin # The CLI's token. Without the Secret, the management API rejects all requests.
+              valueFrom: { secretKeyRef: { name: shop-operators, key: admin, optional: true } }
           startupProbe:
             httpGet: { path: /health/live, port: http }
             periodSeconds: 1
-            failureThreshold: 300 # A start on a busy node takes long, and one that is killed begins anew.
+            failureThreshold: 300 # Allows for a slow start on a busy node.
           livenessProbe:
             httpGet: { path: /health/live, port: http }
             timeoutSeconds: 5
-          readinessProbe:
+          readinessProbe: # Fails on every pod while the voters have no majority.
             httpGet: { path: /health/ready, port: http }
             periodSeconds: 5
             timeoutSeconds: 2
           resources:
             requests: { cpu: 250m, memory: 256Mi }
-            limits: { memory: 512Mi } # No limit of processor time: a throttled leader loses its lease.
+            limits: { memory: 512Mi } # No CPU limit, because a throttled leader can lose its lease.
           securityContext:
             allowPrivilegeEscalation: false
             capabilities: { drop: [ALL] }

@@ -1,13 +1,15 @@
 #Requires -RunAsAdministrator
 <#
 .SYNOPSIS
-Installs a member as a Windows service, with its settings, its restart rules and its firewall rule.
+Installs a voter as a Windows service, with its settings, recovery actions and firewall rule.
 .EXAMPLE
 .\Install-Shop.ps1 -Member n1 -Members @{ n1 = 'shop1:7101'; n2 = 'shop2:7101'; n3 = 'shop3:7101' }
 #>
 param(
     [Parameter(Mandatory)] [string] $Member,
     [Parameter(Mandatory)] [hashtable] $Members,
+    # Change this before the first start: data directories and certificates are bound to it.
+    [string] $ClusterId = 'failover',
     [string] $Program = 'C:\Program Files\Shop\Web.exe',
     [string] $DataDirectory = "$env:ProgramData\Shop",
     [string[]] $AllowFrom = 'LocalSubnet'
@@ -22,14 +24,15 @@ sc.exe config $name obj= "NT SERVICE\$name" | Out-Null
 sc.exe failure $name reset= 3600 actions= restart/1000/restart/1000/restart/5000 | Out-Null
 
 New-Item -ItemType Directory -Force -Path $DataDirectory | Out-Null
-# The administrators by their number (S-1-5-32-544), because their name is another in each language of Windows.
+# S-1-5-32-544 is the Administrators group, whose name depends on the language of Windows.
 icacls $DataDirectory /inheritance:r /grant "NT SERVICE\${name}:(OI)(CI)F" '*S-1-5-32-544:(OI)(CI)F' | Out-Null
 if ($LASTEXITCODE -ne 0) { throw "The permissions of $DataDirectory could not be set." }
 
-# The service's own environment: other programs do not see it.
+# These variables apply only to this service.
 $environment = @(
+    "Failover__ClusterId=$ClusterId"
     "Failover__Member=$Member"
-    "Failover__ListenAddress=0.0.0.0:$port"
+    "Failover__ListenAddress=*:$port"
     "Failover__DataDirectory=$DataDirectory"
     'Failover__TrustNetwork=true'
     'ASPNETCORE_URLS=http://127.0.0.1:8080'

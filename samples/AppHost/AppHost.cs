@@ -8,7 +8,7 @@ var web = builder.AddProject<Projects.Web>("web")
 // Three members that vote, and never lead. Each keeps a log on disk.
 var voters = ((string[])["n1", "n2", "n3"]).Select(name => builder.AddProject<Projects.Web>(name, launchProfileName: null)
     .WithHttpEndpoint()
-    .WithEndpoint(name: "cluster", isProxied: false)
+    .WithEndpoint(name: "cluster", isProxied: false) // Before Aspire 13.5, an endpoint without a proxy needs a fixed port.
     .WithEnvironment("Failover__Member", name)
     .WithEnvironment("Failover__Witness", "true")).ToArray();
 

@@ -8,6 +8,7 @@ builder.Services.AddFailover(builder.Configuration.GetSection("Failover"))
     .AddElection("jobs")
     .AddLeaderService<Jobs>("jobs")
     .ConfigureHttp(http => http.AllowAnonymousOnLoopback = builder.Environment.IsDevelopment());
+Web.OperatorTokens.AddTo(builder);
 builder.Services.AddHealthChecks().AddFailover("jobs");
 if (builder.Configuration["OTEL_EXPORTER_OTLP_ENDPOINT"] is not null) // Where somebody collects them, as Aspire's dashboard does.
 {

@@ -28,10 +28,7 @@ internal sealed class RunningSample : IAsyncDisposable
     /// <summary>Starts a sample through another program, and with more in its environment.</summary>
     public RunningSample(string name, string[] launcher, IReadOnlyDictionary<string, string> environment, params string[] arguments)
     {
-        // artifacts/bin/Samples.Tests/release is where this runs; each sample is built beside it.
-        var configuration = new DirectoryInfo(AppContext.BaseDirectory);
-        var program = Path.Combine(configuration.Parent!.Parent!.FullName, name, configuration.Name, $"{name}.dll");
-        string[] command = [.. launcher, "dotnet", program, $"--Failover:DataDirectory={_data.FullName}", .. arguments];
+        string[] command = [.. launcher, "dotnet", PathOf(name), $"--Failover:DataDirectory={_data.FullName}", .. arguments];
         var start = new ProcessStartInfo(command[0], command[1..])
         {
             RedirectStandardOutput = true,
@@ -49,6 +46,25 @@ internal sealed class RunningSample : IAsyncDisposable
         _process.ErrorDataReceived += (_, line) => Keep(line.Data);
         _process.BeginOutputReadLine();
         _process.BeginErrorReadLine();
+    }
+
+    /// <summary>Everything that the sample has printed so far.</summary>
+    public string Output
+    {
+        get
+        {
+            lock (_lines)
+            {
+                return string.Join('\n', _lines);
+            }
+        }
+    }
+
+    /// <summary>Returns the assembly of a program, which is built next to this project in <c>artifacts/bin</c>.</summary>
+    public static string PathOf(string name)
+    {
+        var configuration = new DirectoryInfo(AppContext.BaseDirectory);
+        return Path.Combine(configuration.Parent!.Parent!.FullName, name, configuration.Name, $"{name}.dll");
     }
 
     /// <summary>Waits until one of them leads in a later term. A term can pass without work, when its leader has to join again first.</summary>

@@ -29,6 +29,11 @@ public sealed class DeploymentTests
         Deployments.AssertCluster([.. Enumerable.Range(0, set.Spec.Replicas!.Value).Select(pod => Deployments.OptionsOf(
             Deployments.EnvironmentOf(container, $"{set.Metadata.Name}-{pod}")))]);
 
+        // Neither a rollout nor the loss of one node may take two voters.
+        Assert.Equal("OnDelete", set.Spec.UpdateStrategy.Type);
+        var apart = Assert.Single(set.Spec.Template.Spec.Affinity.PodAntiAffinity.RequiredDuringSchedulingIgnoredDuringExecution);
+        Assert.Equal(labels, apart.LabelSelector.MatchLabels);
+
         // Some shells drop others.
         Assert.All(container.Env, variable => Assert.Matches("^[A-Za-z0-9_]+$", variable.Name));
     }
@@ -45,11 +50,40 @@ public sealed class DeploymentTests
         var set = voters.OfType<V1StatefulSet>().Single();
         var member = Deployments.OptionsOf(Deployments.EnvironmentOf(set.Spec.Template.Spec.Containers.Single(), "shop-0"));
         Assert.Equal(member.Members.Values, options.Join);
+        Assert.Equal((member.ClusterId, "http://10.0.0.9:8080"), (options.ClusterId, options.AdvertisedAddress));
+        Assert.Equal(workers.Spec.Selector.MatchLabels, objects.OfType<V1Service>().Single().Spec.Selector);
         Assert.Equal(workers.Spec.Selector.MatchLabels, workers.Spec.Template.Metadata.Labels);
         Assert.Equal(workers.Spec.Selector.MatchLabels, objects.OfType<V1NetworkPolicy>().Single().Spec.PodSelector.MatchLabels);
         Assert.Contains(
             voters.OfType<V1NetworkPolicy>().Single().Spec.Ingress[0].FromProperty,
             peer => peer.PodSelector.MatchLabels.SequenceEqual(workers.Spec.Selector.MatchLabels));
+    }
+
+    [Fact]
+    public void The_repair_pod_mounts_a_voters_volume_as_the_same_user()
+    {
+        var set = KubernetesYaml.LoadAllFromString(Deployments.Text("deploy/kubernetes/shop.yaml"), strict: true).OfType<V1StatefulSet>().Single();
+        var pod = KubernetesYaml.Deserialize<V1Pod>(Deployments.Text("deploy/kubernetes/repair.yaml"), strict: true).Spec;
+        var voter = set.Spec.Template.Spec;
+
+        Assert.Equal($"{set.Spec.VolumeClaimTemplates[0].Metadata.Name}-{set.Metadata.Name}-0", pod.Volumes[0].PersistentVolumeClaim.ClaimName);
+        Assert.Equal(KubernetesYaml.Serialize(voter.SecurityContext), KubernetesYaml.Serialize(pod.SecurityContext));
+        Assert.Equal(voter.Containers[0].Image, pod.Containers[0].Image);
+    }
+
+    [Theory]
+    [InlineData("docker/Dockerfile")]
+    [InlineData("docker/failover.Dockerfile")]
+    [InlineData("kubernetes/shop.yaml")]
+    [InlineData("kubernetes/workers.yaml")]
+    [InlineData("systemd/member.env")]
+    [InlineData("windows/Install-Shop.ps1")]
+    public void A_deployment_states_the_default_cluster_id_and_listens_on_IPv4_and_IPv6(string file)
+    {
+        var text = Deployments.Text($"deploy/{file}");
+
+        Assert.Matches($@"(?m)ClusterId(=|, value: | = '){new Failover.FailoverOptions().ClusterId}\b", text);
+        Assert.Matches(@"ListenAddress(=|, value: "")\*:", text);
     }
 
     [Fact]
@@ -59,7 +93,7 @@ public sealed class DeploymentTests
         var file = new DeserializerBuilder().IgnoreUnmatchedProperties().Build().Deserialize<ComposeFile>(parser);
 
         Deployments.AssertCluster([.. file.Services.Values.Select(service => Deployments.OptionsOf(
-            service.Environment.Append(KeyValuePair.Create("Failover__ListenAddress", "0.0.0.0:7101"))))]);
+            service.Environment.Append(KeyValuePair.Create("Failover__ListenAddress", "*:7101"))))]);
         Assert.All(file.Services, service => Assert.Equal([$"{service.Key}:/data"], service.Value.Volumes));
 
         // One image for several services would be built by each of them at the same time.

@@ -7,6 +7,7 @@ using k8s.Models;
 namespace Samples.Tests.Deployment;
 
 /// <summary>The settings of the Kubernetes manifest, run as three hosts whose names come late, change and vanish, as those of pods do.</summary>
+[Collection(nameof(NamedHosts))]
 public sealed partial class NamedHostsTests
 {
     private static readonly string[] Names = [.. Enumerable.Range(0, 3).Select(pod => $"shop-{pod}.shop-members")];
@@ -61,7 +62,11 @@ public sealed partial class NamedHostsTests
         }
 
         RunningSample Start(int pod) => new(
-            "Web", hosts.On(pod), Settings(pod), $"--Failover:DataDirectory={Path.Combine(folder.FullName, $"{pod}")}", "--urls=http://127.0.0.1:8080");
+            "Web",
+            hosts.On(pod),
+            Deployments.EnvironmentOfVoter(pod),
+            $"--Failover:DataDirectory={Path.Combine(folder.FullName, $"{pod}")}",
+            "--urls=http://127.0.0.1:8080");
 
         async Task<(int Pod, long Term)> LeaderAsync(long afterTerm, int without = -1)
         {
@@ -92,7 +97,7 @@ public sealed partial class NamedHostsTests
                 pods.Add(new(
                     "Web",
                     hosts.On(pod),
-                    Settings(pod),
+                    Deployments.EnvironmentOfVoter(pod),
                     $"--Failover:DataDirectory={Path.Combine(folder.FullName, $"{pod}")}",
                     "--Failover:Witness=true",
                     "--urls=http://127.0.0.1:8080"));
@@ -100,7 +105,7 @@ public sealed partial class NamedHostsTests
 
             var deployment = KubernetesYaml.LoadAllFromString(Deployments.Text("deploy/kubernetes/workers.yaml"), strict: true).OfType<V1Deployment>().Single();
             var settings = Deployments.EnvironmentOf(deployment.Spec.Template.Spec.Containers.Single(), "shop-workers-1");
-            pods.Add(new("Web", hosts.On(3), settings, "--urls=http://127.0.0.1:8080"));
+            pods.Add(new("Web", hosts.On(3), settings, "--Failover:DataDirectory=", "--urls=http://127.0.0.1:8080"));
             await pods[3].LineAsync("leading in term 1");
         }
         finally
@@ -116,10 +121,4 @@ public sealed partial class NamedHostsTests
 
     [GeneratedRegex(@"shop-(\d) leads in term (\d+)\.")]
     private static partial Regex KnownLeader();
-
-    private static Dictionary<string, string> Settings(int pod)
-    {
-        var set = KubernetesYaml.LoadAllFromString(Deployments.Text("deploy/kubernetes/shop.yaml"), strict: true).OfType<V1StatefulSet>().Single();
-        return Deployments.EnvironmentOf(set.Spec.Template.Spec.Containers.Single(), $"{set.Metadata.Name}-{pod}");
-    }
 }

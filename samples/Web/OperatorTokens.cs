@@ -1,0 +1,43 @@
+using System.Security.Claims;
+using System.Security.Cryptography;
+using System.Text;
+using System.Text.Encodings.Web;
+using Failover.AspNetCore;
+using Microsoft.AspNetCore.Authentication;
+using Microsoft.Extensions.Options;
+
+namespace Web;
+
+/// <summary>
+/// Authenticates the CLI by a bearer token from the setting <c>Operators:NAME</c>. An application that already has authentication defines
+/// the two policies with that instead.
+/// </summary>
+internal sealed class OperatorTokens(
+    IConfiguration configuration, IOptionsMonitor<AuthenticationSchemeOptions> options, ILoggerFactory loggers, UrlEncoder encoder)
+    : AuthenticationHandler<AuthenticationSchemeOptions>(options, loggers, encoder)
+{
+    public static void AddTo(WebApplicationBuilder builder)
+    {
+        if (Operators(builder.Configuration).Any())
+        {
+            builder.Services.AddAuthenticationCore(schemes => schemes.AddScheme<OperatorTokens>("token", displayName: null)).AddWebEncoders();
+            builder.Services.AddAuthorizationBuilder()
+                .AddPolicy(FailoverPolicies.View, policy => policy.RequireAuthenticatedUser())
+                .AddPolicy(FailoverPolicies.Operate, policy => policy.RequireAuthenticatedUser());
+        }
+    }
+
+    protected override Task<AuthenticateResult> HandleAuthenticateAsync()
+    {
+        var header = Encoding.UTF8.GetBytes(Request.Headers.Authorization.ToString());
+        var name = Operators(configuration)
+            .FirstOrDefault(entry => CryptographicOperations.FixedTimeEquals(header, Encoding.UTF8.GetBytes($"Bearer {entry.Value!.Trim()}")))
+            ?.Key;
+        return Task.FromResult(name is null
+            ? AuthenticateResult.NoResult()
+            : AuthenticateResult.Success(new(new ClaimsPrincipal(new ClaimsIdentity([new Claim(ClaimTypes.Name, name)], Scheme.Name)), Scheme.Name)));
+    }
+
+    private static IEnumerable<IConfigurationSection> Operators(IConfiguration configuration) =>
+        configuration.GetSection("Operators").GetChildren().Where(entry => !string.IsNullOrWhiteSpace(entry.Value));
+}

@@ -1,0 +1,66 @@
+using Failover.Tests.Shared;
+
+namespace Samples.Tests.Deployment;
+
+/// <summary>The procedures of <c>docs/deploy/kubernetes.md</c>, with one pod template and the CLI.</summary>
+[Collection(nameof(NamedHosts))]
+public sealed class KubernetesProcedureTests
+{
+    private static readonly string[] Confirmed = ["--reason", "a test", "--yes"];
+
+    [MoreFact]
+    public async Task Voters_are_added_replaced_and_removed()
+    {
+        await using var hosts = await NamedHosts.CreateAsync(5);
+        await using var shop = new SimulatedStatefulSet(hosts, 5);
+        shop.Start(0, 1, 2);
+        await shop.WaitForVotersAsync(0, voters: [0, 1, 2]);
+
+        shop.Start(3, 4);
+        await shop.RunAsync(0, ["members", "add", "shop-3", .. Confirmed]);
+        await shop.RunAsync(0, ["members", "add", "shop-4", .. Confirmed]);
+        await shop.WaitForVotersAsync(0, voters: [0, 1, 2, 3, 4]);
+
+        // One initial and one added voter return with a new volume and a new IP address.
+        foreach (var pod in new[] { 1, 3 })
+        {
+            await shop.StopAsync(pod);
+            await shop.RunAsync(0, ["members", "replace", $"shop-{pod}", $"shop-{pod}", .. Confirmed]);
+            Directory.Delete(shop.VolumeOf(pod), recursive: true);
+            await hosts.MoveAsync(pod);
+            shop.Start(pod);
+            await shop.WaitForVotersAsync(pod, voters: [0, 1, 2, 3, 4]);
+        }
+
+        await shop.RunAsync(0, ["members", "remove", "shop-4", .. Confirmed]);
+        await shop.RunAsync(0, ["members", "remove", "shop-3", .. Confirmed]);
+        await shop.StopAsync(3, 4);
+        await shop.WaitForVotersAsync(0, voters: [0, 1, 2]);
+    }
+
+    [MoreFact]
+    public async Task The_cluster_is_recovered_from_one_volume()
+    {
+        await using var hosts = await NamedHosts.CreateAsync(3);
+        await using var shop = new SimulatedStatefulSet(hosts, 3);
+        shop.Start(0, 1, 2);
+        await shop.WaitForVotersAsync(2, voters: [0, 1, 2]);
+        var (_, before) = await RunningSample.LeaderAsync(shop.Pods, afterTerm: 0);
+
+        await shop.StopAsync(0, 1, 2);
+        await shop.RunAsync(2, ["recover", shop.VolumeOf(2), .. Confirmed]);
+        shop.Start(2);
+        await shop.WaitForVotersAsync(2, voters: [2]);
+        var (_, recovered) = await RunningSample.LeaderAsync(shop.Pods, before);
+
+        Directory.Delete(shop.VolumeOf(0), recursive: true);
+        Directory.Delete(shop.VolumeOf(1), recursive: true);
+        shop.Start(0, 1);
+        await shop.RunAsync(2, ["members", "add", "shop-0", .. Confirmed]);
+        await shop.RunAsync(2, ["members", "add", "shop-1", .. Confirmed]);
+        await shop.WaitForVotersAsync(0, voters: [0, 1, 2]);
+
+        await shop.StopAsync(2);
+        await RunningSample.LeaderAsync(shop.Pods, recovered);
+    }
+}

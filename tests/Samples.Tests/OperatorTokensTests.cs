@@ -1,0 +1,37 @@
+using System.Net;
+using System.Net.Http.Headers;
+using System.Text.RegularExpressions;
+
+namespace Samples.Tests;
+
+/// <summary>The web sample, which the deployment files ship, accepts the CLI in production if it has an operator's token.</summary>
+public sealed partial class OperatorTokensTests
+{
+    [Fact]
+    public async Task Only_a_configured_token_is_accepted()
+    {
+        var environment = new Dictionary<string, string>
+        {
+            ["DOTNET_ENVIRONMENT"] = "Production",
+            ["Operators__admin"] = "the-token-of-admin",
+            ["Operators__unset"] = "",
+        };
+        await using var web = new RunningSample("Web", [], environment, "--urls=http://127.0.0.1:0");
+        using var http = new HttpClient { BaseAddress = new Uri(Url().Match(await web.LineAsync("Now listening on")).Value) };
+        await web.LineAsync("leading in term 1");
+
+        Assert.Equal(HttpStatusCode.OK, await GetStatusAsync("the-token-of-admin"));
+        Assert.Equal(HttpStatusCode.Unauthorized, await GetStatusAsync("another-token"));
+        Assert.Equal(HttpStatusCode.Unauthorized, await GetStatusAsync(""));
+
+        async Task<HttpStatusCode> GetStatusAsync(string token)
+        {
+            http.DefaultRequestHeaders.Authorization = new AuthenticationHeaderValue("Bearer", token);
+            using var response = await http.GetAsync(new Uri("/failover/status", UriKind.Relative), TestContext.Current.CancellationToken);
+            return response.StatusCode;
+        }
+    }
+
+    [GeneratedRegex(@"http://\S+")]
+    private static partial Regex Url();
+}
