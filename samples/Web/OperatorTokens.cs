@@ -20,7 +20,8 @@ internal sealed class OperatorTokens(
     {
         if (Operators(builder.Configuration).Any())
         {
-            builder.Services.AddAuthenticationCore(schemes => schemes.AddScheme<OperatorTokens>("token", displayName: null)).AddWebEncoders();
+            builder.Services.AddAuthenticationCore(schemes => schemes.AddScheme<OperatorTokens>("token", displayName: null));
+            builder.Services.AddWebEncoders();
             builder.Services.AddAuthorizationBuilder()
                 .AddPolicy(FailoverPolicies.View, policy => policy.RequireAuthenticatedUser())
                 .AddPolicy(FailoverPolicies.Operate, policy => policy.RequireAuthenticatedUser());
@@ -30,12 +31,16 @@ internal sealed class OperatorTokens(
     protected override Task<AuthenticateResult> HandleAuthenticateAsync()
     {
         var header = Encoding.UTF8.GetBytes(Request.Headers.Authorization.ToString());
-        var name = Operators(configuration)
-            .FirstOrDefault(entry => CryptographicOperations.FixedTimeEquals(header, Encoding.UTF8.GetBytes($"Bearer {entry.Value!.Trim()}")))
-            ?.Key;
-        return Task.FromResult(name is null
-            ? AuthenticateResult.NoResult()
-            : AuthenticateResult.Success(new(new ClaimsPrincipal(new ClaimsIdentity([new Claim(ClaimTypes.Name, name)], Scheme.Name)), Scheme.Name)));
+        foreach (var entry in Operators(configuration))
+        {
+            if (CryptographicOperations.FixedTimeEquals(header, Encoding.UTF8.GetBytes($"Bearer {entry.Value!.Trim()}")))
+            {
+                var identity = new ClaimsIdentity([new Claim(ClaimTypes.Name, entry.Key)], Scheme.Name);
+                return Task.FromResult(AuthenticateResult.Success(new(new ClaimsPrincipal(identity), Scheme.Name)));
+            }
+        }
+
+        return Task.FromResult(AuthenticateResult.NoResult());
     }
 
     private static IEnumerable<IConfigurationSection> Operators(IConfiguration configuration) =>

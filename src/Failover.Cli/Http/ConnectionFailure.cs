@@ -27,6 +27,7 @@ internal static class ConnectionFailure
                 $"this port uses http, not https: use {With(server, "http")}",
             HttpRequestError.SecureConnectionError when error.InnerException is not AuthenticationException =>
                 $"the connection was closed during the TLS handshake. {PortAdvice}",
+            HttpRequestError.SecureConnectionError => $"the TLS handshake failed: {error.GetBaseException().Message}",
             HttpRequestError.InvalidResponse when !isHttps =>
                 $"the response is not HTTP. If this port uses https, use {With(server, "https")}",
             HttpRequestError.InvalidResponse => $"the response is not HTTP. {PortAdvice}",
