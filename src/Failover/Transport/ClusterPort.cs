@@ -129,14 +129,14 @@ internal sealed class ClusterPort : IClusterPort
         _ = ForwardFailureAsync(_listener.Failed);
     }
 
-    public async Task<IFrameChannel> DialSessionAsync(string member, CancellationToken cancellationToken) =>
-        member == _options.Self ? await DialSelfAsync() : await DialAsync(StreamKind.Session, member, cancellationToken);
+    public async Task<IFrameChannel> DialSessionAsync(string member, CancellationToken cancellationToken, Action? connected = null) =>
+        member == _options.Self ? await DialSelfAsync() : await DialAsync(StreamKind.Session, member, connected, cancellationToken);
 
-    public async Task<IFrameChannel> DialRaftAsync(string member, CancellationToken cancellationToken)
+    public async Task<IFrameChannel> DialRaftAsync(string member, CancellationToken cancellationToken, Action? connected = null)
     {
         try
         {
-            return await DialAsync(StreamKind.Raft, member, cancellationToken);
+            return await DialAsync(StreamKind.Raft, member, connected, cancellationToken);
         }
         catch (IOException exception) when (exception.InnerException is HandshakeException { Code: not AnswerCode.NotServing } reason)
         {
@@ -149,7 +149,7 @@ internal sealed class ClusterPort : IClusterPort
     /// <summary>Opens a channel to whichever member that votes is at an address, to follow the state there.</summary>
     /// <exception cref="IOException">None is there, or it refused; the message says what.</exception>
     public Task<IFrameChannel> DialStateAsync(EndPoint address, CancellationToken cancellationToken) =>
-        DialAsync(StreamKind.State, HandshakeRequest.AnyMember, address, cancellationToken);
+        DialAsync(StreamKind.State, HandshakeRequest.AnyMember, address, connected: null, cancellationToken);
 
     public Task<ProbeResult> ProbeAsync(string member, CancellationToken cancellationToken) =>
         ProbeAsync(member, endPoint: null, cancellationToken);
@@ -211,19 +211,20 @@ internal sealed class ClusterPort : IClusterPort
         }
     }
 
-    private Task<IFrameChannel> DialAsync(StreamKind kind, string member, CancellationToken cancellationToken) =>
+    private Task<IFrameChannel> DialAsync(StreamKind kind, string member, Action? connected, CancellationToken cancellationToken) =>
         _options.Members.TryGetValue(member, out var address)
-            ? DialAsync(kind, member, address, cancellationToken)
+            ? DialAsync(kind, member, address, connected, cancellationToken)
             : throw new IOException($"No member is called '{member}'.");
 
-    private async Task<IFrameChannel> DialAsync(StreamKind kind, string member, EndPoint address, CancellationToken cancellationToken)
+    private async Task<IFrameChannel> DialAsync(
+        StreamKind kind, string member, EndPoint address, Action? connected, CancellationToken cancellationToken)
     {
         using var deadline = new CancellationTokenSource(_options.HandshakeTimeout, _timeProvider);
         using var ended = CancellationTokenSource.CreateLinkedTokenSource(deadline.Token, cancellationToken);
         var whom = member == HandshakeRequest.AnyMember ? $"The member at {ClusterPortOptions.Show(address)}" : $"Member '{member}' at {address}";
         try
         {
-            return await OpenAsync(kind, member, address, ended.Token);
+            return await OpenAsync(kind, member, address, connected, ended.Token);
         }
         catch (OperationCanceledException exception) when (!cancellationToken.IsCancellationRequested)
         {
@@ -239,11 +240,13 @@ internal sealed class ClusterPort : IClusterPort
         }
     }
 
-    private async Task<IFrameChannel> OpenAsync(StreamKind kind, string member, EndPoint address, CancellationToken cancellationToken)
+    private async Task<IFrameChannel> OpenAsync(
+        StreamKind kind, string member, EndPoint address, Action? connected, CancellationToken cancellationToken)
     {
         var connection = await _dialler.OpenAsync(kind, member, address, cancellationToken);
         try
         {
+            connected?.Invoke();
             var answer = await _dialler.ReadAnswerAsync(
                 connection, connection.Transport.Input, kind, member, cancellationToken);
             return await _sessions.CreateAsync(connection, answer.Identity, kind);

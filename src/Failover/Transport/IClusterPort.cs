@@ -12,10 +12,13 @@ internal interface IClusterPort : IRaftPort, IAsyncDisposable
     ChannelReader<IFrameChannel> AcceptedSessions { get; }
 
     /// <summary>Opens a session channel to a member (also to this one, without the network).</summary>
+    /// <param name="member">The member.</param>
+    /// <param name="cancellationToken">Ends the attempt.</param>
+    /// <param name="connected">Called when the peer has accepted the connection, before the handshake.</param>
     /// <exception cref="IOException">
     /// The member could not be reached, or speaks another protocol version; the message says which.
     /// </exception>
-    Task<IFrameChannel> DialSessionAsync(string member, CancellationToken cancellationToken);
+    Task<IFrameChannel> DialSessionAsync(string member, CancellationToken cancellationToken, Action? connected = null);
 
     /// <summary>
     /// Asks a member's configured address, as it resolves now, who answers there. Does not throw, except for cancellation.

@@ -15,8 +15,11 @@ internal interface IRaftPort
     bool IsReachable => true;
 
     /// <summary>Opens a channel to another member.</summary>
+    /// <param name="member">The member.</param>
+    /// <param name="cancellationToken">Ends the attempt.</param>
+    /// <param name="connected">Called when the peer has accepted the connection, before the handshake.</param>
     /// <exception cref="IOException">
     /// The member could not be reached, or speaks another protocol version; the message says which.
     /// </exception>
-    Task<IFrameChannel> DialRaftAsync(string member, CancellationToken cancellationToken);
+    Task<IFrameChannel> DialRaftAsync(string member, CancellationToken cancellationToken, Action? connected = null);
 }

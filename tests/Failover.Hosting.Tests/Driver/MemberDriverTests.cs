@@ -73,6 +73,25 @@ public sealed class MemberDriverTests
     }
 
     [Fact]
+    public async Task A_session_handshake_may_take_half_the_lease()
+    {
+        var time = new FakeTimeProvider();
+        await using var port = new SilentPort { AcceptsConnections = true };
+        await using var parts = new Parts(port, time, "a", "b");
+        await using var log = new TooNarrowLog();
+        parts.Driver.Start(log);
+        parts.Driver.OnCoordinatorChanged("b");
+
+        var attempt = await port.Dials.ReadAsync(TestContext.Current.CancellationToken);
+        time.Advance(TimeSpan.FromMilliseconds(999));
+        Assert.False(attempt.IsCancellationRequested);
+        time.Advance(TimeSpan.FromMilliseconds(1));
+        Assert.True(attempt.IsCancellationRequested);
+
+        await parts.Driver.CloseAsync();
+    }
+
+    [Fact]
     public async Task The_coordinator_is_dialled_again_whatever_went_wrong()
     {
         await using var port = new SilentPort { Error = new CryptographicException("Something is wrong with a certificate.") };

@@ -19,6 +19,9 @@ internal sealed class SilentPort : IClusterPort
     /// <summary>What each dial fails with at once.</summary>
     public Exception? Error { get; init; }
 
+    /// <summary>Whether a dial hangs in the handshake rather than in the connect.</summary>
+    public bool AcceptsConnections { get; init; }
+
     /// <summary>What each probe gets.</summary>
     public ProbeResult Probed { get; init; } = new(ProbeOutcome.Silent);
 
@@ -30,11 +33,16 @@ internal sealed class SilentPort : IClusterPort
 
     public Task StartAsync(CancellationToken cancellationToken) => Task.CompletedTask;
 
-    public async Task<IFrameChannel> DialSessionAsync(string member, CancellationToken cancellationToken)
+    public async Task<IFrameChannel> DialSessionAsync(string member, CancellationToken cancellationToken, Action? connected = null)
     {
         if (Answer is { } channel)
         {
             return channel;
+        }
+
+        if (AcceptsConnections)
+        {
+            connected?.Invoke();
         }
 
         _dials.Writer.TryWrite(cancellationToken);
@@ -47,7 +55,8 @@ internal sealed class SilentPort : IClusterPort
         throw new NotSupportedException();
     }
 
-    public Task<IFrameChannel> DialRaftAsync(string member, CancellationToken cancellationToken) => throw new NotSupportedException();
+    public Task<IFrameChannel> DialRaftAsync(string member, CancellationToken cancellationToken, Action? connected = null) =>
+        throw new NotSupportedException();
 
     public Task<ProbeResult> ProbeAsync(string member, CancellationToken cancellationToken) => Task.FromResult(Probed);
 

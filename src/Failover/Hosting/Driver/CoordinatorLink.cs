@@ -48,10 +48,12 @@ internal sealed class CoordinatorLink(
     {
         IFrameChannel? channel = null;
         var isTimeout = false;
-        using var timeout = new CancellationTokenSource(DialTimeout, timeProvider);
+        var (limit, handshakeLimit) = (DialTimeout, settings.Session.Timing.Lease / 2);
+        using var timeout = new CancellationTokenSource(limit, timeProvider);
         try
         {
-            channel = await port.DialSessionAsync(member, timeout.Token);
+            // Restarting a slow TLS handshake only adds load, so a connected attempt gets more time.
+            channel = await port.DialSessionAsync(member, timeout.Token, () => timeout.CancelAfter(limit > handshakeLimit ? limit : handshakeLimit));
         }
         catch (Exception error)
         {

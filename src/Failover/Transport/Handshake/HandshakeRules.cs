@@ -60,6 +60,10 @@ internal static class HandshakeRules
     /// </summary>
     private static bool ChecksState(HandshakeRequest request) => request is { Kind: StreamKind.State, History: not null };
 
+    /// <summary>A member that was just added may not have applied that change yet. It must retry without a backoff or a warning.</summary>
+    private static bool MayBeNewVoter(HandshakeRequest request, ClusterPortOptions options) =>
+        request.Generation != Membership.None && request.Generation < options.FindMembership().Generation;
+
     private static bool IsMeant(HandshakeRequest request, ClusterPortOptions options) =>
         request.Target == options.Self || request.Target == HandshakeRequest.AnyMember;
 
@@ -68,7 +72,8 @@ internal static class HandshakeRules
     /// <summary>A member without a vote may have a session, follow the state, and look who is there: nothing else, whatever it says.</summary>
     private static AnswerCode JudgeJoined(HandshakeRequest request, ClusterPortOptions options) =>
         request.Generation > options.FindMembership().Generation && !ChecksState(request) ? AnswerCode.NotServing
-        : options.Members.ContainsKey(request.Sender.Member) && !HasLostItsData(request) ? AnswerCode.DuplicateMember
+        : options.Members.ContainsKey(request.Sender.Member) && !HasLostItsData(request)
+            ? MayBeNewVoter(request, options) ? AnswerCode.NotServing : AnswerCode.DuplicateMember
         : !IsMeant(request, options) ? AnswerCode.WrongTarget
         : request.Kind is StreamKind.Session or StreamKind.State or StreamKind.Probe ? AnswerCode.Accepted
         : AnswerCode.NotServing;
