@@ -22,8 +22,7 @@ namespace Failover.Consensus;
 /// </remarks>
 internal sealed class DurableLog : WriteAheadLog, IPersistentState
 {
-    private static readonly EntryCopier Copier = new();
-
+    private readonly EntryCopier _copier = new();
     private readonly StateMachineAdapter _machine;
     private readonly Action<Exception> _fail;
     private readonly Promises _promises;
@@ -32,7 +31,6 @@ internal sealed class DurableLog : WriteAheadLog, IPersistentState
     private Task? _initialization;
     private long _lastTerm;
     private bool _isClosing;
-    private int _arrivals;
     private volatile Followers? _followers;
 
     public DurableLog(DataDirectory directory, StateMachineAdapter machine, Func<long> freeSpace, Action<Exception> fail)
@@ -76,8 +74,8 @@ internal sealed class DurableLog : WriteAheadLog, IPersistentState
     /// <summary>What the others have acknowledged, while this member leads and nobody else is known to.</summary>
     public Followers? Followers => _followers;
 
-    /// <summary>Whether entries from a coordinator are being stored or committed. DotNext's election timer is stopped meanwhile.</summary>
-    public bool IsReceivingEntries => Volatile.Read(ref _arrivals) > 0;
+    /// <summary>How many entries have been read to be sent. For tests.</summary>
+    public long CopiedEntries => _copier.Copied;
 
     /// <summary>Whether everything that is in the log is known to be committed.</summary>
     public bool IsCommitted => LastCommittedEntryIndex >= LastEntryIndex;
@@ -146,10 +144,13 @@ internal sealed class DurableLog : WriteAheadLog, IPersistentState
     /// Copies entries that are to be sent, up to a few MiB of them; null where a snapshot has replaced the first.
     /// </summary>
     public ValueTask<IReadOnlyList<BinaryLogEntry>?> CopyAsync(long startIndex, long endIndex, CancellationToken token) =>
-        ReadAsync(Copier, startIndex, endIndex, token);
+        ReadAsync(_copier, startIndex, endIndex, token);
+
+    /// <inheritdoc cref="StateMachineAdapter.ReplaceAsync"/>
+    public Task<bool> ReplaceSnapshotAsync(StoredSnapshot unreadable) => _machine.ReplaceAsync(unreadable);
 
     /// <summary>The Raft term of an entry; 0 before the first.</summary>
-    public async ValueTask<long> ReadTermAsync(long index) => (await ReadTermsAsync(index, index).ConfigureAwait(false)).LastOrDefault();
+    public async ValueTask<long> ReadTermAsync(long index) => (await this.ReadTermsAsync(index, index).ConfigureAwait(false)).LastOrDefault();
 
     /// <summary>
     /// Notes up to where a member has the log, if that entry is of this leadership, and commits what waited for it.
@@ -182,7 +183,7 @@ internal sealed class DurableLog : WriteAheadLog, IPersistentState
             return await reader.ReadAsync<BinaryLogEntry, IReadOnlyList<BinaryLogEntry>>(entries, null, token).ConfigureAwait(false);
         }
 
-        // The newest: should its file be replaced before it was read, the receiver counts as silent, and is sent the next one.
+        // The newest: should its file be replaced before it was read, the receiver is sent the next one.
         var snapshot = _machine.Snapshot!;
         return await reader.ReadAsync<ISnapshot, ISnapshot[]>([snapshot], snapshot.Index, token).ConfigureAwait(false);
     }
@@ -201,7 +202,6 @@ internal sealed class DurableLog : WriteAheadLog, IPersistentState
         bool skipCommitted,
         CancellationToken token)
     {
-        using var arrival = new Arrival(this);
         _followers = null; // Another member leads, and DotNext has ended this one's leadership.
         using (await _appendTurn.AcquireAsync(token).ConfigureAwait(false))
         {
@@ -227,7 +227,6 @@ internal sealed class DurableLog : WriteAheadLog, IPersistentState
         }
 
         RaftTermGuard.EnsurePlausible(entry.Term, RaftTerm);
-        using var arrival = new Arrival(this);
         _followers = null; // Another member leads, and DotNext has ended this one's leadership.
         using var appendTurn = await _appendTurn.AcquireAsync(token).ConfigureAwait(false);
         using var flushTurn = await _flusher.TakeTurnAsync(CancellationToken.None).ConfigureAwait(false);
@@ -237,6 +236,7 @@ internal sealed class DurableLog : WriteAheadLog, IPersistentState
             return;
         }
 
+        await DiscardConflictingSuffixAsync(startIndex, entry.Term).ConfigureAwait(false);
         await SettleAsync().ConfigureAwait(false);
         await AppendAsync(entry, startIndex, token).ConfigureAwait(false);
         _lastTerm = LastEntryIndex == startIndex ? entry.Term : _lastTerm;
@@ -252,7 +252,6 @@ internal sealed class DurableLog : WriteAheadLog, IPersistentState
             return 0;
         }
 
-        using var arrival = new Arrival(this);
         await _flusher.EnsureDurableAsync(endIndex).ConfigureAwait(false);
         using var turn = await _flusher.TakeTurnAsync(token).ConfigureAwait(false);
         Failpoints.Reach(Failpoint.Committing);
@@ -310,7 +309,7 @@ internal sealed class DurableLog : WriteAheadLog, IPersistentState
         await _promises.MeasureAsync().ConfigureAwait(false);
 
         await replay.ConfigureAwait(false);
-        _lastTerm = (await ReadTermsAsync(LastEntryIndex, LastEntryIndex).ConfigureAwait(false)).LastOrDefault();
+        _lastTerm = await ReadTermAsync(LastEntryIndex).ConfigureAwait(false);
     }
 
     private async ValueTask<long> AppendOwnAsync<TEntry>(TEntry entry)
@@ -329,6 +328,23 @@ internal sealed class DurableLog : WriteAheadLog, IPersistentState
         }).ConfigureAwait(false);
         _lastTerm = entry.Term;
         return index;
+    }
+
+    /// <summary>
+    /// Ends the log at a snapshot's last entry if its own entry there has another Raft term (Raft paper, figure 13). DotNext would keep what
+    /// follows. It truncates only by overwriting, so the entry is replaced by itself, which is harmless if the snapshot is never stored.
+    /// </summary>
+    private async ValueTask DiscardConflictingSuffixAsync(long index, long raftTerm)
+    {
+        if (index < LastEntryIndex && await CopyAsync(index, index, CancellationToken.None).ConfigureAwait(false) is [var own] && own.Term != raftTerm)
+        {
+            await _flusher.WriteAsync(async () =>
+            {
+                _flusher.Withdraw(index);
+                await AppendAsync(own, index, CancellationToken.None).ConfigureAwait(false);
+            }).ConfigureAwait(false);
+            _lastTerm = own.Term;
+        }
     }
 
     /// <summary>
@@ -351,7 +367,7 @@ internal sealed class DurableLog : WriteAheadLog, IPersistentState
     private async ValueTask AppendBatchAsync(List<BinaryLogEntry> batch, long startIndex)
     {
         RaftTermGuard.EnsurePlausible(batch.Max(entry => entry.Term), RaftTerm);
-        var known = await CountKnownAsync(batch, startIndex).ConfigureAwait(false);
+        var known = await this.CountKnownAsync(batch, startIndex).ConfigureAwait(false);
         if (known == batch.Count)
         {
             return;
@@ -375,49 +391,5 @@ internal sealed class DurableLog : WriteAheadLog, IPersistentState
         }
 
         _lastTerm = fresh[^1].Term;
-    }
-
-    // An entry is known by its index and Raft term. DotNext would write known ones again, and cut off what follows them:
-    // a late repetition of an old request would then take back entries that were acknowledged.
-    private async ValueTask<int> CountKnownAsync(List<BinaryLogEntry> batch, long startIndex)
-    {
-        var known = (int)Math.Clamp(LastCommittedEntryIndex - startIndex + 1, 0, batch.Count);
-        var lastIndex = Math.Min(LastEntryIndex, startIndex + batch.Count - 1);
-        foreach (var term in await ReadTermsAsync(startIndex + known, lastIndex).ConfigureAwait(false))
-        {
-            if (batch[known].Term != term)
-            {
-                break;
-            }
-
-            known++;
-        }
-
-        return known;
-    }
-
-    private async ValueTask<long[]> ReadTermsAsync(long startIndex, long endIndex)
-    {
-        if (startIndex > endIndex || endIndex == 0)
-        {
-            return [];
-        }
-
-        using var reader = await ReadAsync(startIndex, endIndex).ConfigureAwait(false);
-        return [.. reader.Select(entry => entry.Term)];
-    }
-
-    /// <summary>Counts what is being received, until it is disposed.</summary>
-    private readonly struct Arrival : IDisposable
-    {
-        private readonly DurableLog _log;
-
-        public Arrival(DurableLog log)
-        {
-            _log = log;
-            Interlocked.Increment(ref log._arrivals);
-        }
-
-        public void Dispose() => Interlocked.Decrement(ref _log._arrivals);
     }
 }

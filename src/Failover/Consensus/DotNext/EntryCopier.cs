@@ -12,6 +12,11 @@ internal sealed class EntryCopier : ILogEntryConsumer<IRaftLogEntry, IReadOnlyLi
     /// <summary>No further entry is copied after this many bytes; the rest is sent in the next round.</summary>
     private const long BatchLength = EntryEnvelope.MaxEntryLength;
 
+    private long _copied;
+
+    /// <summary>How many entries have been copied so far.</summary>
+    public long Copied => Interlocked.Read(ref _copied);
+
     /// <inheritdoc />
     public async ValueTask<IReadOnlyList<BinaryLogEntry>?> ReadAsync<TEntry, TList>(
         TList entries,
@@ -34,6 +39,7 @@ internal sealed class EntryCopier : ILogEntryConsumer<IRaftLogEntry, IReadOnlyLi
             copies.Add(new BinaryLogEntry { Term = entries[index].Term, Content = content, CommandId = entries[index].CommandId });
         }
 
+        Interlocked.Add(ref _copied, copies.Count);
         return copies;
     }
 }

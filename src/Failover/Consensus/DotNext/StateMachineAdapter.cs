@@ -17,21 +17,28 @@ internal sealed class StateMachineAdapter(
     Action<Exception> fail) : IStateMachine
 {
     private readonly TaskCompletionSource _verified = new(TaskCreationOptions.RunContinuationsAsynchronously);
+
+    /// <summary>Held while the state machine is called, because a snapshot may be replaced while entries are applied.</summary>
+    private readonly Lock _lock = new();
+
     private volatile StoredSnapshot? _snapshot;
     private Task _saving = Task.CompletedTask;
     private long _snapshotRequestedAt;
-    private long _appliedIndex;
+    private LogPosition _applied;
     private bool _hasFailed;
 
     /// <inheritdoc />
     public ISnapshot? Snapshot => _snapshot;
 
-    /// <summary>Restores the state at start, before the log is opened.</summary>
+    /// <summary>Restores the state from a stored snapshot: at startup before the log is opened, or when one is installed.</summary>
     public void Restore(StoredSnapshot snapshot, ReadOnlyMemory<byte> state)
     {
-        machine.Restore(new LogPosition(snapshot.Index, snapshot.Term), state);
-        _snapshot = snapshot;
-        _snapshotRequestedAt = _appliedIndex = snapshot.Index;
+        lock (_lock)
+        {
+            var position = new LogPosition(snapshot.Index, snapshot.Term);
+            machine.Restore(position, state);
+            (_snapshot, _applied, _snapshotRequestedAt) = (snapshot, position, position.Index);
+        }
     }
 
     /// <summary>Lets entries through. DotNext starts to apply when its log is constructed, before it has verified its checksums.</summary>
@@ -47,18 +54,21 @@ internal sealed class StateMachineAdapter(
         }
 
         await _verified.Task.WaitAsync(token).ConfigureAwait(false);
-        if (entry.Index <= _appliedIndex)
+        if (entry.Index <= _applied.Index)
         {
             // A snapshot was installed after DotNext 6.12 had applied this entry and before it recorded that. It continues after the index
             // that is returned.
-            return _appliedIndex;
+            return _applied.Index;
         }
 
-        if (!_hasFailed)
+        lock (_lock)
         {
             try
             {
-                Apply(entry);
+                if (!_hasFailed)
+                {
+                    Apply(entry);
+                }
             }
             catch (Exception error)
             {
@@ -80,6 +90,24 @@ internal sealed class StateMachineAdapter(
     /// <summary>Waits for a snapshot that is being written.</summary>
     public Task FlushAsync() => _saving;
 
+    /// <summary>Replaces a snapshot that cannot be read with one of the state in memory. A failure to write it is fatal.</summary>
+    /// <returns>False if it had been replaced already, or could not be.</returns>
+    public async Task<bool> ReplaceAsync(StoredSnapshot unreadable)
+    {
+        lock (_lock)
+        {
+            if (_snapshot != unreadable || _hasFailed)
+            {
+                return false;
+            }
+
+            TryBeginSnapshot();
+        }
+
+        await _saving.ConfigureAwait(false);
+        return _snapshot != unreadable;
+    }
+
     private void Apply(LogEntry entry)
     {
         var position = new LogPosition(entry.Index, entry.Term);
@@ -92,13 +120,21 @@ internal sealed class StateMachineAdapter(
 
         Failpoints.Reach(Failpoint.Applying);
         machine.Apply(position, content);
-        _appliedIndex = position.Index;
+        _applied = position;
         Failpoints.Reach(Failpoint.Applied);
         (entry.Context as PendingProposal)?.OnApplied(position);
-        if (position.Index - _snapshotRequestedAt >= entriesPerSnapshot && _saving.IsCompleted && !machine.IsOver)
+        if (position.Index - _snapshotRequestedAt >= entriesPerSnapshot)
         {
+            TryBeginSnapshot();
+        }
+    }
+
+    private void TryBeginSnapshot()
+    {
+        if (_saving.IsCompleted && !machine.IsOver)
+        {
+            var (position, state) = (_applied, machine.CreateSnapshot());
             _snapshotRequestedAt = position.Index;
-            var state = machine.CreateSnapshot();
             _saving = Task.Run(() => Save(position, state));
         }
     }
@@ -112,9 +148,12 @@ internal sealed class StateMachineAdapter(
             Failpoints.Reach(Failpoint.SnapshotSaved);
 
             // One that a coordinator sent in the meantime is newer.
-            if (_snapshot is not { } current || current.Index < saved.Index)
+            lock (_lock)
             {
-                _snapshot = saved;
+                if (_snapshot is not { } current || current.Index <= saved.Index)
+                {
+                    _snapshot = saved;
+                }
             }
         }
         catch (Exception error)
@@ -137,9 +176,7 @@ internal sealed class StateMachineAdapter(
             Failpoints.Reach(Failpoint.SnapshotReceived);
             var saved = store.Save(position, content);
             Failpoints.Reach(Failpoint.SnapshotStored);
-            machine.Restore(position, state);
-            _snapshotRequestedAt = _appliedIndex = position.Index;
-            _snapshot = saved;
+            Restore(saved, state);
         }
         catch (Exception error)
         {

@@ -27,7 +27,7 @@ internal sealed class StoredSnapshot(string path, LogPosition position, long len
         var content = await File.ReadAllBytesAsync(path, token).ConfigureAwait(false);
         if (!SnapshotFormat.TryDecode(content, out _, out _))
         {
-            throw new InvalidDataException($"The snapshot {path} is damaged and was not sent.");
+            throw new InvalidDataException($"The snapshot {path} does not match its checksum.");
         }
 
         await writer.WriteAsync(content, null, token).ConfigureAwait(false);
