@@ -12,6 +12,7 @@ internal sealed class MemberNetwork
     private readonly ConcurrentDictionary<End, (string From, string To)> _opened = new();
 
     private TaskCompletionSource _mended = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private volatile string? _refusing;
 
     /// <summary>Called for each frame that is sent, with who sends it to whom.</summary>
     public Action<string, string, ReadOnlyMemory<byte>>? Sending { get; set; }
@@ -46,6 +47,13 @@ internal sealed class MemberNetwork
         }
     }
 
+    /// <summary>Breaks a member's inbound channels and refuses new ones, as a wrong address would. Null ends that.</summary>
+    public void RefuseConnectionsTo(string? member)
+    {
+        _refusing = member;
+        Break(ends => ends.To == member);
+    }
+
     /// <summary>Breaks all channels of a member.</summary>
     public void Break(string member) => Break(ends => ends.From == member || ends.To == member);
 
@@ -66,7 +74,7 @@ internal sealed class MemberNetwork
         }
 
         var dialled = new End(this, from, to);
-        if (!_ports.TryGetValue(to, out var port) || !port.TryAccept(dialled.Other))
+        if (to == _refusing || !_ports.TryGetValue(to, out var port) || !port.TryAccept(dialled.Other))
         {
             throw new IOException($"Nobody listens for {to}.");
         }

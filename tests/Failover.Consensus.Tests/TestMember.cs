@@ -1,5 +1,4 @@
 using System.Text;
-using Microsoft.Extensions.Logging.Abstractions;
 
 namespace Failover.Consensus.Tests;
 
@@ -18,7 +17,7 @@ internal sealed class TestMember : IAsyncDisposable
             Port,
             (_, _) => Task.CompletedTask,
             TestMarks.Create(),
-            NullLogger<RaftLog>.Instance,
+            Logger,
             TimeProvider.System)
         {
             FreeSpace = freeSpace ?? DiskSpace.Free,
@@ -34,6 +33,8 @@ internal sealed class TestMember : IAsyncDisposable
     public MemberNetwork.Port Port { get; }
 
     public RecordingObserver Observer { get; } = new();
+
+    public RecordingLogger Logger { get; } = new();
 
     public RaftLog Log { get; }
 

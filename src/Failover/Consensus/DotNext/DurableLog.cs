@@ -150,7 +150,8 @@ internal sealed class DurableLog : WriteAheadLog, IPersistentState
     public Task<bool> ReplaceSnapshotAsync(StoredSnapshot unreadable) => _machine.ReplaceAsync(unreadable);
 
     /// <summary>The Raft term of an entry; 0 before the first.</summary>
-    public async ValueTask<long> ReadTermAsync(long index) => (await this.ReadTermsAsync(index, index).ConfigureAwait(false)).LastOrDefault();
+    public async ValueTask<long> ReadTermAsync(long index) =>
+        (await this.ReadTermsAsync(index, index).ConfigureAwait(false)).LastOrDefault();
 
     /// <summary>
     /// Notes up to where a member has the log, if that entry is of this leadership, and commits what waited for it.
@@ -331,12 +332,14 @@ internal sealed class DurableLog : WriteAheadLog, IPersistentState
     }
 
     /// <summary>
-    /// Ends the log at a snapshot's last entry if its own entry there has another Raft term (Raft paper, figure 13). DotNext would keep what
-    /// follows. It truncates only by overwriting, so the entry is replaced by itself, which is harmless if the snapshot is never stored.
+    /// Ends the log at a snapshot's last entry if its own entry there has another Raft term (Raft paper, figure 13). DotNext would keep
+    /// what follows. It truncates only by overwriting, so the entry is replaced by itself, which is harmless after a crash.
     /// </summary>
     private async ValueTask DiscardConflictingSuffixAsync(long index, long raftTerm)
     {
-        if (index < LastEntryIndex && await CopyAsync(index, index, CancellationToken.None).ConfigureAwait(false) is [var own] && own.Term != raftTerm)
+        if (index < LastEntryIndex
+            && await CopyAsync(index, index, CancellationToken.None).ConfigureAwait(false) is [var own]
+            && own.Term != raftTerm)
         {
             await _flusher.WriteAsync(async () =>
             {

@@ -2,14 +2,20 @@ using DotNext.Net.Cluster.Consensus.Raft;
 
 namespace Failover.Consensus;
 
-/// <summary>What DotNext is told about its timer, which only asks: see <see cref="RaftNode"/>.</summary>
-internal sealed class NodeConfiguration : IClusterMemberConfiguration
+/// <summary>The settings of DotNext's timer, which does not decide when this member campaigns: see <see cref="RaftNode"/>.</summary>
+/// <param name="voters">The number of voters.</param>
+internal sealed class NodeConfiguration(int voters) : IClusterMemberConfiguration
 {
-    /// <summary>In milliseconds. A campaign waits for it after a message, and a candidate must have counted its votes within it.</summary>
-    public ElectionTimeout ElectionTimeout => new() { LowerValue = 10, UpperValue = 10 };
+    /// <summary>
+    /// In milliseconds. A campaign waits for it after a message, and a candidate must have counted its votes within it. A single voter
+    /// holds no elections, so there it only sets the interval of idle rounds.
+    /// </summary>
+    private readonly int _timeoutMs = voters > 1 ? 10 : (int)IdleRounds.Interval.TotalMilliseconds;
 
-    /// <summary>Rounds are begun where there is something to send. DotNext begins one by itself every second.</summary>
-    public double HeartbeatThreshold => 100;
+    public ElectionTimeout ElectionTimeout => new() { LowerValue = _timeoutMs, UpperValue = _timeoutMs };
+
+    /// <summary>The part of the timeout after which DotNext starts a round; it must be below 1. See <see cref="IdleRounds"/>.</summary>
+    public double HeartbeatThreshold => 0.9;
 
     public bool Standby => false;
 

@@ -1,5 +1,6 @@
 using DotNext.IO.Log;
 using Failover.Sessions;
+using Failover.Transport;
 using Microsoft.Extensions.Logging;
 
 namespace Failover.Consensus;
@@ -15,6 +16,7 @@ internal sealed class RaftHealth(
     Roster roster,
     RaftPace pace,
     IReadOnlyDictionary<string, MemberLink> links,
+    InboundChannels inbound,
     Action<Exception> fail,
     ILogger logger,
     TimeProvider time)
@@ -25,7 +27,11 @@ internal sealed class RaftHealth(
     /// </summary>
     private static readonly TimeSpan CalmInterval = TimeSpan.FromSeconds(1);
 
+    /// <summary>Long enough for another voter to open its log and connect.</summary>
+    private static readonly TimeSpan UnreachableWarningDelay = TimeSpan.FromSeconds(5);
+
     private int _timesTooFar;
+    private bool _wasUnreachable;
 
     /// <summary>Runs until <paramref name="stopping"/> is cancelled, or until it has reported that Raft has stopped for good.</summary>
     public async Task RunAsync(CancellationToken stopping)
@@ -42,6 +48,12 @@ internal sealed class RaftHealth(
 
             AdaptPace(time.GetElapsedTime(began));
             WarnIfFarApart();
+            WarnIfUnreachable();
+            foreach (var link in links.Values)
+            {
+                link.RefreshRoundTrip();
+            }
+
             var interval = node.Leader is not null && CalmInterval > settings.Timing.UpperElectionTimeout ? CalmInterval : settings.Timing.UpperElectionTimeout;
             if (timer.Period != interval)
             {
@@ -87,6 +99,17 @@ internal sealed class RaftHealth(
         }
 
         static TimeSpan RoundedUp(TimeSpan time, TimeSpan to) => to * Math.Ceiling(time / to);
+    }
+
+    private void WarnIfUnreachable()
+    {
+        var isUnreachable = inbound.MissingFor >= UnreachableWarningDelay;
+        if (isUnreachable && !_wasUnreachable)
+        {
+            logger.NoVoterConnects(ClusterPortOptions.Show(settings.Members[settings.Self]));
+        }
+
+        _wasUnreachable = isUnreachable;
     }
 
     private InvalidOperationException? Diagnose()

@@ -125,7 +125,7 @@ internal sealed class RaftLog : IReplicatedLog
             throw new NotCoordinatorException("The entry could not be appended.", error);
         }
 
-        node.TryBeginRound();
+        node.BeginRound();
         _ = storage.FlushInBackgroundAsync(appended);
         await using var registration = leadership.Ended.UnsafeRegister(
             static pending => ((PendingProposal)pending!).Abandon("The leadership ended before the entry was committed."),
@@ -217,14 +217,18 @@ internal sealed class RaftLog : IReplicatedLog
             _logger.RaftTermRefused(member, theirs, storage.RaftTerm);
             _observer.OnRaftTermRefused(member);
         });
-        var node = new RaftNode(roster, clock, terms, _failure, () => _marks.MayCampaign && _port.IsReachable, _time) { AuditTrail = storage };
         var links = roster.Others.ToDictionary(
             member => member, member => Add(new MemberLink(member, _port, _settings, () => clock.Patience, _time)));
+        var inbound = new InboundChannels(links.Values, _time);
+        var node = new RaftNode(roster, links.Values, clock, terms, _failure, () => _marks.MayCampaign && IsReachable(), _logger, _time)
+        {
+            AuditTrail = storage,
+        };
 
         var leadership = Add(new LeadershipWatcher(node, _settings.Self, _observer));
         Add(node);
         var driver = Watch(() => _observer.BusySince);
-        var pulse = Add(new Pulse(node, clock, _settings, _failure, driver, Watch(() => storage.WritingSince), () => _port.IsReachable, _logger));
+        var pulse = Add(new Pulse(node, clock, _settings, _failure, driver, Watch(() => storage.WritingSince), IsReachable, _logger));
 
         // Before the node starts: the observer may ask for something as soon as this member leads.
         _member = new Member(node, leadership, clock, pulse);
@@ -232,13 +236,16 @@ internal sealed class RaftLog : IReplicatedLog
         // The others learn of a commit now, and not with the next heartbeat.
         storage.Committed = node.Beat;
         await node.JoinAsync(
-            _settings.Members.Select(member => new RaftMember(member.Key, member.Value, node, links.GetValueOrDefault(member.Key))), token)
+            _settings.Members.Select(each => new RaftMember(each.Key, each.Value, node, links.GetValueOrDefault(each.Key), _logger)),
+            token)
             .ConfigureAwait(false);
-        Add(new RaftServer(_port, node));
+        Add(new RaftServer(_port, node, inbound));
         pulse.Wake();
-        var health = new RaftHealth(node, storage, _settings, roster, _pace, links, _failure.Report, _logger, _time);
+        var health = new RaftHealth(node, storage, _settings, roster, _pace, links, inbound, _failure.Report, _logger, _time);
         Add(new BackgroundLoop(health.RunAsync));
         Add(new BackgroundLoop(new MarkAnnouncer(_marks, _settings, _probe, _time).RunAsync));
+
+        bool IsReachable() => _port.IsReachable && !clock.IsUnreachable(inbound.MissingFor);
 
         HangWatch Watch(Func<TimeSpan?> busySince) =>
             new(busySince, () => (_settings.HungDriverTimeout * _pace.Factor) + (8 * storage.FlushTime), _settings.Timing.HeartbeatInterval, _time);

@@ -4,6 +4,7 @@ using System.Text;
 using DotNext.IO;
 using DotNext.Net.Cluster;
 using DotNext.Net.Cluster.Consensus.Raft;
+using Microsoft.Extensions.Logging;
 
 namespace Failover.Consensus;
 
@@ -12,12 +13,19 @@ namespace Failover.Consensus;
 /// <param name="address">Its address, for messages of DotNext only.</param>
 /// <param name="node">The member that this process is.</param>
 /// <param name="link">The way to it; null for this process itself.</param>
-internal sealed class RaftMember(string name, EndPoint address, RaftNode node, MemberLink? link) : IRaftClusterMember, IDisposable
+/// <param name="logger">Receives event 3102.</param>
+internal sealed class RaftMember(string name, EndPoint address, RaftNode node, MemberLink? link, ILogger logger)
+    : IRaftClusterMember, IDisposable
 {
     private IRaftClusterMember.ReplicationState _state;
 
     /// <summary>What this member was sent last, until it has answered.</summary>
     private Task _sending = Task.CompletedTask;
+
+    /// <summary>Whether the last request is still pending, or has made no progress.</summary>
+    private volatile bool _isStalled;
+
+    private bool _wasIdle;
 
     /// <inheritdoc />
     event Action<ClusterMemberStatusChangedEventArgs>? IClusterMember.MemberStatusChanged
@@ -30,6 +38,9 @@ internal sealed class RaftMember(string name, EndPoint address, RaftNode node, M
 
     /// <summary>Null for this process itself.</summary>
     public MemberLink? Link => link;
+
+    /// <summary>Whether a round would bring this follower something. A stalled one is retried after a heartbeat.</summary>
+    public bool NeedsRound => link is { IsOpen: true } && !_isStalled && node.Log.Followers?.StoredBy(name) < node.Log.LastEntryIndex;
 
     /// <inheritdoc />
     public EndPoint EndPoint => address;
@@ -50,6 +61,22 @@ internal sealed class RaftMember(string name, EndPoint address, RaftNode node, M
     ref IRaftClusterMember.ReplicationState IRaftClusterMember.State => ref _state;
 
     public static ClusterMemberId IdOf(string name) => new(SHA256.HashData(Encoding.UTF8.GetBytes(name)));
+
+    /// <summary>Sends this follower a heartbeat with the commit index, if this process leads. Does not wait.</summary>
+    public void Beat()
+    {
+        if (!node.Leads || node.Log.Followers is not { } followers || !node.Log.ArePromisesKept || node.HasFailed)
+        {
+            return;
+        }
+
+        // It vouches for no more than what that member is known to have.
+        var (stored, question) = (followers.StoredBy(name), followers.NextQuestion());
+        var commitIndex = Math.Min(stored, node.Log.LastCommittedEntryIndex);
+        link!.Ask(
+            new RaftRequest.Append(followers.RaftTerm, stored, stored == 0 ? 0 : followers.RaftTerm, commitIndex, []),
+            answer => OnBeatAnswered(followers, question, answer));
+    }
 
     /// <inheritdoc />
     public ValueTask<IReadOnlyDictionary<string, string>> GetMetadataAsync(bool refresh, CancellationToken token) =>
@@ -76,13 +103,14 @@ internal sealed class RaftMember(string name, EndPoint address, RaftNode node, M
     /// </summary>
     public async Task<Result<PreVoteResult>> PreVoteAsync(long term, long lastLogIndex, long lastLogTerm, CancellationToken token)
     {
-        var isElected = IsRemote || await node.ElectAsync(new Ballot(term + 1, lastLogIndex, lastLogTerm), token).ConfigureAwait(false);
+        var isElected = IsRemote
+            || await node.Candidacy.ElectAsync(new Ballot(term + 1, lastLogIndex, lastLogTerm), token).ConfigureAwait(false);
         return new() { Term = term, Value = isElected ? PreVoteResult.Accepted : PreVoteResult.RejectedByLeader };
     }
 
     /// <summary>DotNext counts the votes. They were given before, for exactly this Raft term and log, or they do not count.</summary>
     public Task<Result<bool>> VoteAsync(long term, long lastLogIndex, long lastLogTerm, CancellationToken token) =>
-        Task.FromResult(new Result<bool> { Term = term, Value = node.Won == new Ballot(term, lastLogIndex, lastLogTerm) });
+        Task.FromResult(new Result<bool> { Term = term, Value = node.Candidacy.Won == new Ballot(term, lastLogIndex, lastLogTerm) });
 
     /// <inheritdoc />
     public Task<Result<ReplicationStatus>> AppendEntriesAsync<TEntry, TList>(
@@ -90,114 +118,197 @@ internal sealed class RaftMember(string name, EndPoint address, RaftNode node, M
         where TEntry : IRaftLogEntry
         where TList : IReadOnlyList<TEntry>
     {
-        var batch = entries as IReadOnlyList<BinaryLogEntry> ?? [];
-        return InTimeAsync(
-            () => AppendAsync(term, batch, prevLogIndex, prevLogTerm, commitIndex, token),
-            ResultOf(new RaftAnswer(term, RaftVerdict.Yes), prevLogIndex + batch.Count));
+        var (followers, batch) = (FollowersIn(term), entries as IReadOnlyList<BinaryLogEntry> ?? []);
+        if (batch.Count == 0 && followers.StoredBy(name) >= prevLogIndex)
+        {
+            return IdleAsync(term, prevLogIndex, token);
+        }
+
+        _wasIdle = false;
+        return SendOrSkipAsync(
+            () => AppendAsync(followers, batch, (prevLogIndex, prevLogTerm), commitIndex, token),
+            ResultOf(new RaftAnswer(term, RaftVerdict.Yes), prevLogIndex + batch.Count),
+            token);
     }
 
     /// <inheritdoc />
-    public async Task<Result<HeartbeatResult>> InstallSnapshotAsync(
+    public Task<Result<HeartbeatResult>> InstallSnapshotAsync(
         long term, IRaftLogEntry snapshot, long snapshotIndex, IDataTransferObject configuration, long configurationVersion, CancellationToken token)
     {
-        var content = await snapshot.ToByteArrayAsync(token: token).ConfigureAwait(false);
-        return await InTimeAsync(
-            () => InstallAsync(term, content, snapshotIndex, token),
-            new() { Term = term, Value = HeartbeatResult.Replicated }).ConfigureAwait(false);
+        var followers = FollowersIn(term);
+        return SendOrSkipAsync(
+            () => InstallAsync(followers, (StoredSnapshot)snapshot, token), new() { Term = term, Value = HeartbeatResult.Replicated }, token);
     }
 
-    private async Task<Result<ReplicationStatus>> AppendAsync(
-        long term, IReadOnlyList<BinaryLogEntry> batch, long prevLogIndex, long prevLogTerm, long commitIndex, CancellationToken token)
+    private void OnBeatAnswered(Followers followers, long question, RaftAnswer answer)
     {
-        var (log, followers) = (node.Log, FollowersIn(term));
-        if (batch.Count == 0
-            && followers.StoredBy(name) < prevLogIndex
-            && await log.CopyAsync(prevLogIndex, prevLogIndex, token).ConfigureAwait(false) is [_] first)
+        if (!node.Answered(followers, name, question, answer))
         {
-            // Such as the first entry of a leadership. DotNext would send it only when it has heard that the other lacks it.
-            (batch, prevLogIndex) = (first, prevLogIndex - 1);
-            prevLogTerm = await log.ReadTermAsync(prevLogIndex).ConfigureAwait(false);
+            return;
         }
 
-        while (true)
+        if (answer.Verdict == RaftVerdict.No)
         {
-            SentEntry[] sent = [.. batch.Select(entry => new SentEntry(entry.Term, entry.Content))];
-            var answer = await AskAsync(
-                followers, new RaftRequest.Append(term, prevLogIndex, prevLogTerm, commitIndex, sent), token).ConfigureAwait(false);
-            if (answer.Verdict != RaftVerdict.No)
+            // It has lost entries that it had acknowledged.
+            node.Log.Stored(followers, name, 0);
+        }
+
+        node.BeginRoundIfLater(followers.StoredBy(name));
+    }
+
+    /// <summary>Completes a round that has nothing for this follower, without a request: heartbeats carry the commit index.</summary>
+    private async Task<Result<ReplicationStatus>> IdleAsync(long term, long lastIndex, CancellationToken token)
+    {
+        var isIdle = node.IdleRounds.IsIdle;
+        if (isIdle)
+        {
+            // DotNext changes the process's GC latency mode during a round that nobody requested, so only a requested one is held.
+            node.RequestNextRound();
+            if (_wasIdle)
             {
-                var stored = prevLogIndex + batch.Count;
-                if (batch.Count == 0)
+                await node.IdleRounds.HoldAsync(token).ConfigureAwait(false);
+            }
+        }
+
+        _wasIdle = isIdle;
+        return ResultOf(new RaftAnswer(term, RaftVerdict.Stored), lastIndex);
+    }
+
+    /// <summary>Sends a batch, and the earlier entries that the follower lacks. DotNext would take several rounds.</summary>
+    private async Task<Result<ReplicationStatus>> AppendAsync(
+        Followers followers, IReadOnlyList<BinaryLogEntry> batch, (long Index, long Term) before, long commitIndex, CancellationToken token)
+    {
+        var (log, term, target) = (node.Log, followers.RaftTerm, before.Index + batch.Count);
+
+        // An empty request would pass as a heartbeat, whose response proves nothing about the follower's log. So the last entry is sent.
+        var preceding = Math.Min(before.Index, target - 1);
+        for (var copied = batch.Count > 0 ? batch : null; ; copied = null)
+        {
+            // The term is read first: if a snapshot covers that entry by then, the copy fails.
+            var precedingTerm = copied is null ? await log.ReadTermAsync(preceding).ConfigureAwait(false) : before.Term;
+            if ((copied ?? await log.CopyAsync(preceding + 1, target, token).ConfigureAwait(false)) is not { } entries)
+            {
+                // A snapshot has replaced them. This result makes DotNext send it.
+                log.Stored(followers, name, 0);
+                node.BeginRound();
+                return ResultOf(new RaftAnswer(term, RaftVerdict.No), preceding);
+            }
+
+            // After this leadership the log may hold another leader's entries.
+            token.ThrowIfCancellationRequested();
+            SentEntry[] sent = [.. entries.Select(entry => new SentEntry(entry.Term, entry.Content))];
+            var answer = await AskAsync(
+                followers, new RaftRequest.Append(term, preceding, precedingTerm, commitIndex, sent), token).ConfigureAwait(false);
+            if (answer.Verdict == RaftVerdict.No)
+            {
+                preceding = Math.Min(preceding - 1, answer.LastIndex);
+                if (answer.RaftTerm > term || preceding < 0)
                 {
-                    // What it had, it has. Were that not said, DotNext would wait for the answers of all others.
-                    answer = answer with { Verdict = RaftVerdict.Stored };
-                }
-                else
-                {
-                    log.Stored(followers, name, answer.Verdict == RaftVerdict.Stored ? stored : 0);
+                    // Another round would be rejected in the same way.
+                    _isStalled = true;
+                    return ResultOf(answer, Math.Max(answer.LastIndex, 0));
                 }
 
-                node.BeginRoundIfLater(stored);
+                continue;
+            }
+
+            preceding += sent.Length;
+            log.Stored(followers, name, answer.Verdict == RaftVerdict.Stored ? preceding : 0);
+            if (preceding == target)
+            {
+                node.BeginRoundIfLater(target);
                 if (log.LastCommittedEntryIndex > commitIndex)
                 {
-                    // The others had committed it without this one, which has not heard of it.
-                    node.Beat(this);
+                    // The others have committed more meanwhile.
+                    Beat();
                 }
 
-                return ResultOf(answer, stored);
+                return ResultOf(answer, target);
             }
-
-            // It may lack earlier entries, and in a new Raft term usually does. DotNext would send them in the next round.
-            var last = Math.Min(prevLogIndex - 1, answer.LastIndex);
-            var earlier = answer.RaftTerm > term || last < 0 ? null : await log.CopyAsync(last + 1, prevLogIndex, token).ConfigureAwait(false);
-            if (earlier?.Count != prevLogIndex - last)
-            {
-                // They are too many to be sent at once, or a snapshot has replaced them.
-                log.Stored(followers, name, 0);
-                node.BeginRoundIfLater(last);
-                return ResultOf(answer, answer.LastIndex);
-            }
-
-            batch = [.. earlier, .. batch];
-            (prevLogIndex, prevLogTerm) = (last, await log.ReadTermAsync(last).ConfigureAwait(false));
         }
     }
 
-    private async Task<Result<HeartbeatResult>> InstallAsync(long term, byte[] content, long snapshotIndex, CancellationToken token)
+    private async Task<Result<HeartbeatResult>> InstallAsync(Followers followers, StoredSnapshot snapshot, CancellationToken token)
     {
-        var followers = FollowersIn(term);
+        var term = followers.RaftTerm;
+        if (await ReadOrReplaceAsync(snapshot, token).ConfigureAwait(false) is not { } content)
+        {
+            return new() { Term = term, Value = HeartbeatResult.Rejected };
+        }
+
         var answer = await AskAsync(followers, new RaftRequest.Install(term, content), token).ConfigureAwait(false);
-        node.Log.Stored(followers, name, answer.Verdict == RaftVerdict.Stored ? snapshotIndex : 0);
-        node.BeginRoundIfLater(snapshotIndex);
-        return new() { Term = answer.RaftTerm, Value = ResultOf(answer, snapshotIndex).Value.Result };
+        if (answer.Verdict == RaftVerdict.No)
+        {
+            _isStalled = true;
+        }
+        else
+        {
+            // A follower that had committed those entries already responds with Yes, whatever the snapshot's Raft term.
+            node.Log.Stored(followers, name, snapshot.Term == term ? snapshot.Index : 0);
+            node.BeginRoundIfLater(snapshot.Index);
+        }
+
+        return new() { Term = answer.RaftTerm, Value = ResultOf(answer, snapshot.Index).Value.Result };
+    }
+
+    /// <returns>Null if the file is damaged or gone; the next round sends its replacement.</returns>
+    private async Task<byte[]?> ReadOrReplaceAsync(StoredSnapshot snapshot, CancellationToken token)
+    {
+        try
+        {
+            return await snapshot.ToByteArrayAsync(token: token).ConfigureAwait(false);
+        }
+        catch (Exception error) when (error is InvalidDataException or IOException or UnauthorizedAccessException)
+        {
+            token.ThrowIfCancellationRequested();
+            _isStalled = true;
+            if (await node.Log.ReplaceSnapshotAsync(snapshot).ConfigureAwait(false))
+            {
+                logger.SnapshotRewritten(snapshot.Path, name, error.Message);
+                node.BeginRound();
+            }
+
+            return null;
+        }
     }
 
     /// <summary>
-    /// Returns what came of sending something. A disk may take its time, and DotNext begins no round while it may need an answer for the one
-    /// before. So it gets one after a while that lets it go on with the others, and counts for no commit.
+    /// Returns the response to a request, or <paramref name="skipped"/> if the follower is disconnected, busy or slow. That result counts
+    /// for no commit, but lets DotNext go on with the others and move past these entries, which it would otherwise read in every round.
+    /// The follower rejects the next request that it gets, and is then sent what it lacks.
     /// </summary>
-    private async Task<Result<T>> InTimeAsync<T>(Func<Task<Result<T>>> send, Result<T> meanwhile)
+    private async Task<Result<T>> SendOrSkipAsync<T>(Func<Task<Result<T>>> send, Result<T> skipped, CancellationToken token)
     {
-        if (!_sending.IsCompleted)
+        // A skipped follower makes the round wait for all others, so a channel that was lost a moment ago gets time to reopen.
+        await link!.WaitUntilOpenAsync(token).ConfigureAwait(false);
+        if (!link.IsOpen || !_sending.IsCompleted)
         {
-            return meanwhile;
+            return skipped;
         }
 
         var sending = send();
         _sending = sending;
-        if (await link!.IsInTimeAsync(sending).ConfigureAwait(false))
+        if (!await link.IsInTimeAsync(sending).ConfigureAwait(false))
+        {
+            _ = BeginRoundAfterAsync(sending);
+            return skipped;
+        }
+
+        try
         {
             return await sending.ConfigureAwait(false);
         }
-
-        _ = BeginRoundAfterAsync(sending);
-        return meanwhile;
+        catch (Exception error) when (error is IOException or TimeoutException or InvalidDataException)
+        {
+            // The channel has ended, or the response was rejected.
+            return skipped;
+        }
     }
 
     private async Task BeginRoundAfterAsync(Task sending)
     {
         await sending.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        node.TryBeginRound();
+        node.BeginRound();
     }
 
     private static Result<ReplicationStatus> ResultOf(RaftAnswer answer, long lastIndex) => new()
@@ -215,26 +326,19 @@ internal sealed class RaftMember(string name, EndPoint address, RaftNode node, M
         },
     };
 
-    /// <exception cref="MemberUnavailableException">This member no longer leads in that Raft term.</exception>
-    private Followers FollowersIn(long term) => node.Log.Followers is { } followers && followers.RaftTerm == term
+    /// <exception cref="MemberUnavailableException">This member has failed, or no longer leads in that Raft term.</exception>
+    private Followers FollowersIn(long term) => !node.HasFailed && node.Log.Followers is { } followers && followers.RaftTerm == term
         ? followers
-        : throw new MemberUnavailableException(this, "Another member leads.");
+        : throw new MemberUnavailableException(this, "This member no longer leads.");
 
     private async Task<RaftAnswer> AskAsync(Followers followers, RaftRequest request, CancellationToken token)
     {
-        try
-        {
-            // A leader steps down when a majority is unavailable in one round, so that must mean more than a channel that is being opened.
-            await link!.WaitUntilOpenAsync(token).ConfigureAwait(false);
-            await node.PrepareAsync(token).ConfigureAwait(false);
-            var question = followers.NextQuestion();
-            var answer = await link.AskAsync(request, limit: null, token).ConfigureAwait(false);
-            node.Answered(followers, name, question, answer);
-            return answer;
-        }
-        catch (Exception error) when (!token.IsCancellationRequested)
-        {
-            throw new MemberUnavailableException(this, error.Message, error);
-        }
+        _isStalled = true;
+        await node.PrepareAsync(token).ConfigureAwait(false);
+        var question = followers.NextQuestion();
+        var answer = await link!.AskAsync(request, limit: null, token).ConfigureAwait(false);
+        node.Answered(followers, name, question, answer);
+        _isStalled = false;
+        return answer;
     }
 }

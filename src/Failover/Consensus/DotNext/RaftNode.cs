@@ -1,55 +1,68 @@
 using DotNext.IO.Log;
+using DotNext.Net.Cluster;
 using DotNext.Net.Cluster.Consensus.Raft;
 using Failover.Sessions;
+using Microsoft.Extensions.Logging;
 
 namespace Failover.Consensus;
 
 /// <summary>
 /// This member in Raft. DotNext keeps the rules; who campaigns, and when, is decided here. DotNext's own timer is short and runs out once:
-/// then it asks for pre-votes, and waits until <see cref="ElectAsync"/> answers. So a campaign can begin at any moment.
+/// then it asks for pre-votes, and waits until <see cref="Candidacy.ElectAsync"/> returns. So a campaign can begin at any moment.
 /// </summary>
 internal sealed class RaftNode : RaftCluster<RaftMember>
 {
     private readonly Roster _roster;
     private readonly ElectionClock _clock;
     private readonly RaftTermGuard _terms;
-    private readonly VoteCollector _votes;
     private readonly FatalError _failure;
     private readonly Func<bool> _mayCampaign;
     private readonly Dictionary<string, RaftMember> _members = new(StringComparer.Ordinal);
     private readonly TimeProvider _time;
-    private TaskCompletionSource<bool> _turn = NewTurn();
-    private volatile Ballot? _campaign;
-    private volatile Ballot? _won;
-    private volatile bool _hasLed;
 
     /// <param name="roster">The members.</param>
+    /// <param name="links">The channels to the other voters.</param>
     /// <param name="clock">Says when this one campaigns.</param>
     /// <param name="terms">Refuses Raft terms that are far ahead.</param>
     /// <param name="failure">After it this member sends nothing.</param>
     /// <param name="mayCampaign">See <see cref="MayCampaign"/>.</param>
+    /// <param name="logger">Receives DotNext's warnings and errors.</param>
     /// <param name="time">Measures how long a majority has been silent.</param>
     public RaftNode(
-        Roster roster, ElectionClock clock, RaftTermGuard terms, FatalError failure, Func<bool> mayCampaign, TimeProvider time)
-        : base(new NodeConfiguration())
+        Roster roster,
+        IReadOnlyCollection<MemberLink> links,
+        ElectionClock clock,
+        RaftTermGuard terms,
+        FatalError failure,
+        Func<bool> mayCampaign,
+        ILogger logger,
+        TimeProvider time)
+        : base(new NodeConfiguration(roster.Members.Length))
     {
         _roster = roster;
         _clock = clock;
         _terms = terms;
-        _votes = new VoteCollector(roster, clock, terms);
         _failure = failure;
         _mayCampaign = mayCampaign;
         _time = time;
+        Logger = new DotNextLogger(logger, () => Leads, time, LifecycleToken);
+        IdleRounds = new IdleRounds(() => Log.IsCommitted && !Others.Any(member => member.NeedsRound), time);
+        Candidacy = new Candidacy(this, roster, clock, new VoteCollector(roster, links, clock, terms), time);
+        Candidacy.Ended += () => Turned?.Invoke();
         LeaderChanged += OnLeaderChanged;
     }
 
-    /// <summary>Another member leads, or none. DotNext's lock is held, so whoever is told must return at once.</summary>
+    /// <summary>The leader has changed, or a campaign has ended. DotNext's lock may be held, so handlers must return at once.</summary>
     public event Action? Turned;
 
     public DurableLog Log => (DurableLog)AuditTrail;
 
-    /// <summary>The campaign that this member has won, and in which it may lead.</summary>
-    public Ballot? Won => _won;
+    public Candidacy Candidacy { get; }
+
+    public IdleRounds IdleRounds { get; }
+
+    /// <summary>Whether this member has failed, and sends nothing more.</summary>
+    public bool HasFailed => _failure.HasOccurred;
 
     /// <summary>Whether this member may coordinate: it has the history with which its cluster begins, and others can reach it.</summary>
     public bool MayCampaign => _mayCampaign();
@@ -60,6 +73,9 @@ internal sealed class RaftNode : RaftCluster<RaftMember>
 
     /// <summary>Whether a leader was heard lately, or this member is one that others answer.</summary>
     public bool HearsLeader => Leads && Log.Followers is { } followers ? !_clock.IsTooLong(followers.Unproved) : _clock.HearsLeader;
+
+    /// <inheritdoc />
+    protected override ILogger Logger { get; }
 
     private IEnumerable<RaftMember> Others => _members.Values.Where(member => member.IsRemote);
 
@@ -80,52 +96,7 @@ internal sealed class RaftNode : RaftCluster<RaftMember>
     }
 
     /// <summary>It is this member's turn to campaign.</summary>
-    public void Campaign() => Volatile.Read(ref _turn).TrySetResult(true);
-
-    /// <summary>Waits for this member's turn to campaign, then collects votes. False sends DotNext back to its timer.</summary>
-    /// <remarks>
-    /// These are votes, not pre-votes: DotNext gives a candidate no longer than its short timer, so it becomes one when it has won. That is
-    /// safe, because it goes on only if its Raft term is still the one before the ballot's, and votes for itself in the same step.
-    /// </remarks>
-    public async Task<bool> ElectAsync(Ballot ballot, CancellationToken token)
-    {
-        // Where the machine is busy DotNext's short timer may run out before it has counted the votes of a campaign that was won. Who gave its
-        // own vote to another meanwhile, or has heard of a leader, has won nothing.
-        var isOwed = !_hasLed && _won?.RaftTerm == ballot.RaftTerm - 1 && Log.HasVotedFor(RaftMember.IdOf(_roster.Self));
-        _won = null;
-        if (!isOwed && !await Volatile.Read(ref _turn).Task.WaitAsync(token).ConfigureAwait(false))
-        {
-            return false;
-        }
-
-        try
-        {
-            // A leader may live that this member does not hear. Who hears it would be lost to it with a vote, so he is asked first.
-            if (MayCampaign
-                && (isOwed || _clock.IsLeaderGone || await HasVotesAsync(ballot, isBinding: false, token).ConfigureAwait(false)))
-            {
-                _campaign = ballot;
-                if (await HasVotesAsync(ballot, isBinding: true, token).ConfigureAwait(false))
-                {
-                    (_won, _hasLed) = (ballot, false);
-                    return true;
-                }
-            }
-
-            _campaign = null;
-            return false;
-        }
-        catch (Exception error) when (error is not OperationCanceledException)
-        {
-            // This member has failed, which was reported. For DotNext an exception would be the end of the node.
-            return false;
-        }
-        finally
-        {
-            _clock.Campaigned();
-            EndTurn();
-        }
-    }
+    public void Campaign() => Candidacy.Turn.Begin();
 
     /// <summary>
     /// Answers a heartbeat of the leader that this member follows; null for everything else. Neither a disk that takes its time nor DotNext's
@@ -135,6 +106,7 @@ internal sealed class RaftNode : RaftCluster<RaftMember>
     {
         if (request is not RaftRequest.Append { Entries.Count: 0 } beat
             || beat.RaftTerm != Log.RaftTerm
+            || beat.PrecedingIndex > Log.LastEntryIndex
             || Leader?.Name != sender
             || !Log.ArePromisesKept
             || _failure.HasOccurred)
@@ -142,7 +114,7 @@ internal sealed class RaftNode : RaftCluster<RaftMember>
             return null;
         }
 
-        _clock.Heard(beat.RaftTerm);
+        Heard(beat.RaftTerm);
         return new RaftAnswer(beat.RaftTerm, RaftVerdict.Yes);
     }
 
@@ -178,49 +150,41 @@ internal sealed class RaftNode : RaftCluster<RaftMember>
     {
         foreach (var member in Others)
         {
-            Beat(member);
+            member.Beat();
         }
     }
 
-    /// <summary>Sends a heartbeat, with which the other learns what is committed. Does not wait.</summary>
-    public void Beat(RaftMember member)
-    {
-        if (!Leads || Log.Followers is not { } followers || !Log.ArePromisesKept || _failure.HasOccurred)
-        {
-            return;
-        }
-
-        // It vouches for no more than what that member is known to have.
-        var (stored, question) = (followers.StoredBy(member.Name), followers.NextQuestion());
-        var commitIndex = Math.Min(stored, Log.LastCommittedEntryIndex);
-        member.Link!.Ask(
-            new RaftRequest.Append(followers.RaftTerm, stored, stored == 0 ? 0 : followers.RaftTerm, commitIndex, []),
-            answer => OnBeatAnswered(followers, member.Name, question, answer));
-    }
-
-    /// <summary>Takes what an answer says about this member's leadership.</summary>
-    /// <exception cref="InvalidDataException">Its Raft term is refused.</exception>
-    public void Answered(Followers followers, string member, long question, RaftAnswer answer)
+    /// <summary>Records a response as proof of this leadership, or ends the leadership if it has a later Raft term.</summary>
+    /// <returns>Whether the leadership continues.</returns>
+    /// <exception cref="InvalidDataException">Its Raft term is rejected.</exception>
+    public bool Answered(Followers followers, string member, long question, RaftAnswer answer)
     {
         _terms.Check(member, answer.RaftTerm);
-        if (answer.RaftTerm <= followers.RaftTerm)
+        if (answer.RaftTerm > followers.RaftTerm)
         {
-            followers.Answered(member, question);
-        }
-    }
-
-    /// <summary>Begins a round of replication, without waiting for it. False if this member does not lead.</summary>
-    public bool TryBeginRound()
-    {
-        if (!Leads)
-        {
+            // DotNext never sees a heartbeat's response, and discards every response that arrives after a majority.
+            _ = Task.Run(() => StepDownAsync(followers, answer.RaftTerm));
             return false;
         }
 
-        var round = ForceReplicationAsync();
-        var leads = !round.IsFaulted;
-        _ = ObserveAsync(round);
-        return leads;
+        followers.Answered(member, question);
+        return true;
+    }
+
+    /// <summary>Begins a round of replication if this member leads, without waiting for it.</summary>
+    public void BeginRound()
+    {
+        RequestNextRound();
+        IdleRounds.Release();
+    }
+
+    /// <summary>Lets the next round begin as soon as the current one has ended.</summary>
+    public void RequestNextRound()
+    {
+        if (Leads)
+        {
+            _ = ObserveAsync(ForceReplicationAsync());
+        }
 
         static async Task ObserveAsync(ValueTask round)
         {
@@ -240,7 +204,7 @@ internal sealed class RaftNode : RaftCluster<RaftMember>
     {
         if (index < Log.LastEntryIndex)
         {
-            TryBeginRound();
+            BeginRound();
         }
     }
 
@@ -251,13 +215,54 @@ internal sealed class RaftNode : RaftCluster<RaftMember>
     public async ValueTask<bool> ResignLocallyAsync(CancellationToken token)
     {
         _clock.Resigned();
+        Candidacy.Turn.End();
         return await ResignAsync(token).ConfigureAwait(false);
     }
 
-    private static TaskCompletionSource<bool> NewTurn() => new(TaskCreationOptions.RunContinuationsAsynchronously);
+    /// <summary>Adopts a later Raft term. False if DotNext ignored it, as it does for a moment after a leader's message or round.</summary>
+    public async ValueTask<bool> TryAdoptTermAsync(long raftTerm)
+    {
+        if (raftTerm > Log.RaftTerm)
+        {
+            // A request with an empty log gets no vote, but DotNext adopts the Raft term under its own lock.
+            await RequestVoteAsync(RaftMember.IdOf(_roster.Self), new Ballot(raftTerm, 0, 0)).ConfigureAwait(false);
+        }
 
-    /// <summary>DotNext has restarted its timer, and would not go on with a campaign now. It asks again when that has run out.</summary>
-    private void EndTurn() => Interlocked.Exchange(ref _turn, NewTurn()).TrySetResult(false);
+        return raftTerm <= Log.RaftTerm;
+    }
+
+    private static RaftVerdict VerdictOf(HeartbeatResult result) => result switch
+    {
+        HeartbeatResult.ReplicatedWithLeaderTerm => RaftVerdict.Stored,
+        HeartbeatResult.Replicated => RaftVerdict.Yes,
+        _ => RaftVerdict.No,
+    };
+
+    /// <summary>
+    /// DotNext would discard a campaign that it had requested before its timer restarted, so that wait is interrupted. No other wait may
+    /// be: DotNext would take that for a failed election, and forget its leader.
+    /// </summary>
+    private static void OnTimerRestarted(TaskCompletionSource<bool> earlierWait) => earlierWait.TrySetResult(false);
+
+    private async Task StepDownAsync(Followers followers, long laterTerm)
+    {
+        try
+        {
+            if (Leads && Log.Followers == followers)
+            {
+                await ResignLocallyAsync(LifecycleToken).ConfigureAwait(false);
+            }
+
+            while (!await TryAdoptTermAsync(laterTerm).ConfigureAwait(false))
+            {
+                await Task.Delay(ElectionTimeout, _time, LifecycleToken).ConfigureAwait(false);
+            }
+        }
+        catch (Exception)
+        {
+            // The node is being closed, or has failed, which RaftHealth reports.
+        }
+    }
 
     // DotNext calls this under the lock that every change of the Raft term takes, and before it sends anything as the leader. So the term read
     // here is the leader's, and this must return at once.
@@ -265,48 +270,20 @@ internal sealed class RaftNode : RaftCluster<RaftMember>
     {
         if (leader is { IsRemote: false })
         {
-            _hasLed = true;
+            Candidacy.OnLeading();
 
             // The only member of a cluster leads for as long as it runs, and DotNext says so before it has a token for that.
             Log.BeginLeading(new Followers(_roster, AuditTrail.Term, _time) { Ended = _roster.Quorum == 1 ? default : ConsensusToken });
-            _clock.Heard(AuditTrail.Term);
+            Heard(AuditTrail.Term);
         }
 
         Turned?.Invoke();
     }
 
-    private void OnBeatAnswered(Followers followers, string member, long question, RaftAnswer answer)
-    {
-        Answered(followers, member, question, answer);
-        if (answer.Verdict == RaftVerdict.No)
-        {
-            // It lacks what it had, or knows of a later Raft term. DotNext is to see either.
-            Log.Stored(followers, member, 0);
-        }
-
-        BeginRoundIfLater(followers.StoredBy(member));
-    }
-
-    /// <summary>Whether enough others vote for this member, or would.</summary>
-    private async Task<bool> HasVotesAsync(Ballot ballot, bool isBinding, CancellationToken token)
-    {
-        await PrepareAsync(token).ConfigureAwait(false);
-        var request = new RaftRequest.Vote(ballot.RaftTerm, ballot.LastIndex, ballot.LastTerm, isBinding);
-        var (areEnough, latest) = await _votes.CollectAsync(Others, request, token).ConfigureAwait(false);
-        if (!areEnough && latest > Log.RaftTerm)
-        {
-            // Else a member with a better log and a lower Raft term would never be elected. A question with an empty log gets no vote, but
-            // DotNext takes over the Raft term, under its own lock.
-            await VoteAsync(RaftMember.IdOf(_roster.Self), latest, 0, 0, AuditTrail.Version, token).ConfigureAwait(false);
-        }
-
-        return areEnough;
-    }
-
     private async Task<RaftAnswer> OnVoteAsync(RaftMember candidate, RaftRequest.Vote vote)
     {
-        // Of two that campaign at once, the one with less log gives way.
-        while (!HearsLeader && (!vote.IsBinding || _campaign is not { } own || own.RaftTerm != vote.RaftTerm || Outranks(vote, candidate.Name, own)))
+        var yields = await Candidacy.YieldsToAsync(candidate.Name, vote).ConfigureAwait(false);
+        while (yields && !HearsLeader)
         {
             if (!vote.IsBinding)
             {
@@ -315,28 +292,38 @@ internal sealed class RaftNode : RaftCluster<RaftMember>
                 return new RaftAnswer(Log.RaftTerm, promise.Value == PreVoteResult.Accepted ? RaftVerdict.Yes : RaftVerdict.No);
             }
 
-            var answer = await VoteAsync(candidate.Id, vote.RaftTerm, vote.LastIndex, vote.LastTerm, AuditTrail.Version, LifecycleToken)
-                .ConfigureAwait(false);
-            if (answer.Value || Log.RaftTerm >= vote.RaftTerm)
+            if (await RequestVoteAsync(candidate.Id, new Ballot(vote.RaftTerm, vote.LastIndex, vote.LastTerm)).ConfigureAwait(false))
             {
-                EndTurn();
-                if (answer.Value)
-                {
-                    _clock.Voted();
-                }
+                _clock.Voted();
+                Candidacy.Turn.End();
+                return new RaftAnswer(Log.RaftTerm, RaftVerdict.Yes);
+            }
 
-                return new RaftAnswer(Log.RaftTerm, answer.Value ? RaftVerdict.Yes : RaftVerdict.No);
+            if (Log.RaftTerm >= vote.RaftTerm)
+            {
+                break;
             }
 
             // DotNext gives no vote so soon after a leader's message.
             await Task.Delay(ElectionTimeout, _time, LifecycleToken).ConfigureAwait(false);
+            yields = await Candidacy.YieldsToAsync(candidate.Name, vote).ConfigureAwait(false);
         }
 
         return new RaftAnswer(Log.RaftTerm, RaftVerdict.No);
     }
 
-    private bool Outranks(RaftRequest.Vote vote, string candidate, Ballot own) =>
-        (vote.LastTerm, vote.LastIndex, candidate).CompareTo((own.LastTerm, own.LastIndex, _roster.Self)) > 0;
+    private async ValueTask<bool> RequestVoteAsync(ClusterMemberId candidate, Ballot ballot)
+    {
+        var (wait, before) = (Candidacy.Turn.CurrentWait, Log.RaftTerm);
+        var vote = await VoteAsync(candidate, ballot.RaftTerm, ballot.LastIndex, ballot.LastTerm, AuditTrail.Version, LifecycleToken)
+            .ConfigureAwait(false);
+        if (vote.Value || Log.RaftTerm > before)
+        {
+            OnTimerRestarted(wait);
+        }
+
+        return vote.Value;
+    }
 
     private async Task<RaftAnswer> OnAppendAsync(RaftMember leader, RaftRequest.Append append)
     {
@@ -348,6 +335,7 @@ internal sealed class RaftNode : RaftCluster<RaftMember>
             : append;
         await using var entries = new LogEntryProducer<BinaryLogEntry>(
             [.. fresh.Entries.Select(entry => new BinaryLogEntry { Term = entry.Term, Content = entry.Content })]);
+        var wait = Candidacy.Turn.CurrentWait;
         var answer = await AppendEntriesAsync(
             leader.Id,
             append.RaftTerm,
@@ -357,7 +345,12 @@ internal sealed class RaftNode : RaftCluster<RaftMember>
             fresh.CommitIndex,
             AuditTrail.Version,
             LifecycleToken).ConfigureAwait(false);
-        OnLeader(append.RaftTerm, answer.Term);
+        if (answer.Term <= append.RaftTerm)
+        {
+            Heard(append.RaftTerm);
+            OnTimerRestarted(wait);
+        }
+
         var hadAll = fresh.Entries.Count == 0 && append.Entries is [.., var last] && last.Term == append.RaftTerm;
         var result = hadAll && answer.Value.Result == HeartbeatResult.Replicated ? HeartbeatResult.ReplicatedWithLeaderTerm : answer.Value.Result;
         return new RaftAnswer(answer.Term, VerdictOf(result), answer.Value.LastIndex);
@@ -376,26 +369,23 @@ internal sealed class RaftNode : RaftCluster<RaftMember>
             return new RaftAnswer(Log.RaftTerm, RaftVerdict.Yes);
         }
 
-        var snapshot = new ReceivedSnapshot(position, install.Snapshot);
+        var (snapshot, wait) = (new ReceivedSnapshot(position, install.Snapshot), Candidacy.Turn.CurrentWait);
         var answer = await InstallSnapshotAsync(leader.Id, install.RaftTerm, snapshot, position.Index, AuditTrail.Version, LifecycleToken)
             .ConfigureAwait(false);
-        OnLeader(install.RaftTerm, answer.Term);
+        if (answer.Value != HeartbeatResult.Rejected)
+        {
+            Heard(install.RaftTerm);
+            OnTimerRestarted(wait);
+        }
+
         return new RaftAnswer(answer.Term, VerdictOf(answer.Value));
     }
 
-    private static RaftVerdict VerdictOf(HeartbeatResult result) => result switch
+    private void Heard(long raftTerm)
     {
-        HeartbeatResult.ReplicatedWithLeaderTerm => RaftVerdict.Stored,
-        HeartbeatResult.Replicated => RaftVerdict.Yes,
-        _ => RaftVerdict.No,
-    };
-
-    private void OnLeader(long raftTerm, long answered)
-    {
-        EndTurn();
-        if (answered <= raftTerm)
+        if (_clock.Heard(raftTerm))
         {
-            _clock.Heard(raftTerm);
+            Candidacy.Turn.End();
         }
     }
 }

@@ -2,45 +2,70 @@ using Failover.Sessions;
 
 namespace Failover.Consensus;
 
-/// <summary>Asks the other members for their votes.</summary>
-/// <param name="roster">Says how many are enough.</param>
-/// <param name="clock">Says how long a vote may take.</param>
-/// <param name="terms">Refuses Raft terms that are far ahead.</param>
-internal sealed class VoteCollector(Roster roster, ElectionClock clock, RaftTermGuard terms)
+/// <summary>Requests the votes of the other voters.</summary>
+/// <param name="roster">Defines the majority.</param>
+/// <param name="links">The channels to the other voters.</param>
+/// <param name="clock">Supplies the timeout of a vote.</param>
+/// <param name="terms">Rejects Raft terms that are far ahead.</param>
+internal sealed class VoteCollector(Roster roster, IReadOnlyCollection<MemberLink> links, ElectionClock clock, RaftTermGuard terms)
 {
-    /// <summary>Returns as soon as there are enough, or nobody is left to answer.</summary>
-    /// <param name="others">The other members.</param>
-    /// <param name="request">What they are asked.</param>
+    /// <summary>Returns as soon as there are enough votes, or no connected voter is left to respond.</summary>
+    /// <param name="request">The vote or pre-vote request.</param>
     /// <param name="token">Ends the wait.</param>
-    /// <returns>Whether they are enough with this member's own, and the latest Raft term that an answer named.</returns>
-    public async Task<(bool AreEnough, long LatestTerm)> CollectAsync(
-        IEnumerable<RaftMember> others, RaftRequest.Vote request, CancellationToken token)
+    /// <returns>Whether they are enough with this member's own, and the latest Raft term in a response.</returns>
+    public async Task<(bool AreEnough, long LatestTerm)> CollectAsync(RaftRequest.Vote request, CancellationToken token)
     {
         var (votes, latest) = (1, 0L);
-        await foreach (var answer in Task.WhenEach(others.Select(member => AskAsync(member, request, token))).ConfigureAwait(false))
+        var denied = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        try
         {
-            if (answer.IsCompletedSuccessfully)
+            var responses = links.Select(link => RequestAsync(link, request, denied.Task, token));
+            await foreach (var response in Task.WhenEach(responses).ConfigureAwait(false))
             {
-                var given = await answer.ConfigureAwait(false);
-                latest = Math.Max(latest, given.RaftTerm);
-                votes += given.Verdict == RaftVerdict.No ? 0 : 1;
+                var answer = await response.ConfigureAwait(false);
+                latest = Math.Max(latest, answer.RaftTerm);
+                if (answer.Verdict == RaftVerdict.No)
+                {
+                    denied.TrySetResult();
+                }
+                else if (++votes >= roster.Quorum)
+                {
+                    return (true, latest);
+                }
             }
 
-            if (votes >= roster.Quorum)
-            {
-                return (true, latest);
-            }
+            return (false, latest);
         }
-
-        return (false, latest);
+        finally
+        {
+            denied.TrySetResult();
+        }
     }
 
-    private async Task<RaftAnswer> AskAsync(RaftMember member, RaftRequest.Vote request, CancellationToken token)
+    /// <returns>The response; a rejection in Raft term 0 if there is none.</returns>
+    private async Task<RaftAnswer> RequestAsync(MemberLink link, RaftRequest.Vote request, Task denied, CancellationToken token)
     {
-        // At the first start the channels are still being opened.
-        await member.Link!.WaitUntilOpenAsync(token).ConfigureAwait(false);
-        var answer = await member.Link.AskAsync(request, clock.VoteLimit, token).ConfigureAwait(false);
-        terms.Check(member.Name, answer.RaftTerm);
-        return answer;
+        // At startup the channels are still being opened. After a denied vote a closed one is not waited for: its member is probably the
+        // lost coordinator, and the wait would hold up the next campaign.
+        if (!link.IsOpen)
+        {
+            await Task.WhenAny(link.WaitUntilOpenAsync(token), denied).ConfigureAwait(false);
+        }
+
+        try
+        {
+            if (link.IsOpen)
+            {
+                var answer = await link.AskAsync(request, clock.VoteLimit, token).ConfigureAwait(false);
+                terms.Check(link.Member, answer.RaftTerm);
+                return answer;
+            }
+        }
+        catch (Exception error) when (error is IOException or TimeoutException or InvalidDataException or OperationCanceledException)
+        {
+            // No valid response counts as no vote.
+        }
+
+        return new RaftAnswer(0, RaftVerdict.No);
     }
 }

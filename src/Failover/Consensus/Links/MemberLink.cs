@@ -23,6 +23,7 @@ internal sealed class MemberLink : IAsyncDisposable
     private readonly Func<TimeSpan> _patience;
     private readonly TimeProvider _time;
     private readonly CancellationTokenSource _stopping = new();
+    private readonly RoundTripEstimate _roundTrip = new();
     private readonly Task _running;
 
     /// <summary>The questions that wait for an answer. Each is told once: the answer, or null when the channel has ended.</summary>
@@ -32,7 +33,7 @@ internal sealed class MemberLink : IAsyncDisposable
     private volatile TaskCompletionSource _opened = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private long _lostAt;
     private long _waitingSince;
-    private long _roundTrip;
+    private long _openedAt;
     private long _last;
 
     /// <param name="member">The other member.</param>
@@ -55,8 +56,11 @@ internal sealed class MemberLink : IAsyncDisposable
 
     public bool IsOpen => _connection is not null;
 
+    /// <summary>For how long the channel has been open; zero while it is closed.</summary>
+    public TimeSpan OpenFor => IsOpen ? _time.GetElapsedTime(Volatile.Read(ref _openedAt)) : TimeSpan.Zero;
+
     /// <summary>How long an answer takes that needs no disk.</summary>
-    public TimeSpan RoundTrip => new(Interlocked.Read(ref _roundTrip));
+    public TimeSpan RoundTrip => _roundTrip.Value;
 
     private TimeSpan Limit => _patience() + (4 * RoundTrip);
 
@@ -94,20 +98,33 @@ internal sealed class MemberLink : IAsyncDisposable
         {
             if (answer is { } given)
             {
-                Interlocked.Exchange(ref _roundTrip, _time.GetElapsedTime(askedAt).Ticks);
+                _roundTrip.Add(_time.GetElapsedTime(askedAt));
                 answered(given);
             }
         });
     }
 
-    /// <summary>Returns when the channel is open.</summary>
-    /// <exception cref="TimeoutException">It has not been open for too long.</exception>
-    public async ValueTask WaitUntilOpenAsync(CancellationToken token)
+    /// <summary>
+    /// Measures the round trip again if it is long enough to affect the timeouts. Between two followers no heartbeat does, and the first
+    /// estimate includes the handshake and the JIT.
+    /// </summary>
+    public void RefreshRoundTrip()
     {
-        while (!IsOpen)
+        if (4 * RoundTrip > _settings.Timing.RequestTimeout)
         {
-            var left = Limit - _time.GetElapsedTime(Volatile.Read(ref _lostAt));
-            await _opened.Task.WaitAsync(left > TimeSpan.Zero ? left : TimeSpan.Zero, _time, token).ConfigureAwait(false);
+            // A pre-vote for Raft term 0 changes nothing, and every release responds to it.
+            Ask(new RaftRequest.Vote(0, 0, 0, IsBinding: false), static _ => { });
+        }
+    }
+
+    /// <summary>Returns when the channel is open, has been closed for too long, or the token is cancelled.</summary>
+    public async Task WaitUntilOpenAsync(CancellationToken token)
+    {
+        var opened = _opened.Task;
+        var left = Limit - _time.GetElapsedTime(Volatile.Read(ref _lostAt));
+        if (!IsOpen && left > TimeSpan.Zero)
+        {
+            await opened.WaitAsync(left, _time, token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
     }
 
@@ -181,8 +198,8 @@ internal sealed class MemberLink : IAsyncDisposable
 
     private async Task RunAsync()
     {
-        var first = 2 * _settings.Timing.ConnectTimeout;
-        var limit = first;
+        var shortest = 2 * _settings.Timing.ConnectTimeout;
+        var (first, limit) = (shortest, shortest);
         while (!_stopping.IsCancellationRequested)
         {
             var began = _time.GetTimestamp();
@@ -190,7 +207,7 @@ internal sealed class MemberLink : IAsyncDisposable
             {
                 var channel = await DialAsync(limit).ConfigureAwait(false);
                 var took = _time.GetElapsedTime(began);
-                first = limit = 4 * took > first ? 4 * took : first;
+                first = limit = new TimeSpan(Math.Max(shortest.Ticks, Math.Min(4 * took.Ticks, 2 * LongestDial.Ticks)));
                 await UseAsync(channel, took / 2).ConfigureAwait(false);
             }
             catch (TimeoutException)
@@ -226,7 +243,8 @@ internal sealed class MemberLink : IAsyncDisposable
     private async Task UseAsync(IFrameChannel channel, TimeSpan roundTrip)
     {
         using var connection = new Connection(channel, _stopping.Token);
-        Interlocked.Exchange(ref _roundTrip, roundTrip.Ticks);
+        _roundTrip.Reset(roundTrip);
+        Volatile.Write(ref _openedAt, _time.GetTimestamp());
         Volatile.Write(ref _waitingSince, 0);
         _connection = connection;
         _opened.TrySetResult();

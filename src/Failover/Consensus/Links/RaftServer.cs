@@ -14,14 +14,17 @@ internal sealed class RaftServer : IAsyncDisposable
     private const int LongestQuestion = 512 * 1024 * 1024;
 
     private readonly RaftNode _node;
+    private readonly InboundChannels _inbound;
     private readonly CancellationTokenSource _stopping = new();
     private readonly ConcurrentDictionary<Task, bool> _work = new();
     private readonly Task _accepting;
 
     /// <param name="port">Gives the channels that others opened.</param>
     /// <param name="node">Has the answers.</param>
-    public RaftServer(IRaftPort port, RaftNode node)
+    /// <param name="inbound">Counts the open channels.</param>
+    public RaftServer(IRaftPort port, RaftNode node, InboundChannels inbound)
     {
+        _inbound = inbound;
         _node = node;
         _accepting = AcceptAsync(port);
     }
@@ -62,6 +65,7 @@ internal sealed class RaftServer : IAsyncDisposable
         using var places = new SemaphoreSlim(MostQuestions, MostQuestions);
         var pieces = new Pieces();
         var news = Task.CompletedTask;
+        _inbound.OnOpened();
         try
         {
             await foreach (var frame in channel.ReadAllAsync(_stopping.Token).ConfigureAwait(false))
@@ -96,6 +100,8 @@ internal sealed class RaftServer : IAsyncDisposable
         }
         finally
         {
+            _inbound.OnClosed();
+
             // The places are given back before they are disposed of.
             for (var place = 0; place < MostQuestions; place++)
             {

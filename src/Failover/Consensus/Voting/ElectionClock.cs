@@ -20,6 +20,9 @@ internal sealed class ElectionClock(ConsensusSettings settings, RaftPace pace, F
     private readonly Lock _lock = new();
     private long? _heardAt;
     private long _lostTerm = -1;
+    private long _lostAt;
+    private bool _isLeaderGone;
+    private long _schedule;
     private long _countsFrom = time.GetTimestamp();
     private TimeSpan _patience = Between(settings.Timing.LowerElectionTimeout, settings.Timing.UpperElectionTimeout);
 
@@ -47,6 +50,9 @@ internal sealed class ElectionClock(ConsensusSettings settings, RaftPace pace, F
     /// <summary>Whether a leader that a majority has not answered for so long gives up.</summary>
     public bool IsQuorumLost(TimeSpan silence) => silence >= Stretch(2 * settings.Timing.UpperElectionTimeout);
 
+    /// <summary>Whether a member to which no voter has connected for so long counts as unreachable.</summary>
+    public bool IsUnreachable(TimeSpan withoutInbound) => IsQuorumLost(withoutInbound);
+
     /// <summary>Whether the last leader is known to be gone, so that nobody has to be asked first whether he hears it.</summary>
     public bool IsLeaderGone
     {
@@ -54,7 +60,7 @@ internal sealed class ElectionClock(ConsensusSettings settings, RaftPace pace, F
         {
             lock (_lock)
             {
-                return _lostTerm >= 0;
+                return _isLeaderGone;
             }
         }
     }
@@ -71,26 +77,34 @@ internal sealed class ElectionClock(ConsensusSettings settings, RaftPace pace, F
         }
     }
 
+    /// <summary>Changes whenever the next campaign is rescheduled.</summary>
+    public long Schedule => Interlocked.Read(ref _schedule);
+
     /// <summary>Whether that leader is being replaced, so that its late messages do not count.</summary>
     public bool Replaces(long raftTerm)
     {
         lock (_lock)
         {
-            return _lostTerm == raftTerm;
+            // They may still arrive after a first campaign has failed.
+            return _lostTerm == raftTerm && (_isLeaderGone || time.GetElapsedTime(_lostAt) < settings.Timing.LowerElectionTimeout);
         }
     }
 
     /// <summary>The leader of that Raft term lives. For the leader itself, the answers of a majority say so.</summary>
-    public void Heard(long raftTerm)
+    /// <returns>False for a late message of a leader that is being replaced.</returns>
+    public bool Heard(long raftTerm)
     {
         lock (_lock)
         {
-            if (raftTerm != _lostTerm)
+            if (Replaces(raftTerm))
             {
-                _lostTerm = -1;
-                _heardAt = time.GetTimestamp();
-                CampaignAfter(Between(settings.Timing.LowerElectionTimeout, settings.Timing.UpperElectionTimeout));
+                return false;
             }
+
+            (_lostTerm, _isLeaderGone) = (-1, false);
+            _heardAt = time.GetTimestamp();
+            CampaignAfter(Between(settings.Timing.LowerElectionTimeout, settings.Timing.UpperElectionTimeout));
+            return true;
         }
     }
 
@@ -101,12 +115,12 @@ internal sealed class ElectionClock(ConsensusSettings settings, RaftPace pace, F
     {
         lock (_lock)
         {
-            if (_lostTerm == raftTerm)
+            if (_isLeaderGone && _lostTerm == raftTerm)
             {
                 return false;
             }
 
-            _lostTerm = raftTerm;
+            (_lostTerm, _lostAt, _isLeaderGone) = (raftTerm, time.GetTimestamp(), true);
             _heardAt = null;
             CampaignAfter(settings.Timing.LowerElectionTimeout * rank / TurnsPerTimeout);
             return true;
@@ -118,7 +132,7 @@ internal sealed class ElectionClock(ConsensusSettings settings, RaftPace pace, F
     {
         lock (_lock)
         {
-            _lostTerm = -1;
+            _isLeaderGone = false;
             CampaignAfter(Between(settings.Timing.LowerElectionTimeout, settings.Timing.UpperElectionTimeout));
         }
     }
@@ -134,11 +148,19 @@ internal sealed class ElectionClock(ConsensusSettings settings, RaftPace pace, F
     }
 
     /// <summary>A campaign has ended. Unless this member leads now, it tries again soon; perhaps the leader lives after all.</summary>
-    public void Campaigned()
+    /// <param name="schedule">
+    /// <see cref="Schedule"/> when the campaign began. A heartbeat, a vote or a lost leader since then has already set the next campaign.
+    /// </param>
+    public void Campaigned(long schedule)
     {
         lock (_lock)
         {
-            _lostTerm = -1;
+            if (schedule != _schedule)
+            {
+                return;
+            }
+
+            _isLeaderGone = false;
             var turn = settings.Timing.LowerElectionTimeout / TurnsPerTimeout;
             CampaignAfter(Between(turn, 4 * turn));
         }
@@ -146,7 +168,11 @@ internal sealed class ElectionClock(ConsensusSettings settings, RaftPace pace, F
 
     private static TimeSpan Between(TimeSpan least, TimeSpan most) => least + ((most - least) * Random.Shared.NextDouble());
 
-    private void CampaignAfter(TimeSpan wait) => (_countsFrom, _patience) = (time.GetTimestamp(), wait);
+    private void CampaignAfter(TimeSpan wait)
+    {
+        (_countsFrom, _patience) = (time.GetTimestamp(), wait);
+        Interlocked.Increment(ref _schedule);
+    }
 
     private TimeSpan Stretch(TimeSpan wait) => wait == TimeSpan.Zero ? wait : (wait * pace.Factor) + (2 * flushTime());
 }

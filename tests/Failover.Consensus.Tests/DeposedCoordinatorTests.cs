@@ -1,0 +1,67 @@
+using DotNext.Net.Cluster.Consensus.Raft;
+
+namespace Failover.Consensus.Tests;
+
+public sealed class DeposedCoordinatorTests
+{
+    private static CancellationToken Token => TestContext.Current.CancellationToken;
+
+    /// <summary>DotNext sees neither the response to a heartbeat nor one that arrives after the majority's.</summary>
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task Any_response_with_a_later_Raft_term_deposes_the_coordinator(bool isHeartbeat)
+    {
+        await using var cluster = await ManualCluster.StartAsync(3);
+        var (coordinator, ahead) = (cluster.Member("m1"), cluster.Member("m3"));
+        using var mayRespond = new ManualResetEventSlim(isHeartbeat);
+        cluster.Network.Loses = (from, to, frame) =>
+        {
+            if (from == "m3" && ManualCluster.ResponseIn(frame) is { RaftTerm: 2 })
+            {
+                mayRespond.Wait(Token);
+            }
+
+            return to == "m3" && ManualCluster.RequestIn(frame) is RaftRequest.Append { RaftTerm: 1 } append
+                && append.Entries.Count == 0 != isHeartbeat;
+        };
+        await ((IPersistentState)ahead.Log.Storage).UpdateTermAsync(2, resetLastVote: true, Token);
+
+        if (isHeartbeat)
+        {
+            coordinator.Log.Node.Beat();
+        }
+        else
+        {
+            await coordinator.ProposeAsync("b");
+            mayRespond.Set();
+        }
+
+        await coordinator.Observer.Changed.UntilAsync(() => coordinator.Observer.LeadsIn is null, "steps down");
+        await ManualCluster.UntilAsync(() => coordinator.Log.RaftTerm == 2);
+        cluster.Member("m2").Log.ReplaceCoordinator("m1", 1, rank: 0);
+        await cluster.ProposeAsync("c");
+        await ahead.Machine.UntilAsync(isHeartbeat ? ["a", "c"] : ["a", "b", "c"]);
+    }
+
+    [Fact]
+    public async Task A_coordinator_to_which_no_voter_can_connect_steps_down_and_names_its_address()
+    {
+        await using var cluster = await TestCluster.StartAsync(3);
+        await cluster.ProposeAsync("a");
+        var unreachable = await cluster.CoordinatorAsync();
+
+        cluster.Network.RefuseConnectionsTo(unreachable.Name);
+        await unreachable.Observer.Changed.UntilAsync(() => unreachable.Observer.LeadsIn is null, "steps down");
+        var warning = await unreachable.Logger.UntilAsync(3103);
+
+        Assert.Contains(unreachable.Settings.Members[unreachable.Name].ToString()!, warning, StringComparison.Ordinal);
+        Assert.False(unreachable.Log.Node.MayCampaign);
+        Assert.NotEqual(unreachable.Name, (await cluster.CoordinatorAsync()).Name);
+
+        cluster.Network.RefuseConnectionsTo(null);
+        await cluster.ProposeAsync("b");
+        await unreachable.Machine.UntilAsync("a", "b");
+        Assert.True(unreachable.Log.Node.MayCampaign);
+    }
+}

@@ -1,0 +1,42 @@
+namespace Failover.Consensus.Tests;
+
+/// <summary>Clusters whose timeouts are longer than a test waits, so that only the test starts a campaign.</summary>
+internal static class ManualCluster
+{
+    public static TestCluster Create(int size, int entriesPerSnapshot = 2_000) =>
+        new(size) { LowerElectionTimeout = TimeSpan.FromMinutes(30), EntriesPerSnapshot = entriesPerSnapshot };
+
+    /// <summary>Starts a cluster in which m1 coordinates in Raft term 1, and all members have applied "a" as entry 2.</summary>
+    public static async Task<TestCluster> StartAsync(int size, int entriesPerSnapshot = 2_000)
+    {
+        var cluster = Create(size, entriesPerSnapshot);
+        await cluster.StartAllAsync();
+        cluster.Member("m1").Log.Node.Campaign();
+        await cluster.ProposeAsync("a");
+        await Task.WhenAll(cluster.Running.Select(member => member.Machine.UntilAsync("a")));
+        return cluster;
+    }
+
+    /// <summary>The request in a frame; null for a response.</summary>
+    public static RaftRequest? RequestIn(ReadOnlyMemory<byte> frame) =>
+        RaftFrame.Read(frame) is (RaftFrame.Kind.Question, _, var content) ? RaftRequest.Decode(content) : null;
+
+    /// <summary>The response in a frame; null for a request.</summary>
+    public static RaftAnswer? ResponseIn(ReadOnlyMemory<byte> frame) =>
+        RaftFrame.Read(frame).Kind == RaftFrame.Kind.Answer ? RaftFrame.ReadAnswer(frame).Answer : null;
+
+    /// <summary>Polls for a condition that raises no signal.</summary>
+    public static async Task UntilAsync(Func<bool> condition)
+    {
+        using var limit = CancellationTokenSource.CreateLinkedTokenSource(TestContext.Current.CancellationToken);
+        limit.CancelAfter(TimeSpan.FromMinutes(1));
+        while (!condition())
+        {
+            await Task.Delay(TimeSpan.FromMilliseconds(5), TimeProvider.System, limit.Token);
+        }
+    }
+
+    /// <summary>Waits until DotNext's timer has expired, and it waits for this member's turn.</summary>
+    public static Task UntilReadyToCampaignAsync(this TestMember member) =>
+        UntilAsync(() => !member.Log.Node.Candidacy.Turn.CurrentWait.Task.IsCompleted);
+}
