@@ -32,7 +32,7 @@ public sealed class CatchUpTests
             await ProposeAsync(cluster, 8);
             await UntilSnapshotAsync(coordinator, entriesPerSnapshot);
 
-            // Twice the time after which DotNext goes on without the response.
+            // Twice the time after which DotNext continues without the response.
             await LinkOf(coordinator, slow.Name).IsInTimeAsync(mayRespond.Task);
             await LinkOf(coordinator, slow.Name).IsInTimeAsync(mayRespond.Task);
         }

@@ -31,7 +31,7 @@ internal sealed class Candidacy(RaftNode node, Roster roster, ElectionClock cloc
     /// <summary>Waits for this member's turn, then collects votes. False sends DotNext back to its timer.</summary>
     /// <remarks>
     /// These are votes, not pre-votes: DotNext gives a candidate no longer than its short timer, so it becomes one when it has won. That is
-    /// safe, because it goes on only if its Raft term is still the one before the ballot's, and votes for itself in the same step.
+    /// safe, because it proceeds only if its Raft term is still the one before the ballot's, and votes for itself in the same step.
     /// </remarks>
     public async Task<bool> ElectAsync(Ballot ballot, CancellationToken token)
     {

@@ -274,7 +274,7 @@ internal sealed class RaftMember(string name, EndPoint address, RaftNode node, M
 
     /// <summary>
     /// Returns the response to a request, or <paramref name="skipped"/> if the follower is disconnected, busy or slow. That result counts
-    /// for no commit, but lets DotNext go on with the others and move past these entries, which it would otherwise read in every round.
+    /// for no commit, but lets DotNext continue with the others and move past these entries instead of reading them in every round.
     /// The follower rejects the next request that it gets, and is then sent what it lacks.
     /// </summary>
     private async Task<Result<T>> SendOrSkipAsync<T>(Func<Task<Result<T>>> send, Result<T> skipped, CancellationToken token)

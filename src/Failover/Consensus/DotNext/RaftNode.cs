@@ -272,7 +272,7 @@ internal sealed class RaftNode : RaftCluster<RaftMember>
         {
             Candidacy.OnLeading();
 
-            // The only member of a cluster leads for as long as it runs, and DotNext says so before it has a token for that.
+            // The only member of a cluster leads for as long as it runs, and DotNext reports that before it has a token.
             Log.BeginLeading(new Followers(_roster, AuditTrail.Term, _time) { Ended = _roster.Quorum == 1 ? default : ConsensusToken });
             Heard(AuditTrail.Term);
         }
