@@ -28,7 +28,7 @@ internal sealed class GlobalOptions
     public Option<TimeSpan?> Timeout { get; } = WithRecursion(
         Parsers.Duration(
             "--timeout",
-            $"How long to wait for a response from any member. Default: {DurationText.Format(DefaultTimeout)} (2m for balance and drill), " +
+            $"How long to wait for any member to respond. Default: {DurationText.Format(DefaultTimeout)} (2m for balance and drill), " +
             "with at most 3s for each connection attempt.",
             TimeSpan.FromSeconds(1),
             TimeSpan.FromHours(1)));

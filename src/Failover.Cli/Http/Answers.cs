@@ -126,7 +126,8 @@ internal static class Answers
     };
 
     private static string AdviceOnServers(IEnumerable<ServerAddress> servers) => servers.Any(server => server.IsDefault)
-        ? "This is the default address. Specify members with --server or FAILOVER_SERVERS, or save them: failover context add NAME --server URL"
+        ? "This is the default address. Specify members with --server or FAILOVER_SERVERS, " +
+            "or save them: failover context add NAME --server URL"
         : "Check the addresses, add members with --server or FAILOVER_SERVERS, or allow more time with --timeout.";
 
     private static IEnumerable<string> AdviceOnProxies(IEnumerable<ServerAddress> servers) =>

@@ -33,7 +33,7 @@ internal static class ConnectionFailure
             HttpRequestError.InvalidResponse => $"the response is not HTTP. {PortAdvice}",
             HttpRequestError.ResponseEnded or HttpRequestError.Unknown when IsClosed(error) =>
                 $"the connection was closed without an HTTP response. {PortAdvice}. " +
-                (isHttps ? "If the port requires a client certificate, add --cert" : $"If the port uses https, use {With(server, "https")}"),
+                (isHttps ? "If it requires a client certificate, add --cert" : $"If it uses https, use {With(server, "https")}"),
             _ => text,
         };
     }

@@ -1,4 +1,5 @@
 using Failover.Hosting;
+using Failover.Hosting.Following;
 using Failover.Transport;
 
 namespace Failover.Cli.Serving;
@@ -33,6 +34,7 @@ internal static class StartupReport
     private static string JoinVariables(ClusterSettings settings)
     {
         var voters = settings.Members
+            .Where(voter => !voter.Value.Equals(VoterBook.Unknown))
             .OrderBy(voter => voter.Key, StringComparer.Ordinal)
             .Select(voter => $"{voter.Key}={ClusterPortOptions.Show(voter.Value)}")
             .Concat(settings.Join.Except(settings.Members.Values).Select(ClusterPortOptions.Show));
@@ -82,7 +84,8 @@ internal static class StartupReport
         {
             if (call.Parse.GetResult(option) is { Implicit: false })
             {
-                yield return $"{option.Name} is ignored, because serve is not a client. Use --http for its address, and --join to join a cluster.";
+                yield return $"{option.Name} is ignored, because serve is not a client. " +
+                    "Use --http for its address, and --join to join a cluster.";
             }
         }
     }

@@ -93,7 +93,7 @@ internal sealed class VoterHost : IAsyncDisposable
         {
             throw CliException.Usage(
                 "An https address needs a certificate, and none is configured.",
-                "Add --cert and --key, or set Failover:Tls:Certificate, Failover:Tls:Key and Failover:Tls:Authority to use the member's own.",
+                "Add --cert and --key, or set Failover:Tls:Certificate, Failover:Tls:Key and Failover:Tls:Authority.",
                 "To create certificates, run: failover certs n1=localhost");
         }
         catch (Exception error) when (ServesHttps && error is CryptographicException or FileNotFoundException)

@@ -21,7 +21,7 @@ internal sealed class ServeVerb : Verb
         "--join", "host:port", "The voters to join, separated by commas, so that this member can be added. [Failover:Join]");
 
     private readonly Option<string?> _listen =
-        Parsers.Text("--listen", "The listen address, if it differs from the one that other members use. [Failover:ListenAddress]", LongestPath, "host:port");
+        Parsers.Text("--listen", "The listen address, if peers use another. [Failover:ListenAddress]", LongestPath, "host:port");
 
     private readonly Option<string?> _data =
         Parsers.Text("--data", "A persistent directory for the Raft log. [Failover:DataDirectory]", LongestPath, "directory");
@@ -40,8 +40,9 @@ internal sealed class ServeVerb : Verb
     public ServeVerb()
         : base(
             "serve",
-            "Runs a standalone voter with the dashboard and the management API. It never leads; applications join it as non-voting members. " +
-            "Pass any setting as --Failover:Key=value. --token sets an operator's token, and --cert and --key set the HTTPS certificate.",
+            "Runs a standalone voter with the dashboard and the management API. It never leads; " +
+            "applications join it as non-voting members. " +
+            "Pass any setting as --Failover:Key=value. --token sets an operator's token; --cert and --key are for HTTPS.",
             new Example("serve --anonymous", "Runs a single voter for a local trial."),
             new Example(
                 "serve --member n1 --members n1=shop1:7101,n2=shop2:7101,n3=shop3:7101 --data data --Failover:TrustNetwork=true",
