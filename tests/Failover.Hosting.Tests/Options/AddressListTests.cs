@@ -51,6 +51,10 @@ public sealed class AddressListTests
     }
 
     [Fact]
+    public void Other_lists_accept_a_single_value_as_well() => Assert.Contains(
+        "Tls:JoiningMembers = 'n 5'", Assert.Single(OptionsTester.Refuse(("Tls:JoiningMembers", "n4,n 5"))), StringComparison.Ordinal);
+
+    [Fact]
     public void An_empty_list_is_harmless_if_the_other_one_is_set()
     {
         Assert.False(OptionsTester.Accept(("Join", ""), ("Member", "n1"), ("Members:n1", "127.0.0.1:7101")).IsJoined);

@@ -120,8 +120,8 @@ public sealed class BindingTests
         var settings = OptionsTester.Accept(("Member", "n1"), ("Members:n1", "127.0.0.1:1"), ("Members:n2", "127.0.0.1:2"));
 
         Assert.Equal(
-            "A cluster of 2 members survives the loss of 0, no more than one of 1 members does. " +
-            "Add a member (a witness, for example) or remove one.",
+            "A cluster of 2 voters tolerates the loss of 0, the same as a cluster of 1. " +
+            "Add a voter (for example a witness) or remove one.",
             Assert.Single(settings.Advice));
     }
 

@@ -7,7 +7,7 @@ public sealed class ConfigurationReaderTests
 {
     [Theory]
     [InlineData("LeaseDuraton", "00:00:02", "Failover:LeaseDuraton = '00:00:02': is not a setting; did you mean LeaseDuration?")]
-    [InlineData("Quarantine:AfterResign", "00:00:02", "is not a setting; the settings here are AfterResignation, AfterServiceFailure.")]
+    [InlineData("Quarantine:AfterResign", "00:00:02", "is not a setting; the valid settings are AfterResignation, AfterServiceFailure.")]
     [InlineData("Elections:orders:Prority", "1", "Failover:Elections:orders:Prority = '1': is not a setting; did you mean Priority?")]
     [InlineData("LeaseDuration", "2", "'2': is not a duration: a plain number would mean 2 days. Use hh:mm:ss.fff, for example 00:00:02.500.")]
     [InlineData("LeaseDuration", "2s", "'2s': is not a duration. Use hh:mm:ss.fff, for example 00:00:02.500.")]
@@ -23,7 +23,7 @@ public sealed class ConfigurationReaderTests
     [InlineData("TrustNetwork", "yes", "Failover:TrustNetwork = 'yes': must be true or false.")]
     [InlineData("CrashDetection", "Never", "'Never': must be one of ConnectionRefused, LeaseExpiryOnly, ConnectionRefusedByProxy.")]
     [InlineData("Elections:orders", "on", "is a section and cannot have a single value. Set the keys below it.")]
-    [InlineData("Member:Name", "n1", "Failover:Member = (not set): is a single value, and has no keys of its own.")]
+    [InlineData("Member:Name", "n1", "Failover:Member = (not set): must be a single value, not a section.")]
     public void Are_reported(string key, string value, string message) =>
         Assert.EndsWith(message, Assert.Single(OptionsTester.Refuse((key, value))), StringComparison.Ordinal);
 

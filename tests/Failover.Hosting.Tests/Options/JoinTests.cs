@@ -38,9 +38,9 @@ public sealed class JoinTests
     }
 
     [Theory]
-    [InlineData("Members:n1", "127.0.0.1:7101", "Failover:Join = '127.0.0.1:7101': a member either votes, and is in Failover:Members, or joins")]
-    [InlineData("DataDirectory", "data", "Failover:DataDirectory = 'data': a member that joins (Failover:Join) keeps data only to get a vote, and then")]
-    [InlineData("Witness", "true", "a witness votes and never leads")]
+    [InlineData("Members:n1", "127.0.0.1:7101", "Failover:Join = '127.0.0.1:7101': cannot be combined with Failover:Members")]
+    [InlineData("DataDirectory", "data", "Failover:DataDirectory = 'data': a member that joins (Failover:Join) needs a data directory only to become a voter")]
+    [InlineData("Witness", "true", "a witness never leads")]
     [InlineData("Member", "a b", "Failover:Member = 'a b': a member's name must be")]
     [InlineData("Join:1", "n2", "Failover:Join:1 = 'n2': must be host:port")]
     [InlineData("Join:1", "a b=127.0.0.1:7101", "Failover:Join:1 = 'a b': a member's name must be")]

@@ -12,9 +12,9 @@ public sealed class MissingSettingsTests
 
     [Fact]
     public void A_cluster_of_one_says_that_every_such_process_leads() => Assert.Equal(
-        "Failover:Members is not set: this is a cluster of one, and every process started like this leads. " +
-        "List all members there; if one is all there is to be, list that one. " +
-        $"appsettings.json is looked for in the content root, which is '{Root}'.",
+        "Failover:Members and Failover:Join are not set, so this is a cluster of one and every replica leads. " +
+        "List all voters in Members, even if there is only one, or set Join. " +
+        $"appsettings.json is read from the content root, which is '{Root}'.",
         Assert.Single(Advice("Production")));
 
     [Fact]
@@ -29,9 +29,9 @@ public sealed class MissingSettingsTests
         var error = Assert.Throws<OptionsValidationException>(() => Advice("Production", ("Member", "n2")));
 
         Assert.Equal(
-            "Failover:Member = 'n2': Failover:Members is not set, and a member that knows of no other would lead alone, whatever the others do. " +
-            "List all members there, this one included. " +
-            $"appsettings.json is looked for in the content root, which is '{Root}'.",
+            "Failover:Member = 'n2': Failover:Members is not set, so this member would form a cluster of one and lead alongside the others. " +
+            "List all voters there, including this one. " +
+            $"appsettings.json is read from the content root, which is '{Root}'.",
             Assert.Single(error.Failures));
     }
 
@@ -41,7 +41,7 @@ public sealed class MissingSettingsTests
     [InlineData("billing", false)]
     [InlineData("orders2", false)]
     public void An_election_that_is_nearly_one_of_the_applications_is_remarked_on(string name, bool isSlip) => Assert.Equal(
-        isSlip ? [$"Failover:Elections:{name} is an election of its own, which only the configuration has; did you mean orders?"] : [],
+        isSlip ? [$"Failover:Elections:{name} defines a separate election that exists only in the configuration; did you mean orders?"] : [],
         Advice("Development", ($"Elections:{name}:Priority", "1")));
 
     private static IReadOnlyList<string> Advice(string environment, params (string Key, string? Value)[] configuration)

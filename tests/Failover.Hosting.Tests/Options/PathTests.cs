@@ -8,16 +8,16 @@ public sealed class PathTests
     [Theory]
     [InlineData("\"/data\"", "the quotes would be part of the name. Remove them.")]
     [InlineData("/data'", "the quotes would be part of the name. Remove them.")]
-    [InlineData("%ProgramData%/shop", "nothing replaces '%ProgramData%' here, and a directory of that name would be created. Write the path itself.")]
-    [InlineData("C:\\%APP_HOME%", "nothing replaces '%APP_HOME%' here, and a directory of that name would be created. Write the path itself.")]
-    [InlineData("$HOME/shop", "nothing replaces '$HOME' here, and a directory of that name would be created. Write the path itself.")]
-    [InlineData("/data/${NAME}", "nothing replaces '${NAME}' here, and a directory of that name would be created. Write the path itself.")]
-    [InlineData("$env:ProgramData\\shop", "nothing replaces '$env:ProgramData' here, and a directory of that name would be created. Write the path itself.")]
-    [InlineData("~/shop", "nothing replaces '~' here, and a directory of that name would be created. Write the path itself.")]
-    [InlineData("%S/shop", "nothing replaces '%S' here, and a directory of that name would be created. Write the path itself.")]
-    [InlineData(" /data", "begins or ends with a blank or a line end, which would be part of the name. Remove it.")]
-    [InlineData("/data\r", "begins or ends with a blank or a line end, which would be part of the name. Remove it.")]
-    [InlineData("file:///data", "is an address. Write a path.")]
+    [InlineData("%ProgramData%/shop", "'%ProgramData%' is not expanded, so a directory of that name would be created. Use the actual path.")]
+    [InlineData("C:\\%APP_HOME%", "'%APP_HOME%' is not expanded, so a directory of that name would be created. Use the actual path.")]
+    [InlineData("$HOME/shop", "'$HOME' is not expanded, so a directory of that name would be created. Use the actual path.")]
+    [InlineData("/data/${NAME}", "'${NAME}' is not expanded, so a directory of that name would be created. Use the actual path.")]
+    [InlineData("$env:ProgramData\\shop", "'$env:ProgramData' is not expanded, so a directory of that name would be created. Use the actual path.")]
+    [InlineData("~/shop", "'~' is not expanded, so a directory of that name would be created. Use the actual path.")]
+    [InlineData("%S/shop", "'%S' is not expanded, so a directory of that name would be created. Use the actual path.")]
+    [InlineData(" /data", "begins or ends with a space or a line break, which would be part of the name. Remove it.")]
+    [InlineData("/data\r", "begins or ends with a space or a line break, which would be part of the name. Remove it.")]
+    [InlineData("file:///data", "is a URL. Use a file system path.")]
     public void Are_refused_with_the_reason(string path, string reason)
     {
         Assert.Equal(reason, PathRules.FindProblem(path));
@@ -40,7 +40,7 @@ public sealed class PathTests
     {
         foreach (var path in new[] { @"C:\ProgramData\Shop", "D:/Shop", @"\\server\data$\shop" })
         {
-            Assert.Equal(OperatingSystem.IsWindows() ? null : "is a path of Windows, and this is another system.", PathRules.FindProblem(path));
+            Assert.Equal(OperatingSystem.IsWindows() ? null : "is a Windows path, but this system is not Windows.", PathRules.FindProblem(path));
         }
     }
 
@@ -54,7 +54,7 @@ public sealed class PathTests
             var mistaken = parent.CreateSubdirectory("$HOME").FullName;
 
             Assert.EndsWith(
-                $"There is a directory of that name, '{mistaken}': move it to the right place, because it may hold data.",
+                $"That directory already exists as '{mistaken}'. It may contain data, so move it to the correct path.",
                 PathRules.FindProblem(mistaken),
                 StringComparison.Ordinal);
         }

@@ -5,8 +5,8 @@ public sealed class ValidationTests
 {
     private const string NameRule = "must be 1 to 100 letters (a-z, A-Z), digits, '-', '_' or '.'.";
     private const string LinkLocalRule =
-        "is a link-local address: it is valid on one network interface, which each machine calls by another name, so members cannot tell " +
-        "each other where they are. Write a unique local address (fd…), a global one, or a host name that has one.";
+        "is a link-local address: its interface name differs on each machine, so members cannot exchange it. " +
+        "Use a unique local address (fd…), a global address, or a host name.";
 
     private const string AddressRule = "must be host:port, for example '10.0.0.1:7000' or 'node1.example.org:7000'.";
 
@@ -23,7 +23,7 @@ public sealed class ValidationTests
     [InlineData("HealthCheckInterval", "00:00:00.001", "must be from 10 ms to 01:00:00.")]
     [InlineData("Quarantine:AfterResignation", "2.00:00:00", "must be from 0 ms to 1.00:00:00.")]
     [InlineData("Quarantine:AfterServiceFailure", "-00:00:01", "must be from 0 ms to 1.00:00:00.")]
-    [InlineData("DataDirectory", " ", "must be a path, or left out for the default.")]
+    [InlineData("DataDirectory", " ", "must be a path. Remove the setting to use the default.")]
     [InlineData("ListenAddress", "127.0.0.1", AddressRule)]
     [InlineData("Labels:my zone", "a", $"a label's name {NameRule}")]
     [InlineData("Elections:my orders:Priority", "1", $"an election's name {NameRule}")]
@@ -32,7 +32,7 @@ public sealed class ValidationTests
     [InlineData("Elections:orders:MaxRestartDelay", "02:00:00", "must be from 1 ms to 01:00:00.")]
     [InlineData("OperationTimeout", "00:06:00", "must be from 100 ms to 00:05:00.")]
     [InlineData("PolicyTimeout", "00:00:00", "must be from 1 ms to 00:05:00.")]
-    [InlineData("Elections:orders:Promotion:Policy", "manual", "is not a policy; there are automatic, operator-approved, automatic-within-limits. Add one of your own with AddPromotionPolicy.")]
+    [InlineData("Elections:orders:Promotion:Policy", "manual", "is not a policy; the available policies are automatic, operator-approved, automatic-within-limits. Register a custom one with AddPromotionPolicy.")]
     [InlineData("Elections:orders:Promotion:Approvals", "6", "must be from 1 to 5.")]
     [InlineData("Elections:orders:Promotion:RequestTimeout", "00:00:00.500", "must be from 1 s to 7.00:00:00.")]
     [InlineData("Elections:orders:Promotion:OnRequestTimeout", "Panic", "must be one of Escalate, Withdraw, Promote.")]
@@ -56,14 +56,14 @@ public sealed class ValidationTests
     [InlineData("10.0.0.1:0", "the port '0' must be a number from 1 to 65535.")]
     [InlineData("10.0.0.1:99999", "the port '99999' must be a number from 1 to 65535.")]
     [InlineData("10.0.0.1:http", "the port 'http' must be a number from 1 to 65535.")]
-    [InlineData("::1:7000", "an IPv6 address is written in brackets: '[::1]:7000'.")]
-    [InlineData("0.0.0.0:7000", "'0.0.0.0' means every address of a machine; write the one that the other members dial.")]
-    [InlineData("*:7000", "'*' means every address of a machine; write the one that the other members dial.")]
-    [InlineData("[::]:7000", "'[::]' means every address of a machine; write the one that the other members dial.")]
-    [InlineData("[::ffff:0.0.0.0]:7000", "'[::ffff:0.0.0.0]' means every address of a machine; write the one that the other members dial.")]
-    [InlineData("224.0.0.1:7000", "'224.0.0.1' stands for many machines; write the address of one.")]
-    [InlineData("255.255.255.255:7000", "'255.255.255.255' stands for many machines; write the address of one.")]
-    [InlineData("[ff02::1%1]:7000", "'[ff02::1%1]' stands for many machines; write the address of one.")]
+    [InlineData("::1:7000", "an IPv6 address needs brackets: '[::1]:7000'.")]
+    [InlineData("0.0.0.0:7000", "'0.0.0.0' is a wildcard. Use the address that the other members connect to.")]
+    [InlineData("*:7000", "'*' is a wildcard. Use the address that the other members connect to.")]
+    [InlineData("[::]:7000", "'[::]' is a wildcard. Use the address that the other members connect to.")]
+    [InlineData("[::ffff:0.0.0.0]:7000", "'[::ffff:0.0.0.0]' is a wildcard. Use the address that the other members connect to.")]
+    [InlineData("224.0.0.1:7000", "'224.0.0.1' is a multicast or broadcast address. Use a single machine's address.")]
+    [InlineData("255.255.255.255:7000", "'255.255.255.255' is a multicast or broadcast address. Use a single machine's address.")]
+    [InlineData("[ff02::1%1]:7000", "'[ff02::1%1]' is a multicast or broadcast address. Use a single machine's address.")]
     [InlineData("[fe80::2]:7000", "'[fe80::2]' " + LinkLocalRule)]
     [InlineData("[fe80::2%1]:7000", "'[fe80::2%1]' " + LinkLocalRule)]
     [InlineData("[fe80::2%eth0]:7000", "'[fe80::2%eth0]' " + LinkLocalRule)]
@@ -75,7 +75,7 @@ public sealed class ValidationTests
 
     [Fact]
     public void A_witness_that_nobody_finds() => Assert.Equal(
-        ["Failover:Witness = True: a witness never leads, and nobody could join this one, whose port the system chooses. List all members in Failover:Members, or leave this out."],
+        ["Failover:Witness = True: a witness never leads, and no member could join this one because its port is random. List all voters in Failover:Members, or remove this setting."],
         OptionsTester.Refuse(("Witness", "true")));
 
     [Fact]
@@ -85,12 +85,12 @@ public sealed class ValidationTests
 
     [Fact]
     public void Two_members_with_one_address() => Assert.Equal(
-        ["Failover:Members:n2 = 'localhost:7001': the same address as Failover:Members:n1; every member has its own."],
+        ["Failover:Members:n2 = 'localhost:7001': the same address as Failover:Members:n1; addresses must be unique."],
         OptionsTester.Refuse(("Member", "n1"), ("Members:n1", "127.0.0.1:7001"), ("Members:n2", "localhost:7001")));
 
     [Fact]
     public void Two_members_with_one_name() => Assert.Equal(
-        ["Failover:Members:1 = 'N1': the same name as in Failover:Members:0; names must differ by more than upper and lower case."],
+        ["Failover:Members:1 = 'N1': the same name as in Failover:Members:0; names are case-insensitive and must be unique."],
         OptionsTester.Refuse(("Member", "n1"), ("Members:0", "n1=127.0.0.1:7001"), ("Members:1", "N1=127.0.0.1:7002")));
 
     [Fact]
@@ -100,7 +100,7 @@ public sealed class ValidationTests
 
     [Fact]
     public void A_member_list_and_nobody_said_which_one_this_is() => Assert.Equal(
-        ["Failover:Member = (not set): must say which member this process is: one of n1, n2."],
+        ["Failover:Member = (not set): must be the name of this member, one of n1, n2."],
         OptionsTester.Refuse(("Members:n1", "127.0.0.1:7001"), ("Members:n2", "127.0.0.1:7002")));
 
     [Fact]
@@ -114,8 +114,8 @@ public sealed class ValidationTests
         [
             "Failover:TrustNetwork = False: other machines can reach Failover:Members:n1 ('10.0.0.1:7000'), Failover:Members:n2 ('db:7000'), " +
             "and members without certificates neither encrypt nor authenticate. " +
-            "Configure certificates (Failover:Tls; 'failover certs' makes some for a first cluster), use loopback addresses, " +
-            "or set this to true if nobody but the members can reach these ports.",
+            "Configure certificates (Failover:Tls; 'failover certs' creates them), use loopback addresses, " +
+            "or set this to true if only members can reach these ports.",
         ],
         OptionsTester.Refuse(
             ("Member", "n1"), ("Members:n1", "10.0.0.1:7000"), ("Members:n2", "db:7000"), ("Members:n3", "127.0.0.1:7000")));
@@ -124,17 +124,17 @@ public sealed class ValidationTests
     public void Election_timeouts_in_the_wrong_order() => Assert.Equal(
         [
             "Failover:ElectionTimeoutLower = 300 ms: must be less than Failover:ElectionTimeoutUpper (300 ms); " +
-            "members that try at the same moment split the votes.",
+            "voters that time out together split the vote.",
         ],
         OptionsTester.Refuse(("ElectionTimeoutLower", "00:00:00.300")));
 
     [Theory]
     [InlineData("RequestTimeout")]
     [InlineData("ConnectTimeout")]
-    public void A_vote_waits_for_every_answer(string key) => Assert.Equal(
+    public void A_request_timeout_too_close_to_the_election_timeout(string key) => Assert.Equal(
         [
             $"Failover:{key} = 100 ms: must be at most a third of Failover:ElectionTimeoutLower (150 ms / 3 = 50 ms), " +
-            "because a vote waits for every answer. Lower it to 50 ms, or raise ElectionTimeoutLower to 300 ms.",
+            "so that a round of voting ends before the next one starts. Lower it to 50 ms, or raise ElectionTimeoutLower to 300 ms.",
         ],
         OptionsTester.Refuse((key, "00:00:00.100")));
 
@@ -142,7 +142,7 @@ public sealed class ValidationTests
     public void Renewals_too_rare_for_the_lease() => Assert.Equal(
         [
             "Failover:RenewalInterval = 800 ms: must be at most a quarter of Failover:LeaseDuration (3 s / 4 = 750 ms), " +
-            "so that a few lost renewals cost nothing. Lower it to 750 ms, or raise LeaseDuration to 3.2 s.",
+            "so that the lease survives a few lost renewals. Lower it to 750 ms, or raise LeaseDuration to 3.2 s.",
         ],
         OptionsTester.Refuse(("LeaseDuration", "00:00:03"), ("RenewalInterval", "00:00:00.800")));
 
@@ -176,7 +176,7 @@ public sealed class ValidationTests
             "Failover:CrashDetection = 9: must be one of ConnectionRefused, LeaseExpiryOnly, ConnectionRefusedByProxy.",
             "Failover:AdvertisedAddress = '" + new string('x', 501) + "': must be at most 500 characters long.",
             "Failover:Labels = 33: a member has at most 32 labels.",
-            "Failover:Labels:l0 = '" + new string('y', 201) + "': must be a text of at most 200 characters.",
+            "Failover:Labels:l0 = '" + new string('y', 201) + "': must be a string of at most 200 characters.",
             "Failover:Elections:a:ServiceFailureAction = 7: must be one of ResignAndQuarantine, Restart, StopHost.",
             "Failover:Elections:a:StuckServiceAction = 7: must be one of Report, TerminateProcess.",
         ],
@@ -202,7 +202,7 @@ public sealed class ValidationTests
             "Failover:Members:n2 = '127.0.0.1': must be host:port, for example '10.0.0.1:7000' or 'node1.example.org:7000'.",
             "Failover:Member = 'n9': is not in Failover:Members: n1, n2. Correct the name. To run an additional member, set its ListenAddress and DataDirectory, and then run 'failover members add'.",
             "Failover:RequestTimeout = 60 ms: must be at most a third of Failover:ElectionTimeoutLower (150 ms / 3 = 50 ms), " +
-            "because a vote waits for every answer. Lower it to 50 ms, or raise ElectionTimeoutLower to 180 ms.",
+            "so that a round of voting ends before the next one starts. Lower it to 50 ms, or raise ElectionTimeoutLower to 180 ms.",
         ],
         OptionsTester.Refuse(
             ("LeaseDuraton", "00:00:03"),

@@ -170,9 +170,9 @@ public sealed class RegistrationTests
         Assert.Equal(
             [
                 "Failover:Elections:oders = (not set): AddLeaderService<ScriptedService>(\"oders\") needs an election of that name; " +
-                "registered are orders. Call AddElection(\"oders\"), or add it to the configuration.",
+                "the registered elections are orders. Call AddElection(\"oders\"), or add it to the configuration.",
                 "Failover:Elections:billing = (not set): AddLeadershipHandler<RecordingHandler>(\"billing\") needs an election of that name; " +
-                "registered are orders. Call AddElection(\"billing\"), or add it to the configuration.",
+                "the registered elections are orders. Call AddElection(\"billing\"), or add it to the configuration.",
             ],
             error.Failures);
     }

@@ -68,7 +68,8 @@ internal static class AddressWarnings
     /// <summary>Link-local addresses do not count: IPv6-only pods may have one from 169.254.0.0/16 for outbound traffic.</summary>
     private static bool IsIPv6Only(IReadOnlyList<IPAddress> addresses)
     {
-        var routable = addresses.Where(ip => !IPAddress.IsLoopback(ip) && !ip.IsIPv6LinkLocal && ip.GetAddressBytes() is not [169, 254, _, _]);
+        var routable = addresses
+            .Where(ip => !IPAddress.IsLoopback(ip) && !ip.IsIPv6LinkLocal && ip.GetAddressBytes() is not [169, 254, _, _]);
         return routable.Select(ip => ip.AddressFamily).Distinct().ToArray() is [AddressFamily.InterNetworkV6];
     }
 

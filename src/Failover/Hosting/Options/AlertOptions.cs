@@ -1,6 +1,6 @@
 namespace Failover;
 
-/// <summary>Who is called when a promotion request opens, or nobody leads for some time. Default: nobody.</summary>
+/// <summary>Where alerts are sent when a promotion request opens or an election has no leader. Default: no alerts.</summary>
 /// <example>
 /// <code language="json">
 /// "Alerts": { "Webhook": "https://hooks.example/on-call", "NobodyLeadsFor": "00:00:30" }
@@ -9,19 +9,19 @@ namespace Failover;
 public sealed class AlertOptions
 {
     /// <summary>
-    /// An address that takes a JSON object by POST, with <c>text</c> and an <c>id</c> that stays the same when it is repeated. Default:
-    /// none.
+    /// A URL that receives each alert as a JSON POST request. The object has a <c>text</c>, and an <c>id</c> that is the same for retries.
+    /// Default: none.
     /// </summary>
     public string? Webhook { get; set; }
 
     /// <summary>
-    /// A program that is started with the text as its argument and the JSON object on its standard input. It succeeds with exit code 0.
+    /// A program that runs for each alert, with the text as its argument and the JSON object on standard input. Exit code 0 means success.
     /// Default: none.
     /// </summary>
     public string? Command { get; set; }
 
     /// <summary>
-    /// How long an election may be without a leader, or this member without a majority. Default: 30 s. From 1 s to 1 day.
+    /// How long an election may have no leader, or this member no majority, before an alert is sent. Default: 30 s. From 1 s to 1 day.
     /// </summary>
     public TimeSpan NobodyLeadsFor { get; set; } = TimeSpan.FromSeconds(30);
 

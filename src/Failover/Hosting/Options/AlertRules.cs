@@ -1,6 +1,6 @@
 namespace Failover.Hosting;
 
-/// <summary>The rules for alerts.</summary>
+/// <summary>Validates the alert settings.</summary>
 internal static class AlertRules
 {
     public static void Check(AlertOptions alerts, ConfigurationProblems problems)
@@ -10,13 +10,13 @@ internal static class AlertRules
         if (alerts.Webhook is { } webhook
             && !(Uri.TryCreate(webhook, UriKind.Absolute, out var address) && address.Scheme is "http" or "https"))
         {
-            // Not with its value: anyone who knows the address of a webhook can call it.
-            problems.Add($"Alerts:{nameof(alerts.Webhook)}", "…", "must be an address such as https://hooks.example/on-call.");
+            // The value is not shown, because a webhook URL is a secret.
+            problems.Add($"Alerts:{nameof(alerts.Webhook)}", "…", "must be a URL such as https://hooks.example/on-call.");
         }
 
         if (alerts.Command is { } command && string.IsNullOrWhiteSpace(command))
         {
-            problems.Add($"Alerts:{nameof(alerts.Command)}", command, "must be the path of a program, without arguments, or left out.");
+            problems.Add($"Alerts:{nameof(alerts.Command)}", command, "must be the path of a program, without arguments.");
         }
     }
 }

@@ -3,7 +3,7 @@ using Failover.Sessions;
 
 namespace Failover.Hosting;
 
-/// <summary>The validated options, as the driver uses them. Immutable.</summary>
+/// <summary>The validated options in the form that the driver uses. Immutable.</summary>
 internal sealed record ClusterSettings
 {
     /// <summary>The name of this member when no members are configured.</summary>
@@ -13,39 +13,38 @@ internal sealed record ClusterSettings
 
     public required string ClusterId { get; init; }
 
-    /// <summary>The name of this member: a key of <see cref="Members"/>, unless it joins.</summary>
+    /// <summary>The name of this member. It is a key of <see cref="Members"/> unless the member joins.</summary>
     public required string Self { get; init; }
 
-    /// <summary>Where members that vote are, if this one has no vote and joins them; else empty.</summary>
+    /// <summary>The addresses of the voters that this member joins; empty if it starts as a voter.</summary>
     public IReadOnlyList<EndPoint> Join { get; init; } = [];
 
-    /// <summary>Whether this member starts without a vote.</summary>
+    /// <summary>Whether this member starts as a non-voting member.</summary>
     public bool IsJoined => Join.Count > 0;
 
-    /// <summary>Whether this member keeps data, so that it votes, or can get a vote.</summary>
+    /// <summary>Whether this member has a data directory, so that it is or can become a voter.</summary>
     public bool CanVote => DataDirectory.Length > 0;
 
     /// <summary>
-    /// All members that vote, by name: <see cref="IPEndPoint"/> or <see cref="DnsEndPoint"/>. In a cluster of one without configured
-    /// members the port is 0: the operating system chooses. A member without a vote has here those that it has heard of so far. They change
-    /// while the process runs.
+    /// The voters by name, each an <see cref="IPEndPoint"/> or a <see cref="DnsEndPoint"/>. Without configured members the only port is 0,
+    /// so the operating system chooses it. For a non-voting member, these are the voters known so far. The contents change at run time.
     /// </summary>
     public required IReadOnlyDictionary<string, EndPoint> Members { get; init; }
 
     /// <summary>The address under which a member that joins expects to be reached as a voter; null if its settings have none.</summary>
     public EndPoint? ClusterAddress { get; init; }
 
-    /// <summary>Where to listen, when that is not this member's address; or null.</summary>
+    /// <summary>The listen address if it differs from this member's address, or null.</summary>
     public EndPoint? ListenEndPoint { get; init; }
 
-    /// <summary>The full path of the data directory; it need not exist. Empty for a member that keeps nothing, and can have no vote.</summary>
+    /// <summary>The full path of the data directory, which need not exist. Empty if this member cannot become a voter.</summary>
     public required string DataDirectory { get; init; }
 
-    /// <summary>Whether neither members nor a data directory are configured, as in tests and at the first try.</summary>
+    /// <summary>Whether neither members nor a data directory are configured, as in tests and first trials.</summary>
     public bool IsWithoutSettings { get; init; }
 
     /// <summary>
-    /// The default data directory of the same application while it has no member name; null where the directory is configured, or is that
+    /// The default data directory that this application used before it had a member name. Null if the directory is configured or is that
     /// one.
     /// </summary>
     public string? EarlierDirectory { get; init; }
@@ -62,14 +61,14 @@ internal sealed record ClusterSettings
 
     public bool IsWitness { get; init; }
 
-    /// <summary>Whether this process may compile the code of a failover before there is one.</summary>
+    /// <summary>Whether this process may JIT-compile the failover code in advance.</summary>
     public bool WarmUp { get; init; }
 
     public required Timing Timing { get; init; }
 
     /// <summary>
-    /// How long a probe of another member may take: two round trips, three where connections are encrypted. Only the evidence for operators
-    /// waits for one that is not answered.
+    /// The timeout for probing another member, which takes two round trips, or three with TLS. Only the evidence for operators waits for an
+    /// unanswered probe.
     /// </summary>
     public TimeSpan ProbeTimeout => Timing.Lease / 3 > ShortestProbeTimeout ? Timing.Lease / 3 : ShortestProbeTimeout;
 
@@ -77,7 +76,7 @@ internal sealed record ClusterSettings
 
     public NonVoterCommands NonVoterCommands { get; init; }
 
-    /// <summary>How connections between members are protected; null where they are not.</summary>
+    /// <summary>The TLS settings for connections between members, or null without TLS.</summary>
     public TlsOptions? Tls { get; init; }
 
     public required TimeSpan ConfirmTimeout { get; init; }
@@ -89,7 +88,7 @@ internal sealed record ClusterSettings
     public required TimeSpan ShutdownHandOverTimeout { get; init; }
 
     /// <summary>
-    /// How long an earlier process of this member may take to stop: an update may start the new one first. Default: not at all.
+    /// How long to wait for a previous process of this member to stop, because an upgrade may start the new one first. Default: zero.
     /// </summary>
     public TimeSpan EarlierProcessTimeout { get; init; }
 
@@ -101,6 +100,6 @@ internal sealed record ClusterSettings
 
     public required TimeSpan QuarantineAfterServiceFailure { get; init; }
 
-    /// <summary>Remarks on the configuration for the log: valid, but somebody should read them.</summary>
+    /// <summary>Warnings about valid but doubtful settings, for the log.</summary>
     public required IReadOnlyList<string> Advice { get; init; }
 }

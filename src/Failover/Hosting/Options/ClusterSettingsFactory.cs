@@ -6,14 +6,14 @@ using Failover.Shared;
 
 namespace Failover.Hosting;
 
-/// <summary>Makes the driver's settings of validated options.</summary>
+/// <summary>Converts validated options to the driver's settings.</summary>
 internal static class ClusterSettingsFactory
 {
     /// <summary>Converts the options.</summary>
     /// <param name="options">Options that passed validation.</param>
     /// <param name="applicationName">The host's application name, for the default data directory.</param>
-    /// <param name="advice">Remarks on the options, for the log.</param>
-    /// <exception cref="InvalidOperationException">There is no place for the default data directory.</exception>
+    /// <param name="advice">Warnings about the options, for the log.</param>
+    /// <exception cref="InvalidOperationException">The default data directory cannot be determined.</exception>
     public static ClusterSettings Create(FailoverOptions options, string applicationName, IEnumerable<string>? advice = null) =>
         InitialVoter.Apply(
             (options.Join.Count > 0 || JoinRules.JoinsMembers(options) ? CreateJoined(options) : CreateVoter(options, applicationName)) with
@@ -29,7 +29,7 @@ internal static class ClusterSettingsFactory
             .ToArray();
         MemberAddress[] join = [.. entries.Select(entry => entry.Address)];
 
-        // Where the others can reach it: on the same interface of this machine, or on all of them.
+        // Listen only on loopback if all voters are there, and otherwise on all interfaces.
         EndPoint anywhere = join.All(address => address.IsLoopback) && join[0].EndPoint is IPEndPoint { Address: var loopback }
             ? new IPEndPoint(loopback, 0)
             : new DnsEndPoint("*", 0);

@@ -10,13 +10,13 @@ using Microsoft.Extensions.Logging;
 
 namespace Failover.Hosting;
 
-/// <summary>Gives each part of a member its own settings.</summary>
+/// <summary>Derives each component's settings from the member's.</summary>
 internal static class ClusterSettingsMapping
 {
-    /// <summary>How much longer than a probe the members may take to say what they see of another.</summary>
+    /// <summary>How much longer than a probe the members may take to report their view of a peer.</summary>
     private static readonly TimeSpan LookMargin = TimeSpan.FromMilliseconds(100);
 
-    /// <summary>What the cluster port needs to know.</summary>
+    /// <summary>The cluster port's settings.</summary>
     public static ClusterPortOptions ToPortOptions(
         this ClusterSettings settings, Guid process, CertificateStore? certificates, Func<Membership> membership, TimeProvider timeProvider) => new()
         {
@@ -37,7 +37,7 @@ internal static class ClusterSettingsMapping
                 : new TlsConnections(settings.ToMemberNames(), settings.Tls!.Mode, () => certificates.Current, timeProvider),
         };
 
-    /// <summary>What the members' certificates may call them.</summary>
+    /// <summary>The names that identify each member in a certificate.</summary>
     public static MemberNames ToMemberNames(this ClusterSettings settings) => new(settings.ClusterId, settings.Members)
     {
         FindKnownHost = member => member == settings.Self && settings.ClusterAddress is { } own
@@ -46,7 +46,7 @@ internal static class ClusterSettingsMapping
                 ?? ((VoterBook)settings.Members).FormerHosts.GetValueOrDefault(member),
     };
 
-    /// <summary>This member's certificates; null where its connections are not encrypted.</summary>
+    /// <summary>Loads this member's certificates; null without TLS.</summary>
     public static CertificateStore? LoadCertificates(this ClusterSettings settings, TimeProvider timeProvider, ILogger logger) =>
         settings.Tls is { } tls
             ? new CertificateStore(
@@ -55,7 +55,7 @@ internal static class ClusterSettingsMapping
                 logger)
             : null;
 
-    /// <summary>What the replicated log needs to know.</summary>
+    /// <summary>The replicated log's settings.</summary>
     public static ConsensusSettings ToConsensusSettings(this ClusterSettings settings) => new()
     {
         ClusterId = settings.ClusterId,
@@ -67,7 +67,7 @@ internal static class ClusterSettingsMapping
         Timing = settings.Timing,
     };
 
-    /// <summary>What the driver and the core need to know.</summary>
+    /// <summary>The settings of the driver and the core.</summary>
     public static DriverSettings ToDriverSettings(this ClusterSettings settings, Guid process)
     {
         var session = new MemberSettings

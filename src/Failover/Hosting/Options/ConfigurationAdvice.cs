@@ -2,7 +2,7 @@ using Microsoft.Extensions.Hosting;
 
 namespace Failover.Hosting;
 
-/// <summary>Remarks on valid options, for the log: somebody should read them.</summary>
+/// <summary>Collects warnings about valid but doubtful options, for the log.</summary>
 internal static class ConfigurationAdvice
 {
     private const int MaxTypoDistance = 2;
@@ -23,41 +23,40 @@ internal static class ConfigurationAdvice
         var members = MemberList.Read(options.Members).Count();
         if (members == 0 && options.Join.Count == 0 && environment is not null && !environment.IsDevelopment())
         {
-            yield return $"{section}:Members is not set: this is a cluster of one, and every process started like this leads. " +
-                $"List all members there; if one is all there is to be, list that one.{SettingsSearch.Describe(environment)}";
+            yield return $"{section}:Members and {section}:Join are not set, so this is a cluster of one and every replica leads. " +
+                $"List all voters in Members, even if there is only one, or set Join.{SettingsSearch.Describe(environment)}";
         }
 
         if (JoinRules.JoinsMembers(options))
         {
-            yield return $"'{options.Member}' is not in {section}:Members, so it joins those members, and votes only once " +
+            yield return $"'{options.Member}' is not in {section}:Members, so it joins those voters, and votes only after " +
                 $"'failover members add {options.Member}' has added it. If it is meant to be one of them, correct {section}:Member.";
         }
 
         if (members > 0 && members % 2 == 0)
         {
-            yield return $"A cluster of {members} members survives the loss of {(members - 1) / 2}, " +
-                $"no more than one of {members - 1} members does. " +
-                "Add a member (a witness, for example) or remove one.";
+            yield return $"A cluster of {members} voters tolerates the loss of {(members - 1) / 2}, the same as a cluster of {members - 1}. " +
+                "Add a voter (for example a witness) or remove one.";
         }
     }
 
-    /// <summary>An election that the configuration alone has is allowed, and is sometimes a slip of the pen.</summary>
+    /// <summary>An election may exist only in the configuration, but its name may also be a typo.</summary>
     private static IEnumerable<string> OnElections(FailoverOptions options, FailoverRegistrations registrations)
     {
         var added = registrations.ElectionNames;
         var known = added.Concat(registrations.Uses.Select(use => use.Election)).ToHashSet(StringComparer.OrdinalIgnoreCase);
         foreach (var name in options.Elections.Keys.Where(name => !known.Contains(name)))
         {
-            if (added.FirstOrDefault(election => IsSlip(name, election)) is { } meant)
+            if (added.FirstOrDefault(election => IsTypo(name, election)) is { } meant)
             {
-                yield return $"{registrations.SectionPath}:Elections:{name} is an election of its own, which only the configuration has; " +
-                    $"did you mean {meant}?";
+                yield return $"{registrations.SectionPath}:Elections:{name} defines a separate election that " +
+                    $"exists only in the configuration; did you mean {meant}?";
             }
         }
     }
 
-    // Names that are numbered, such as shard1 and shard2, are meant to be alike.
-    private static bool IsSlip(string name, string election) =>
+    // Numbered names such as shard1 and shard2 are similar on purpose.
+    private static bool IsTypo(string name, string election) =>
         EditDistance.Between(name, election) <= Math.Min(MaxTypoDistance, election.Length / 3)
         && WithoutDigits(name) != WithoutDigits(election);
 

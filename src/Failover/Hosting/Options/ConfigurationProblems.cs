@@ -3,31 +3,31 @@ using Failover.Shared;
 
 namespace Failover.Hosting;
 
-/// <summary>Collects what is wrong with the configuration, each item with its key, its value, and what to do.</summary>
+/// <summary>Collects configuration errors, each with its key, its value and a fix.</summary>
 /// <param name="section">The path of the configuration section, which starts every key.</param>
 internal sealed class ConfigurationProblems(string section)
 {
     private List<string> _messages = [];
 
-    /// <summary>What was found so far.</summary>
+    /// <summary>The errors found so far.</summary>
     public IReadOnlyList<string> Messages => _messages;
 
-    /// <summary>What can be read, and may mean something else.</summary>
+    /// <summary>Warnings about values that are accepted but may be mistakes.</summary>
     public List<string> Warnings { get; private init; } = [];
 
-    /// <summary>The same collection, for the keys below that one.</summary>
+    /// <summary>Returns a view of this collection for the keys below the specified one.</summary>
     public ConfigurationProblems Within(string key) => new(Key(key)) { _messages = _messages, Warnings = Warnings };
 
-    /// <summary>A key as the user writes it.</summary>
+    /// <summary>Returns the full key, as the user writes it.</summary>
     public string Key(string key) => section.Length == 0 ? key : $"{section}:{key}";
 
-    /// <summary>Adds a problem of a value.</summary>
+    /// <summary>Adds an error about a value.</summary>
     public void Add(string key, object? value, string problem) => _messages.Add($"{Key(key)} = {Show(value)}: {problem}");
 
     /// <summary>Adds a warning about a value that is accepted.</summary>
     public void Warn(string key, object? value, string warning) => Warnings.Add($"{Key(key)} = {Show(value)} {warning}");
 
-    /// <summary>Adds a problem if the value is outside its range.</summary>
+    /// <summary>Adds an error if the value is out of range.</summary>
     public void CheckRange<T>(string key, T value, T lowest, T highest)
         where T : IComparable<T>
     {
@@ -37,7 +37,7 @@ internal sealed class ConfigurationProblems(string section)
         }
     }
 
-    /// <summary>Adds a problem if the value is not defined in its enumeration.</summary>
+    /// <summary>Adds an error if the enumeration does not define the value.</summary>
     public void CheckEnum<T>(string key, T value)
         where T : struct, Enum
     {
@@ -47,7 +47,7 @@ internal sealed class ConfigurationProblems(string section)
         }
     }
 
-    /// <summary>Adds a problem if the value is not a valid name.</summary>
+    /// <summary>Adds an error if the value is not a valid name.</summary>
     public void CheckName(string key, string value, string what)
     {
         if (!NameSyntax.IsValid(value))
@@ -56,7 +56,7 @@ internal sealed class ConfigurationProblems(string section)
         }
     }
 
-    /// <summary>A value as messages show it.</summary>
+    /// <summary>Formats a value for a message.</summary>
     public static string Show(object? value) => value switch
     {
         null => "(not set)",

@@ -5,8 +5,8 @@ using Microsoft.Extensions.Configuration;
 namespace Failover.Hosting;
 
 /// <summary>
-/// Finds what the binder would drop or stumble over: keys that are not settings, and values that cannot be read. The binder itself
-/// ignores the former and stops at the first of the latter.
+/// Reports unknown keys and invalid values before binding. The configuration binder ignores unknown keys and stops at the first invalid
+/// value.
 /// </summary>
 internal sealed class ConfigurationReader(ConfigurationProblems problems, KeySpelling spelling)
 {
@@ -16,7 +16,7 @@ internal sealed class ConfigurationReader(ConfigurationProblems problems, KeySpe
     /// <summary>The values that the binder can read, by their key below the section.</summary>
     private readonly Dictionary<string, string> _values = new(StringComparer.OrdinalIgnoreCase);
 
-    /// <summary>Binds what can be read of a section to the options, and reports the rest.</summary>
+    /// <summary>Binds the valid values of a section to the options, and reports the others.</summary>
     [DynamicDependency(DynamicallyAccessedMemberTypes.PublicProperties, typeof(FailoverOptions))]
     [DynamicDependency(DynamicallyAccessedMemberTypes.PublicProperties, typeof(QuarantineOptions))]
     [DynamicDependency(DynamicallyAccessedMemberTypes.PublicProperties, typeof(TlsOptions))]
@@ -28,8 +28,9 @@ internal sealed class ConfigurationReader(ConfigurationProblems problems, KeySpe
         Inspect(section, typeof(FailoverOptions), string.Empty);
         var readable = _values.ToDictionary(pair => spelling.Of(pair.Key), string? (pair) => pair.Value, StringComparer.OrdinalIgnoreCase);
 
-        // An election with nothing but defaults ("orders": {}) has no value, and the binder would drop it.
-        foreach (var election in section.GetSection(nameof(options.Elections)).GetChildren().Where(child => string.IsNullOrEmpty(child.Value)))
+        // An election with only defaults ("orders": {}) has no value, and the binder would drop it.
+        var elections = section.GetSection(nameof(options.Elections)).GetChildren();
+        foreach (var election in elections.Where(child => string.IsNullOrEmpty(child.Value)))
         {
             readable.TryAdd(spelling.Of($"{nameof(options.Elections)}:{election.Key}"), string.Empty);
         }
@@ -60,24 +61,24 @@ internal sealed class ConfigurationReader(ConfigurationProblems problems, KeySpe
 
     private void InspectSection(string key, IConfigurationSection node, Type type)
     {
-        var isAddressList = IsKey(key, nameof(FailoverOptions.Join)) || IsKey(key, nameof(FailoverOptions.Members));
+        var isList = type == typeof(IList<string>) || IsKey(key, nameof(FailoverOptions.Members));
         if (node.GetChildren().Any())
         {
             if (!string.IsNullOrWhiteSpace(node.Value))
             {
                 problems.Warn(
                     key,
-                    isAddressList ? node.Value : "…",
-                    $"is ignored, because keys below it are also set, such as {node.GetChildren().First().Path}. Use only one of the two forms.");
+                    isList ? node.Value : "…",
+                    $"is ignored, because keys below it are also set, such as {node.GetChildren().First().Path}. Use only one form.");
             }
 
             Inspect(node, type, key);
         }
-        else if (isAddressList && MemberList.Split(node.Value).Length > 0)
+        else if (isList && MemberList.Split(node.Value).Length > 0)
         {
-            InspectAddressList(key, node.Value!);
+            InspectList(key, node.Value!);
         }
-        else if (!isAddressList && !string.IsNullOrEmpty(node.Value))
+        else if (!isList && !string.IsNullOrEmpty(node.Value))
         {
             problems.Add(key, node.Value, "is a section and cannot have a single value. Set the keys below it.");
         }
@@ -88,7 +89,7 @@ internal sealed class ConfigurationReader(ConfigurationProblems problems, KeySpe
         ValueOf(type)
         ?? type.GetProperty(key, BindingFlags.Public | BindingFlags.Instance | BindingFlags.IgnoreCase)?.PropertyType;
 
-    /// <summary>What a dictionary or a list holds; null for any other type.</summary>
+    /// <summary>Returns the element type of a dictionary or a list, or null for any other type.</summary>
     private static Type? ValueOf(Type type) =>
         type == typeof(IList<string>) ? typeof(string)
         : type.IsGenericType && type.GetGenericTypeDefinition() == typeof(IDictionary<,>) ? type.GenericTypeArguments[1]
@@ -100,7 +101,7 @@ internal sealed class ConfigurationReader(ConfigurationProblems problems, KeySpe
     {
         if (node.GetChildren().Any())
         {
-            problems.Add(key, null, "is a single value, and has no keys of its own.");
+            problems.Add(key, null, "must be a single value, not a section.");
         }
         else if (node.Value is { } value)
         {
@@ -120,12 +121,13 @@ internal sealed class ConfigurationReader(ConfigurationProblems problems, KeySpe
         }
     }
 
-    /// <summary>Treats a single value of <c>Join</c> or <c>Members</c> as the list's only entry, which may hold several addresses.</summary>
-    private void InspectAddressList(string key, string value)
+    /// <summary>Treats the single value of a list as its only entry, which may hold several items.</summary>
+    private void InspectList(string key, string value)
     {
         var problem = IsQuoted(key, value) ? QuotesProblem
             : value.Trim() is ['[', .., ']'] or ['{', .., '}'] ? "a single value cannot contain a JSON or YAML list. " + ListAdvice(key)
-            : IsKey(key, nameof(FailoverOptions.Members)) && !MemberList.IsListOfNamed(value) ? $"every voter needs a name. {ListAdvice(key)}"
+            : IsKey(key, nameof(FailoverOptions.Members)) && !MemberList.IsListOfNamed(value)
+                ? $"every voter needs a name. {ListAdvice(key)}"
             : null;
         if (problem is null)
         {
@@ -143,12 +145,12 @@ internal sealed class ConfigurationReader(ConfigurationProblems problems, KeySpe
 
     private static bool IsKey(string key, string name) => key.Equals(name, StringComparison.OrdinalIgnoreCase);
 
-    /// <summary>Anyone who knows the address of a webhook can call it.</summary>
+    /// <summary>A webhook URL is a secret, because anyone who knows it can post to it.</summary>
     private static bool IsSecret(string key) => EndsWith(key, nameof(AlertOptions.Webhook)) || EndsWith(key, nameof(TlsOptions.Password));
 
     private static bool EndsWith(string key, string name) => key.EndsWith($":{name}", StringComparison.OrdinalIgnoreCase);
 
-    /// <summary>Whether quotes came with the value that are none of it. Labels and passwords may have some.</summary>
+    /// <summary>Whether the value is enclosed in quotes by mistake. Labels and passwords may contain quotes.</summary>
     private static bool IsQuoted(string key, string value) =>
         value.Trim() is ['"', .., '"'] or ['\'', .., '\'']
         && !EndsWith(key, nameof(TlsOptions.Password))
@@ -161,7 +163,7 @@ internal sealed class ConfigurationReader(ConfigurationProblems problems, KeySpe
         var nearest = names.MinBy(name => EditDistance.Between(name, node.Key))!;
         var advice = EditDistance.Between(nearest, node.Key) <= MaxTypoDistance
             ? $"did you mean {nearest}?"
-            : $"the settings here are {string.Join(", ", names)}.";
+            : $"the valid settings are {string.Join(", ", names)}.";
         problems.Add(key, node.Value, $"is not a setting; {advice}");
     }
 }

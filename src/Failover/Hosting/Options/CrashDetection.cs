@@ -1,21 +1,21 @@
 namespace Failover;
 
-/// <summary>What proves that a member's process is gone before its lease runs out.</summary>
+/// <summary>How the cluster confirms that a member's process has ended before its lease expires.</summary>
 public enum CrashDetection
 {
     /// <summary>
-    /// The connection on which others watch the process has ended, and the address and port at which it had answered refuse a new one.
-    /// Failover takes milliseconds. Where something stands between the members (an address translation, a side-car, a virtual service
-    /// address), they notice that and wait for the lease. Not safe where a firewall ends the connections of a live host and refuses new ones.
+    /// A crash is confirmed when the connection to the process closes and its address then refuses a new one. Failover takes milliseconds.
+    /// Members detect NAT, a sidecar or a virtual service address between them, and then wait for the lease to expire. Unsafe if a firewall
+    /// can close the connections of a running host and refuse new ones.
     /// </summary>
     ConnectionRefused,
 
-    /// <summary>Nothing: failover always waits until the lease has run out.</summary>
+    /// <summary>Crashes are never confirmed, so failover always waits for the lease to expire.</summary>
     LeaseExpiryOnly,
 
     /// <summary>
-    /// As <see cref="ConnectionRefused"/>, also through something that forwards connections to a member. Only for a proxy that ends
-    /// connections and refuses new ones exactly while the process behind it is gone; to be set on every member.
+    /// Like <see cref="ConnectionRefused"/>, but also through a proxy. Use it only if the proxy closes and refuses connections exactly when
+    /// the process behind it has ended. Set it on every member.
     /// </summary>
     ConnectionRefusedByProxy,
 }

@@ -1,8 +1,6 @@
 namespace Failover.Hosting;
 
-/// <summary>
-/// How many letters were left out, added, changed, or swapped with their neighbour (optimal string alignment), ignoring case.
-/// </summary>
+/// <summary>Counts insertions, deletions, substitutions and adjacent transpositions (optimal string alignment), ignoring case.</summary>
 internal static class EditDistance
 {
     public static int Between(string one, string other)

@@ -3,7 +3,7 @@ using Failover.Shared;
 
 namespace Failover.Hosting;
 
-/// <summary>The rules for elections and what is registered for them.</summary>
+/// <summary>Validates the elections and the types that are registered for them.</summary>
 internal static class ElectionOptionsRules
 {
     private static readonly TimeSpan Hour = TimeSpan.FromHours(1);
@@ -19,7 +19,9 @@ internal static class ElectionOptionsRules
             CheckPromotion(election.Promotion, registrations, own.Within(nameof(election.Promotion)));
         }
 
-        var known = options.Elections.Count == 0 ? "none is registered" : $"registered are {string.Join(", ", options.Elections.Keys)}";
+        var known = options.Elections.Count == 0
+            ? "none is registered"
+            : $"the registered elections are {string.Join(", ", options.Elections.Keys)}";
         foreach (var use in registrations.Uses.Where(use => !options.Elections.ContainsKey(use.Election)))
         {
             problems.Add(
@@ -38,7 +40,8 @@ internal static class ElectionOptionsRules
             problems.Add(
                 nameof(promotion.Policy),
                 promotion.Policy,
-                $"is not a policy; there are {string.Join(", ", registrations.PolicyNames)}. Add one of your own with AddPromotionPolicy.");
+                $"is not a policy; the available policies are {string.Join(", ", registrations.PolicyNames)}. " +
+                "Register a custom one with AddPromotionPolicy.");
         }
 
         problems.CheckRange(nameof(promotion.Approvals), promotion.Approvals, 1, PolicyLimits.Approvals);

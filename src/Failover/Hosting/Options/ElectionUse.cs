@@ -6,7 +6,7 @@ namespace Failover.Hosting;
 /// <param name="Election">The name of the election.</param>
 internal sealed record ElectionUse(string Method, Type Type, string Election)
 {
-    /// <summary>The application's own type, also where another runs it (<see cref="HostedLeaderService{TService}"/>).</summary>
+    /// <summary>The application's type, even if <see cref="HostedLeaderService{TService}"/> wraps it.</summary>
     public Type Job => IsHosted ? Type.GenericTypeArguments[0] : Type;
 
     /// <summary>The call as the application wrote it.</summary>

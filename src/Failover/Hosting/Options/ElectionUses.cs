@@ -2,7 +2,7 @@ using System.Collections;
 
 namespace Failover.Hosting;
 
-/// <summary>The types that the application registered for elections, in the order of registration; also by election.</summary>
+/// <summary>The types that the application registered for elections, in registration order and indexed by election.</summary>
 internal sealed class ElectionUses : IReadOnlyCollection<ElectionUse>
 {
     private readonly List<ElectionUse> _all = [];
@@ -11,7 +11,7 @@ internal sealed class ElectionUses : IReadOnlyCollection<ElectionUse>
     /// <inheritdoc/>
     public int Count => _all.Count;
 
-    /// <summary>Adds one; false where it is there already.</summary>
+    /// <summary>Adds a registration. Returns false if it already exists.</summary>
     public bool Add(ElectionUse use)
     {
         if (!_byElection.TryGetValue(use.Election, out var own))
@@ -29,7 +29,7 @@ internal sealed class ElectionUses : IReadOnlyCollection<ElectionUse>
         return true;
     }
 
-    /// <summary>Those of one election, in any spelling of its name.</summary>
+    /// <summary>Returns the registrations for an election, ignoring the case of its name.</summary>
     public IReadOnlyList<ElectionUse> Of(string election) => _byElection.GetValueOrDefault(election) ?? [];
 
     /// <inheritdoc/>

@@ -3,7 +3,7 @@ using Microsoft.Extensions.Options;
 
 namespace Failover.Hosting;
 
-/// <summary>Checks the options as a whole when the host starts, and reports every error at once.</summary>
+/// <summary>Validates the options when the host starts, and reports all errors together.</summary>
 internal sealed class FailoverOptionsValidator(FailoverRegistrations registrations, IHostEnvironment? environment = null)
     : IValidateOptions<FailoverOptions>
 {
@@ -20,7 +20,7 @@ internal sealed class FailoverOptionsValidator(FailoverRegistrations registratio
         ElectionOptionsRules.Check(options, registrations, problems);
         List<string> messages = [.. registrations.ConfigurationMessages, .. problems.Messages];
 
-        // A time that was read otherwise than meant may be the reason of a problem.
+        // A misread value may be the cause of an error, so the warnings are included.
         return messages.Count == 0 ? ValidateOptionsResult.Success : ValidateOptionsResult.Fail([.. messages, .. registrations.Warnings]);
     }
 }

@@ -3,10 +3,7 @@ using Microsoft.Extensions.Configuration;
 
 namespace Failover.Hosting;
 
-/// <summary>
-/// What the application asked for with <c>AddFailover</c> and its builder, kept until the host starts, so that the calls may come in any
-/// order.
-/// </summary>
+/// <summary>Stores the calls of <c>AddFailover</c> and its builder until the host starts, so that their order does not matter.</summary>
 internal sealed class FailoverRegistrations
 {
     private readonly List<Action<FailoverOptions>> _elections = [];
@@ -17,10 +14,10 @@ internal sealed class FailoverRegistrations
     /// <summary>The path of the first configuration section, for messages.</summary>
     public string SectionPath { get; private set; } = "Failover";
 
-    /// <summary>What is wrong with the keys and values of the configuration itself.</summary>
+    /// <summary>The errors in the keys and values of the configuration.</summary>
     public IReadOnlyList<string> ConfigurationMessages => _configurationMessages;
 
-    /// <summary>Values of the configuration that can be read, and may mean something else.</summary>
+    /// <summary>Warnings about configuration values that are accepted but may be mistakes.</summary>
     public IReadOnlyList<string> Warnings => _warnings;
 
     /// <summary>The leader services, in the order of registration.</summary>
@@ -29,24 +26,24 @@ internal sealed class FailoverRegistrations
     /// <summary>The leadership handlers, in the order of registration.</summary>
     public ElectionUses Handlers { get; } = [];
 
-    /// <summary>The names of the policies that an election may have: ours, then the application's.</summary>
+    /// <summary>The names of the built-in policies, followed by the custom ones.</summary>
     public List<string> PolicyNames { get; } =
         [PromotionPolicy.AutomaticName, PromotionPolicy.OperatorApprovedName, PromotionPolicy.WithinLimitsName];
 
-    /// <summary>Everything that names an election.</summary>
+    /// <summary>All registrations that refer to an election.</summary>
     public IEnumerable<ElectionUse> Uses => LeaderServices.Concat(Handlers);
 
-    /// <summary>Which health checks count; null when all do.</summary>
+    /// <summary>The tags of the health checks that apply, or null if all apply.</summary>
     public IReadOnlySet<string>? HealthCheckTags { get; private set; } = new HashSet<string>();
 
-    /// <summary>Makes health checks with these tags count; all checks when there are none.</summary>
+    /// <summary>Adds the health checks with these tags, or all checks if there are no tags.</summary>
     public void AddHealthCheckTags(IReadOnlyCollection<string> tags) =>
         HealthCheckTags = tags.Count == 0 || HealthCheckTags is null ? null : HealthCheckTags.Union(tags).ToHashSet();
 
     /// <summary>The names of the elections that the application added.</summary>
     public List<string> ElectionNames { get; } = [];
 
-    /// <summary>Registers an election and its defaults, below the configuration.</summary>
+    /// <summary>Registers an election and its defaults, which the configuration overrides.</summary>
     public void AddElection(string name, Action<ElectionOptions>? configure)
     {
         ElectionNames.Add(name);
@@ -64,7 +61,7 @@ internal sealed class FailoverRegistrations
     /// <summary>Registers settings in code.</summary>
     public void AddConfiguration(Action<FailoverOptions> configure) => _configurations.Add((options, _) => configure(options));
 
-    /// <summary>Registers a configuration section, or a whole configuration, of which the section <c>Failover</c> is taken.</summary>
+    /// <summary>Registers a configuration section. For a root configuration, the section <c>Failover</c> is used.</summary>
     public void AddConfiguration(IConfiguration configuration)
     {
         var section = configuration as IConfigurationSection ?? configuration.GetSection("Failover");
@@ -79,7 +76,7 @@ internal sealed class FailoverRegistrations
         });
     }
 
-    /// <summary>Applies it all: the elections' defaults first, then the configurations in the order of the calls.</summary>
+    /// <summary>Applies the elections' defaults, and then the configurations in registration order.</summary>
     /// <param name="options">The options to set.</param>
     /// <param name="root">The host's configuration, or null.</param>
     public void Configure(FailoverOptions options, IConfigurationRoot? root)

@@ -1,6 +1,6 @@
 namespace Failover.Hosting;
 
-/// <summary>The rules for everything that is neither a member, a timing nor an election.</summary>
+/// <summary>Validates the settings that do not concern members, timing or elections.</summary>
 internal static class GeneralRules
 {
     private const int MaxLabels = 32;
@@ -29,7 +29,7 @@ internal static class GeneralRules
     {
         if (string.IsNullOrWhiteSpace(directory) || directory.Contains('\0', StringComparison.Ordinal))
         {
-            problems.Add(key, directory, "must be a path, or left out for the default.");
+            problems.Add(key, directory, "must be a path. Remove the setting to use the default.");
         }
         else if (PathRules.FindProblem(directory) is { } problem)
         {
@@ -49,7 +49,7 @@ internal static class GeneralRules
             problems.CheckName($"Labels:{name}", name, "a label's name");
             if (value is null or { Length: > MaxLabelLength })
             {
-                problems.Add($"Labels:{name}", value, $"must be a text of at most {MaxLabelLength} characters.");
+                problems.Add($"Labels:{name}", value, $"must be a string of at most {MaxLabelLength} characters.");
             }
         }
     }

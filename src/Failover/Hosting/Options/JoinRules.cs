@@ -3,7 +3,7 @@ using Failover.Elections;
 
 namespace Failover.Hosting;
 
-/// <summary>The rules for a member without a vote: where it joins, and what it cannot have besides.</summary>
+/// <summary>Validates the settings of a member that joins a cluster.</summary>
 internal static class JoinRules
 {
     private const string Key = nameof(FailoverOptions.Join);
@@ -25,7 +25,7 @@ internal static class JoinRules
             problems.Add(
                 Key,
                 string.Join(", ", options.Join),
-                $"a member either votes, and is in {problems.Key("Members")}, or joins those that do. Leave out one of the two.");
+                $"cannot be combined with {problems.Key("Members")}. Use Members for the initial voters, and Join for other members.");
         }
 
         if (options.DataDirectory is not null && (string.IsNullOrEmpty(options.Member) || options.ListenAddress is null))
@@ -33,8 +33,8 @@ internal static class JoinRules
             problems.Add(
                 nameof(options.DataDirectory),
                 options.DataDirectory,
-                $"a member that joins ({problems.Key(Key)}) keeps data only to get a vote, and then the others must find it again: give it a " +
-                $"name ({problems.Key("Member")}) and a port ({problems.Key("ListenAddress")}). Or leave this out.");
+                $"a member that joins ({problems.Key(Key)}) needs a data directory only to become a voter, which also requires a stable " +
+                $"name ({problems.Key("Member")}) and port ({problems.Key("ListenAddress")}). Set those, or remove this setting.");
         }
 
         if (options.Witness && options.DataDirectory is null)
@@ -42,8 +42,8 @@ internal static class JoinRules
             problems.Add(
                 nameof(options.Witness),
                 true,
-                $"a witness votes and never leads, and a member that joins ({problems.Key(Key)}) without {problems.Key("DataDirectory")} can have no " +
-                "vote: it would do nothing. Leave this out.");
+                $"a witness never leads, and a member that joins ({problems.Key(Key)}) without {problems.Key("DataDirectory")} cannot " +
+                "vote, so it would do nothing. Remove this setting.");
         }
 
         if (!string.IsNullOrEmpty(options.Member))
@@ -113,9 +113,10 @@ internal static class JoinRules
             problems.Add(
                 nameof(options.TrustNetwork),
                 false,
-                $"{string.Join(", ", exposed)} is reached over a network, and members without certificates neither encrypt nor authenticate. " +
-                $"Configure certificates ({problems.Key("Tls")}; 'failover certs --joined' makes one for all that join), use loopback addresses, " +
-                "or set this to true if nobody but the members can reach their ports.");
+                $"{string.Join(", ", exposed)} is reached over a network, and members without certificates " +
+                "neither encrypt nor authenticate. " +
+                $"Configure certificates ({problems.Key("Tls")}; 'failover certs --joined' creates one for non-voting members), " +
+                "use loopback addresses, or set this to true if only members can reach these ports.");
         }
     }
 }

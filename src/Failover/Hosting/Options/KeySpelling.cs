@@ -3,8 +3,8 @@ using Microsoft.Extensions.Configuration;
 namespace Failover.Hosting;
 
 /// <summary>
-/// How the configuration spells a name that several of its sources have: as the first of them does. Environment variables, which are
-/// often in upper case, come after the files.
+/// Chooses the letter case of a name that appears in several configuration sources. The first source wins, because environment variables
+/// come after files and are often in upper case.
 /// </summary>
 /// <param name="root">The whole configuration, or null if it is unknown.</param>
 /// <param name="section">The path of the section.</param>
@@ -13,7 +13,7 @@ internal sealed class KeySpelling(IConfigurationRoot? root, string section)
     private static readonly string[] Named =
         [nameof(FailoverOptions.Members), nameof(FailoverOptions.Elections), nameof(FailoverOptions.Labels)];
 
-    /// <summary>A key below the section, with the name in it as it is spelled first.</summary>
+    /// <summary>Returns a key below the section, with the name in it spelled as in the first source.</summary>
     public string Of(string key)
     {
         var parts = key.Split(':', 3);

@@ -6,12 +6,12 @@ using System.Text.RegularExpressions;
 
 namespace Failover.Hosting;
 
-/// <summary>A member's cluster address, from <c>host:port</c>.</summary>
+/// <summary>A member's cluster address, parsed from <c>host:port</c>.</summary>
 /// <param name="EndPoint">An <see cref="IPEndPoint"/> or a <see cref="DnsEndPoint"/>.</param>
 /// <param name="IsLoopback">Whether only processes of the same machine can reach it.</param>
 internal sealed partial record MemberAddress(EndPoint EndPoint, bool IsLoopback)
 {
-    /// <summary>How people write "every address of this machine". The asterisk takes IPv6 where the machine has it.</summary>
+    /// <summary>The wildcard hosts. The asterisk includes IPv6 if the machine supports it.</summary>
     private static readonly (string Host, Func<int, EndPoint> At)[] Everywhere =
     [
         ("*", port => new DnsEndPoint("*", port)),
@@ -19,7 +19,7 @@ internal sealed partial record MemberAddress(EndPoint EndPoint, bool IsLoopback)
         ("[::]", port => new IPEndPoint(IPAddress.IPv6Any, port)),
     ];
 
-    /// <summary>Reads an address; on failure <paramref name="problem"/> says what is wrong with it.</summary>
+    /// <summary>Parses an address. On failure, <paramref name="problem"/> describes the error.</summary>
     public static bool TryParse(string text, [NotNullWhen(true)] out MemberAddress? address, [NotNullWhen(false)] out string? problem)
     {
         address = null;
@@ -46,9 +46,7 @@ internal sealed partial record MemberAddress(EndPoint EndPoint, bool IsLoopback)
         return TryParseHost(host, port, out address, out problem);
     }
 
-    /// <summary>
-    /// Reads the address to listen on, which may also be every address of the machine: <c>*</c>, <c>0.0.0.0</c> or <c>[::]</c>.
-    /// </summary>
+    /// <summary>Parses a listen address, whose host may also be a wildcard: <c>*</c>, <c>0.0.0.0</c> or <c>[::]</c>.</summary>
     public static bool TryParseListen(string text, [NotNullWhen(true)] out MemberAddress? address, [NotNullWhen(false)] out string? problem)
     {
         var trimmed = text.Trim();
@@ -75,7 +73,8 @@ internal sealed partial record MemberAddress(EndPoint EndPoint, bool IsLoopback)
     /// <summary>Recognizes a URL and a list, so that the message names the actual mistake.</summary>
     private static string? FindOtherForm(string text) =>
         Url().Match(text) is { Success: true } url
-            ? $"is a URL, but members do not use HTTP between them. Specify the host and the cluster port, for example '{url.Groups[1].Value}:7101'."
+            ? "is a URL, but members do not use HTTP between them. " +
+                $"Specify the host and the cluster port, for example '{url.Groups[1].Value}:7101'."
         : SeveralAddresses().IsMatch(text)
             ? "contains several addresses. Separate the entries of Join and Members with commas, and give each entry of Members a name: " +
                 "n1=host1:7101,n2=host2:7101"
@@ -90,7 +89,7 @@ internal sealed partial record MemberAddress(EndPoint EndPoint, bool IsLoopback)
         switch (Uri.CheckHostName(host))
         {
             case UriHostNameType.IPv6 when !isBracketed:
-                problem = $"an IPv6 address is written in brackets: '[{host}]:{port}'.";
+                problem = $"an IPv6 address needs brackets: '[{host}]:{port}'.";
                 return false;
             case UriHostNameType.IPv4 or UriHostNameType.IPv6:
                 var ip = IPAddress.Parse(host);
@@ -116,15 +115,15 @@ internal sealed partial record MemberAddress(EndPoint EndPoint, bool IsLoopback)
         }
     }
 
-    /// <summary>Says why other members cannot dial an address; null when they can.</summary>
+    /// <summary>Returns why other members cannot connect to an address, or null if they can.</summary>
     private static string? FindProblem(IPAddress ip, string host) =>
         ip.Equals(IPAddress.Any) || IsUnspecified(ip)
-            ? $"'{host}' means every address of a machine; write the one that the other members dial."
+            ? $"'{host}' is a wildcard. Use the address that the other members connect to."
         : ip.IsIPv6LinkLocal
-            ? $"'{host}' is a link-local address: it is valid on one network interface, which each machine calls by another name, so members " +
-                "cannot tell each other where they are. Write a unique local address (fd…), a global one, or a host name that has one."
+            ? $"'{host}' is a link-local address: its interface name differs on each machine, so members cannot exchange it. " +
+                "Use a unique local address (fd…), a global address, or a host name."
         : ip.IsIPv6Multicast || ip.Equals(IPAddress.Broadcast) || IsMulticast(ip)
-            ? $"'{host}' stands for many machines; write the address of one."
+            ? $"'{host}' is a multicast or broadcast address. Use a single machine's address."
         : null;
 
     private static bool IsUnspecified(IPAddress ip) =>

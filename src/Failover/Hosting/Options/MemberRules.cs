@@ -3,7 +3,7 @@ using Microsoft.Extensions.Hosting;
 
 namespace Failover.Hosting;
 
-/// <summary>The rules for who is in the cluster, and where.</summary>
+/// <summary>Validates the names and addresses of the members.</summary>
 internal static class MemberRules
 {
     private const int MaxMembers = 15;
@@ -41,8 +41,8 @@ internal static class MemberRules
             problems.Add(
                 nameof(options.Witness),
                 true,
-                $"a witness never leads, and nobody could join this one, whose port the system chooses. List all members in " +
-                $"{problems.Key("Members")}, or leave this out.");
+                "a witness never leads, and no member could join this one because its port is random. List all voters in " +
+                $"{problems.Key("Members")}, or remove this setting.");
         }
 
         if (JoinRules.JoinsMembers(options))
@@ -63,8 +63,8 @@ internal static class MemberRules
                 "TrustNetwork",
                 false,
                 $"other machines can reach {list}, and members without certificates neither encrypt nor authenticate. " +
-                $"Configure certificates ({problems.Key("Tls")}; 'failover certs' makes some for a first cluster), " +
-                "use loopback addresses, or set this to true if nobody but the members can reach these ports.");
+                $"Configure certificates ({problems.Key("Tls")}; 'failover certs' creates them), " +
+                "use loopback addresses, or set this to true if only members can reach these ports.");
         }
     }
 
@@ -82,7 +82,7 @@ internal static class MemberRules
             problems.Add(
                 member.Key,
                 member.Name,
-                $"the same name as in {problems.Key(other.Key)}; names must differ by more than upper and lower case.");
+                $"the same name as in {problems.Key(other.Key)}; names are case-insensitive and must be unique.");
         }
 
         if (!MemberAddress.TryParse(member.Address, out var address, out var problem))
@@ -94,7 +94,7 @@ internal static class MemberRules
         if (!addresses.TryAdd(address.EndPoint.ToString() ?? member.Address, member))
         {
             var neighbour = addresses[address.EndPoint.ToString() ?? member.Address];
-            problems.Add(member.Key, member.Address, $"the same address as {problems.Key(neighbour.Key)}; every member has its own.");
+            problems.Add(member.Key, member.Address, $"the same address as {problems.Key(neighbour.Key)}; addresses must be unique.");
         }
 
         if (!address.IsLoopback)
@@ -132,7 +132,7 @@ internal static class MemberRules
         var known = string.Join(", ", members.Select(member => member.Name));
         if (string.IsNullOrEmpty(self))
         {
-            problems.Add("Member", self, $"must say which member this process is: one of {known}.");
+            problems.Add("Member", self, $"must be the name of this member, one of {known}.");
         }
         else if (!members.Any(member => member.Name == self))
         {
@@ -157,8 +157,8 @@ internal static class MemberRules
             problems.Add(
                 "Member",
                 self,
-                $"{problems.Key("Members")} is not set, and a member that knows of no other would lead alone, whatever the others do. " +
-                $"List all members there, this one included.{SettingsSearch.Describe(environment)}");
+                $"{problems.Key("Members")} is not set, so this member would form a cluster of one and lead alongside the others. " +
+                $"List all voters there, including this one.{SettingsSearch.Describe(environment)}");
         }
     }
 }

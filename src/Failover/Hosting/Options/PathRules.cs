@@ -2,28 +2,29 @@ using System.Text.RegularExpressions;
 
 namespace Failover.Hosting;
 
-/// <summary>The rules for paths of directories and files that this member creates: one that was written wrongly would be created, too.</summary>
+/// <summary>Validates the paths that this member creates, because a mistyped path would be created without an error.</summary>
 internal static partial class PathRules
 {
-    /// <summary>Says why a path, which is not empty, does not lead where it seems to; null when it does.</summary>
+    /// <summary>Returns why a non-empty path does not mean what it appears to, or null if it is fine.</summary>
     public static string? FindProblem(string path)
     {
-        // Windows itself drops blanks at the end.
+        // Windows ignores trailing spaces.
         var text = OperatingSystem.IsWindows() ? path.TrimEnd(' ') : path;
         var problem =
-            text.Trim().Length < text.Length ? "begins or ends with a blank or a line end, which would be part of the name. Remove it."
+            text.Trim().Length < text.Length
+                ? "begins or ends with a space or a line break, which would be part of the name. Remove it."
             : text[0] is '"' or '\'' || text[^1] is '"' or '\'' ? "the quotes would be part of the name. Remove them."
             : Variable().Match(text) is { Success: true } variable
-                ? $"nothing replaces '{variable.Value}' here, and a directory of that name would be created. Write the path itself."
-            : Address().IsMatch(text) ? "is an address. Write a path."
-            : !OperatingSystem.IsWindows() && WindowsPath().IsMatch(text) ? "is a path of Windows, and this is another system."
+                ? $"'{variable.Value}' is not expanded, so a directory of that name would be created. Use the actual path."
+            : Address().IsMatch(text) ? "is a URL. Use a file system path."
+            : !OperatingSystem.IsWindows() && WindowsPath().IsMatch(text) ? "is a Windows path, but this system is not Windows."
             : null;
         return problem is not null && Directory.Exists(path)
-            ? $"{problem} There is a directory of that name, '{Path.GetFullPath(path)}': move it to the right place, because it may hold data."
+            ? $"{problem} That directory already exists as '{Path.GetFullPath(path)}'. It may contain data, so move it to the correct path."
             : problem;
     }
 
-    /// <summary>What a shell, Windows or systemd would replace: ~, $NAME, ${NAME}, $(command), %NAME%, %S.</summary>
+    /// <summary>Matches what a shell, Windows or systemd would expand: ~, $NAME, ${NAME}, $(command), %NAME%, %S.</summary>
     [GeneratedRegex(@"^~[^/\\]*|\$[{(][^/\\]*|(?<=^|[/\\])\$[A-Za-z_][A-Za-z0-9_:]*(?=$|[/\\])|%[A-Za-z_][A-Za-z0-9_()]*%|^%[A-Za-z](?=$|/)")]
     private static partial Regex Variable();
 

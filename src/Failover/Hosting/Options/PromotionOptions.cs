@@ -3,15 +3,15 @@ using Failover.Operations;
 namespace Failover;
 
 /// <summary>
-/// Which policy an election has, and its settings. See <see cref="PromotionPolicy"/>. A change takes effect when every member runs with it,
+/// An election's promotion policy and its settings. See <see cref="PromotionPolicy"/>. A change takes effect when all members run with it,
 /// unless an operator has set the policy.
 /// </summary>
 public sealed class PromotionOptions
 {
     /// <summary>
-    /// <c>automatic</c> (the default) promotes the best candidate at once; <c>operator-approved</c> opens a promotion request and waits for
-    /// operators; <c>automatic-within-limits</c> is automatic until a limit below is reached; or the name of a policy registered with
-    /// <c>AddPromotionPolicy</c>.
+    /// The name of the policy. <c>automatic</c> (the default) promotes the best candidate immediately. <c>operator-approved</c> opens a
+    /// promotion request and waits for approval. <c>automatic-within-limits</c> is automatic until a limit is reached. Other names refer to
+    /// policies registered with <c>AddPromotionPolicy</c>.
     /// </summary>
     public string Policy { get; set; } = PromotionPolicy.AutomaticName;
 
@@ -21,28 +21,31 @@ public sealed class PromotionOptions
     /// <summary>How long a request waits for a decision before it times out. Default: never. From 1 s to 7 days.</summary>
     public TimeSpan? RequestTimeout { get; set; }
 
-    /// <summary>What happens then. Default: <see cref="RequestTimeoutAction.Escalate"/>.</summary>
+    /// <summary>What happens when a request times out. Default: <see cref="RequestTimeoutAction.Escalate"/>.</summary>
     public RequestTimeoutAction OnRequestTimeout { get; set; }
 
-    /// <summary>Whether the very first leader needs approval. Default: false.</summary>
+    /// <summary>Whether the election's first leader needs approval. Default: false.</summary>
     public bool ApproveFirstLeader { get; set; }
 
     /// <summary>
-    /// Whether the last leader needs approval when it comes back, after a crash or a lapse, before anybody decided. Default: false.
+    /// Whether the previous leader needs approval if it returns from a crash or an expired lease before a decision is made. Default: false.
     /// </summary>
     public bool ApproveReturn { get; set; }
 
     /// <summary>
-    /// Within limits: the maximum number of automatic promotions in <see cref="Window"/>. Default: no such limit. From 1 to 30.
+    /// With <c>automatic-within-limits</c>, the maximum number of automatic promotions in <see cref="Window"/>. Default: no limit. From 1
+    /// to 30.
     /// </summary>
     public int? MostPromotions { get; set; }
 
-    /// <summary>Within limits: the window in which promotions are counted. Default: 10 min. From 1 s to 7 days.</summary>
+    /// <summary>
+    /// With <c>automatic-within-limits</c>, the period in which promotions are counted. Default: 10 min. From 1 s to 7 days.
+    /// </summary>
     public TimeSpan Window { get; set; } = TimeSpan.FromMinutes(10);
 
     /// <summary>
-    /// Within limits: the label, for example <c>zone</c>, that a member must share with the last leader to be promoted automatically.
-    /// Default: no such limit.
+    /// With <c>automatic-within-limits</c>, a label such as <c>zone</c> whose value a candidate must share with the previous leader to be
+    /// promoted automatically. Default: none.
     /// </summary>
     public string? WithinLabel { get; set; }
 

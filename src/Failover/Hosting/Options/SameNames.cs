@@ -1,11 +1,9 @@
 namespace Failover.Hosting;
 
-/// <summary>A name that differs from one that it refers to by letter case, or by blanks around it, is that one.</summary>
+/// <summary>Matches references to names, ignoring case and surrounding spaces.</summary>
 internal static class SameNames
 {
-    /// <summary>
-    /// Gives the options' references the spelling of what they refer to. What refers to nothing stays, for the validation.
-    /// </summary>
+    /// <summary>Gives each reference the spelling of its target. References without a target are left for validation to report.</summary>
     public static void Settle(FailoverOptions options, IReadOnlyCollection<string> policies)
     {
         options.Member = Find([.. MemberList.Read(options.Members).Select(member => member.Name)], options.Member?.Trim());
@@ -13,7 +11,7 @@ internal static class SameNames
         {
             promotion.Policy = Find(policies, promotion.Policy?.Trim())!;
 
-            // Each member has its own labels, often from variables; the name to look for is the same for all.
+            // Labels often come from upper-case variables, but all members must use the same spelling.
             if (promotion.WithinLabel is { } label && options.Labels.Remove(label, out var value))
             {
                 options.Labels[label] = value;

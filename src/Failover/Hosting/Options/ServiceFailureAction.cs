@@ -1,18 +1,18 @@
 namespace Failover;
 
-/// <summary>What happens when a leader service cannot be created, or throws while its leadership is held.</summary>
+/// <summary>What happens when a leader service cannot be created, or throws while its member leads.</summary>
 public enum ServiceFailureAction
 {
-    /// <summary>The member gives up the leadership, and is not a candidate for a while.</summary>
+    /// <summary>The member resigns and is temporarily excluded as a candidate.</summary>
     ResignAndQuarantine,
 
-    /// <summary>The service is started again, after a wait that grows with each failure; the leadership is kept.</summary>
+    /// <summary>The member keeps the leadership and restarts the service, with exponential backoff.</summary>
     Restart,
 
     /// <summary>
-    /// The host stops, and hands over everything that it leads. Then the process ends with exit code 1 (a Windows service without having
-    /// reported that it stopped), so that systemd, Docker, Kubernetes and Windows start it again if they are told to. A <c>Main</c> that
-    /// returns a number returns <see cref="Environment.ExitCode"/>.
+    /// The host hands over all its leaderships and stops. The process exits with code 1 (a Windows service without reporting that it
+    /// stopped), so that a service manager or container runtime can restart it. A <c>Main</c> method that returns an exit code must return
+    /// <see cref="Environment.ExitCode"/>.
     /// </summary>
     StopHost,
 }

@@ -1,14 +1,16 @@
 namespace Failover;
 
-/// <summary>What happens when a leadership is lost and a leader service does not stop.</summary>
+/// <summary>What happens when a leader service does not stop after leadership is lost.</summary>
 public enum StuckServiceAction
 {
-    /// <summary>It is logged as critical and counted. It may run beside the next leader's service: rely on the fencing token.</summary>
+    /// <summary>
+    /// The event is logged as critical and counted. The service may run alongside the next leader's, so rely on the fencing token.
+    /// </summary>
     Report,
 
     /// <summary>
-    /// The process ends itself at once, without cleaning up, before another member may be promoted. The service has half of
-    /// <see cref="FailoverOptions.LeaseSafetyMargin"/> to stop; none when the whole process was paused beyond that.
+    /// The process terminates without cleanup before another member can be promoted. The service has half of
+    /// <see cref="FailoverOptions.LeaseSafetyMargin"/> to stop, or no time if the process was paused for longer.
     /// </summary>
     TerminateProcess,
 }

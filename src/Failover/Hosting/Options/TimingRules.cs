@@ -1,6 +1,6 @@
 namespace Failover.Hosting;
 
-/// <summary>The rules for the timings, alone and in relation to each other.</summary>
+/// <summary>Validates the range of each timing setting and the relations between them.</summary>
 internal static class TimingRules
 {
     private static readonly TimeSpan Millisecond = TimeSpan.FromMilliseconds(1);
@@ -13,7 +13,7 @@ internal static class TimingRules
     {
         CheckRanges(options, problems);
 
-        // What is out of any range was reported; arithmetic on it could only overflow.
+        // Extreme values are already reported, and would overflow the checks below.
         TimeSpan[] related =
         [
             options.LeaseDuration, options.RenewalInterval, options.ElectionTimeoutLower, options.ElectionTimeoutUpper,
@@ -55,7 +55,7 @@ internal static class TimingRules
                 nameof(options.ElectionTimeoutLower),
                 lower,
                 $"must be less than {problems.Key(nameof(options.ElectionTimeoutUpper))} ({Show(options.ElectionTimeoutUpper)}); " +
-                "members that try at the same moment split the votes.");
+                "voters that time out together split the vote.");
         }
 
         CheckThird(nameof(options.RequestTimeout), options.RequestTimeout);
@@ -70,7 +70,7 @@ internal static class TimingRules
                     value,
                     $"must be at most a third of {problems.Key(nameof(options.ElectionTimeoutLower))} " +
                     $"({Show(lower)} / 3 = {Show(lower / 3)}), " +
-                    "because a vote waits for every answer. " +
+                    "so that a round of voting ends before the next one starts. " +
                     $"Lower it to {Show(lower / 3)}, or raise {nameof(options.ElectionTimeoutLower)} to {Show(value * 3)}.");
             }
         }
@@ -86,7 +86,7 @@ internal static class TimingRules
                 nameof(options.RenewalInterval),
                 options.RenewalInterval,
                 $"must be at most a quarter of {problems.Key(nameof(options.LeaseDuration))} ({Show(lease)} / 4 = {Show(quarter)}), " +
-                "so that a few lost renewals cost nothing. " +
+                "so that the lease survives a few lost renewals. " +
                 $"Lower it to {Show(quarter)}, or raise {nameof(options.LeaseDuration)} to {Show(options.RenewalInterval * 4)}.");
         }
 
@@ -99,7 +99,7 @@ internal static class TimingRules
                 $"must be less than half of {problems.Key(nameof(options.LeaseDuration))} ({Show(lease)} / 2 = {Show(half)}).");
         }
 
-        // A renewal may wait for those of the others as long as there is between two of its own.
+        // A renewal may wait up to one interval to be batched with other members' renewals.
         var coordinatorFailover = (4 * options.ElectionTimeoutUpper) + (2 * options.RenewalInterval);
         var needed = coordinatorFailover + options.LeaseSafetyMargin;
         if (lease < needed)

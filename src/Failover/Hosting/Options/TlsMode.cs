@@ -7,8 +7,8 @@ public enum TlsMode
     Required,
 
     /// <summary>
-    /// Plain connections, too. For the time in which a running cluster changes to certificates: first restart every member with this, then
-    /// with <see cref="Required"/>. It gives no protection.
+    /// Unencrypted connections are also allowed, so there is no protection. Use it to enable TLS in a running cluster: restart every member
+    /// with this mode, and then with <see cref="Required"/>.
     /// </summary>
     Optional,
 }

@@ -2,10 +2,12 @@ using System.Security.Cryptography.X509Certificates;
 
 namespace Failover;
 
-/// <summary>How members encrypt their connections and authenticate each other. Without a certificate they do neither.</summary>
+/// <summary>
+/// The settings for mutual TLS between members. Without a certificate, connections are neither encrypted nor authenticated.
+/// </summary>
 /// <remarks>
-/// A certificate names its member: by the host name or IP address at which the others dial it, by the member's name, or by the URI
-/// <c>failover://{cluster}/{member}</c>. It is used as a client's and as a server's. Files are read again when they change.
+/// A certificate identifies its member by the member's name, by the URI <c>failover://{cluster}/{member}</c>, or by its host name or IP
+/// address if no other member shares it. It serves as both client and server certificate. Files are reloaded when they change.
 /// </remarks>
 /// <example>
 /// <code language="json">
@@ -15,24 +17,24 @@ namespace Failover;
 public sealed class TlsOptions
 {
     /// <summary>
-    /// This member's certificate: a PEM file, followed by those between it and the authority, if any; or a PKCS #12 file (<c>.pfx</c>,
-    /// <c>.p12</c>), which holds the key, too. Default: none.
+    /// This member's certificate: a PEM file, including any intermediate certificates, or a PKCS #12 file (<c>.pfx</c>, <c>.p12</c>) that
+    /// also contains the key. Default: none.
     /// </summary>
     public string? Certificate { get; set; }
 
-    /// <summary>The certificate's private key: a PEM file. Default: the key is in the file of the certificate.</summary>
+    /// <summary>A PEM file with the certificate's private key. Default: the certificate file.</summary>
     public string? Key { get; set; }
 
-    /// <summary>The password of the key, or of the PKCS #12 file. Default: none.</summary>
+    /// <summary>The password of the key or the PKCS #12 file. Default: none.</summary>
     public string? Password { get; set; }
 
     /// <summary>
-    /// The certificates of the authorities whose members are admitted, each for itself: a PEM file. Put the old and the new one there
-    /// while the authority changes. Required with a certificate.
+    /// A PEM file with the certificate authorities (CAs) to trust. Each one is a trust anchor. List both the old and the new CA during a
+    /// rotation. Required with a certificate.
     /// </summary>
     public string? Authority { get; set; }
 
-    /// <summary>Whether plain connections are allowed, too. Default: <see cref="TlsMode.Required"/>.</summary>
+    /// <summary>Whether unencrypted connections are also allowed. Default: <see cref="TlsMode.Required"/>.</summary>
     public TlsMode Mode { get; set; }
 
     /// <summary>
@@ -41,13 +43,13 @@ public sealed class TlsOptions
     /// </summary>
     public IList<string> JoiningMembers { get; } = [];
 
-    /// <summary>Gives the present certificate with its private key, instead of files.</summary>
+    /// <summary>Returns the current certificate with its private key, instead of files.</summary>
     internal Func<X509Certificate2>? CertificateSource { get; private set; }
 
-    /// <summary>Gives the authorities, instead of a file.</summary>
+    /// <summary>Returns the trusted CAs, instead of a file.</summary>
     internal Func<X509Certificate2Collection>? AuthoritySource { get; private set; }
 
-    /// <summary>Whether anything of it was configured.</summary>
+    /// <summary>Whether any certificate setting is present.</summary>
     internal bool IsConfigured => Certificate is not null || Key is not null || Authority is not null || CertificateSource is not null;
 
     /// <summary>The entries of <see cref="JoiningMembers"/>. The host is empty if none is specified.</summary>
@@ -55,13 +57,13 @@ public sealed class TlsOptions
         .Select(entry => entry.Split('=', 2, StringSplitOptions.TrimEntries))
         .Select(parts => (parts[0], parts is [_, var host] ? WithoutPort(host) : ""));
 
-    /// <summary>Takes certificates from code instead of files, for example from a key vault.</summary>
+    /// <summary>Supplies certificates from code instead of files, for example from a key vault.</summary>
     /// <remarks>
-    /// Both are called at the start and once a minute, on a thread of the pool; what they return is used for new connections, once the
-    /// other members accept it.
+    /// Both delegates are called at startup and then once a minute, on a thread-pool thread. A new certificate is used for new connections
+    /// once the other members accept it.
     /// </remarks>
-    /// <param name="certificate">Returns this member's present certificate, with its private key.</param>
-    /// <param name="authorities">Returns the authorities whose members are admitted.</param>
+    /// <param name="certificate">Returns this member's current certificate, with its private key.</param>
+    /// <param name="authorities">Returns the trusted CAs.</param>
     public void UseCertificates(Func<X509Certificate2> certificate, Func<X509Certificate2Collection> authorities)
     {
         ArgumentNullException.ThrowIfNull(certificate);

@@ -2,7 +2,7 @@ using Failover.Transport;
 
 namespace Failover.Hosting;
 
-/// <summary>The rules for certificates: they can be read, fit each other, and name this member.</summary>
+/// <summary>Validates that the certificates are readable, belong together and identify this member.</summary>
 internal static class TlsRules
 {
     public static void Check(FailoverOptions options, ConfigurationProblems problems)
@@ -25,7 +25,7 @@ internal static class TlsRules
             problems.Add(
                 $"Tls:{missing}",
                 null,
-                "is missing: encryption needs this member's certificate with its key, and the authority that vouches for the members.");
+                "is missing: TLS needs this member's certificate, its private key and the CA certificate.");
             return;
         }
 
