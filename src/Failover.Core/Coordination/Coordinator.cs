@@ -42,6 +42,9 @@ internal sealed class Coordinator
     /// <summary>When the oldest input that is not completely processed arrived; null if there is none. Set it before each call.</summary>
     public TimeSpan? UnreadSince { get; set; }
 
+    /// <summary>How many commands an entry takes. The driver lowers it on a slow machine; see <see cref="EntrySizer"/>.</summary>
+    public int CommandsPerEntry { get; set; } = EntryPlan.MaxCommands;
+
     /// <summary>Takes what is to be done.</summary>
     public IReadOnlyList<CoordinatorOutput> TakeOutputs() => _outbox.Take();
 
@@ -296,7 +299,7 @@ internal sealed class Coordinator
             return;
         }
 
-        var plan = new EntryPlan(context.State, _settings.Self);
+        var plan = new EntryPlan(context.State, _settings.Self) { Limit = CommandsPerEntry };
         if (context.State.Voters is { IsSettled: false } voters)
         {
             plan.Add(new Command.SettleVoters(voters.Generation));

@@ -19,13 +19,16 @@ internal sealed class EntryPlan(ClusterState state, string coordinator)
     private readonly List<Command> _commands = [];
     private int _bytes;
 
+    /// <summary>How many commands this entry takes; at most <see cref="MaxCommands"/>.</summary>
+    public int Limit { get; init; } = MaxCommands;
+
     public ClusterState State { get; private set; } = state;
 
     public int Count => _commands.Count;
 
     public bool IsEmpty => _commands.Count == 0;
 
-    public bool IsFull => _commands.Count >= MaxCommands || _bytes >= MaxBytes;
+    public bool IsFull => _commands.Count >= Limit || _bytes >= MaxBytes;
 
     public ImmutableArray<Command> Commands => [.. _commands];
 

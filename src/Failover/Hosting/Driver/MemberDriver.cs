@@ -41,6 +41,7 @@ internal sealed class MemberDriver : IReplicatedLogObserver
     private readonly ChannelTable _channels;
     private readonly MemberSession _session;
     private readonly Coordinator _coordinator;
+    private readonly EntrySizer _entrySizer;
     private readonly SessionLeaseKeeper _lease;
     private readonly ElectionNotifier _notifier;
     private readonly ClusterEventReporter _reporter;
@@ -77,7 +78,8 @@ internal sealed class MemberDriver : IReplicatedLogObserver
         _inbox = new Inbox(timeProvider);
         _channels = new ChannelTable(_inbox);
         _session = new MemberSession(settings.Session);
-        _coordinator = new Coordinator(settings.Coordinator);
+        _entrySizer = new EntrySizer(settings.Session.Timing.Lease);
+        _coordinator = new Coordinator(settings.Coordinator) { CommandsPerEntry = _entrySizer.Limit };
         Calls = new ApplicationCalls(settings, port, _inbox, _session, feed);
         _lease = new SessionLeaseKeeper(settings.Session.Timing.SafetyMargin, timeProvider, watchdog, lease, metrics, session =>
             _inbox.Post(now => AbandonLapsed(session, now)));
@@ -275,6 +277,8 @@ internal sealed class MemberDriver : IReplicatedLogObserver
         _reporter.Report(state, events ?? [], _notifier.IsNews(now), _coordinator.IsLeading);
         _session.Applied(state, events, now);
         TellApplications(before, events);
+        _entrySizer.Applied(events?.Count(change => change is ClusterEvent.Promoted) ?? 0, Now - now);
+        _coordinator.CommandsPerEntry = _entrySizer.Limit;
         _coordinator.Applied(state, events ?? [], now);
 
         _feed.Signal();
