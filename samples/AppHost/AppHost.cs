@@ -1,18 +1,18 @@
 var builder = DistributedApplication.CreateBuilder(args);
 
-// The application, as often as it is needed. One replica leads, and does the work.
+// The application's replicas. One of them is the leader and does the work.
 var web = builder.AddProject<Projects.Web>("web")
     .WithReplicas(5)
-    .WithEnvironment("Failover__Member", "{{ .Name }}"); // As Aspire calls the replica.
+    .WithEnvironment("Failover__Member", "{{ .Name }}"); // Aspire's name for the replica.
 
-// Three members that vote, and never lead. Each keeps a log on disk.
+// Three witnesses: voters that never lead. Each keeps a log on disk.
 var voters = ((string[])["n1", "n2", "n3"]).Select(name => builder.AddProject<Projects.Web>(name, launchProfileName: null)
     .WithHttpEndpoint()
     .WithEndpoint(name: "cluster", isProxied: false) // Before Aspire 13.5, an endpoint without a proxy needs a fixed port.
     .WithEnvironment("Failover__Member", name)
     .WithEnvironment("Failover__Witness", "true")).ToArray();
 
-// All know where those are.
+// Give every process the addresses of the voters.
 foreach (var voter in voters)
 {
     var name = voter.Resource.Name;

@@ -5,7 +5,7 @@ using TaskDispatch.Cluster;
 
 namespace Demo;
 
-/// <summary>The demo with a person at the keys.</summary>
+/// <summary>Runs the demo under keyboard control.</summary>
 [UnsupportedOSPlatform("windows")]
 internal sealed class Interactive(DispatchCluster cluster, Narrator narrator)
 {
@@ -17,7 +17,7 @@ internal sealed class Interactive(DispatchCluster cluster, Narrator narrator)
         feed.Start();
         narrator.Say($"Dashboard: {string.Join("  ", cluster.Names.Select(name => $"{cluster.Address(name)}/failover/"))}");
         narrator.Say("k: kill the leader    h: hang it (SIGSTOP)    s: stop it gracefully    c: kill the coordinator");
-        narrator.Say("1-3: kill that member, or start it again    t: tasks    q: quit");
+        narrator.Say("1-3: kill or restart that member    t: tasks    q: quit");
         while (Console.ReadKey(intercept: true).KeyChar is var key and not 'q')
         {
             try
@@ -37,8 +37,8 @@ internal sealed class Interactive(DispatchCluster cluster, Narrator narrator)
         {
             case 'k' or 'h' or 's' or 'c' when (cluster.Running.Count() - 1) * 2 <= cluster.Names.Count:
                 narrator.Say(
-                    "The members that would be left are not a majority, so nobody would follow. Start members with 1-3 first; " +
-                    "or kill one with them, and see who still leads.");
+                    "The remaining members would not be a majority, so no successor could be elected. Restart members with 1-3 first, " +
+                    "or use those keys to kill a member anyway.");
                 break;
             case 'k':
                 await faults.KillLeaderAsync();
@@ -58,8 +58,8 @@ internal sealed class Interactive(DispatchCluster cluster, Narrator narrator)
             case 't':
                 var counts = await cluster.Store.CountAsync(CancellationToken.None);
                 narrator.Say(
-                    $"{feed.Acknowledged} tasks acknowledged, {counts.Done} done, {counts.Queued + counts.Assigned} to do, " +
-                    $"{counts.RefusedWrites} stale writes refused");
+                    $"{feed.Acknowledged} tasks acknowledged, {counts.Done} done, {counts.Queued + counts.Assigned} pending, " +
+                    $"{counts.RefusedWrites} stale writes rejected");
                 break;
         }
     }

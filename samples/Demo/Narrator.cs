@@ -6,7 +6,7 @@ using TaskDispatch.Records;
 
 namespace Demo;
 
-/// <summary>Tells what happens, for people.</summary>
+/// <summary>Prints the demo's progress and results.</summary>
 internal sealed class Narrator(IAnsiConsole console)
 {
     private int _chapter;
@@ -22,10 +22,10 @@ internal sealed class Narrator(IAnsiConsole console)
 
     public void Say(string text) => console.MarkupLineInterpolated($"             [grey]{text}[/]");
 
-    /// <summary>Tells what starts the clock.</summary>
+    /// <summary>Prints the event that later times are relative to.</summary>
     public void Begin(string text) => console.MarkupLineInterpolated($"[red]     0.0 ms[/]  [bold]{text}[/]");
 
-    /// <summary>Tells the lines that matter, by the time since a fault.</summary>
+    /// <summary>Prints the relevant record lines with the time elapsed since a fault.</summary>
     public void Tell(long sinceNanoseconds, IEnumerable<RecordLine> lines)
     {
         foreach (var line in lines.OrderBy(line => line.AtNanoseconds))
@@ -34,21 +34,21 @@ internal sealed class Narrator(IAnsiConsole console)
             switch (line)
             {
                 case { Kind: RecordKind.LeadershipEnded }:
-                    console.MarkupLineInterpolated($"[yellow]{time} ms[/]  {line.Member} has stopped dispatching in term {line.Term}");
+                    console.MarkupLineInterpolated($"[yellow]{time} ms[/]  {line.Member} stops dispatching (term {line.Term})");
                     break;
                 case { Kind: RecordKind.LeadershipBegan }:
-                    console.MarkupLineInterpolated($"[green]{time} ms[/]  [bold]{line.Member} leads in term {line.Term}[/]");
+                    console.MarkupLineInterpolated($"[green]{time} ms[/]  [bold]{line.Member} becomes leader (term {line.Term})[/]");
                     break;
                 case { Kind: RecordKind.LeaderSeen, Leader: null }:
-                    console.MarkupLineInterpolated($"[grey]{time} ms  {line.Member} knows that nobody leads[/]");
+                    console.MarkupLineInterpolated($"[grey]{time} ms  {line.Member} sees no leader[/]");
                     break;
                 case { Kind: RecordKind.LeaderSeen }:
-                    console.MarkupLineInterpolated($"[grey]{time} ms  {line.Member} knows that {line.Leader} leads in term {line.Term}[/]");
+                    console.MarkupLineInterpolated($"[grey]{time} ms  {line.Member} sees leader {line.Leader} (term {line.Term})[/]");
                     break;
                 case { Kind: RecordKind.Refused }:
-                    var write = $"{line.Member}'s write of term {line.Term}";
+                    var write = $"{line.Member}'s write in term {line.Term}";
                     console.MarkupLineInterpolated(
-                        $"[yellow]{time} ms[/]  the database refused {write}: it has seen {line.HighestTerm}");
+                        $"[yellow]{time} ms[/]  the database rejected {write} (highest term: {line.HighestTerm})");
                     break;
             }
         }
@@ -61,7 +61,7 @@ internal sealed class Narrator(IAnsiConsole console)
             .AddColumn("Leader before")
             .AddColumn("Leader after")
             .AddColumn("Term")
-            .AddColumn(new TableColumn("Without a leader").RightAligned());
+            .AddColumn(new TableColumn("Time without a leader").RightAligned());
         foreach (var outcome in outcomes)
         {
             table.AddRow(
@@ -84,13 +84,13 @@ internal sealed class Narrator(IAnsiConsole console)
             .Border(TableBorder.Simple)
             .AddColumn("Tasks")
             .AddColumn(new TableColumn("").RightAligned())
-            .AddColumn("must be");
+            .AddColumn("Expected");
         Row(table, "acknowledged", verdict.Acknowledged, "");
-        Row(table, "done", verdict.Done, "all of them");
+        Row(table, "done", verdict.Done, "all");
         Row(table, "lost", verdict.Lost, "0");
         Row(table, "recorded twice", verdict.Counts.RecordedTwice, "0");
-        Row(table, "results offered again, and not recorded", verdict.Counts.DuplicateAttempts, "");
-        Row(table, "stale writes refused", verdict.Counts.RefusedWrites, "");
+        Row(table, "duplicate results discarded", verdict.Counts.DuplicateAttempts, "");
+        Row(table, "stale writes rejected", verdict.Counts.RefusedWrites, "");
         console.Write(table);
     }
 
@@ -98,7 +98,7 @@ internal sealed class Narrator(IAnsiConsole console)
     {
         if (violations.Count == 0)
         {
-            console.MarkupLine("[bold green]One leader at a time, rising terms, nothing lost, nothing recorded twice.[/]");
+            console.MarkupLine("[bold green]All checks passed: one leader at a time, increasing terms, no lost or duplicate results.[/]");
             return;
         }
 

@@ -2,7 +2,7 @@ using Demo;
 using Spectre.Console;
 using TaskDispatch.Cluster;
 
-// The demo of the README: a real cluster, real faults, and what they cost.
+// The demo from the README: injects faults into a real cluster and measures each failover.
 if (args is not ([] or ["--interactive"]))
 {
     Console.Error.WriteLine("Usage: dotnet run -c Release --project samples/Demo [-- --interactive]");

@@ -6,22 +6,22 @@ using TaskDispatch.Records;
 
 namespace Demo;
 
-/// <summary>The demo without a person: four faults, one after the other, and what came of them.</summary>
+/// <summary>Runs the demo unattended: injects four faults in sequence and reports the results.</summary>
 [UnsupportedOSPlatform("windows")]
 internal sealed class Script(DispatchCluster cluster, Narrator narrator)
 {
     private const double TasksPerSecond = 50;
     private const int HashRounds = 2_000;
 
-    /// <summary>How much of a processor all members use together when they are idle, at most.</summary>
+    /// <summary>The maximum CPU usage of all members together, in cores, that counts as idle.</summary>
     private const double IdleShare = 0.4;
 
-    /// <summary>Longer than any pause within a warm-up.</summary>
+    /// <summary>The sampling interval, which is longer than any pause within a warm-up.</summary>
     private static readonly TimeSpan Glance = TimeSpan.FromSeconds(1.5);
 
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(30);
 
-    /// <summary>Runs it; true when every invariant held.</summary>
+    /// <summary>Runs the demo and returns true if every invariant held.</summary>
     public async Task<bool> RunAsync()
     {
         var faults = new FaultInjector(cluster, narrator);
@@ -45,7 +45,7 @@ internal sealed class Script(DispatchCluster cluster, Narrator narrator)
             await SettleAsync();
         }
 
-        narrator.Chapter("What came of it");
+        narrator.Chapter("Results");
         var verdict = await feed.FinishAsync(Patience);
         narrator.Results(outcomes);
         narrator.Tasks(verdict);
@@ -61,19 +61,19 @@ internal sealed class Script(DispatchCluster cluster, Narrator narrator)
         var at = BootClock.NowNanoseconds;
         cluster.StartAll();
         narrator.Begin(
-            $"{string.Join(", ", cluster.Names)} are started as processes " +
+            $"{string.Join(", ", cluster.Names)} start with process IDs " +
             $"{string.Join(", ", cluster.Names.Select(name => cluster.Member(name).Id))}");
         await faults.FirstLeaderAsync();
         narrator.Tell(at, cluster.Records.Lines);
     }
 
     /// <summary>
-    /// Soon after their start all members compile the code of a failover, and here they share the processors. A fault in those seconds would
-    /// show how busy this machine is.
+    /// Waits until the members have JIT-compiled the failover path, which they do soon after startup. They share this machine's CPUs, so a
+    /// fault during the warm-up would only measure CPU contention.
     /// </summary>
     private async Task WarmUpAsync()
     {
-        narrator.Say("The members warm up, which takes them some seconds.");
+        narrator.Say("Waiting a few seconds for the members to warm up.");
         await SettleAsync();
         for (var waited = TimeSpan.Zero; waited < Patience; waited += Glance)
         {
@@ -106,6 +106,6 @@ internal sealed class Script(DispatchCluster cluster, Narrator narrator)
         return violations;
     }
 
-    /// <summary>Some seconds of undisturbed work, for people to read, and for members to become candidates again.</summary>
+    /// <summary>Lets the cluster work undisturbed, so that the user can read the output and members can become candidates again.</summary>
     private static Task SettleAsync() => Task.Delay(TimeSpan.FromSeconds(2.5), TimeProvider.System);
 }

@@ -8,7 +8,7 @@ builder.Services.AddFailover(builder.Configuration.GetSection("Failover"))
     .AddLeaderService<Jobs>("jobs");
 await builder.Build().RunAsync();
 
-/// <summary>Runs on the leader, and only there.</summary>
+/// <summary>Runs only on the leader.</summary>
 internal sealed class Jobs : LeaderService
 {
     protected override async Task ExecuteAsync(Leadership leadership, CancellationToken lost)

@@ -3,14 +3,14 @@ using OpenTelemetry;
 using OpenTelemetry.Trace;
 
 var builder = WebApplication.CreateBuilder(args);
-builder.Services.AddSystemd().AddWindowsService(); // Each does something only where such a service manager has started the process.
+builder.Services.AddSystemd().AddWindowsService(); // Each is a no-op unless that service manager started the process.
 builder.Services.AddFailover(builder.Configuration.GetSection("Failover"))
     .AddElection("jobs")
     .AddLeaderService<Jobs>("jobs")
     .ConfigureHttp(http => http.AllowAnonymousOnLoopback = builder.Environment.IsDevelopment());
 Web.OperatorTokens.AddTo(builder);
 builder.Services.AddHealthChecks().AddFailover("jobs");
-if (builder.Configuration["OTEL_EXPORTER_OTLP_ENDPOINT"] is not null) // Where somebody collects them, as Aspire's dashboard does.
+if (builder.Configuration["OTEL_EXPORTER_OTLP_ENDPOINT"] is not null) // Set if there is a collector, such as Aspire's dashboard.
 {
     builder.Services.AddOpenTelemetry()
         .WithLogging(null, logs => logs.IncludeFormattedMessage = true)
@@ -20,7 +20,7 @@ if (builder.Configuration["OTEL_EXPORTER_OTLP_ENDPOINT"] is not null) // Where s
 }
 
 var app = builder.Build();
-app.MapFailover("/failover"); // The dashboard; who may act is for the application's authorization policies to say.
+app.MapFailover("/failover"); // The dashboard. The application's authorization policies control access.
 app.MapHealthChecks("/health/live", new() { Predicate = check => check.Tags.Contains("live") });
 app.MapHealthChecks("/health/ready", new() { Predicate = check => check.Tags.Contains("ready") });
 app.MapGet("/", ([FromKeyedServices("jobs")] ILeaderElection jobs) => new
@@ -31,13 +31,13 @@ app.MapGet("/", ([FromKeyedServices("jobs")] ILeaderElection jobs) => new
 });
 await app.RunAsync();
 
-/// <summary>Every member renews its lease several times a second: nobody would find anything else among those.</summary>
+/// <summary>Drops lease renewal spans. Every member produces several per second, which would bury all other traces.</summary>
 internal sealed class AllButRenewals : Sampler
 {
     public override SamplingResult ShouldSample(in SamplingParameters samplingParameters) => new(samplingParameters.Name != "failover.renewal");
 }
 
-/// <summary>Runs on the leader, and only there.</summary>
+/// <summary>Runs only on the leader.</summary>
 internal sealed class Jobs : LeaderService
 {
     protected override async Task ExecuteAsync(Leadership leadership, CancellationToken lost)

@@ -5,11 +5,11 @@ using TaskDispatch.Records;
 
 namespace Demo.Faults;
 
-/// <summary>Does harm to real processes, and measures what comes of it from the members' records.</summary>
+/// <summary>Injects faults into real processes and measures the effect from the members' records.</summary>
 [UnsupportedOSPlatform("windows")]
 internal sealed class FaultInjector(DispatchCluster cluster, Narrator narrator)
 {
-    // On a machine that is busy with other things the start of a process alone takes many seconds.
+    // On a busy machine, just starting a process can take many seconds.
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(60);
 
     private readonly MemberFreezer _freezer = new(cluster);
@@ -36,7 +36,7 @@ internal sealed class FaultInjector(DispatchCluster cluster, Narrator narrator)
             cluster.Member(leader.Member).Send(ProcessSignal.Continue);
         }
 
-        narrator.Say($"{leader.Member} goes on. It finds its lease lapsed, and term {outcome.Term} in the log.");
+        narrator.Say($"{leader.Member} resumes and finds that its lease has expired and term {outcome.Term} has started.");
         return outcome;
     }
 
@@ -47,7 +47,7 @@ internal sealed class FaultInjector(DispatchCluster cluster, Narrator narrator)
             "leader stopped gracefully (SIGTERM)",
             leader,
             Signalling(leader, ProcessSignal.Terminate),
-            "is asked to stop, and hands over");
+            "is stopped and hands over");
         await RestartAsync(leader.Member);
         return outcome;
     }
@@ -59,14 +59,14 @@ internal sealed class FaultInjector(DispatchCluster cluster, Narrator narrator)
         var from = cluster.Records.Lines.Count;
         var at = BootClock.NowNanoseconds;
         cluster.Member(coordinator).Send(ProcessSignal.Kill);
-        narrator.Begin($"{coordinator}, which coordinates, is killed; {leader.Member} leads in term {leader.Term}");
+        narrator.Begin($"Coordinator {coordinator} is killed while {leader.Member} is the leader (term {leader.Term})");
 
-        // Longer than any lease: had the leader needed the coordinator that died, it would have stopped by then.
+        // Wait longer than a lease, so that a leader that depended on the dead coordinator would have stopped.
         var changed = await cluster.Records.WaitForAsync(line => line.Kind == RecordKind.LeadershipBegan, from, TimeSpan.FromSeconds(3));
         narrator.Tell(at, cluster.Records.Lines.Skip(from));
         if (changed is null)
         {
-            narrator.Say($"{leader.Member} still leads in term {leader.Term}: Raft elected another coordinator meanwhile.");
+            narrator.Say($"{leader.Member} is still the leader (term {leader.Term}). Raft elected a new coordinator.");
         }
 
         await RestartAsync(coordinator);
@@ -75,7 +75,7 @@ internal sealed class FaultInjector(DispatchCluster cluster, Narrator narrator)
             : new FaultOutcome("coordinator killed (SIGKILL)", leader.Member, changed.Member, changed.Term!.Value, Between(at, changed));
     }
 
-    /// <summary>Starts a member that ended, and waits until it has joined.</summary>
+    /// <summary>Restarts a member that has exited and waits until it has joined.</summary>
     public async Task RestartAsync(string member)
     {
         await cluster.EndAsync(member);
@@ -84,16 +84,16 @@ internal sealed class FaultInjector(DispatchCluster cluster, Narrator narrator)
         _ = await cluster.Records.WaitForAsync(
             line => line.Member == member && line is { Kind: RecordKind.LeaderSeen, Leader: not null }, from, Patience)
             ?? throw new DispatchClusterException(
-                $"{member} has not joined {Patience.TotalSeconds} s after it was started again.{cluster.DescribeLastLines()}");
-        narrator.Say($"{member} is started again.");
+                $"{member} did not join within {Patience.TotalSeconds} s of its restart.{cluster.DescribeLastLines()}");
+        narrator.Say($"{member} has restarted.");
     }
 
-    /// <summary>Waits for a leadership after all members were started.</summary>
-    /// <exception cref="DispatchClusterException">One of them has ended, or nobody led for a minute.</exception>
+    /// <summary>Waits for the first leader after all members were started.</summary>
+    /// <exception cref="DispatchClusterException">A member exited, or there was no leader for a minute.</exception>
     public Task<RecordLine> FirstLeaderAsync() => LeaderAsync(cluster.EnsureNobodyEnded);
 
-    /// <summary>The leadership that is held now; waits for one.</summary>
-    /// <exception cref="DispatchClusterException">Nobody led for a minute.</exception>
+    /// <summary>Returns the current leadership, waiting for one if necessary.</summary>
+    /// <exception cref="DispatchClusterException">There was no leader for a minute.</exception>
     public Task<RecordLine> LeaderAsync() => LeaderAsync(() => { });
 
     private async Task<RecordLine> LeaderAsync(Action check)
@@ -114,7 +114,7 @@ internal sealed class FaultInjector(DispatchCluster cluster, Narrator narrator)
                 line => line.Kind == RecordKind.LeadershipBegan, cluster.Records.Lines.Count, TimeSpan.FromSeconds(1));
         }
 
-        throw new DispatchClusterException($"Nobody has led for {Patience.TotalSeconds} s.{cluster.DescribeLastLines()}");
+        throw new DispatchClusterException($"No leader was elected within {Patience.TotalSeconds} s.{cluster.DescribeLastLines()}");
     }
 
     private async Task<FaultOutcome> ReplaceAsync(string fault, RecordLine leader, Func<Task> harm, string what)
@@ -122,16 +122,16 @@ internal sealed class FaultInjector(DispatchCluster cluster, Narrator narrator)
         var from = cluster.Records.Lines.Count;
         var at = BootClock.NowNanoseconds;
         await harm();
-        narrator.Begin($"{leader.Member}, the leader in term {leader.Term}, {what}");
+        narrator.Begin($"Leader {leader.Member} (term {leader.Term}) {what}");
         var next = await cluster.Records.WaitForAsync(
             line => line.Kind == RecordKind.LeadershipBegan && line.Term > leader.Term, from, Patience)
             ?? throw new DispatchClusterException(
-                $"Nobody leads {Patience.TotalSeconds} s after: {fault}. " +
+                $"No leader was elected within {Patience.TotalSeconds} s of the fault: {fault}. " +
                 $"The records are in {cluster.RecordDirectory}.{cluster.DescribeLastLines()}");
         var seen = cluster.Records.Lines.Skip(from).ToArray();
         narrator.Tell(at, seen);
 
-        // A leader that stops by itself leads until it has stopped; one that is killed or hangs leads until the fault.
+        // After a graceful stop, the vacancy starts when the leader service ends. After a kill or a hang, it starts at the fault.
         var ended = seen.FirstOrDefault(line => line.Kind == RecordKind.LeadershipEnded && line.Term == leader.Term)?.AtNanoseconds ?? at;
         return new FaultOutcome(fault, leader.Member, next.Member, next.Term!.Value, Between(ended, next));
     }
@@ -142,7 +142,7 @@ internal sealed class FaultInjector(DispatchCluster cluster, Narrator narrator)
         var began = BootClock.NowNanoseconds;
         while (BootClock.NowNanoseconds - began < Patience.TotalNanoseconds)
         {
-            // A coordinator that leads yields to another after ten seconds.
+            // A coordinator that is also the leader transfers the coordinator role after ten seconds.
             if (await cluster.FindCoordinatorAsync() is { } coordinator && coordinator != leader)
             {
                 return coordinator;
@@ -152,7 +152,7 @@ internal sealed class FaultInjector(DispatchCluster cluster, Narrator narrator)
         }
 
         throw new DispatchClusterException(
-            $"For {Patience.TotalSeconds} s nobody but the leader, {leader}, has coordinated.{cluster.DescribeLastLines()}");
+            $"No member other than leader {leader} became coordinator within {Patience.TotalSeconds} s.{cluster.DescribeLastLines()}");
     }
 
     private Func<Task> Signalling(RecordLine leader, ProcessSignal signal) => () =>
