@@ -6,8 +6,8 @@ using Microsoft.Extensions.Hosting;
 namespace Failover.Testing;
 
 /// <summary>
-/// A cluster in one process, for tests of applications: every member is a real host with a real log in a temporary directory; only
-/// the network is in memory, with faults (see <see cref="Network"/>). Not thread-safe.
+/// An in-process cluster for testing applications. Each member is a real host with a real log in a temporary directory. Only the network is
+/// simulated, and it supports fault injection (see <see cref="Network"/>). Not thread-safe.
 /// </summary>
 /// <example>
 /// <code>
@@ -28,10 +28,10 @@ public sealed class TestCluster : IAsyncDisposable
     private readonly Action<FailoverOptions> _options;
     private readonly string[] _names;
 
-    /// <summary>Describes the cluster; started by <see cref="StartAsync()"/>.</summary>
-    /// <param name="size">How many members: n1, n2 …</param>
+    /// <summary>Creates the cluster. Call <see cref="StartAsync()"/> to start it.</summary>
+    /// <param name="size">The number of voters, which are named n1, n2 and so on.</param>
     /// <param name="configure">Adds elections, leader services and handlers to each member.</param>
-    /// <param name="options">More settings of each member, after those of the cluster; null for the defaults.</param>
+    /// <param name="options">Configures each member after the cluster's own settings are applied, or null for the defaults.</param>
     public TestCluster(int size, Action<IFailoverBuilder> configure, Action<FailoverOptions>? options = null)
     {
         ArgumentOutOfRangeException.ThrowIfNegativeOrZero(size);
@@ -40,30 +40,30 @@ public sealed class TestCluster : IAsyncDisposable
         _options = options ?? (_ => { });
     }
 
-    /// <summary>The network between the members, with its faults.</summary>
+    /// <summary>The network between the members. Use it to inject faults.</summary>
     public InMemoryNetwork Network { get; } = new();
 
-    /// <summary>The names of all members.</summary>
+    /// <summary>The names of all voters.</summary>
     public IReadOnlyList<string> Names => _names;
 
-    /// <summary>The members that run.</summary>
+    /// <summary>The running members.</summary>
     public IEnumerable<TestMember> Running => _members.Values.Where(member => !member.IsGone);
 
-    /// <summary>How long the waits below wait before they give up. Default: 60 s.</summary>
+    /// <summary>The timeout of the wait methods. Default: 60 s.</summary>
     public TimeSpan Patience { get; init; } = TimeSpan.FromSeconds(60);
 
-    /// <summary>The present life of a member.</summary>
+    /// <summary>Gets the most recently started instance of a member.</summary>
     /// <param name="name">The member's name.</param>
     public TestMember this[string name] => _members[name];
 
-    /// <summary>Where a member keeps its data; removed with the cluster.</summary>
+    /// <summary>Returns a member's data directory, which is deleted when the cluster is disposed.</summary>
     /// <param name="name">The member's name.</param>
     public string DataDirectory(string name) => Path.Combine(_directory, name);
 
-    /// <summary>Starts all members. Does not wait for a leader.</summary>
+    /// <summary>Starts all voters. Does not wait for a leader.</summary>
     public Task StartAsync() => Task.WhenAll(_names.Select(StartAsync));
 
-    /// <summary>Starts a member, also again after it crashed or stopped, on the data that it left.</summary>
+    /// <summary>Starts a voter, or restarts it with its existing data after a crash or stop.</summary>
     /// <param name="name">The member's name.</param>
     public Task StartAsync(string name) => StartAsync(name, options =>
     {
@@ -74,8 +74,8 @@ public sealed class TestCluster : IAsyncDisposable
         }
     });
 
-    /// <summary>Starts a member without a vote, which joins those of the cluster, also again after it crashed or stopped.</summary>
-    /// <param name="name">Its name; none of <see cref="Names"/>.</param>
+    /// <summary>Starts a non-voting member that joins the cluster, or restarts it after a crash or stop.</summary>
+    /// <param name="name">The member's name, which must not be one of <see cref="Names"/>.</param>
     public Task JoinAsync(string name) => StartAsync(name, options =>
     {
         options.ListenAddress = Network.AddressOf(name).ToString();
@@ -104,24 +104,24 @@ public sealed class TestCluster : IAsyncDisposable
         await member.StartAsync();
     }
 
-    /// <summary>Ends a member as SIGKILL would: connections are reset, its address refuses, nothing is released.</summary>
+    /// <summary>Simulates SIGKILL: the member's connections are reset, new ones are refused, and no leadership is released.</summary>
     /// <param name="name">The member's name.</param>
     public async Task CrashAsync(string name)
     {
-        // A killed process has stopped acting when its address begins to refuse. Here, its services have to be stopped first,
-        // and nothing that they or its session still say gets out.
+        // A killed process has already stopped acting when its port starts refusing connections. To match that, stop the member's services
+        // first, and pause its traffic so that nothing they or its session send is delivered.
         Network.Pause(name);
         await _members[name].AbortAsync(() => Network.Crash(name));
     }
 
-    /// <summary>Stops a member's host gracefully: it hands over, and leaves.</summary>
+    /// <summary>Stops a member's host gracefully, so that it releases its leaderships and ends its session.</summary>
     /// <param name="name">The member's name.</param>
     public Task StopAsync(string name) => _members[name].StopAsync();
 
-    /// <summary>Waits until a running member leads.</summary>
+    /// <summary>Waits until a running member is the leader, and returns that member.</summary>
     /// <param name="election">The name of the election.</param>
-    /// <param name="afterTerm">Only a leadership in a later term counts.</param>
-    /// <exception cref="TimeoutException">Nobody leads within <see cref="Patience"/>.</exception>
+    /// <param name="afterTerm">Leaderships in this term or an earlier one are ignored.</param>
+    /// <exception cref="TimeoutException">No leader is elected within <see cref="Patience"/>.</exception>
     public async Task<TestMember> WaitForLeaderAsync(string election, long afterTerm = 0)
     {
         TestMember? leader = null;
@@ -130,14 +130,14 @@ public sealed class TestCluster : IAsyncDisposable
                 (leader = Running.FirstOrDefault(member => member.Election(election).Leadership is { } held && held.Term > afterTerm))
                     is not null,
             () =>
-                $"nobody leads '{election}' after term {afterTerm}: " +
+                $"election '{election}' has no leader after term {afterTerm}: " +
                 $"{string.Join("; ", Running.Select(member => $"{member.Name} sees {member.Election(election).Current}"))}");
         return leader!;
     }
 
     /// <summary>
-    /// Waits until every running member could be promoted: a first leader may be elected before all have joined. Every member must be a
-    /// candidate of the election, and neither drained nor unfit.
+    /// Waits until every running member is eligible for promotion. The first leader can be elected before all members have joined. Every
+    /// member must be a candidate in the election, and must not be drained or unhealthy.
     /// </summary>
     /// <param name="election">The name of the election.</param>
     /// <exception cref="TimeoutException">A member is not eligible within <see cref="Patience"/>.</exception>
@@ -155,21 +155,21 @@ public sealed class TestCluster : IAsyncDisposable
                 }
                 catch (FailoverException error)
                 {
-                    // Nobody coordinates now.
+                    // There is currently no coordinator.
                     problem = error.Message;
                 }
 
                 return problem is null && seen?.Candidates.Count(candidate => candidate.Rank is not null) == Running.Count();
             },
-            () => problem is not null ? $"'{Running.First().Name}' cannot tell who could lead '{election}': {problem}"
-                : $"not all {Running.Count()} members could lead '{election}': " +
+            () => problem is not null ? $"'{Running.First().Name}' cannot list the candidates of '{election}': {problem}"
+                : $"not all {Running.Count()} members are eligible to lead '{election}': " +
                     $"{string.Join("; ", seen!.Candidates.Select(candidate => $"{candidate.Member}: {candidate.Excluded ?? "eligible"}"))}");
     }
 
-    /// <summary>Waits until a condition holds; it is looked at every 5 ms.</summary>
+    /// <summary>Waits until a condition is true, polling every 5 ms.</summary>
     /// <param name="condition">The condition.</param>
-    /// <param name="describe">Says what is not as it should be, for the error.</param>
-    /// <exception cref="TimeoutException">It does not hold within <see cref="Patience"/>.</exception>
+    /// <param name="describe">Describes the unmet condition for the exception message.</param>
+    /// <exception cref="TimeoutException">The condition is not met within <see cref="Patience"/>.</exception>
     public Task WaitUntilAsync(Func<bool> condition, Func<string> describe)
     {
         ArgumentNullException.ThrowIfNull(condition);
@@ -177,10 +177,10 @@ public sealed class TestCluster : IAsyncDisposable
         return PollAsync(() => Task.FromResult(condition()), describe);
     }
 
-    /// <summary>Ends every member without ceremony, and removes their data.</summary>
+    /// <summary>Aborts all members and deletes their data.</summary>
     public async ValueTask DisposeAsync()
     {
-        // All at once, and deaf to each other: the end of the cluster is not a fault that its members should log.
+        // Pause all traffic first, so that members do not log each other's shutdown as a fault.
         var running = Running.ToArray();
         Array.ForEach(running, member => Network.Pause(member.Name));
         await Task.WhenAll(running.Select(member => CrashAsync(member.Name)));
@@ -192,7 +192,7 @@ public sealed class TestCluster : IAsyncDisposable
             }
             catch (IOException) when (tries < 100)
             {
-                // A log that was cut off may still write a file while its folder is being emptied.
+                // An aborted log may still be writing a file while its directory is deleted.
                 await Task.Delay(TimeSpan.FromMilliseconds(50), TimeProvider.System);
             }
         }

@@ -4,7 +4,9 @@ using Microsoft.Extensions.Hosting;
 
 namespace Failover.Testing;
 
-/// <summary>One life of a member of a <see cref="TestCluster"/>: a whole host, in this process.</summary>
+/// <summary>
+/// One instance of a <see cref="TestCluster"/> member: a complete host in this process. A restart creates a new instance.
+/// </summary>
 public sealed class TestMember
 {
     internal TestMember(string name, IHost host)
@@ -19,17 +21,17 @@ public sealed class TestMember
     /// <summary>The member's host, with its services.</summary>
     public IHost Host { get; }
 
-    /// <summary>Whether the member was crashed or stopped.</summary>
+    /// <summary>Whether the member has crashed, stopped or failed to start.</summary>
     public bool IsGone { get; private set; }
 
-    /// <summary>The member that coordinates, as far as this one knows.</summary>
+    /// <summary>The coordinator known to this member, or null.</summary>
     public string? Coordinator => Host.Services.GetRequiredService<IFailoverCluster>().Coordinator;
 
-    /// <summary>An election, seen from this member.</summary>
+    /// <summary>Returns this member's view of an election.</summary>
     /// <param name="name">The name of the election.</param>
     public ILeaderElection Election(string name) => Host.Services.GetRequiredService<ILeaderElectionFactory>().Get(name);
 
-    /// <summary>A member that could not start is gone.</summary>
+    /// <summary>Starts the host, and marks the member as gone if that fails.</summary>
     internal async Task StartAsync()
     {
         try
@@ -51,7 +53,7 @@ public sealed class TestMember
         Host.Dispose();
     }
 
-    /// <summary>Ends the member as a kill would: nothing is released, and no goodbye is sent.</summary>
+    /// <summary>Simulates a kill: no leadership is released, and the session is not closed.</summary>
     internal async Task AbortAsync(Action whenNothingActs)
     {
         IsGone = true;

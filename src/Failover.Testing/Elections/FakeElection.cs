@@ -4,13 +4,13 @@ using System.Threading.Channels;
 namespace Failover.Testing;
 
 /// <summary>
-/// An election without a cluster, whose outcome the test decides at once: for tests of code that asks who leads. For tests of what happens
-/// when a leader dies there is <see cref="TestCluster"/>. Safe to use from any thread.
+/// An election that the test controls directly, without a cluster. Use it to test code that depends on leadership, and use
+/// <see cref="TestCluster"/> to test failover. Thread-safe.
 /// </summary>
 /// <example>
 /// <code>
 /// var election = new FakeElection("orders");
-/// var running = election.RunAsync(new Dispatcher(orders));   // waits until it leads
+/// var running = election.RunAsync(new Dispatcher(orders));   // waits for leadership
 /// election.Grant();
 /// election.Revoke();                                         // its token is cancelled
 /// await running;
@@ -26,9 +26,9 @@ public sealed class FakeElection : ILeaderElection
     private FakeLeadership? _leadership;
     private TaskCompletionSource<Leadership> _granted = new(TaskCreationOptions.RunContinuationsAsynchronously);
 
-    /// <summary>Begins an election that nobody leads yet.</summary>
+    /// <summary>Creates an election that has no leader.</summary>
     /// <param name="name">The election's name.</param>
-    /// <param name="member">The name of the member whose view this is.</param>
+    /// <param name="member">The name of the local member.</param>
     public FakeElection(string name, string member = "n1")
     {
         ArgumentException.ThrowIfNullOrWhiteSpace(name);
@@ -50,10 +50,10 @@ public sealed class FakeElection : ILeaderElection
     /// <inheritdoc />
     public bool IsLeader => Leadership is not null;
 
-    /// <summary>What was last given to <see cref="ReportPosition"/>.</summary>
+    /// <summary>The last value passed to <see cref="ReportPosition"/>.</summary>
     public long Position { get; private set; }
 
-    /// <summary>Lets this member lead, in the next term.</summary>
+    /// <summary>Makes this member the leader in the next term.</summary>
     public Leadership Grant()
     {
         lock (_lock)
@@ -67,8 +67,8 @@ public sealed class FakeElection : ILeaderElection
         }
     }
 
-    /// <summary>Ends this member's leadership, or another's; the seat is vacant then.</summary>
-    /// <param name="cause">Why.</param>
+    /// <summary>Ends the current leadership, whichever member holds it, and leaves the election without a leader.</summary>
+    /// <param name="cause">The cause of the vacancy.</param>
     public void Revoke(VacancyCause cause = VacancyCause.Operator)
     {
         lock (_lock)
@@ -78,8 +78,8 @@ public sealed class FakeElection : ILeaderElection
     }
 
     /// <summary>
-    /// Lets this member's lease run out without a word, as for a process that was paused: nothing is cancelled yet, and only
-    /// <see cref="Leadership.IsHeld"/> tells. Call <see cref="Revoke"/> for the rest.
+    /// Expires this member's lease silently, as happens in a paused process. <see cref="Leadership.IsHeld"/> becomes false, but the token
+    /// is not cancelled until you call <see cref="Revoke"/>.
     /// </summary>
     public void Lapse()
     {
@@ -90,9 +90,9 @@ public sealed class FakeElection : ILeaderElection
         }
     }
 
-    /// <summary>Lets another member lead, in the next term.</summary>
-    /// <param name="member">Its name.</param>
-    /// <param name="address">What it advertises to applications, or null.</param>
+    /// <summary>Makes another member the leader in the next term.</summary>
+    /// <param name="member">The new leader's name.</param>
+    /// <param name="address">The address that it advertises to applications, or null.</param>
     public void ElectOther(string member, string? address = null)
     {
         ArgumentException.ThrowIfNullOrWhiteSpace(member);
@@ -104,7 +104,8 @@ public sealed class FakeElection : ILeaderElection
     }
 
     /// <summary>
-    /// Runs a leader service once, as a host does: it begins when this member leads, and is asked to stop when that ends.
+    /// Runs a leader service for one term, as a host does. The service starts when this member becomes the leader and is cancelled when the
+    /// leadership ends.
     /// </summary>
     /// <param name="service">The service.</param>
     public async Task RunAsync(LeaderService service)
@@ -117,7 +118,7 @@ public sealed class FakeElection : ILeaderElection
         }
         catch (OperationCanceledException) when (leadership.Token.IsCancellationRequested)
         {
-            // It stopped as it was asked to.
+            // The service stopped in response to the cancellation.
         }
     }
 
@@ -208,7 +209,7 @@ public sealed class FakeElection : ILeaderElection
         }
     }
 
-    /// <summary>Who waits from now on waits for the next leadership.</summary>
+    /// <summary>Makes later callers wait for the next leadership.</summary>
     private void ForgetGrant()
     {
         if (_granted.Task.IsCompleted)

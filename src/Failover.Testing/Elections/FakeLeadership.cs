@@ -1,7 +1,7 @@
 namespace Failover.Testing;
 
-/// <summary>A leadership that a test holds in its hand.</summary>
-#pragma warning disable CA1001 // A token source without a timer holds nothing that must be given back.
+/// <summary>A leadership that a test controls.</summary>
+#pragma warning disable CA1001 // A token source without a timer does not need to be disposed.
 internal sealed class FakeLeadership(string election, long term) : Leadership
 #pragma warning restore CA1001
 {
@@ -18,7 +18,7 @@ internal sealed class FakeLeadership(string election, long term) : Leadership
 
     public override CancellationToken Token => _ended.Token;
 
-    /// <summary>Ends it before its token says so, as for a process that was paused.</summary>
+    /// <summary>Expires the leadership without cancelling its token, as happens in a paused process.</summary>
     public void Lapse() => _isHeld = false;
 
     public void End()

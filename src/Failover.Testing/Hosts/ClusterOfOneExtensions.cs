@@ -2,15 +2,16 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace Failover.Testing;
 
-/// <summary>Runs an application in a test without the other members that its settings name.</summary>
+/// <summary>Runs an application in a test without the other members in its configuration.</summary>
 public static class ClusterOfOneExtensions
 {
     /// <summary>
-    /// Lets the application's member be a cluster of its own, whatever its settings say of members, certificates and the data directory.
-    /// It leads a moment after it has started, and leaves no data. For <c>ConfigureTestServices</c> of a <c>WebApplicationFactory</c>.
+    /// Runs the application as a single-member cluster, overriding its configured members, certificates and data directory. The member
+    /// becomes the leader shortly after startup and leaves no data behind. Call this in <c>ConfigureTestServices</c> of a
+    /// <c>WebApplicationFactory</c>.
     /// </summary>
-    /// <param name="services">The services of the application, after its own calls.</param>
-    /// <returns>The same services.</returns>
+    /// <param name="services">The application's services, after its own registrations.</param>
+    /// <returns>The same service collection.</returns>
     /// <example>
     /// <code>
     /// new WebApplicationFactory&lt;Program&gt;().WithWebHostBuilder(host =>

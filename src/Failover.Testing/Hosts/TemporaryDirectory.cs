@@ -1,6 +1,6 @@
 namespace Failover.Testing;
 
-/// <summary>A directory that goes with the host.</summary>
+/// <summary>A directory that is deleted when the host is disposed.</summary>
 internal sealed class TemporaryDirectory : IDisposable
 {
     public string Path { get; } = Directory.CreateTempSubdirectory("failover-test-").FullName;

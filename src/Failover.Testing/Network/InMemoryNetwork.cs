@@ -4,15 +4,17 @@ using Failover.Transport;
 
 namespace Failover.Testing;
 
-/// <summary>A network between members in one process, with faults that a test can switch on and off.</summary>
+/// <summary>An in-process network between members, with faults that a test can inject and remove.</summary>
 /// <remarks>
-/// <para>It behaves as TCP does: bytes of a connection arrive in order, or the connection breaks. Bytes sent into a cut are held back
-/// and arrive when it heals, as retransmission would have it; until then the connection stays half-open, and neither end notices.</para>
-/// <para>A fault holds from the moment its method returns. Safe to use from any thread.</para>
+/// <para>
+/// Like TCP, a connection delivers bytes in order or breaks. Bytes sent over a cut link are held back and delivered when it heals, as if
+/// retransmitted. Until then the connection is half-open, and neither end detects the fault.
+/// </para>
+/// <para>A fault is in effect when its method returns. Thread-safe.</para>
 /// </remarks>
 public sealed class InMemoryNetwork
 {
-    /// <summary>Those that dial get ports from here on, and after the last one from here again.</summary>
+    /// <summary>The first ephemeral port. Allocation wraps around to it after the last port.</summary>
     private const int FirstPort = 40_000;
 
     private readonly NetworkFaults _faults = new();
@@ -24,14 +26,14 @@ public sealed class InMemoryNetwork
     private TaskCompletionSource _changed = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private int _lastPort = FirstPort;
 
-    /// <param name="timeProvider">Times latency and bandwidth. Default: the system's.</param>
+    /// <param name="timeProvider">The clock used to simulate latency and bandwidth. Default: the system clock.</param>
     public InMemoryNetwork(TimeProvider? timeProvider = null) => TimeProvider = timeProvider ?? TimeProvider.System;
 
     internal TimeProvider TimeProvider { get; }
 
     internal Lock Lock { get; } = new();
 
-    /// <summary>How many ends of connections are open.</summary>
+    /// <summary>The number of open connection ends. Each connection has two.</summary>
     public int OpenConnections
     {
         get
@@ -43,7 +45,7 @@ public sealed class InMemoryNetwork
         }
     }
 
-    /// <summary>The address of a member in this network: a loopback address, the same one each time.</summary>
+    /// <summary>Returns a member's address in this network, which is a stable loopback address.</summary>
     public EndPoint AddressOf(string member)
     {
         ArgumentException.ThrowIfNullOrEmpty(member);
@@ -60,43 +62,43 @@ public sealed class InMemoryNetwork
         }
     }
 
-    /// <summary>Nothing passes between two members, in either direction.</summary>
+    /// <summary>Blocks traffic between two members in both directions.</summary>
     public void Partition(string one, string other)
     {
         Cut(one, other);
         Cut(other, one);
     }
 
-    /// <summary>Nothing passes from one member to another; the other direction still works.</summary>
+    /// <summary>Blocks traffic from one member to another. The opposite direction is unaffected.</summary>
     public void Cut(string from, string to) => Change(faults => faults.Cuts.Add((from, to)));
 
-    /// <summary>Nothing passes to or from a member; a connect to it hangs. As when its host has lost power or network.</summary>
+    /// <summary>Blocks all traffic to and from a member, as if its host had lost power or network. Connection attempts hang.</summary>
     public void BlackHole(string member) => Change(faults => faults.BlackHoles.Add(member));
 
     /// <summary>
-    /// Freezes the traffic of a member, as SIGSTOP does: a connect to it succeeds, but nothing is answered until it resumes.
+    /// Freezes a member's traffic, as SIGSTOP does. Connections to it succeed, but it does not respond until it is resumed.
     /// </summary>
-    /// <remarks>The member's own code goes on running: freeze its clock too if that matters.</remarks>
+    /// <remarks>The member's code keeps running. Also freeze its clock if the test depends on that.</remarks>
     public void Pause(string member) => Change(faults => faults.Paused.Add(member));
 
-    /// <summary>Ends a pause. What was held back arrives.</summary>
+    /// <summary>Ends a pause and delivers the bytes that were held back.</summary>
     public void Resume(string member) => Change(faults => faults.Paused.Remove(member));
 
-    /// <summary>Ends the cuts between two members, in both directions.</summary>
+    /// <summary>Restores the cut links between two members, in both directions.</summary>
     public void Heal(string one, string other) => Change(faults =>
     {
         faults.Cuts.Remove((one, other));
         faults.Cuts.Remove((other, one));
     });
 
-    /// <summary>Ends all cuts and black holes. Pauses, latency and bandwidth stay.</summary>
+    /// <summary>Removes all cuts and black holes. Pauses, latency and bandwidth limits remain in effect.</summary>
     public void Heal() => Change(faults =>
     {
         faults.Cuts.Clear();
         faults.BlackHoles.Clear();
     });
 
-    /// <summary>Sets how long bytes take from one member to another, from now on; zero is the default.</summary>
+    /// <summary>Sets the latency from one member to another for subsequent traffic. Default: zero.</summary>
     /// <exception cref="ArgumentOutOfRangeException">The latency is negative.</exception>
     public void SetLatency(string from, string to, TimeSpan latency)
     {
@@ -105,7 +107,7 @@ public sealed class InMemoryNetwork
     }
 
     /// <summary>
-    /// Sets how many bytes pass in a second from one member to another, from now on; null, without limit, is the default.
+    /// Sets the bandwidth from one member to another, in bytes per second, for subsequent traffic. Default: null (unlimited).
     /// </summary>
     /// <exception cref="ArgumentOutOfRangeException">The rate is not positive.</exception>
     public void SetBandwidth(string from, string to, long? bytesPerSecond)
@@ -119,8 +121,8 @@ public sealed class InMemoryNetwork
     }
 
     /// <summary>
-    /// Kills a member's process as the network sees it: its connections are reset, its listener is gone, and connects to it are refused.
-    /// What still runs under its name can neither connect nor listen; a restarted member can.
+    /// Simulates the network effects of killing a member's process: its connections are reset, its listener closes, and new connections are
+    /// refused. The crashed instance can no longer connect or listen, but a restarted one can.
     /// </summary>
     public void Crash(string member)
     {
@@ -143,7 +145,7 @@ public sealed class InMemoryNetwork
         Resume(member);
     }
 
-    /// <summary>Makes a member's listener fail, while its connections go on. Connects to it are not refused.</summary>
+    /// <summary>Makes a member's listener fail. Existing connections stay open, and new ones are not refused.</summary>
     public void FailListener(string member)
     {
         lock (Lock)
@@ -155,7 +157,7 @@ public sealed class InMemoryNetwork
         }
     }
 
-    /// <summary>The network as one life of a member sees it; dead after <see cref="Crash"/>.</summary>
+    /// <summary>Creates the network interface for one instance of a member. It stops working after <see cref="Crash"/>.</summary>
     internal IClusterNetwork For(string member)
     {
         AddressOf(member);
@@ -168,7 +170,7 @@ public sealed class InMemoryNetwork
         return host;
     }
 
-    /// <summary>Whether bytes pass now. Call under the lock.</summary>
+    /// <summary>Whether bytes can currently be delivered. The caller must hold the lock.</summary>
     internal bool CanPass(string from, string to) => _faults.CanPass(from, to);
 
     internal bool IsPaused(string member)
@@ -179,7 +181,7 @@ public sealed class InMemoryNetwork
         }
     }
 
-    /// <summary>Completes at the next change of the faults.</summary>
+    /// <summary>Completes the next time a fault is added or removed.</summary>
     internal Task WhenChanged()
     {
         lock (Lock)
@@ -188,7 +190,7 @@ public sealed class InMemoryNetwork
         }
     }
 
-    /// <summary>When bytes that leave now arrive.</summary>
+    /// <summary>Returns the arrival timestamp of bytes that are sent now.</summary>
     internal long Schedule(string from, string to, int bytes)
     {
         lock (Lock)
@@ -240,7 +242,7 @@ public sealed class InMemoryNetwork
         }
     }
 
-    /// <summary>The member that has, or had, the address; null if nobody ever did.</summary>
+    /// <summary>Returns the current or last owner of an address, or null if it was never used.</summary>
     internal string? OwnerOf(EndPoint address)
     {
         lock (Lock)
@@ -249,8 +251,8 @@ public sealed class InMemoryNetwork
         }
     }
 
-    /// <summary>Connects if an answer can come now; null if the connect has to wait for the network to change.</summary>
-    /// <exception cref="SocketException">Nobody listens there, or the member that connects is dead.</exception>
+    /// <summary>Connects, or returns null if a fault blocks the attempt until the network changes.</summary>
+    /// <exception cref="SocketException">The address has no listener, or the connecting member is dead.</exception>
     internal MemoryConnection? TryConnect(MemoryHost host, EndPoint address)
     {
         lock (Lock)

@@ -1,16 +1,16 @@
 namespace Failover.Testing;
 
-/// <summary>How one direction between two members behaves.</summary>
+/// <summary>The latency and bandwidth of one direction between two members.</summary>
 internal sealed class LinkShape
 {
     private long _busyUntil;
 
     public TimeSpan Latency { get; set; }
 
-    /// <summary>Null: as fast as the machine.</summary>
+    /// <summary>The bandwidth, or null for unlimited.</summary>
     public long? BytesPerSecond { get; set; }
 
-    /// <summary>When bytes that leave now will be there, as a timestamp of the clock. All connections share the link's rate.</summary>
+    /// <summary>Returns the arrival timestamp of bytes that are sent now. All connections share the link's bandwidth.</summary>
     public long Schedule(int bytes, TimeProvider timeProvider)
     {
         var now = timeProvider.GetTimestamp();

@@ -8,10 +8,10 @@ using Microsoft.AspNetCore.Connections;
 
 namespace Failover.Testing;
 
-/// <summary>One end of a connection in memory. It carries its own user's bytes to the other end.</summary>
+/// <summary>One end of an in-memory connection. It delivers its own outgoing bytes to the other end.</summary>
 internal sealed class MemoryConnection : PipeConnection
 {
-    /// <summary>How much may be under way before the sender has to wait: the socket buffers of this network.</summary>
+    /// <summary>The number of bytes in flight above which the sender blocks. Simulates socket buffers.</summary>
     private const int MaxBytesUnderWay = 256 * 1024;
 
     private readonly InMemoryNetwork _network;
@@ -26,7 +26,7 @@ internal sealed class MemoryConnection : PipeConnection
     private volatile bool _disposed;
     private bool _incomingEnded;
 
-    /// <remarks>Bytes are delivered under the network's lock, so whoever waits for them continues on another thread.</remarks>
+    /// <remarks>Bytes are delivered under the network's lock, so readers must continue on another thread.</remarks>
     public MemoryConnection(InMemoryNetwork network, MemoryHost host, EndPoint local, EndPoint remote)
         : base(local, remote, PipeScheduler.ThreadPool)
     {
@@ -34,13 +34,13 @@ internal sealed class MemoryConnection : PipeConnection
         _host = host;
     }
 
-    /// <summary>Whose end it is.</summary>
+    /// <summary>The member that owns this end.</summary>
     public string Member => _host.Member;
 
-    /// <summary>Whether what is under way is lost: this side was aborted, or its process killed, even if it had closed the connection.</summary>
+    /// <summary>Whether bytes in flight are lost because this end was aborted or its process was killed, even after a close.</summary>
     private bool IsReset => _aborted || _host.IsDead;
 
-    /// <summary>Makes two ends one connection.</summary>
+    /// <summary>Joins two ends into a connection.</summary>
     public static void Join(MemoryConnection one, MemoryConnection other)
     {
         (one._other, other._other) = (other, one);
@@ -55,7 +55,7 @@ internal sealed class MemoryConnection : PipeConnection
     {
         if (_disposed)
         {
-            return; // What was sent before a disposal still arrives, if the process lives.
+            return; // Bytes sent before disposal are still delivered unless the process is killed.
         }
 
         _aborted = true;
@@ -72,7 +72,7 @@ internal sealed class MemoryConnection : PipeConnection
         await base.DisposeAsync();
     }
 
-    /// <summary>Ends what this side can see of the connection. Bytes under way to the other end go on, unless aborted.</summary>
+    /// <summary>Closes the local end. Outgoing bytes in flight are still delivered unless the connection was aborted.</summary>
     private void Close(Exception reason)
     {
         _closing = true;
@@ -96,11 +96,11 @@ internal sealed class MemoryConnection : PipeConnection
         RaiseClosed();
     }
 
-    /// <summary>As a socket says it.</summary>
+    /// <summary>Creates the exception that a real socket throws on a reset.</summary>
     private static ConnectionResetException Reset() =>
         new("The connection was reset by the other side.", new SocketException((int)SocketError.ConnectionReset));
 
-    /// <summary>Takes what the user has written and sends it on its way.</summary>
+    /// <summary>Reads the outgoing pipe and schedules its bytes for delivery.</summary>
     private async Task CollectAsync()
     {
         while (true)
@@ -152,11 +152,11 @@ internal sealed class MemoryConnection : PipeConnection
             await changed;
         }
 
-        // Waits while the other end does not read; whatever it says, the next bytes find out.
+        // Applies backpressure while the other end is not reading. The result is ignored because the next delivery detects a close.
         await flushed;
     }
 
-    /// <summary>Hands bytes, or the end, to the other end, unless a fault holds them back.</summary>
+    /// <summary>Delivers bytes or the end of the stream to the other end, unless a fault blocks them.</summary>
     private bool TryDeliver(ReadOnlyMemory<byte> bytes, out Task changed, out ValueTask<FlushResult> flushed)
     {
         flushed = default;

@@ -5,7 +5,7 @@ using Microsoft.AspNetCore.Connections;
 
 namespace Failover.Testing;
 
-/// <summary>The network as one life of a member sees it.</summary>
+/// <summary>The network interface of one instance of a member.</summary>
 internal sealed class MemoryHost(InMemoryNetwork network, string member) : IClusterNetwork
 {
     private volatile bool _isDead;
@@ -28,7 +28,7 @@ internal sealed class MemoryHost(InMemoryNetwork network, string member) : IClus
         MemoryConnection? connection;
         while (true)
         {
-            // Asked for before the attempt, so that a change in between is not missed.
+            // Subscribe before the attempt, so that a change in between is not missed.
             var changed = network.WhenChanged();
             connection = network.TryConnect(this, endpoint);
             if (connection is not null)

@@ -4,7 +4,7 @@ using Microsoft.AspNetCore.Connections;
 
 namespace Failover.Testing;
 
-/// <summary>A listener of the network in memory.</summary>
+/// <summary>A listener on the in-memory network.</summary>
 internal sealed class MemoryListener(InMemoryNetwork network, MemoryHost host, EndPoint endPoint) : IConnectionListener, IDisposable
 {
     private readonly Channel<ConnectionContext> _backlog = Channel.CreateUnbounded<ConnectionContext>();
@@ -14,14 +14,14 @@ internal sealed class MemoryListener(InMemoryNetwork network, MemoryHost host, E
 
     public EndPoint EndPoint { get; } = endPoint;
 
-    /// <summary>The life of a member that listens.</summary>
+    /// <summary>The member instance that owns the listener.</summary>
     public MemoryHost Host { get; } = host;
 
     public async ValueTask<ConnectionContext?> AcceptAsync(CancellationToken cancellationToken = default)
     {
         while (true)
         {
-            // The wait below may end with the cancelled wait for a connection, which WhenAny does not throw.
+            // The WhenAny below does not throw if it completes with the cancelled read, so check here.
             cancellationToken.ThrowIfCancellationRequested();
             var changed = network.WhenChanged();
             if (network.IsPaused(Host.Member))
@@ -42,7 +42,7 @@ internal sealed class MemoryListener(InMemoryNetwork network, MemoryHost host, E
 
             if (_isDead)
             {
-                // Nobody tells a dead process that its listener is gone.
+                // A killed process never observes its listener closing.
                 await Task.Delay(Timeout.InfiniteTimeSpan, TimeProvider.System, cancellationToken);
             }
 
@@ -68,14 +68,14 @@ internal sealed class MemoryListener(InMemoryNetwork network, MemoryHost host, E
 
     public ValueTask DisposeAsync() => UnbindAsync(CancellationToken.None);
 
-    /// <summary>Closes the listener as the end of its process does: who accepts from it hears nothing more.</summary>
+    /// <summary>Closes the listener as a process kill does: pending accepts never complete.</summary>
     public void Kill()
     {
         _isDead = true;
         Dispose();
     }
 
-    /// <summary>Closes the listener, and resets the connections that nobody accepted.</summary>
+    /// <summary>Closes the listener and resets the connections in its backlog.</summary>
     public void Dispose()
     {
         network.Remove(this);

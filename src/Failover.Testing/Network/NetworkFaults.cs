@@ -1,6 +1,6 @@
 namespace Failover.Testing;
 
-/// <summary>What is wrong with the network now. Guarded by the network's lock.</summary>
+/// <summary>The active network faults. Guarded by the network's lock.</summary>
 internal sealed class NetworkFaults
 {
     private readonly Dictionary<(string From, string To), LinkShape> _links = [];
@@ -21,11 +21,11 @@ internal sealed class NetworkFaults
         return link;
     }
 
-    /// <summary>Whether bytes under way in that direction arrive.</summary>
+    /// <summary>Whether bytes in flight in this direction can be delivered.</summary>
     public bool CanPass(string from, string to) =>
         !Paused.Contains(from) && !Paused.Contains(to) && HasRoute(from, to);
 
-    /// <summary>Whether a connect gets an answer, be it a refusal. The kernel of a paused process gives it.</summary>
+    /// <summary>Whether a connection attempt is accepted or refused instead of hanging. The kernel responds for a paused process.</summary>
     public bool CanConnect(string from, string to) => !Paused.Contains(from) && HasRoute(from, to) && HasRoute(to, from);
 
     private bool HasRoute(string from, string to) =>

@@ -4,10 +4,10 @@ using System.Runtime.Versioning;
 
 namespace Failover.Testing;
 
-/// <summary>A real member process: started, signalled and cleaned up. Linux and macOS. Safe to use from any thread.</summary>
+/// <summary>Starts, signals and cleans up a real member process. Supported on Linux and macOS. Thread-safe.</summary>
 /// <remarks>
-/// Its standard input stays open as long as this process lives. A member that ends when its input closes leaves nothing behind,
-/// even if this process is killed.
+/// The child's standard input stays open for the lifetime of this process. A member that exits when its input closes is therefore never
+/// orphaned, even if this process is killed.
 /// </remarks>
 public sealed partial class MemberProcess : IAsyncDisposable
 {
@@ -23,19 +23,19 @@ public sealed partial class MemberProcess : IAsyncDisposable
     /// <summary>The member's name.</summary>
     public string Name { get; }
 
-    /// <summary>The operating system's number for the process.</summary>
+    /// <summary>The process ID.</summary>
     public int Id => _process.Id;
 
-    /// <summary>Whether the process has ended.</summary>
+    /// <summary>Whether the process has exited.</summary>
     public bool HasExited => _isDisposed || _process.HasExited;
 
-    /// <summary>The exit code, once it has ended.</summary>
+    /// <summary>The exit code, available after the process has exited.</summary>
     public int ExitCode => _process.ExitCode;
 
-    /// <summary>Completes when the process has ended.</summary>
+    /// <summary>Completes when the process exits.</summary>
     public Task Exited => _process.WaitForExitAsync();
 
-    /// <summary>Processor time that the process has used.</summary>
+    /// <summary>The total CPU time used by the process.</summary>
     public TimeSpan ProcessorTime
     {
         get
@@ -45,7 +45,7 @@ public sealed partial class MemberProcess : IAsyncDisposable
         }
     }
 
-    /// <summary>Memory that the process occupies, in bytes.</summary>
+    /// <summary>The working set of the process, in bytes.</summary>
     public long ResidentBytes
     {
         get
@@ -58,11 +58,11 @@ public sealed partial class MemberProcess : IAsyncDisposable
     /// <summary>Starts a member.</summary>
     /// <param name="name">The member's name.</param>
     /// <param name="program">
-    /// The path of its program: a <c>.dll</c>, run by the <c>dotnet</c> that runs this process, or an executable file.
+    /// The path of an executable, or of a <c>.dll</c> to run with the same <c>dotnet</c> host as this process.
     /// </param>
-    /// <param name="arguments">Its arguments.</param>
-    /// <param name="line">Called with each line that it prints, on any thread; or null.</param>
-    /// <param name="surroundings">What it is started in, such as a network namespace; or null.</param>
+    /// <param name="arguments">The command-line arguments.</param>
+    /// <param name="line">Called on any thread with each line of standard output and standard error. May be null.</param>
+    /// <param name="surroundings">The environment to start the process in, such as a network namespace. May be null.</param>
     public static MemberProcess Start(
         string name, string program, IEnumerable<string> arguments, Action<string>? line = null, ProcessSurroundings? surroundings = null)
     {
@@ -95,13 +95,13 @@ public sealed partial class MemberProcess : IAsyncDisposable
         return new MemberProcess(name, process);
     }
 
-    /// <summary>Sends a signal; nothing happens if the process has ended.</summary>
+    /// <summary>Sends a signal. Does nothing if the process has exited.</summary>
     [UnsupportedOSPlatform("windows")]
     public void Send(ProcessSignal signal)
     {
         if (!HasExited)
         {
-            // Fails only if the process has ended meanwhile, which is what a signal may lead to.
+            // Fails only if the process has just exited, which is harmless.
             _ = Signal(_process.Id, (int)signal);
         }
     }
@@ -114,7 +114,7 @@ public sealed partial class MemberProcess : IAsyncDisposable
         await _process.StandardInput.FlushAsync();
     }
 
-    /// <summary>Ends the process at once, also when it is stopped, and waits until it is gone.</summary>
+    /// <summary>Kills the process, even if it is suspended, and waits for it to exit.</summary>
     public async ValueTask DisposeAsync()
     {
         if (_isDisposed)

@@ -3,10 +3,10 @@ using System.Net.Sockets;
 
 namespace Failover.Testing;
 
-/// <summary>A loopback port that nobody else gets while this object lives, handed to a process that is started later.</summary>
+/// <summary>Reserves a loopback port for a process that is started later. The reservation lasts until disposal.</summary>
 /// <remarks>
-/// The socket is bound and does not listen: .NET binds in such a way that one other socket may bind beside it and listen.
-/// Until then connections are refused, as to a member that is not there.
+/// The socket is bound but does not listen. .NET binds it in a way that allows one other socket to bind to the same port and listen. Until
+/// then connections are refused, as they are for a member that is not running.
 /// </remarks>
 public sealed class ReservedPort : IDisposable
 {
@@ -15,9 +15,9 @@ public sealed class ReservedPort : IDisposable
     /// <summary>Reserves a port that the operating system chooses.</summary>
     public ReservedPort() => _socket.Bind(new IPEndPoint(IPAddress.Loopback, 0));
 
-    /// <summary>The port's number.</summary>
+    /// <summary>The port number.</summary>
     public int Number => ((IPEndPoint)_socket.LocalEndPoint!).Port;
 
-    /// <summary>Gives the port back.</summary>
+    /// <summary>Releases the port.</summary>
     public void Dispose() => _socket.Dispose();
 }
