@@ -17,27 +17,27 @@ public sealed class DispatchCluster : IAsyncDisposable
     private readonly Dictionary<string, LinkProxy> _proxies = [];
     private readonly string[] _settings;
 
-    /// <summary>A cluster on loopback.</summary>
-    /// <param name="size">How many members: n1, n2 …</param>
-    /// <param name="settings">More settings for every member, as <c>--Key=Value</c>.</param>
+    /// <summary>Creates a cluster on loopback.</summary>
+    /// <param name="size">The number of members, which are named n1, n2 and so on.</param>
+    /// <param name="settings">Additional settings for every member, as <c>--Key=Value</c>.</param>
     public DispatchCluster(int size, params string[] settings)
         : this((_, _) => null, size, links: null, settings)
     {
     }
 
-    /// <summary>A cluster on loopback whose links run through proxies.</summary>
-    /// <param name="size">How many members: n1, n2 …</param>
-    /// <param name="links">The links between the members, which then run through proxies; or null.</param>
-    /// <param name="settings">More settings for every member, as <c>--Key=Value</c>.</param>
+    /// <summary>Creates a cluster on loopback whose links run through proxies.</summary>
+    /// <param name="size">The number of members, which are named n1, n2 and so on.</param>
+    /// <param name="links">The links between the members, or null to connect them without proxies.</param>
+    /// <param name="settings">Additional settings for every member, as <c>--Key=Value</c>.</param>
     public DispatchCluster(int size, LinkTable? links, params string[] settings)
         : this((_, _) => null, size, links, settings)
     {
     }
 
-    /// <summary>A cluster whose members live where they are told to.</summary>
-    /// <param name="place">Where a member lives, by its name and the cluster's directory; null for loopback.</param>
-    /// <param name="size">How many members: n1, n2 …</param>
-    /// <param name="settings">More settings for every member, as <c>--Key=Value</c>.</param>
+    /// <summary>Creates a cluster with custom member placement.</summary>
+    /// <param name="place">Maps a member's name and the cluster's directory to its placement, or to null for loopback.</param>
+    /// <param name="size">The number of members, which are named n1, n2 and so on.</param>
+    /// <param name="settings">Additional settings for every member, as <c>--Key=Value</c>.</param>
     public DispatchCluster(Func<string, string, MemberPlace?> place, int size, params string[] settings)
         : this(place, size, links: null, settings)
     {
@@ -64,42 +64,42 @@ public sealed class DispatchCluster : IAsyncDisposable
         Store = new SqliteTaskStore(ConnectionString);
     }
 
-    /// <summary>Everything that the members write.</summary>
+    /// <summary>The directory that contains all files written by the members.</summary>
     public string Directory { get; }
 
     public string RecordDirectory => Path.Combine(Directory, "records");
 
-    /// <summary>The task store, as a client sees it.</summary>
+    /// <summary>A client of the task store.</summary>
     public ITaskStore Store { get; }
 
     public RecordTail Records { get; }
 
-    /// <summary>Keeps the files at the end, for finding out what happened.</summary>
+    /// <summary>Whether to keep the files after disposal, for diagnosis.</summary>
     public bool KeepFiles { get; set; }
 
     /// <summary>The names of all members, running or not.</summary>
     public IReadOnlyList<string> Names => [.. _places.Keys];
 
-    /// <summary>The members that were started and have not ended.</summary>
+    /// <summary>The members that were started and have not exited.</summary>
     public IEnumerable<string> Running =>
         _members.Where(member => !member.Value.HasExited).Select(member => member.Key).Order(StringComparer.Ordinal);
 
-    /// <summary>How to connect to the task store.</summary>
+    /// <summary>The connection string of the task store.</summary>
     public string ConnectionString => $"Data Source={Path.Combine(Directory, "tasks.db")}";
 
     public MemberPlace Place(string name) => _places[name];
 
     public string DataDirectory(string name) => _places[name].DataDirectory ?? Path.Combine(Directory, name);
 
-    /// <summary>A client of one member, whoever leads; its requests take a second at the most.</summary>
+    /// <summary>Returns an HTTP client for one specific member, with a timeout of one second.</summary>
     public HttpClient Http(string name) => _clients[name];
 
-    /// <summary>Where a member serves HTTP.</summary>
+    /// <summary>Returns a member's HTTP base address.</summary>
     public Uri HttpAddress(string name) => new(Address(name));
 
     public MemberProcess Member(string name) => _members[name];
 
-    /// <summary>Where a member serves HTTP.</summary>
+    /// <summary>Returns a member's HTTP base address.</summary>
     public string Address(string name) => _places[name].HttpAddress;
 
     public void StartAll()
@@ -111,17 +111,17 @@ public sealed class DispatchCluster : IAsyncDisposable
         }
     }
 
-    /// <summary>Starts a member, also again after it ended.</summary>
+    /// <summary>Starts or restarts a member.</summary>
     /// <param name="name">The member.</param>
-    /// <param name="settings">Settings for this process alone, as <c>--Key=Value</c>.</param>
+    /// <param name="settings">Settings for this process only, as <c>--Key=Value</c>.</param>
     public void Start(string name, params string[] settings) =>
         _members[name] = Start(name, $"{name}.out", [.. Arguments(name), .. settings]);
 
-    /// <summary>Starts a process that is none of the cluster's members, or that only says so. The caller disposes of it.</summary>
-    /// <param name="name">The member it says it is; it is started in that member's surroundings.</param>
-    /// <param name="output">The file in <see cref="Directory"/> that it prints to.</param>
-    /// <param name="arguments">Its arguments, for example some of <see cref="Arguments"/>.</param>
-    /// <param name="program">Another program than TaskDispatch; or null.</param>
+    /// <summary>Starts a process that the cluster does not manage, such as a duplicate of a member. The caller disposes it.</summary>
+    /// <param name="name">The member whose name and environment the process uses.</param>
+    /// <param name="output">The file in <see cref="Directory"/> that receives its output.</param>
+    /// <param name="arguments">The command-line arguments, for example a subset of <see cref="Arguments"/>.</param>
+    /// <param name="program">The program to run, or null for TaskDispatch.</param>
     public MemberProcess Start(string name, string output, IEnumerable<string> arguments, string? program = null)
     {
         var proxy = _proxies.GetValueOrDefault(name);
@@ -144,7 +144,7 @@ public sealed class DispatchCluster : IAsyncDisposable
         return process;
     }
 
-    /// <summary>What a member is started with. Of two settings with the same key the later one counts.</summary>
+    /// <summary>Returns a member's command-line arguments. If a key occurs twice, the later value wins.</summary>
     public IEnumerable<string> Arguments(string name) =>
     [
         "--EndWithParent=true",
@@ -162,14 +162,14 @@ public sealed class DispatchCluster : IAsyncDisposable
         .. _settings,
     ];
 
-    /// <summary>Waits until a process has ended, and forgets it.</summary>
+    /// <summary>Waits for a member's process to exit and disposes it.</summary>
     public async Task EndAsync(string name)
     {
         await _members[name].Exited;
         await _members[name].DisposeAsync();
     }
 
-    /// <summary>Asks the members who coordinates; null while they do not know, or do not agree.</summary>
+    /// <summary>Queries the members for the coordinator. Returns null if they have none or disagree.</summary>
     public async Task<string?> FindCoordinatorAsync()
     {
         HashSet<string> answers = [];
@@ -181,25 +181,25 @@ public sealed class DispatchCluster : IAsyncDisposable
             }
             catch (Exception error) when (error is HttpRequestException or TaskCanceledException)
             {
-                // It starts, or is stopped: the others know.
+                // The member is starting or suspended, so rely on the others.
             }
         }
 
         return answers.Count == 1 && answers.Single() is { Length: > 0 } coordinator ? coordinator : null;
     }
 
-    /// <summary>For a wait while all members start: one that has refused to will not come.</summary>
-    /// <exception cref="DispatchClusterException">A member has ended.</exception>
+    /// <summary>Throws if a member has exited, so that callers do not wait for one that failed to start.</summary>
+    /// <exception cref="DispatchClusterException">A member has exited.</exception>
     public void EnsureNobodyEnded()
     {
         if (Names.FirstOrDefault(name => _members[name].HasExited) is { } ended)
         {
             throw new DispatchClusterException(
-                $"{ended} has ended by itself, with exit code {_members[ended].ExitCode}.{DescribeLastLines()}");
+                $"{ended} exited unexpectedly with code {_members[ended].ExitCode}.{DescribeLastLines()}");
         }
     }
 
-    /// <summary>What each member printed last, and its errors before that, for the message of an error.</summary>
+    /// <summary>Returns each member's last output lines and any earlier errors, for use in an exception message.</summary>
     public string DescribeLastLines()
     {
         const int Count = 15;
@@ -254,7 +254,7 @@ public sealed class DispatchCluster : IAsyncDisposable
     {
         await process.Exited;
 
-        // Rule 6: from now on its address refuses, as the system's own does for a port that nobody listens on.
+        // Safety rule 6: the proxy must now refuse connections, as the operating system does for a port without a listener.
         refuse();
         lock (output)
         {

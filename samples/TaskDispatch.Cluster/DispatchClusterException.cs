@@ -1,5 +1,5 @@
 namespace TaskDispatch.Cluster;
 
-/// <summary>The processes of a cluster did not do what was waited for. The message says what, and what each printed last.</summary>
+/// <summary>A cluster did not reach an expected state. The message includes the last output of each process.</summary>
 /// <param name="message">The message.</param>
 public sealed class DispatchClusterException(string message) : Exception(message);

@@ -1,6 +1,6 @@
 namespace TaskDispatch.Cluster;
 
-/// <summary>A member was frozen.</summary>
-/// <param name="AtNanoseconds">When, by <see cref="Records.BootClock"/>.</param>
-/// <param name="HasLock">Whether it keeps others from writing to the database.</param>
+/// <summary>The result of freezing a member.</summary>
+/// <param name="AtNanoseconds">The time of the freeze, on the <see cref="Records.BootClock"/>.</param>
+/// <param name="HasLock">Whether the member holds the database's write lock.</param>
 public sealed record MemberFreeze(long AtNanoseconds, bool HasLock);

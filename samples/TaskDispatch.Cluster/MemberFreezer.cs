@@ -4,33 +4,33 @@ using TaskDispatch.Records;
 
 namespace TaskDispatch.Cluster;
 
-/// <summary>Freezes members (SIGSTOP), and decides whether a frozen one keeps everybody else from writing.</summary>
+/// <summary>Freezes members with SIGSTOP and controls whether they hold the database's write lock while frozen.</summary>
 /// <remarks>
-/// SQLite has one write lock, and a process that is frozen with it holds it until it goes on. A busy leader has it much of the time, since
-/// a commit waits for the disk, so a freeze at any moment often stops the next leader as well.
+/// SQLite has a single write lock, which a frozen process holds until it resumes. A busy leader holds it much of the time because commits
+/// wait for the disk, so a freeze at a random moment often blocks the next leader as well.
 /// </remarks>
 [UnsupportedOSPlatform("windows")]
 public sealed class MemberFreezer(DispatchCluster cluster)
 {
-    /// <summary>A thread that was inside a system call at the signal finishes that call.</summary>
+    /// <summary>Time for a thread to finish the system call that it was in when the signal arrived.</summary>
     private static readonly TimeSpan LastCall = TimeSpan.FromMilliseconds(30);
 
     private static readonly TimeSpan Glance = TimeSpan.FromMilliseconds(1);
     private static readonly TimeSpan WorkPatience = TimeSpan.FromSeconds(3);
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(20);
 
-    /// <summary>Freezes a member that holds no lock, so that the next leader can work.</summary>
+    /// <summary>Freezes a member while it holds no lock, so that the next leader can write.</summary>
     /// <param name="name">The member.</param>
-    /// <param name="cancellationToken">Ends the attempts; the member runs then.</param>
+    /// <param name="cancellationToken">Cancels the attempts and leaves the member running.</param>
     public Task<MemberFreeze> FreezeAsync(string name, CancellationToken cancellationToken) =>
         FreezeAsync(name, withLock: false, cancellationToken);
 
     /// <summary>
-    /// Freezes a member between its look at the leadership and its write: it writes when it goes on, whoever leads by then. A member that has
-    /// nothing to write is frozen at any moment.
+    /// Freezes a member between its leadership check and its write, so that it writes on resuming even if it has been replaced. A member
+    /// with nothing to write is frozen at an arbitrary moment.
     /// </summary>
     /// <param name="name">The member.</param>
-    /// <param name="cancellationToken">Ends the attempts; the member runs then.</param>
+    /// <param name="cancellationToken">Cancels the attempts and leaves the member running.</param>
     public async Task<MemberFreeze> FreezeBeforeWriteAsync(string name, CancellationToken cancellationToken)
     {
         var member = cluster.Member(name);
@@ -53,13 +53,15 @@ public sealed class MemberFreezer(DispatchCluster cluster)
         return await FreezeAsync(name, cancellationToken);
     }
 
-    /// <summary>Freezes a member in the middle of a write, so that nobody else can write until it goes on.</summary>
-    /// <param name="name">The member; it must be writing again and again.</param>
-    /// <param name="cancellationToken">Ends the attempts; the member runs then.</param>
+    /// <summary>Freezes a member during a write, which blocks all other writers until it resumes.</summary>
+    /// <param name="name">The member, which must be writing continually.</param>
+    /// <param name="cancellationToken">Cancels the attempts and leaves the member running.</param>
     public Task<MemberFreeze> FreezeWritingAsync(string name, CancellationToken cancellationToken) =>
         FreezeAsync(name, withLock: true, cancellationToken);
 
-    /// <summary>Tries until it is as wanted. After twenty seconds the member stays frozen as it is; the answer says how.</summary>
+    /// <summary>
+    /// Retries until the lock state is as requested. After 20 s it leaves the member frozen and reports the actual state.
+    /// </summary>
     private async Task<MemberFreeze> FreezeAsync(string name, bool withLock, CancellationToken cancellationToken)
     {
         var member = cluster.Member(name);
@@ -67,7 +69,7 @@ public sealed class MemberFreezer(DispatchCluster cluster)
         using var patience = new CancellationTokenSource(Patience);
         while (true)
         {
-            // A slow disk makes writes long: a signal at any moment would mostly find the member in the wrong one.
+            // Wait for the requested state first. On a slow disk writes are long, so a signal at a random moment would usually miss it.
             while (!IsWanted(await locks.HeldByAsync(member.Id, cancellationToken)) && !patience.IsCancellationRequested)
             {
                 await Task.Delay(Glance, TimeProvider.System, cancellationToken);

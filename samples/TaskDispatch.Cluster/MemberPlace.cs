@@ -3,17 +3,17 @@ using Failover.Testing;
 
 namespace TaskDispatch.Cluster;
 
-/// <summary>Where a member lives.</summary>
-/// <param name="ClusterAddress">Where other members reach it, <c>host:port</c>.</param>
-/// <param name="HttpAddress">Where workers and clients reach it, an HTTP base address.</param>
+/// <summary>The addresses and environment of a member.</summary>
+/// <param name="ClusterAddress">The address that other members connect to, as <c>host:port</c>.</param>
+/// <param name="HttpAddress">The HTTP base address for workers and clients.</param>
 public sealed record MemberPlace(string ClusterAddress, string HttpAddress)
 {
-    /// <summary>What its process is started in.</summary>
+    /// <summary>The environment in which the process is started.</summary>
     public ProcessSurroundings Surroundings { get; init; } = new();
 
-    /// <summary>Its data directory; by default one below the cluster's.</summary>
+    /// <summary>The data directory. Default: a subdirectory of the cluster's directory.</summary>
     public string? DataDirectory { get; init; }
 
-    /// <summary>How this process connects to the member's HTTP address; null for the ordinary way.</summary>
+    /// <summary>A custom way to connect to the member's HTTP address, or null for a plain TCP connection.</summary>
     public Func<SocketsHttpConnectionContext, CancellationToken, ValueTask<Socket>>? Connect { get; init; }
 }

@@ -2,12 +2,12 @@ using TaskDispatch.Records;
 
 namespace TaskDispatch.Cluster;
 
-/// <summary>Hands out the lines of the members' records as they are written. Not thread-safe.</summary>
+/// <summary>Reads the members' records incrementally while they are being written. Not thread-safe.</summary>
 public sealed class RecordFollower(string directory)
 {
     private readonly Dictionary<string, long> _read = [];
 
-    /// <summary>The lines that were written since the last call, by time.</summary>
+    /// <summary>Returns the lines written since the last call, ordered by time.</summary>
     public IReadOnlyList<RecordLine> ReadNew()
     {
         List<RecordLine> lines = [];

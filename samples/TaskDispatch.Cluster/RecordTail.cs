@@ -14,10 +14,10 @@ public sealed class RecordTail(string directory) : IDisposable
     /// <summary>All lines read so far, in the order in which they were read.</summary>
     public IReadOnlyList<RecordLine> Lines => _lines;
 
-    /// <summary>The newest leadership that began, or null.</summary>
+    /// <summary>The line that started the highest term, or null.</summary>
     public RecordLine? Leadership => _lines.Where(line => line.Kind == RecordKind.LeadershipBegan).MaxBy(line => line.Term);
 
-    /// <summary>Reads on until a line fits, from those after <paramref name="from"/> on; null when that takes too long.</summary>
+    /// <summary>Waits for a matching line at index <paramref name="from"/> or later. Returns null on timeout.</summary>
     public async Task<RecordLine?> WaitForAsync(Func<RecordLine, bool> fits, int from, TimeSpan patience)
     {
         var deadline = BootClock.NowNanoseconds + (patience.TotalMilliseconds * 1e6);
@@ -34,7 +34,7 @@ public sealed class RecordTail(string directory) : IDisposable
         return null;
     }
 
-    /// <summary>Takes what has been written since.</summary>
+    /// <summary>Reads the lines written since the last call.</summary>
     public void Read() => _lines.AddRange(_records.ReadNew());
 
     public void Dispose() => _timer.Dispose();

@@ -20,10 +20,10 @@ public sealed class TaskFeed(ITaskStore store, double tasksPerSecond, int rounds
     /// <summary>How many tasks the database has acknowledged.</summary>
     public int Acknowledged => _acknowledged.Count;
 
-    /// <summary>How many tasks the client has had so far, acknowledged or not.</summary>
+    /// <summary>The number of tasks generated so far, whether or not they were acknowledged.</summary>
     public int Brought => Math.Max(_acknowledged.Count, (int)(_sinceStart.Elapsed.TotalSeconds * tasksPerSecond));
 
-    /// <summary>Begins, also again after <see cref="FinishAsync"/>.</summary>
+    /// <summary>Starts the feed, or restarts it after <see cref="FinishAsync"/>.</summary>
     public void Start()
     {
         _stop.Dispose();
@@ -32,7 +32,7 @@ public sealed class TaskFeed(ITaskStore store, double tasksPerSecond, int rounds
         _running = Task.Run(() => EnqueueAsync(_stop.Token));
     }
 
-    /// <summary>Has no new tasks, and waits until every acknowledged task has a result, or nothing comes of them for too long.</summary>
+    /// <summary>Stops generating tasks and waits until every acknowledged task has a result or progress stalls.</summary>
     public async Task<TaskVerdict> FinishAsync(TimeSpan patience)
     {
         _sinceStart.Stop();
@@ -51,7 +51,7 @@ public sealed class TaskFeed(ITaskStore store, double tasksPerSecond, int rounds
     }
 
     /// <summary>
-    /// Waits until there are so many, or no more for as long as that: a machine that is only slow gets all the time it needs.
+    /// Waits until the count is reached. The timeout restarts on any progress, so a slow machine does not cause a failure.
     /// </summary>
     private static async Task WaitAsync(Func<Task<int>> count, int enough, TimeSpan patience)
     {
@@ -82,7 +82,7 @@ public sealed class TaskFeed(ITaskStore store, double tasksPerSecond, int rounds
         {
             while (await timer.WaitForNextTickAsync(stop))
             {
-                // What could not be brought in time is made up for: a client's work does not vanish because the database was locked.
+                // Catch up on the backlog, because a client's load does not disappear while the database is locked.
                 while (_acknowledged.Count < Brought)
                 {
                     await EnqueueNextAsync(stop);
@@ -103,7 +103,7 @@ public sealed class TaskFeed(ITaskStore store, double tasksPerSecond, int rounds
         }
         catch (DbException)
         {
-            // The same key again: it is added once.
+            // Retry with the same key, which makes the enqueue idempotent.
             await Task.Delay(RetryDelay, TimeProvider.System, stop);
         }
     }

@@ -2,15 +2,15 @@ using TaskDispatch.Store;
 
 namespace TaskDispatch.Cluster;
 
-/// <summary>What became of the tasks.</summary>
-/// <param name="Acknowledged">How many the database had acknowledged.</param>
-/// <param name="Done">How many of them have a result.</param>
-/// <param name="Lost">How many have none. Anything but 0 is a bug.</param>
-/// <param name="Counts">The database's own count.</param>
+/// <summary>The outcome of the tasks.</summary>
+/// <param name="Acknowledged">The number of tasks that the database acknowledged.</param>
+/// <param name="Done">The number of those that have a result.</param>
+/// <param name="Lost">The number of those that have no result. Any value other than 0 is a bug.</param>
+/// <param name="Counts">The database's own counters.</param>
 public sealed record TaskVerdict(int Acknowledged, int Done, int Lost, TaskCounts Counts)
 {
     /// <summary>
-    /// What has come to it since an earlier verdict on the same work. A task without a result is told again, for as long as it has none.
+    /// Returns the change since an earlier verdict on the same feed. A lost task is reported for as long as it has no result.
     /// </summary>
     public TaskVerdict Since(TaskVerdict earlier) => new(
         Acknowledged - earlier.Acknowledged,

@@ -4,8 +4,8 @@ using Microsoft.Data.Sqlite;
 namespace TaskDispatch.Cluster;
 
 /// <summary>
-/// Keeps the database's one write lock at a moment in which a worker has a task, so that the leader's next write, which waits here, is that
-/// task's result. The leader has already looked whether it leads.
+/// Holds the database's write lock while a worker has a task. The leader's next write is then that task's result, and it blocks on the lock
+/// after the leader has already checked its leadership.
 /// </summary>
 internal sealed class WriteGate : IDisposable
 {
@@ -17,7 +17,7 @@ internal sealed class WriteGate : IDisposable
 
     private static readonly TimeSpan Glance = TimeSpan.FromMilliseconds(3);
 
-    /// <summary>More than a worker needs for a small task.</summary>
+    /// <summary>Longer than a worker needs for a small task.</summary>
     private static readonly TimeSpan OnItsWay = TimeSpan.FromMilliseconds(200);
 
     private readonly SqliteConnection _connection;
@@ -25,7 +25,7 @@ internal sealed class WriteGate : IDisposable
 
     private WriteGate(SqliteConnection connection, SqliteTransaction transaction) => (_connection, _transaction) = (connection, transaction);
 
-    /// <summary>Ends when a result waits; null where there was no such moment in time.</summary>
+    /// <summary>Completes when a result is waiting for the lock. Returns null on timeout.</summary>
     public static async Task<WriteGate?> CloseAsync(string connectionString, TimeSpan patience, CancellationToken cancellationToken)
     {
         for (var waiting = Stopwatch.StartNew(); waiting.Elapsed < patience; await Task.Delay(Glance, TimeProvider.System, cancellationToken))
@@ -55,7 +55,7 @@ internal sealed class WriteGate : IDisposable
         return null;
     }
 
-    /// <summary>Null while others write for longer than a moment.</summary>
+    /// <summary>Takes the write lock, or returns null if it is still busy after a second.</summary>
     private static WriteGate? TryClose(string connectionString)
     {
         const int Busy = 5;
@@ -84,7 +84,7 @@ internal sealed class WriteGate : IDisposable
         return command.ExecuteScalar() is 1L;
     }
 
-    /// <summary>Lets the others write again.</summary>
+    /// <summary>Releases the write lock.</summary>
     public void Dispose()
     {
         _transaction.Dispose();

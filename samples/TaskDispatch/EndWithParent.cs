@@ -1,8 +1,8 @@
 namespace TaskDispatch;
 
 /// <summary>
-/// Ends this process when its standard input closes: started by a demo or a test that is killed, it would be left behind otherwise.
-/// Only with the setting <c>EndWithParent</c>.
+/// Exits this process when its standard input closes, so that it is not orphaned if the demo or test that started it is killed. Enabled by
+/// the <c>EndWithParent</c> setting.
 /// </summary>
 public sealed class EndWithParent : IHostedService
 {
@@ -18,7 +18,7 @@ public sealed class EndWithParent : IHostedService
     {
         while (Console.In.Read() >= 0)
         {
-            // Nothing is expected there.
+            // Discard any input.
         }
 
         Environment.Exit(2);

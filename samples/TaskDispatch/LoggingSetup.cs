@@ -6,7 +6,7 @@ using Serilog.Formatting.Compact;
 
 namespace TaskDispatch;
 
-/// <summary>Logs to the console for people, and to a file for machines.</summary>
+/// <summary>Logs readable text to the console and structured JSON to a file.</summary>
 public static class LoggingSetup
 {
     private const string ShortTemplate = "{Timestamp:HH:mm:ss.fff} {Level:u3} {Message:lj}{NewLine}{Exception}";

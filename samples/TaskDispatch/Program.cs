@@ -37,6 +37,6 @@ try
 }
 catch (Exception error) when (StartError.Describe(error) is { } problem)
 {
-    await Console.Error.WriteLineAsync($"TaskDispatch does not run:{Environment.NewLine}{problem}");
+    await Console.Error.WriteLineAsync($"TaskDispatch cannot run:{Environment.NewLine}{problem}");
     return 2;
 }

@@ -4,13 +4,13 @@ using Microsoft.Extensions.Options;
 
 namespace TaskDispatch;
 
-/// <summary>What is wrong in the settings or with the place where the service is started, in words for who starts it.</summary>
+/// <summary>Describes configuration and environment errors at startup without a stack trace.</summary>
 public static class StartError
 {
     private const string Binder = "Microsoft.Extensions.Configuration.Binder";
 
-    /// <summary>The problems, each on its line; null if the error is of another kind and its stack trace is needed.</summary>
-    /// <param name="error">What ended the start.</param>
+    /// <summary>Returns one problem per line, or null for an unexpected error that needs its stack trace.</summary>
+    /// <param name="error">The exception that aborted startup.</param>
     public static string? Describe(Exception error) => error switch
     {
         OptionsValidationException wrong => string.Join(Environment.NewLine, wrong.Failures),

@@ -2,7 +2,7 @@ using Microsoft.Extensions.Options;
 
 namespace TaskDispatch;
 
-/// <summary>Checks what an attribute cannot say.</summary>
+/// <summary>Validates the rules that attributes cannot express.</summary>
 internal sealed class TaskDispatchOptionsRules : IValidateOptions<TaskDispatchOptions>
 {
     private const double SlowestRate = 0.001;

@@ -2,6 +2,6 @@ using Microsoft.Extensions.Options;
 
 namespace TaskDispatch;
 
-/// <summary>Checks each setting by its attributes; the code is generated.</summary>
+/// <summary>Source-generated validation of the settings' attributes.</summary>
 [OptionsValidator]
 internal sealed partial class TaskDispatchOptionsValidator : IValidateOptions<TaskDispatchOptions>;

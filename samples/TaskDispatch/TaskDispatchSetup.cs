@@ -41,7 +41,7 @@ public static class TaskDispatchSetup
     private static TaskDispatchOptions Options(IServiceProvider provider) =>
         provider.GetRequiredService<IOptions<TaskDispatchOptions>>().Value;
 
-    /// <summary>A leader that answers at all answers within the long poll; the rest of the time is for the network.</summary>
+    /// <summary>A live leader responds within the long poll. The extra time allows for the network.</summary>
     private static HttpClient CreateHttpClient(TaskDispatchOptions options) =>
         new(MemberConnection.CreateHandler()) { Timeout = options.LongPoll + TimeSpan.FromSeconds(5) };
 }

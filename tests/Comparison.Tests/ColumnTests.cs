@@ -18,7 +18,7 @@ public sealed class ColumnTests
 
         var error = await Assert.ThrowsAsync<DispatchClusterException>(() => column.StartAsync(TimeSpan.FromMinutes(2), TestContext.Current.CancellationToken));
 
-        Assert.Matches("^n[123] has ended by itself, with exit code ", error.Message);
+        Assert.Matches("^n[123] exited unexpectedly with code ", error.Message);
         Assert.Contains("Failover:LeaseDuration", error.Message, StringComparison.Ordinal);
     }
 }

@@ -1,16 +1,16 @@
 namespace TaskDispatch.Cluster;
 
-/// <summary>One direction between two members, and what is wrong with it. Safe to use from any thread.</summary>
+/// <summary>One direction between two members, with its injected faults. Thread-safe.</summary>
 public sealed class Link
 {
-    /// <summary>How long Linux waits at least before it sends a lost segment again.</summary>
+    /// <summary>The minimum TCP retransmission timeout on Linux.</summary>
     private static readonly TimeSpan Retransmission = TimeSpan.FromMilliseconds(200);
 
     private readonly Lock _lock = new();
     private TaskCompletionSource? _cut;
     private LinkShape _shape = LinkShape.Sound;
 
-    /// <summary>How it carries what it carries.</summary>
+    /// <summary>The link's delay and loss.</summary>
     public LinkShape Shape
     {
         get
@@ -41,7 +41,7 @@ public sealed class Link
         }
     }
 
-    /// <summary>From now on nothing passes. What is sent meanwhile waits, as a sender's segments do that are not acknowledged.</summary>
+    /// <summary>Blocks the link. Data sent in the meantime is held back, like unacknowledged TCP segments.</summary>
     public void Cut()
     {
         lock (_lock)
@@ -59,7 +59,7 @@ public sealed class Link
         }
     }
 
-    /// <summary>Waits while it is cut.</summary>
+    /// <summary>Completes when the link is not cut.</summary>
     public Task WhenWholeAsync(CancellationToken cancellationToken)
     {
         lock (_lock)
@@ -68,9 +68,7 @@ public sealed class Link
         }
     }
 
-    /// <summary>
-    /// How long the next piece takes: the delay, and for each time it is lost the wait before it is sent again, doubled each time.
-    /// </summary>
+    /// <summary>Returns the transit time of the next chunk: the delay plus a retransmission timeout that doubles with each loss.</summary>
     internal TimeSpan NextTransit(Random random)
     {
         var shape = Shape;

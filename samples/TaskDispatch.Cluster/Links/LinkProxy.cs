@@ -6,10 +6,10 @@ using Failover.Testing;
 namespace TaskDispatch.Cluster;
 
 /// <summary>
-/// Stands at the address of one member, and passes on what the links let pass. It refuses connections exactly while the member's
-/// process is gone, and never because a link is cut: a refusal proves a crash (safety rule 6), a cut link is silent.
+/// A TCP proxy in front of one member that applies the links' faults. It refuses connections only while the member's process is not
+/// running. A cut link is silent instead, because a refused connection confirms a crash (safety rule 6).
 /// </summary>
-/// <remarks>Safe to use from any thread. A member's connection to itself has a link too; nobody cuts it.</remarks>
+/// <remarks>Thread-safe. A member's connection to itself also has a link, which is never cut.</remarks>
 public sealed class LinkProxy : IDisposable
 {
     private const int Backlog = 512;
@@ -23,9 +23,9 @@ public sealed class LinkProxy : IDisposable
     private Socket? _listener;
     private int _openings;
 
-    /// <param name="member">The member behind it.</param>
-    /// <param name="target">The loopback port where that member listens.</param>
-    /// <param name="links">What passes.</param>
+    /// <param name="member">The member behind the proxy.</param>
+    /// <param name="target">The loopback port on which that member listens.</param>
+    /// <param name="links">The links whose faults the proxy applies.</param>
     public LinkProxy(string member, int target, LinkTable links)
     {
         _member = member;
@@ -33,11 +33,11 @@ public sealed class LinkProxy : IDisposable
         _links = links;
     }
 
-    /// <summary>The loopback port at which the others dial the member.</summary>
+    /// <summary>The loopback port to which the other members connect.</summary>
     public int Port => _port.Number;
 
-    /// <summary>Listens; called when a process of the member is started.</summary>
-    /// <returns>Names this opening, for <see cref="Close(int)"/>.</returns>
+    /// <summary>Starts listening. Called when the member's process starts.</summary>
+    /// <returns>A generation number to pass to <see cref="Close(int)"/>.</returns>
     public int Open()
     {
         lock (_lock)
@@ -52,7 +52,7 @@ public sealed class LinkProxy : IDisposable
     }
 
     /// <summary>
-    /// Refuses from now on, and drops every connection; called when that process has ended. Nothing happens if it was opened again since.
+    /// Stops listening and drops all connections. Called when the process has exited. Does nothing if the proxy was reopened since.
     /// </summary>
     public void Close(int opening)
     {

@@ -1,10 +1,10 @@
 namespace TaskDispatch.Cluster;
 
-/// <summary>How a link carries what it carries.</summary>
-/// <param name="Delay">How long each piece takes.</param>
-/// <param name="Loss">Which fraction of the pieces is lost, and sent again later; below 1.</param>
+/// <summary>The delay and loss of a link.</summary>
+/// <param name="Delay">The delay of each chunk.</param>
+/// <param name="Loss">The fraction of chunks that are lost and retransmitted. Must be less than 1.</param>
 public sealed record LinkShape(TimeSpan Delay, double Loss)
 {
-    /// <summary>A link without fault.</summary>
+    /// <summary>A link without delay or loss.</summary>
     public static LinkShape Sound { get; } = new(TimeSpan.Zero, 0);
 }

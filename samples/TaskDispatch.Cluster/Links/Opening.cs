@@ -5,17 +5,17 @@ using System.Text;
 namespace TaskDispatch.Cluster;
 
 /// <summary>
-/// The first message on a connection to a cluster port, of which the proxy needs only who sent it: eight bytes (magic, two versions,
-/// the length of the rest), the kind, the process (16 bytes), then the names of cluster, sender and target, each with its length.
+/// The first handshake message on a cluster connection, from which the proxy reads the sender. It consists of an 8-byte header (magic, two
+/// versions, body length), the kind, the 16-byte process ID, and the length-prefixed names of the cluster, sender and target.
 /// </summary>
-/// <param name="Bytes">The message as it came.</param>
-/// <param name="Sender">The member that dialled.</param>
+/// <param name="Bytes">The raw message.</param>
+/// <param name="Sender">The member that opened the connection.</param>
 internal sealed record Opening(byte[] Bytes, string Sender)
 {
     private const int HeaderBytes = 8;
     private const int ClusterAt = HeaderBytes + 1 + 16;
 
-    /// <exception cref="IOException">The connection ended first, or this is something else.</exception>
+    /// <exception cref="IOException">The connection closed early, or the message is not a handshake.</exception>
     public static async Task<Opening> ReadAsync(Socket socket, CancellationToken cancellationToken)
     {
         var header = new byte[HeaderBytes];

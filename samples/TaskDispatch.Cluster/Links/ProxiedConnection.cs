@@ -10,7 +10,7 @@ internal sealed class ProxiedConnection(Socket downstream, string member, IPEndP
     private readonly CancellationTokenSource _ended = new();
     private readonly Socket _upstream = new(AddressFamily.InterNetwork, SocketType.Stream, ProtocolType.Tcp);
 
-    /// <summary>Serves it until both sides have closed it, or one has failed.</summary>
+    /// <summary>Forwards data until both sides have closed the connection or one has failed.</summary>
     public async Task RunAsync()
     {
         try
@@ -20,7 +20,7 @@ internal sealed class ProxiedConnection(Socket downstream, string member, IPEndP
             var opening = await Opening.ReadAsync(downstream, _ended.Token);
             var (there, back) = (links.Between(opening.Sender, member), links.Between(member, opening.Sender));
 
-            // As a packet that opens a connection would be lost.
+            // A cut link would drop the TCP handshake, so wait for both directions.
             await there.WhenWholeAsync(_ended.Token);
             await back.WhenWholeAsync(_ended.Token);
             await _upstream.ConnectAsync(target, _ended.Token);
@@ -36,7 +36,7 @@ internal sealed class ProxiedConnection(Socket downstream, string member, IPEndP
                 or ObjectDisposedException
                 or ChannelClosedException)
         {
-            // Either side sees its connection end, as it would without a proxy.
+            // Both sides see the connection close, as they would without a proxy.
         }
         finally
         {
@@ -45,7 +45,7 @@ internal sealed class ProxiedConnection(Socket downstream, string member, IPEndP
         }
     }
 
-    /// <summary>Ends it at once.</summary>
+    /// <summary>Aborts the connection.</summary>
     public void Abort()
     {
         try
@@ -54,7 +54,7 @@ internal sealed class ProxiedConnection(Socket downstream, string member, IPEndP
         }
         catch (ObjectDisposedException)
         {
-            // It has ended by itself.
+            // The connection has already closed.
         }
     }
 

@@ -3,7 +3,7 @@ using System.Threading.Channels;
 
 namespace TaskDispatch.Cluster;
 
-/// <summary>Carries one direction of a connection over a link: in order, late where the link is slow, not at all while it is cut.</summary>
+/// <summary>Forwards one direction of a connection in order, applying the link's delay and pausing while the link is cut.</summary>
 internal sealed class Pump(Socket from, Socket to, Link link)
 {
     private const int BufferBytes = 16 * 1024;
@@ -11,7 +11,7 @@ internal sealed class Pump(Socket from, Socket to, Link link)
 
     private readonly Channel<(byte[] Bytes, long Due)> _pieces = Channel.CreateBounded<(byte[], long)>(MaxPieces);
 
-    /// <summary>Runs until the source has closed and everything has arrived.</summary>
+    /// <summary>Runs until the source has closed and all data has been delivered.</summary>
     public async Task RunAsync(byte[] first, CancellationToken cancellationToken)
     {
         var sending = SendAsync(cancellationToken);
@@ -33,7 +33,7 @@ internal sealed class Pump(Socket from, Socket to, Link link)
         catch (Exception error)
             when (error is SocketException or ObjectDisposedException or OperationCanceledException or ChannelClosedException)
         {
-            // What the source did arrives after what it sent before.
+            // Queue the error behind the data that the source has already sent.
             _pieces.Writer.TryComplete(error);
         }
 
@@ -64,7 +64,7 @@ internal sealed class Pump(Socket from, Socket to, Link link)
         }
         finally
         {
-            // So that the reader does not wait for room that never comes.
+            // Unblock the reader, which may be waiting for space in the channel.
             _pieces.Writer.TryComplete();
         }
 

@@ -1,13 +1,11 @@
 namespace TaskDispatch.Dispatching;
 
-/// <summary>
-/// Where the HTTP endpoints find the desk of the dispatcher that runs in this process, if one does. Safe to use from any thread.
-/// </summary>
+/// <summary>Gives the HTTP endpoints access to the desk of the dispatcher running in this process, if any. Thread-safe.</summary>
 public sealed class ActiveDesk
 {
     private DispatchDesk? _current;
 
-    /// <summary>The desk, or null while this process does not lead.</summary>
+    /// <summary>The desk, or null while this process is not the leader.</summary>
     public DispatchDesk? Current
     {
         get => Volatile.Read(ref _current);

@@ -5,10 +5,7 @@ using TaskDispatch.Store;
 
 namespace TaskDispatch.Dispatching;
 
-/// <summary>
-/// The dispatcher's desk during one leadership: the queue in memory, and the writes in the name of the term. Safe to use from any
-/// thread; its writes take place one at a time.
-/// </summary>
+/// <summary>The dispatcher's state for one term: the in-memory queue and the fenced writes. Thread-safe. Writes are serialized.</summary>
 public sealed class DispatchDesk : IAsyncDisposable
 {
     private const int QueueLimit = 256;
@@ -34,8 +31,8 @@ public sealed class DispatchDesk : IAsyncDisposable
         _fence = new Fence(leadership.Election, leadership.Term, options.Member);
     }
 
-    /// <summary>Shuts predecessors out of the database, then loads what they left unfinished.</summary>
-    /// <exception cref="StaleTermException">A leader of a higher term has written before.</exception>
+    /// <summary>Fences out previous leaders, then loads the tasks that they left unfinished.</summary>
+    /// <exception cref="StaleTermException">A leader with a higher term has already written.</exception>
     public async Task OpenAsync(CancellationToken cancellationToken)
     {
         await ActAsync("raise fence", async () =>
@@ -46,9 +43,9 @@ public sealed class DispatchDesk : IAsyncDisposable
         await RefreshAsync(cancellationToken);
     }
 
-    /// <summary>Queues tasks again whose workers took too long, and fetches new tasks from the store.</summary>
-    /// <exception cref="LeadershipLostException">The leadership is over.</exception>
-    /// <exception cref="StaleTermException">A leader of a higher term has written before.</exception>
+    /// <summary>Requeues overdue tasks and fetches new ones from the store.</summary>
+    /// <exception cref="LeadershipLostException">The leadership has ended.</exception>
+    /// <exception cref="StaleTermException">A leader with a higher term has already written.</exception>
     public async Task RefreshAsync(CancellationToken cancellationToken)
     {
         await ActAsync(
@@ -65,10 +62,10 @@ public sealed class DispatchDesk : IAsyncDisposable
         }
     }
 
-    /// <summary>Assigns the next task to a worker, and waits for one if there is none.</summary>
+    /// <summary>Assigns the next task to a worker, waiting for one if the queue is empty.</summary>
     /// <returns>A task that the store has assigned to the worker.</returns>
-    /// <exception cref="LeadershipLostException">The leadership is over.</exception>
-    /// <exception cref="StaleTermException">A leader of a higher term has written before.</exception>
+    /// <exception cref="LeadershipLostException">The leadership has ended.</exception>
+    /// <exception cref="StaleTermException">A leader with a higher term has already written.</exception>
     public async Task<WorkItem> AssignNextAsync(string worker, CancellationToken cancellationToken)
     {
         while (true)
@@ -87,7 +84,7 @@ public sealed class DispatchDesk : IAsyncDisposable
             }
             finally
             {
-                // Assigned, done, or, if this failed, still queued: then the next refresh finds it again.
+                // If the assignment failed, the task is still queued in the store, and the next refresh loads it again.
                 lock (_known)
                 {
                     _known.Remove(item.Id);
@@ -97,15 +94,15 @@ public sealed class DispatchDesk : IAsyncDisposable
     }
 
     /// <summary>Records a task's result.</summary>
-    /// <exception cref="LeadershipLostException">The leadership is over.</exception>
-    /// <exception cref="StaleTermException">A leader of a higher term has written before.</exception>
+    /// <exception cref="LeadershipLostException">The leadership has ended.</exception>
+    /// <exception cref="StaleTermException">A leader with a higher term has already written.</exception>
     public Task<ResultOutcome> RecordResultAsync(long taskId, string worker, string result, CancellationToken cancellationToken) =>
         ActAsync(
             "record result",
             () => _store.RecordResultAsync(_fence, taskId, worker, result, cancellationToken),
             cancellationToken);
 
-    /// <summary>Waits for the write that is under way, and refuses all later ones.</summary>
+    /// <summary>Waits for the write in progress and rejects all later ones.</summary>
     public async ValueTask DisposeAsync()
     {
         await _turn.WaitAsync();
@@ -126,7 +123,7 @@ public sealed class DispatchDesk : IAsyncDisposable
         }
     }
 
-    /// <summary>The one way to write: only while the leadership is held, and on the record.</summary>
+    /// <summary>Every write goes through this method, which checks the leadership first and records the write.</summary>
     private async Task<T> ActAsync<T>(string operation, Func<Task<T>> write, CancellationToken cancellationToken)
     {
         await _turn.WaitAsync(cancellationToken);
@@ -138,7 +135,7 @@ public sealed class DispatchDesk : IAsyncDisposable
                 throw new LeadershipLostException(_leadership.Election, _leadership.Term);
             }
 
-            // The leadership may end right here, unseen. That is what the fence is for.
+            // The leadership can end between the check and the write. The fence protects against that.
             var answer = await write();
             _record.Act(_leadership, operation, began);
             return answer;

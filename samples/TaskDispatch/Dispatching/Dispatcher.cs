@@ -5,7 +5,7 @@ using TaskDispatch.Store;
 
 namespace TaskDispatch.Dispatching;
 
-/// <summary>Hands out tasks. Runs on the leader only; a new one is created for each leadership.</summary>
+/// <summary>Assigns tasks to workers. Runs only on the leader, with a new instance for each term.</summary>
 public sealed partial class Dispatcher(
     ITaskStore store,
     ActiveDesk activeDesk,
@@ -14,7 +14,7 @@ public sealed partial class Dispatcher(
     TimeProvider time,
     ILogger<Dispatcher> logger) : LeaderService
 {
-    /// <summary>The work of one leadership; public so that it can also be run without a cluster.</summary>
+    /// <summary>Dispatches for one term. Public so that it can be run without a cluster.</summary>
     public async Task DispatchAsync(Leadership leadership, CancellationToken lost)
     {
         LogBegan(leadership.Term);
@@ -42,7 +42,7 @@ public sealed partial class Dispatcher(
         }
         finally
         {
-            // Any other exception goes to the library, which then lets another member lead.
+            // Any other exception propagates to Failover, which gives up the leadership so that another member can take over.
             activeDesk.Current = null;
             await desk.DisposeAsync();
             record.LeadershipEnded(leadership);
@@ -52,10 +52,10 @@ public sealed partial class Dispatcher(
 
     protected override Task ExecuteAsync(Leadership leadership, CancellationToken lost) => DispatchAsync(leadership, lost);
 
-    [LoggerMessage(1, LogLevel.Information, "Dispatching begins in term {Term}")]
+    [LoggerMessage(1, LogLevel.Information, "Started dispatching in term {Term}")]
     private partial void LogBegan(long term);
 
-    [LoggerMessage(2, LogLevel.Information, "Dispatching of term {Term} has ended")]
+    [LoggerMessage(2, LogLevel.Information, "Stopped dispatching in term {Term}")]
     private partial void LogEnded(long term);
 
     [LoggerMessage(3, LogLevel.Warning, "{Refusal}")]

@@ -3,7 +3,7 @@ using TaskDispatch.Store;
 
 namespace TaskDispatch.Endpoints;
 
-/// <summary>How the bodies of requests and answers are written.</summary>
+/// <summary>JSON serialization of request and response bodies.</summary>
 [JsonSourceGenerationOptions(PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase, UseStringEnumConverter = true)]
 [JsonSerializable(typeof(WorkRequest))]
 [JsonSerializable(typeof(WorkItem))]

@@ -1,6 +1,6 @@
 namespace TaskDispatch.Endpoints;
 
-/// <summary>Answer (200) to an operation on the leadership.</summary>
+/// <summary>The 200 response to a leadership operation.</summary>
 /// <param name="Leader">The leader, or null while there is none.</param>
-/// <param name="Term">The term that was confirmed, or that began.</param>
+/// <param name="Term">The term that was confirmed or started.</param>
 public sealed record LeadershipAnswer(string? Leader, long Term);

@@ -2,7 +2,7 @@ using Failover;
 
 namespace TaskDispatch.Endpoints;
 
-/// <summary>Operations on the leadership over HTTP, for the demo and the tests. A service for others would ask who calls.</summary>
+/// <summary>Leadership operations over HTTP, for the demo and the tests. A production service would authenticate callers.</summary>
 public static class LeadershipEndpoints
 {
     public static void MapLeadershipEndpoints(this IEndpointRouteBuilder routes)
@@ -13,7 +13,7 @@ public static class LeadershipEndpoints
     }
 
     /// <summary>
-    /// 200 with the term that this member leads in, proved by a majority; 421 when it does not lead; 503 without a majority.
+    /// Returns 200 with this member's term once a majority confirms it, 421 if it is not the leader, or 503 without a majority.
     /// </summary>
     private static async Task<IResult> ConfirmAsync(
         [FromKeyedServices(TaskDispatchOptions.Election)] ILeaderElection election,
@@ -39,7 +39,7 @@ public static class LeadershipEndpoints
         }
     }
 
-    /// <summary>200 with the leader and its term after the hand-over; 503 when it was refused or given up.</summary>
+    /// <summary>Returns 200 with the leader and term after the handover, or 503 if it was rejected or abandoned.</summary>
     private static async Task<IResult> HandOverAsync(
         string? to, [FromKeyedServices(TaskDispatchOptions.Election)] ILeaderElection election, CancellationToken cancellationToken)
     {

@@ -2,5 +2,5 @@ using TaskDispatch.Store;
 
 namespace TaskDispatch.Endpoints;
 
-/// <summary>Answer to <c>GET /status</c>.</summary>
+/// <summary>The response to <c>GET /status</c>.</summary>
 public sealed record MemberStatus(string Member, bool IsLeader, string? Leader, string? LeaderAddress, long Term, TaskCounts Counts);

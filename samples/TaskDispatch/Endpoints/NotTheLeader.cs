@@ -1,7 +1,7 @@
 namespace TaskDispatch.Endpoints;
 
-/// <summary>Answer (421) of a member that does not lead.</summary>
-/// <param name="Leader">The leader's name as far as this member knows, or null.</param>
-/// <param name="Address">The leader's HTTP base address as far as this member knows, or null.</param>
-/// <param name="Term">The latest term that this member knows.</param>
+/// <summary>The 421 response of a member that is not the leader.</summary>
+/// <param name="Leader">The name of the leader known to this member, or null.</param>
+/// <param name="Address">That leader's HTTP base address, or null.</param>
+/// <param name="Term">The latest term known to this member.</param>
 public sealed record NotTheLeader(string? Leader, string? Address, long Term);

@@ -2,6 +2,6 @@ using TaskDispatch.Store;
 
 namespace TaskDispatch.Endpoints;
 
-/// <summary>Answer to a posted result.</summary>
-/// <param name="Outcome">What became of it.</param>
+/// <summary>The response to a posted result.</summary>
+/// <param name="Outcome">Whether the result was recorded.</param>
 public sealed record ResultReceipt(ResultOutcome Outcome);

@@ -1,6 +1,6 @@
 namespace TaskDispatch.Endpoints;
 
 /// <summary>Body of <c>POST /work/{id}/result</c>.</summary>
-/// <param name="Worker">Who computed it.</param>
-/// <param name="Result">What came out.</param>
+/// <param name="Worker">The worker that computed the result.</param>
+/// <param name="Result">The computed result.</param>
 public sealed record ResultSubmission(string Worker, string Result);

@@ -7,7 +7,7 @@ using TaskDispatch.Store;
 
 namespace TaskDispatch.Endpoints;
 
-/// <summary>The HTTP side of the dispatcher. Every member serves it; those that do not lead say who does.</summary>
+/// <summary>The dispatcher's HTTP endpoints. Every member serves them, and non-leaders respond with the leader's address.</summary>
 public static class WorkEndpoints
 {
     private const int MaxTextLength = 200;
@@ -20,7 +20,7 @@ public static class WorkEndpoints
     }
 
     /// <summary>
-    /// 200 with a task, 204 when there was none in time, 421 from a member that does not lead, 503 when the database fails.
+    /// Returns 200 with a task, 204 if the long poll times out, 421 if this member is not the leader, or 503 on a database error.
     /// </summary>
     private static async Task<IResult> NextAsync(
         WorkRequest request,
@@ -48,7 +48,9 @@ public static class WorkEndpoints
         }
     }
 
-    /// <summary>200 when the task has a result now, this one or an earlier one; 404 for an unknown task; 421 and 503 as above.</summary>
+    /// <summary>
+    /// Returns 200 if the task now has a result (this or an earlier one), 404 for an unknown task, or 421 and 503 as above.
+    /// </summary>
     private static async Task<IResult> RecordAsync(
         long id,
         ResultSubmission submission,
@@ -62,13 +64,13 @@ public static class WorkEndpoints
 
         return await AtDeskAsync(activeDesk, election, async desk =>
         {
-            // The work is done, also if the worker no longer waits for the answer.
+            // The work is already done, so record it even if the worker has disconnected.
             var outcome = await desk.RecordResultAsync(id, submission.Worker, submission.Result, CancellationToken.None);
             return outcome == ResultOutcome.UnknownTask ? TypedResults.NotFound() : TypedResults.Ok(new ResultReceipt(outcome));
         });
     }
 
-    /// <summary>200 with the status, 503 when the database fails.</summary>
+    /// <summary>Returns 200 with the status, or 503 on a database error.</summary>
     private static async Task<Results<Ok<MemberStatus>, StatusCodeHttpResult>> StatusAsync(
         ITaskStore store,
         [FromKeyedServices(TaskDispatchOptions.Election)] ILeaderElection election,

@@ -6,9 +6,7 @@ using TaskDispatch.Working;
 
 namespace TaskDispatch.Producing;
 
-/// <summary>
-/// Enqueues new tasks at a steady rate, on every member. A client of the store, not part of the dispatcher: it needs no leader.
-/// </summary>
+/// <summary>Enqueues tasks at a steady rate on every member. It writes directly to the store, so it needs no leader.</summary>
 public sealed partial class Producer(
     ITaskStore store, MemberRecord record, IOptions<TaskDispatchOptions> options, TimeProvider time, ILogger<Producer> logger)
     : BackgroundService
@@ -25,7 +23,7 @@ public sealed partial class Producer(
             using var timer = new PeriodicTimer(TimeSpan.FromSeconds(1 / options.Value.TasksPerSecond), time);
             for (var number = 1L; await timer.WaitForNextTickAsync(stoppingToken); number++)
             {
-                // The process name makes the keys of different process lives differ.
+                // The process name keeps keys unique across restarts.
                 var key = $"{record.Process}/{number}";
                 await EnqueueAsync(new NewTask(key, $"payload of {key}", options.Value.Rounds), stoppingToken);
                 record.Enqueued(key);
@@ -36,7 +34,7 @@ public sealed partial class Producer(
         }
     }
 
-    /// <summary>Tries, with the same key, until the store acknowledges.</summary>
+    /// <summary>Retries with the same key until the store acknowledges the task.</summary>
     private async Task EnqueueAsync(NewTask task, CancellationToken stopping)
     {
         while (true)
@@ -55,6 +53,6 @@ public sealed partial class Producer(
         }
     }
 
-    [LoggerMessage(1, LogLevel.Warning, "Enqueueing {ClientKey} again after: {Reason}")]
+    [LoggerMessage(1, LogLevel.Warning, "Failed to enqueue {ClientKey}, retrying: {Reason}")]
     private partial void LogRetry(string clientKey, string reason);
 }

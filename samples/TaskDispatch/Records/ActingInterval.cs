@@ -1,6 +1,6 @@
 namespace TaskDispatch.Records;
 
-/// <summary>From when to when, for certain, a process acted as leader in a term.</summary>
+/// <summary>An interval in which a process is known to have acted as leader in a term.</summary>
 public sealed record ActingInterval(string Member, string Process, long Term, long FirstNanoseconds, long LastNanoseconds)
 {
     public override string ToString() => $"{Process} in term {Term}";

@@ -4,12 +4,12 @@ using System.Runtime.InteropServices;
 namespace TaskDispatch.Records;
 
 /// <summary>
-/// The time since this machine started: a clock that all its processes read alike, that never steps, and that on Linux
-/// (CLOCK_BOOTTIME) goes on while the machine is suspended. Says nothing across machines.
+/// The time since boot. This monotonic clock is shared by all processes on a machine, and on Linux (CLOCK_BOOTTIME) it keeps running during
+/// suspend. Values from different machines are not comparable.
 /// </summary>
 /// <remarks>
-/// Elsewhere it is <see cref="Stopwatch"/>'s counter, which on Windows and macOS too is one for the whole machine. There it may
-/// stand still during suspension; for comparing processes of one machine that does not matter.
+/// Other platforms use the <see cref="Stopwatch"/> counter, which is also machine-wide on Windows and macOS. It may stop during suspend,
+/// which does not affect comparisons between processes on one machine.
 /// </remarks>
 public static partial class BootClock
 {

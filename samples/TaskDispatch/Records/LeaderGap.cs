@@ -1,7 +1,7 @@
 namespace TaskDispatch.Records;
 
-/// <summary>How long nobody acted between two leaderships. Up to the spacing of the acts longer than the seat was empty.</summary>
-/// <param name="FromTerm">The term before.</param>
-/// <param name="ToTerm">The next term in which somebody acted.</param>
-/// <param name="Nanoseconds">From the last certain act in one to the first in the other; negative when they overlap.</param>
+/// <summary>The time between two leaderships in which no leader acted. It can exceed the vacancy by up to the sampling interval.</summary>
+/// <param name="FromTerm">The earlier term.</param>
+/// <param name="ToTerm">The next term in which a leader acted.</param>
+/// <param name="Nanoseconds">The time from the last known act of one term to the first of the next. Negative if they overlap.</param>
 public sealed record LeaderGap(long FromTerm, long ToTerm, long Nanoseconds);

@@ -1,8 +1,8 @@
 namespace TaskDispatch.Records;
 
-/// <summary>Two leaders at once, for certain.</summary>
-/// <param name="First">One of them.</param>
-/// <param name="Second">The other.</param>
+/// <summary>A proven overlap of two leaders.</summary>
+/// <param name="First">The first leader's interval.</param>
+/// <param name="Second">The second leader's interval.</param>
 public sealed record LeaderOverlap(ActingInterval First, ActingInterval Second)
 {
     /// <summary>The first instant at which both acted.</summary>

@@ -5,16 +5,16 @@ using TaskDispatch.Store;
 namespace TaskDispatch.Records;
 
 /// <summary>
-/// What this process did and saw, as JSON lines in a file of its own, for the demo and the tests to check afterwards. Each line is one
-/// write to the operating system, so that a killed process loses at most the line it was writing. Safe to use from any thread.
+/// Records this process's actions and observations in its own JSON Lines file, which the demo and the tests check afterwards. Each line is
+/// a single unbuffered write, so a killed process loses at most the line it was writing. Thread-safe.
 /// </summary>
 /// <remarks>
-/// Every stamp is taken <em>before</em> <see cref="Leadership.IsHeld"/> is read. A leadership that is held after the stamp was held
-/// at the stamp, however long the process was paused in between; the other way round nothing would follow.
+/// Every timestamp is taken <em>before</em> <see cref="Leadership.IsHeld"/> is read. A leadership that is still held afterwards was also
+/// held at the timestamp, however long the process was paused in between. The opposite order would prove nothing.
 /// </remarks>
 public sealed class MemberRecord : IDisposable
 {
-    /// <summary>At least this long from one written act to the next: at most 200 lines a second.</summary>
+    /// <summary>The minimum interval between recorded acts, which limits them to 200 lines per second.</summary>
     private const long ActSpacingNanoseconds = 5_000_000;
 
     private readonly Lock _lock = new();
@@ -22,8 +22,8 @@ public sealed class MemberRecord : IDisposable
     private readonly FileStream _file;
     private long _lastActNanoseconds = long.MinValue / 2;
 
-    /// <summary>Creates the file, with the line that the process started.</summary>
-    /// <param name="directory">Where; created if need be.</param>
+    /// <summary>Creates the file and records the start of the process.</summary>
+    /// <param name="directory">The directory for the file. It is created if necessary.</param>
     /// <param name="member">The name of this member.</param>
     /// <exception cref="IOException">The file cannot be created.</exception>
     public MemberRecord(string directory, string member)
@@ -38,10 +38,10 @@ public sealed class MemberRecord : IDisposable
         Write(Line(RecordKind.Started, now));
     }
 
-    /// <summary>The name of this process life: member, start and process id.</summary>
+    /// <summary>The unique name of this process: member name, start time and process ID.</summary>
     public string Process { get; }
 
-    /// <summary>The file of this process life.</summary>
+    /// <summary>The path of this process's record file.</summary>
     public string FilePath { get; }
 
     public void LeaderSeen(ElectionSnapshot snapshot) => Write(Line(RecordKind.LeaderSeen, BootClock.NowNanoseconds) with
@@ -63,10 +63,10 @@ public sealed class MemberRecord : IDisposable
 
     public void LeadershipEnded(Leadership leadership) => Write(LeadershipLine(RecordKind.LeadershipEnded, leadership));
 
-    /// <summary>Notes an accepted write; called right after it. Acts that follow each other too closely are left out.</summary>
-    /// <param name="leadership">In whose name.</param>
-    /// <param name="operation">What was written.</param>
-    /// <param name="beganNanoseconds">The stamp taken before <see cref="Leadership.IsHeld"/> was found true and the write was made.</param>
+    /// <summary>Records an accepted write. Call it immediately after the write. Acts in quick succession are sampled.</summary>
+    /// <param name="leadership">The leadership under which the write was made.</param>
+    /// <param name="operation">The name of the operation.</param>
+    /// <param name="beganNanoseconds">The timestamp taken before the <see cref="Leadership.IsHeld"/> check that preceded the write.</param>
     public void Act(Leadership leadership, string operation, long beganNanoseconds)
     {
         var ended = BootClock.NowNanoseconds;

@@ -2,16 +2,16 @@ using System.Text.Json;
 
 namespace TaskDispatch.Records;
 
-/// <summary>Reads the records of members back, also while they are being written.</summary>
+/// <summary>Reads members' records, even while they are being written.</summary>
 public static class MemberRecordReader
 {
     /// <summary>All lines of all records in a directory, ordered by time.</summary>
-    /// <exception cref="InvalidDataException">A line other than a file's last cannot be read; the message says where.</exception>
+    /// <exception cref="InvalidDataException">A complete line is invalid. The message includes its position.</exception>
     public static IReadOnlyList<RecordLine> ReadDirectory(string directory) =>
         [.. Directory.EnumerateFiles(directory, "*.jsonl").SelectMany(ReadFile).OrderBy(line => line.AtNanoseconds)];
 
     /// <summary>The lines of one record, in the order in which they were written.</summary>
-    /// <exception cref="InvalidDataException">A line other than the last cannot be read; the message says where.</exception>
+    /// <exception cref="InvalidDataException">A complete line is invalid. The message includes its position.</exception>
     public static IReadOnlyList<RecordLine> ReadFile(string path)
     {
         var from = 0L;
@@ -19,9 +19,9 @@ public static class MemberRecordReader
     }
 
     /// <summary>The lines of one record that were written since it was last read.</summary>
-    /// <param name="path">The record.</param>
-    /// <param name="from">The byte at which to begin, 0 at first; then the byte at which to go on.</param>
-    /// <exception cref="InvalidDataException">A line other than the last cannot be read; the message says where.</exception>
+    /// <param name="path">The path of the record file.</param>
+    /// <param name="from">The byte offset to start at, initially 0. It is advanced past the lines that were read.</param>
+    /// <exception cref="InvalidDataException">A complete line is invalid. The message includes its position.</exception>
     public static IReadOnlyList<RecordLine> ReadFile(string path, ref long from)
     {
         using var file = new FileStream(path, FileMode.Open, FileAccess.Read, FileShare.ReadWrite);
@@ -29,7 +29,7 @@ public static class MemberRecordReader
         file.Position = from;
         file.ReadExactly(bytes);
 
-        // What follows the last line feed is the line that is being written, or that a killed process did not finish.
+        // Ignore bytes after the last line feed. That line is still being written, or its process was killed.
         var complete = bytes.AsSpan(0, bytes.AsSpan().LastIndexOf((byte)'\n') + 1);
         var lines = new List<RecordLine>();
         while (complete.IndexOf((byte)'\n') is >= 0 and var length)

@@ -1,17 +1,17 @@
 namespace TaskDispatch.Records;
 
 /// <summary>
-/// Checks the records of all processes of one machine against the promises of a leader election. Knows nothing of how leaders are
-/// elected, and trusts only the stamps in the records.
+/// Checks the records of all processes on one machine against the invariants of leader election. It is independent of the election
+/// algorithm and relies only on the recorded timestamps.
 /// </summary>
 /// <remarks>
-/// A process acts in a term from the first to the last stamp at which the leadership was held. These instants are certain, so an
-/// overlap that is reported did happen. One that is shorter than the spacing of the acts can be missed.
+/// A process counts as acting from the first to the last timestamp at which it held the leadership. A reported overlap therefore did
+/// happen, but one shorter than the sampling interval can be missed.
 /// </remarks>
 public static class RecordChecker
 {
     /// <summary>Checks one election.</summary>
-    /// <param name="election">Its name.</param>
+    /// <param name="election">The name of the election.</param>
     /// <param name="lines">The lines of all records, in any order.</param>
     public static RecordReport Check(string election, IEnumerable<RecordLine> lines)
     {
@@ -43,7 +43,7 @@ public static class RecordChecker
             new LeaderGap(before.Term, after.Term, after.FirstNanoseconds - before.LastNanoseconds)),
     ];
 
-    /// <summary>One leader: at no instant do two processes, or one process in two terms, act as leader.</summary>
+    /// <summary>Mutual exclusion: no two processes, and no two terms of one process, act as leader at the same time.</summary>
     private static IEnumerable<LeaderOverlap> Overlaps(IReadOnlyList<ActingInterval> intervals)
     {
         for (var i = 0; i < intervals.Count; i++)
@@ -59,7 +59,7 @@ public static class RecordChecker
         }
     }
 
-    /// <summary>Terms rise: leaderships begin in the order of their terms, and no process ever sees a term after a higher one.</summary>
+    /// <summary>Increasing terms: leaderships start in term order, and no process sees a term after a higher one.</summary>
     private static IEnumerable<string> FallingTerms(List<RecordLine> ordered)
     {
         var begun = ordered.Where(line => line is { Kind: RecordKind.LeadershipBegan, Held: true }).ToList();
@@ -67,7 +67,7 @@ public static class RecordChecker
         {
             if (later.Term <= earlier.Term)
             {
-                yield return $"Terms do not rise: {later.Process} began term {later.Term} " +
+                yield return $"Terms do not increase: {later.Process} began term {later.Term} " +
                     $"after {earlier.Process} had begun term {earlier.Term}.";
             }
         }
@@ -78,13 +78,13 @@ public static class RecordChecker
             {
                 if (later.Term < earlier.Term)
                 {
-                    yield return $"Terms do not rise: {process.Key} saw term {later.Term} after term {earlier.Term}.";
+                    yield return $"Terms do not increase: {process.Key} saw term {later.Term} after term {earlier.Term}.";
                 }
             }
         }
     }
 
-    /// <summary>Terms rise: each term belongs to one session, which all members see alike.</summary>
+    /// <summary>Unique terms: each term belongs to one session, and all members see the same leader for it.</summary>
     private static IEnumerable<string> SharedTerms(List<RecordLine> ordered)
     {
         foreach (var term in ordered.Where(line => line.Kind is RecordKind.LeadershipBegan or RecordKind.Act).GroupBy(line => line.Term))
@@ -106,7 +106,7 @@ public static class RecordChecker
         }
     }
 
-    /// <summary>Fencing: once a write in some term was accepted, none that begins later in a lower term is.</summary>
+    /// <summary>Fencing: after a write is accepted, no write that starts later with a lower term is accepted.</summary>
     private static IEnumerable<string> LateWrites(List<RecordLine> ordered)
     {
         var acts = ordered.Where(line => line.Kind == RecordKind.Act).ToList();

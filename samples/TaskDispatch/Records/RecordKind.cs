@@ -1,6 +1,6 @@
 namespace TaskDispatch.Records;
 
-/// <summary>What a line of a member's record tells.</summary>
+/// <summary>The type of a line in a member's record.</summary>
 public enum RecordKind
 {
     /// <summary>The process started.</summary>
@@ -15,10 +15,10 @@ public enum RecordKind
     /// <summary>The leader service stopped.</summary>
     LeadershipEnded,
 
-    /// <summary>A write of the leader, which the database accepted.</summary>
+    /// <summary>The database accepted a write from the leader.</summary>
     Act,
 
-    /// <summary>A write that the database refused because of its stale term.</summary>
+    /// <summary>The database rejected a write because its term was stale.</summary>
     Refused,
 
     /// <summary>A task was enqueued, and the database acknowledged it.</summary>

@@ -1,9 +1,9 @@
 namespace TaskDispatch.Records;
 
-/// <summary>One line of a member's record. What does not apply to its <see cref="Kind"/> is null.</summary>
+/// <summary>One line of a member's record. Properties that do not apply to its <see cref="Kind"/> are null.</summary>
 public sealed record RecordLine
 {
-    /// <summary>When, by <see cref="BootClock"/>; of an act, when it began.</summary>
+    /// <summary>The <see cref="BootClock"/> timestamp. For an act, this is its start.</summary>
     public required long AtNanoseconds { get; init; }
 
     public required RecordKind Kind { get; init; }
@@ -11,29 +11,29 @@ public sealed record RecordLine
     /// <summary>The member that wrote the line.</summary>
     public required string Member { get; init; }
 
-    /// <summary>Its process life: unlike a process id, never used again.</summary>
+    /// <summary>The unique name of the process. Unlike a process ID, it is never reused.</summary>
     public required string Process { get; init; }
 
     public string? Election { get; init; }
 
     public long? Term { get; init; }
 
-    /// <summary>Whether the leadership was held when asked just after <see cref="AtNanoseconds"/>.</summary>
+    /// <summary>Whether the leadership was held just after <see cref="AtNanoseconds"/>.</summary>
     public bool? Held { get; init; }
 
-    /// <summary>When an act had ended.</summary>
+    /// <summary>The end timestamp of an act.</summary>
     public long? EndNanoseconds { get; init; }
 
-    /// <summary>Whether the leadership was held when asked just after <see cref="EndNanoseconds"/>.</summary>
+    /// <summary>Whether the leadership was held just after <see cref="EndNanoseconds"/>.</summary>
     public bool? HeldAtEnd { get; init; }
 
-    /// <summary>What was written, or refused.</summary>
+    /// <summary>The operation that was accepted or rejected.</summary>
     public string? Operation { get; init; }
 
-    /// <summary>The leader that was seen; null when the seat was vacant.</summary>
+    /// <summary>The observed leader, or null for a vacancy.</summary>
     public string? Leader { get; init; }
 
-    /// <summary>The highest term that the database had seen when it refused.</summary>
+    /// <summary>The database's highest term when it rejected the write.</summary>
     public long? HighestTerm { get; init; }
 
     /// <summary>The client key of the task that was enqueued.</summary>

@@ -1,28 +1,28 @@
 namespace TaskDispatch.Records;
 
-/// <summary>What <see cref="RecordChecker"/> found.</summary>
+/// <summary>The findings of <see cref="RecordChecker"/>.</summary>
 public sealed record RecordReport
 {
     public required string Election { get; init; }
 
-    /// <summary>Who acted when, ordered by term.</summary>
+    /// <summary>The intervals in which leaders acted, ordered by term.</summary>
     public required IReadOnlyList<ActingInterval> Intervals { get; init; }
 
-    /// <summary>How long nobody acted, from each term to the next.</summary>
+    /// <summary>The gaps between consecutive terms in which no leader acted.</summary>
     public required IReadOnlyList<LeaderGap> Gaps { get; init; }
 
-    /// <summary>Who acted at the same time; among the <see cref="Violations"/>, too.</summary>
+    /// <summary>The overlaps between leaders. They are also listed in <see cref="Violations"/>.</summary>
     public required IReadOnlyList<LeaderOverlap> Overlaps { get; init; }
 
-    /// <summary>How many comparisons were made. A check that compared nothing has proved nothing.</summary>
+    /// <summary>The number of comparisons made. Zero means that the check proved nothing.</summary>
     public required long Comparisons { get; init; }
 
-    /// <summary>What went against the promises, in words; empty when all is well.</summary>
+    /// <summary>Descriptions of the violated invariants, or empty if there are none.</summary>
     public required IReadOnlyList<string> Violations { get; init; }
 
-    /// <summary>How many accepted writes of leaders the records hold (a sample of those made).</summary>
+    /// <summary>The number of accepted writes in the records, which are a sample of all writes.</summary>
     public required int Acts { get; init; }
 
-    /// <summary>How many writes the database refused.</summary>
+    /// <summary>The number of writes that the database rejected.</summary>
     public required int RefusedWrites { get; init; }
 }

@@ -1,64 +1,59 @@
 namespace TaskDispatch.Store;
 
 /// <summary>
-/// The tasks, in a database that all members share. Safe to use from any thread and from many processes at once. What a method
-/// acknowledged by returning survives the crash of any process.
+/// Stores tasks in a database that all members share. Safe for concurrent use by many threads and processes. Once a method has returned,
+/// its write survives the crash of any process.
 /// </summary>
 /// <remarks>
-/// Methods that take a <see cref="Fence"/> are the dispatcher's. They check its term against the highest one seen, in the same
-/// transaction as the write, and throw <see cref="StaleTermException"/> when it is lower; so a leader that was replaced without
-/// knowing it does no harm. The others are for clients and may be called by anyone.
-/// Any method throws a <see cref="System.Data.Common.DbException"/> when the database cannot be reached or stays locked.
+/// Methods that take a <see cref="Fence"/> are for the dispatcher. They compare its term with the highest one seen, in the same transaction
+/// as the write, and throw <see cref="StaleTermException"/> if it is lower. A leader that has been replaced therefore cannot corrupt the
+/// data. Any client may call the other methods. All methods throw <see cref="System.Data.Common.DbException"/> if the database is
+/// unreachable or stays locked.
 /// </remarks>
 public interface ITaskStore : IAsyncDisposable
 {
-    /// <summary>Creates the tables where they are missing. Several processes may do so at once.</summary>
+    /// <summary>Creates any missing tables. Several processes may call this concurrently.</summary>
     Task InitializeAsync(CancellationToken cancellationToken);
 
     /// <summary>Adds a task, unless one with that client key exists.</summary>
-    /// <returns>The task's number; the same one for each call with the same key.</returns>
+    /// <returns>The task's ID, which is the same for every call with the same key.</returns>
     Task<long> EnqueueAsync(NewTask task, CancellationToken cancellationToken);
 
-    /// <summary>
-    /// Makes the fence's term known, so that from now on every write in a lower term is refused. A new leader does this first.
-    /// </summary>
+    /// <summary>Stores the fence's term, so that all later writes with a lower term are rejected. A new leader calls this first.</summary>
     /// <exception cref="StaleTermException">A higher term was seen.</exception>
     Task RaiseFenceAsync(Fence fence, CancellationToken cancellationToken);
 
     /// <summary>The queued tasks, oldest first.</summary>
     Task<IReadOnlyList<WorkItem>> LoadQueuedAsync(int limit, CancellationToken cancellationToken);
 
-    /// <summary>Gives a queued task to a worker.</summary>
-    /// <param name="fence">In whose name.</param>
+    /// <summary>Assigns a queued task to a worker.</summary>
+    /// <param name="fence">The writer's fencing token.</param>
     /// <param name="taskId">The task.</param>
     /// <param name="worker">The worker.</param>
     /// <param name="deadline">
-    /// When the task may be given to another. It is by the leader's wall clock, which after a failover is another's: a wrong clock
-    /// costs a duplicate attempt, never a duplicate result.
+    /// The time after which the task may be reassigned. After a failover it is compared with another leader's wall clock, so clock skew can
+    /// cause a duplicate attempt, but never a duplicate result.
     /// </param>
-    /// <param name="cancellationToken">Ends the call before the write is made.</param>
-    /// <returns>False, and nothing changed, when the task is no longer queued.</returns>
+    /// <param name="cancellationToken">Cancels the call before the write is committed.</param>
+    /// <returns>False, with no change made, if the task is no longer queued.</returns>
     /// <exception cref="StaleTermException">A higher term was seen.</exception>
     Task<bool> AssignAsync(Fence fence, long taskId, string worker, DateTimeOffset deadline, CancellationToken cancellationToken);
 
-    /// <summary>Queues again every assigned task whose deadline is before <paramref name="now"/>.</summary>
-    /// <returns>How many there were.</returns>
+    /// <summary>Requeues every assigned task whose deadline is before <paramref name="now"/>.</summary>
+    /// <returns>The number of requeued tasks.</returns>
     /// <exception cref="StaleTermException">A higher term was seen.</exception>
     Task<int> RequeueExpiredAsync(Fence fence, DateTimeOffset now, CancellationToken cancellationToken);
 
-    /// <summary>
-    /// Records a task's result, from whichever worker it comes: the first one counts. Each attempt is noted in a log that is only
-    /// ever appended to.
-    /// </summary>
+    /// <summary>Records a task's result from any worker. The first result wins, and every attempt is added to an append-only log.</summary>
     /// <exception cref="StaleTermException">A higher term was seen.</exception>
     Task<ResultOutcome> RecordResultAsync(Fence fence, long taskId, string worker, string result, CancellationToken cancellationToken);
 
-    /// <summary>Counts everything.</summary>
+    /// <summary>Returns the store's counters.</summary>
     Task<TaskCounts> CountAsync(CancellationToken cancellationToken);
 
-    /// <summary>The tasks with numbers above <paramref name="afterId"/>, by number.</summary>
+    /// <summary>Returns the tasks with IDs above <paramref name="afterId"/>, ordered by ID.</summary>
     Task<IReadOnlyList<TaskRow>> ListAsync(long afterId, int limit, CancellationToken cancellationToken);
 
-    /// <summary>The latest refused writes, latest first.</summary>
+    /// <summary>Returns the most recent rejected writes, newest first.</summary>
     Task<IReadOnlyList<RefusedWrite>> ListRefusedWritesAsync(int limit, CancellationToken cancellationToken);
 }

@@ -1,7 +1,7 @@
 namespace TaskDispatch.Store;
 
-/// <summary>A task as its client hands it in.</summary>
-/// <param name="ClientKey">Chosen by the client, the same at each retry: what makes enqueueing idempotent.</param>
-/// <param name="Payload">What to work on.</param>
-/// <param name="Rounds">How much work it is: the number of hash rounds.</param>
+/// <summary>A task as submitted by a client.</summary>
+/// <param name="ClientKey">The idempotency key. The client chooses it and reuses it on every retry.</param>
+/// <param name="Payload">The input of the computation.</param>
+/// <param name="Rounds">The number of hash rounds, which determines the cost.</param>
 public sealed record NewTask(string ClientKey, string Payload, int Rounds);

@@ -6,7 +6,7 @@ namespace TaskDispatch.Store;
 /// <summary>Tasks in a PostgreSQL database (version 12 or newer), shared by the processes of any number of machines.</summary>
 public sealed class PostgresTaskStore : SqlTaskStore
 {
-    // Any number that all processes agree on. CREATE TABLE IF NOT EXISTS alone fails when two processes run it at the same time.
+    // CREATE TABLE IF NOT EXISTS fails if two processes run it concurrently. The lock's key is arbitrary.
     private const string LockSchema = "SELECT pg_advisory_xact_lock(7315048)";
 
     private const string Schema =
@@ -33,7 +33,7 @@ public sealed class PostgresTaskStore : SqlTaskStore
     public PostgresTaskStore(string connectionString)
     {
         var builder = new NpgsqlDataSourceBuilder(connectionString);
-        // A leader that is paused in the middle of a write would otherwise keep the fence locked, and its successor waiting.
+        // Without this timeout, a leader that is paused during a write would keep the fence locked and block its successor.
         builder.ConnectionStringBuilder.Options += " -c idle_in_transaction_session_timeout=1000";
         _dataSource = builder.Build();
     }

@@ -1,12 +1,12 @@
 namespace TaskDispatch.Store;
 
-/// <summary>What became of a posted result.</summary>
+/// <summary>The outcome of posting a result.</summary>
 public enum ResultOutcome
 {
-    /// <summary>It is the task's result.</summary>
+    /// <summary>The result was stored.</summary>
     Recorded,
 
-    /// <summary>The task had a result already, which stays. The attempt was noted.</summary>
+    /// <summary>The task already had a result, which is kept. The attempt was logged.</summary>
     Duplicate,
 
     /// <summary>There is no such task.</summary>

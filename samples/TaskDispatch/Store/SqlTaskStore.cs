@@ -3,7 +3,7 @@ using Failover.Fencing;
 
 namespace TaskDispatch.Store;
 
-/// <summary>What is the same on both databases, which is nearly everything: SQL that SQLite and PostgreSQL both understand.</summary>
+/// <summary>The logic and SQL shared by the SQLite and PostgreSQL stores.</summary>
 public abstract class SqlTaskStore : ITaskStore
 {
     public abstract Task InitializeAsync(CancellationToken cancellationToken);
@@ -19,7 +19,7 @@ public abstract class SqlTaskStore : ITaskStore
         await using var connection = await OpenAsync(cancellationToken);
         var id = await connection.QueryNumberAsync(
             Sql, cancellationToken, ("key", task.ClientKey), ("payload", task.Payload), ("rounds", task.Rounds));
-        return id ?? throw new InvalidOperationException($"Task '{task.ClientKey}' was enqueued and is not there.");
+        return id ?? throw new InvalidOperationException($"Task '{task.ClientKey}' was not found after it was enqueued.");
     }
 
     public Task RaiseFenceAsync(Fence fence, CancellationToken cancellationToken) =>
@@ -74,7 +74,7 @@ public abstract class SqlTaskStore : ITaskStore
                     "UPDATE task SET state = 'done' WHERE id = @id AND state <> 'done'", cancel, ("id", taskId)) == 1;
                 if (first)
                 {
-                    // The key of this table is a second guard: a second result would fail here, and roll everything back.
+                    // The table's primary key is a second guard: a duplicate result would fail here and roll back the transaction.
                     await connection.ExecuteAsync(
                         "INSERT INTO result (task_id, result, worker, term) VALUES (@id, @result, @worker, @term)",
                         cancel, ("id", taskId), ("result", result), ("worker", worker), ("term", fence.Term));
@@ -90,7 +90,7 @@ public abstract class SqlTaskStore : ITaskStore
 
     public async Task<TaskCounts> CountAsync(CancellationToken cancellationToken)
     {
-        // One statement, so that on both databases all numbers are of one instant.
+        // Use a single statement, so that both databases return a consistent snapshot.
         const string Sql =
             """
             SELECT (SELECT count(*) FROM task WHERE state = 'queued'),
@@ -147,7 +147,7 @@ public abstract class SqlTaskStore : ITaskStore
     /// <summary>Opens a connection, ready for use.</summary>
     protected abstract Task<DbConnection> OpenAsync(CancellationToken cancellationToken);
 
-    /// <summary>The one way in for the dispatcher's writes: checks the term and writes, in one transaction.</summary>
+    /// <summary>Every dispatcher write goes through this method, which checks the term and writes in one transaction.</summary>
     private async Task<T> WriteAsync<T>(
         Fence fence, string operation, Func<DbConnection, CancellationToken, Task<T>> write, CancellationToken cancellationToken)
     {
@@ -172,7 +172,7 @@ public abstract class SqlTaskStore : ITaskStore
         }
 
         var answer = await write(connection, cancellationToken);
-        // Not to be cancelled: whoever cancels a commit does not learn whether it took place.
+        // Not cancellable, because the outcome of a cancelled commit is unknown.
         await transaction.CommitAsync(CancellationToken.None);
         return answer;
     }

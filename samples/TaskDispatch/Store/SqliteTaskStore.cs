@@ -7,13 +7,13 @@ namespace TaskDispatch.Store;
 /// Tasks in an SQLite file, shared by the processes of one machine. Not for network file systems.
 /// </summary>
 /// <remarks>
-/// A process that is paused (SIGSTOP) in the middle of a write holds the file's one write lock until it goes on or is killed, and
-/// nobody else can write meanwhile. A write takes about a millisecond, so at 50 writes a second one pause in twenty meets one. To
-/// pause leaders without that, use PostgreSQL, which ends such a transaction by itself.
+/// A process that is paused (SIGSTOP) during a write holds the file's write lock and blocks all other writers until it resumes or is
+/// killed. A write takes about a millisecond, so at 50 writes per second this affects one pause in twenty. To avoid it, use PostgreSQL,
+/// which times out such a transaction.
 /// </remarks>
 public sealed class SqliteTaskStore : SqlTaskStore
 {
-    // FULL: a commit is on the disk before it is acknowledged, so that it survives a power failure as well as a killed process.
+    // FULL flushes a commit to disk before acknowledging it, so that it also survives a power failure.
     private const string PerConnection = "PRAGMA busy_timeout = 5000; PRAGMA synchronous = FULL; PRAGMA foreign_keys = ON;";
 
     private const string Schema =
@@ -42,7 +42,7 @@ public sealed class SqliteTaskStore : SqlTaskStore
     public override async Task InitializeAsync(CancellationToken cancellationToken)
     {
         await using var connection = await OpenAsync(cancellationToken);
-        // A write-ahead log lets readers read while another process writes. The setting stays with the file.
+        // WAL mode allows reads while another process writes. The setting is persisted in the file.
         await connection.ExecuteAsync("PRAGMA journal_mode = WAL", cancellationToken);
         await using var transaction = await connection.BeginTransactionAsync(cancellationToken);
         await connection.ExecuteAsync(Schema, cancellationToken);
@@ -56,9 +56,7 @@ public sealed class SqliteTaskStore : SqlTaskStore
         return ValueTask.CompletedTask;
     }
 
-    /// <remarks>
-    /// Transactions on it begin with BEGIN IMMEDIATE, the provider's default: the write lock is taken before anything is read.
-    /// </remarks>
+    /// <remarks>Transactions use BEGIN IMMEDIATE, the provider's default, which takes the write lock before the first read.</remarks>
     protected override async Task<DbConnection> OpenAsync(CancellationToken cancellationToken)
     {
         var connection = new SqliteConnection(_connectionString);

@@ -1,11 +1,11 @@
 namespace TaskDispatch.Store;
 
-/// <summary>The database refused a write, and changed nothing: a leader of a higher term has written before.</summary>
+/// <summary>The database rejected a write and made no change, because a leader with a higher term has already written.</summary>
 public sealed class StaleTermException : Exception
 {
     public StaleTermException(Fence fence, long highestTerm, string operation)
-        : base($"Refused '{operation}' of member '{fence.Member}' in term {fence.Term} of election '{fence.Election}': " +
-            $"the database has seen term {highestTerm}. Another member leads, or the database was copied from another cluster.")
+        : base($"Rejected '{operation}' from member '{fence.Member}' in term {fence.Term} of election '{fence.Election}': " +
+            $"the database has seen term {highestTerm}. Another member is the leader, or the database was copied from another cluster.")
     {
         Fence = fence;
         HighestTerm = highestTerm;
@@ -18,6 +18,6 @@ public sealed class StaleTermException : Exception
     /// <summary>The highest term that the database has seen.</summary>
     public long HighestTerm { get; }
 
-    /// <summary>What was refused.</summary>
+    /// <summary>The operation that was rejected.</summary>
     public string Operation { get; }
 }

@@ -9,12 +9,12 @@ public sealed class StoreOptions
     [EnumDataType(typeof(StoreProvider))]
     public StoreProvider Provider { get; set; } = StoreProvider.Sqlite;
 
-    /// <summary>How to connect to it. Default: <c>Data Source=tasks.db</c>, a file in the working directory.</summary>
+    /// <summary>The connection string. Default: <c>Data Source=tasks.db</c>, a file in the working directory.</summary>
     [Required]
     public string ConnectionString { get; set; } = "Data Source=tasks.db";
 
-    /// <summary>Creates the store. Does not connect to it yet.</summary>
-    /// <exception cref="ArgumentException">The connection string cannot be read.</exception>
+    /// <summary>Creates the store without connecting to it.</summary>
+    /// <exception cref="ArgumentException">The connection string is invalid.</exception>
     public ITaskStore CreateStore() => Provider switch
     {
         StoreProvider.Postgres => new PostgresTaskStore(ConnectionString),

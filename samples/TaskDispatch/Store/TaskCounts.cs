@@ -1,12 +1,12 @@
 namespace TaskDispatch.Store;
 
-/// <summary>The store in numbers, all read in one transaction.</summary>
-/// <param name="Queued">Tasks that wait for a worker.</param>
-/// <param name="Assigned">Tasks that a worker has.</param>
+/// <summary>The store's counters, read in one transaction.</summary>
+/// <param name="Queued">Tasks waiting for a worker.</param>
+/// <param name="Assigned">Tasks assigned to a worker.</param>
 /// <param name="Done">Tasks with a result.</param>
 /// <param name="RecordedTwice">
-/// Tasks whose result was recorded more than once, counted in the append-only log of attempts. Anything but 0 is a bug.
+/// Tasks whose result was recorded more than once, according to the append-only attempt log. Any value other than 0 is a bug.
 /// </param>
-/// <param name="DuplicateAttempts">Results that were posted for a task that had one.</param>
-/// <param name="RefusedWrites">Writes that were refused because of a stale term.</param>
+/// <param name="DuplicateAttempts">Results posted for a task that already had one.</param>
+/// <param name="RefusedWrites">Writes rejected because of a stale term.</param>
 public sealed record TaskCounts(long Queued, long Assigned, long Done, long RecordedTwice, long DuplicateAttempts, long RefusedWrites);

@@ -1,6 +1,6 @@
 namespace TaskDispatch.Store;
 
-/// <summary>The states of a task, as the database spells them.</summary>
+/// <summary>The task states as stored in the database.</summary>
 public static class TaskState
 {
     public const string Queued = "queued";

@@ -1,7 +1,7 @@
 namespace TaskDispatch.Store;
 
-/// <summary>What a worker needs to know of a task.</summary>
-/// <param name="Id">The task's number in the store.</param>
-/// <param name="Payload">What to work on.</param>
-/// <param name="Rounds">How many hash rounds to compute.</param>
+/// <summary>A task as sent to a worker.</summary>
+/// <param name="Id">The task's ID in the store.</param>
+/// <param name="Payload">The input of the computation.</param>
+/// <param name="Rounds">The number of hash rounds to compute.</param>
 public sealed record WorkItem(long Id, string Payload, int Rounds);

@@ -3,15 +3,15 @@ using System.Text;
 
 namespace TaskDispatch.Working;
 
-/// <summary>The work itself: SHA-256 of the payload, hashed again and again. Costly, and the same for everybody who computes it.</summary>
+/// <summary>The sample workload: repeated SHA-256 hashing of the payload. It is CPU-bound and deterministic.</summary>
 public static class Computation
 {
     private const int RoundsBetweenChecks = 1024;
 
     /// <summary>Computes a task's result.</summary>
-    /// <param name="payload">What to work on.</param>
+    /// <param name="payload">The input to hash.</param>
     /// <param name="rounds">How many times to hash, 1 or more.</param>
-    /// <param name="cancellationToken">Ends the computation, soon.</param>
+    /// <param name="cancellationToken">Cancels the computation. It is checked periodically.</param>
     /// <returns>64 lower-case hexadecimal digits.</returns>
     public static string Run(string payload, int rounds, CancellationToken cancellationToken)
     {

@@ -4,9 +4,7 @@ using TaskDispatch.Records;
 
 namespace TaskDispatch.Working;
 
-/// <summary>
-/// Follows the election for the workers of this process, and puts what it sees on the record. Safe to use from any thread.
-/// </summary>
+/// <summary>Watches the election for this process's workers and records each change. Thread-safe.</summary>
 public sealed partial class LeaderFollower : BackgroundService
 {
     private readonly ILeaderElection _election;
@@ -32,7 +30,7 @@ public sealed partial class LeaderFollower : BackgroundService
         _view = new LeaderView(new ElectionSnapshot { Election = election.Name, Term = 0 }, _superseded.Token);
     }
 
-    /// <summary>The election as it was last seen; vacant before anything was.</summary>
+    /// <summary>The latest view of the election. It is vacant until the first snapshot arrives.</summary>
     public LeaderView Current => Volatile.Read(ref _view);
 
     /// <summary>Waits until there is a leader with an address.</summary>
@@ -67,7 +65,7 @@ public sealed partial class LeaderFollower : BackgroundService
                     See(snapshot);
                 }
 
-                // The member stops, and has told its last: a new stream would end at once as well.
+                // The stream ends when the member stops, and a new one would end immediately.
                 return;
             }
             catch (InvalidOperationException tooFarBehind)
@@ -97,6 +95,6 @@ public sealed partial class LeaderFollower : BackgroundService
     [LoggerMessage(1, LogLevel.Information, "The leader is {Leader}, term {Term}")]
     private partial void LogSeen(string leader, long term);
 
-    [LoggerMessage(2, LogLevel.Warning, "Watching the election again: {Reason}")]
+    [LoggerMessage(2, LogLevel.Warning, "Restarting the election watch: {Reason}")]
     private partial void LogWatchAgain(string reason);
 }

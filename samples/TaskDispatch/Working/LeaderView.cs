@@ -2,11 +2,9 @@ using Failover;
 
 namespace TaskDispatch.Working;
 
-/// <summary>An election as this member sees it, until it sees something newer.</summary>
-/// <param name="Snapshot">What is seen.</param>
-/// <param name="Superseded">
-/// Cancelled when there is something newer to see. Ends requests to a leader that was replaced and may never answer.
-/// </param>
+/// <summary>This member's view of an election, valid until a newer one arrives.</summary>
+/// <param name="Snapshot">The state of the election.</param>
+/// <param name="Superseded">Cancelled when a newer view arrives. It aborts requests to a replaced leader, which may never respond.</param>
 public sealed record LeaderView(ElectionSnapshot Snapshot, CancellationToken Superseded)
 {
     /// <summary>The leader's HTTP base address, or null while there is none.</summary>

@@ -6,17 +6,17 @@ namespace TaskDispatch.Working;
 /// <summary>Connects HTTP clients to members, which may die at any moment.</summary>
 public static class MemberConnection
 {
-    /// <summary>A handler whose every failure to connect is an <see cref="HttpRequestException"/>.</summary>
+    /// <summary>Creates a handler that reports every connection failure as an <see cref="HttpRequestException"/>.</summary>
     /// <remarks>
-    /// HttpClient of .NET 10 asks a new connection for the peer's address, and lets the <see cref="SocketException"/> through should the
-    /// peer have reset it by then. Here the address is known before HttpClient asks.
+    /// In .NET 10, HttpClient reads the remote address of a new connection and leaks a <see cref="SocketException"/> if the peer has
+    /// already reset it. This handler reads the address first, so that it is cached.
     /// </remarks>
-    /// <param name="connect">How to connect; null for the ordinary way.</param>
+    /// <param name="connect">A custom way to connect, or null for a plain TCP connection.</param>
     public static SocketsHttpHandler CreateHandler(
         Func<SocketsHttpConnectionContext, CancellationToken, ValueTask<Socket>>? connect = null) =>
         new()
         {
-            // With https .NET would fetch what the member's certificate names. On Windows the system needs that for its own authorities.
+            // Do not download from URLs in a member's certificate. Windows is exempt because it needs downloads for its system CAs.
             SslOptions =
             {
                 CertificateChainPolicy = OperatingSystem.IsWindows() ? null : new X509ChainPolicy

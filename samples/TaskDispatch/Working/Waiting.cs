@@ -1,6 +1,6 @@
 namespace TaskDispatch.Working;
 
-/// <summary>Waits that end early without an exception.</summary>
+/// <summary>Helpers that treat cancellation as normal completion.</summary>
 internal static class Waiting
 {
     /// <summary>Completes when the token is cancelled.</summary>

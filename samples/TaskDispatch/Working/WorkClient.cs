@@ -4,12 +4,12 @@ using TaskDispatch.Store;
 
 namespace TaskDispatch.Working;
 
-/// <summary>Speaks to the leader over HTTP. Safe to use from any thread.</summary>
+/// <summary>The HTTP client for the leader's work endpoints. Thread-safe.</summary>
 public sealed class WorkClient(HttpClient http)
 {
-    /// <summary>Asks for work, and waits for it as long as the leader lets it.</summary>
-    /// <returns>A task, or null when there was none in time.</returns>
-    /// <exception cref="HttpRequestException">The leader could not be reached, or does not lead, or its database fails.</exception>
+    /// <summary>Requests a task with a long poll.</summary>
+    /// <returns>A task, or null if the long poll timed out.</returns>
+    /// <exception cref="HttpRequestException">The member is unreachable, is not the leader, or had a database error.</exception>
     public async Task<WorkItem?> NextAsync(Uri leader, string worker, CancellationToken cancellationToken)
     {
         using var answer = await http.PostAsJsonAsync(
@@ -20,8 +20,8 @@ public sealed class WorkClient(HttpClient http)
             : await answer.Content.ReadFromJsonAsync(EndpointJson.Default.WorkItem, cancellationToken);
     }
 
-    /// <summary>Posts a result. Once this has returned, the task has a result, or is not known at all.</summary>
-    /// <exception cref="HttpRequestException">The leader could not be reached, or does not lead, or its database fails.</exception>
+    /// <summary>Posts a result. When this method returns, the task either has a result or does not exist.</summary>
+    /// <exception cref="HttpRequestException">The member is unreachable, is not the leader, or had a database error.</exception>
     public async Task<ResultOutcome> PostResultAsync(
         Uri leader, long taskId, string worker, string result, CancellationToken cancellationToken)
     {
@@ -37,6 +37,6 @@ public sealed class WorkClient(HttpClient http)
 
         answer.EnsureSuccessStatusCode();
         var receipt = await answer.Content.ReadFromJsonAsync(EndpointJson.Default.ResultReceipt, cancellationToken);
-        return receipt?.Outcome ?? throw new HttpRequestException("The leader's answer is empty.");
+        return receipt?.Outcome ?? throw new HttpRequestException("The leader returned an empty response.");
     }
 }

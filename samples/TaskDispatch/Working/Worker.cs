@@ -5,8 +5,8 @@ using TaskDispatch.Store;
 namespace TaskDispatch.Working;
 
 /// <summary>
-/// Works on tasks, on every member: asks whoever leads for a task, computes it, and posts the result, to the next leader if need be,
-/// until it is recorded.
+/// Runs on every member. Requests a task from the leader, computes it, and posts the result, retrying across failovers until the result is
+/// recorded.
 /// </summary>
 public sealed partial class Worker(
     WorkClient client, LeaderFollower leaders, IOptions<TaskDispatchOptions> options, TimeProvider time, ILogger<Worker> logger)
@@ -27,7 +27,7 @@ public sealed partial class Worker(
                 }
                 else
                 {
-                    // A leader lets its workers wait for work; one that does not is not asked without a pause.
+                    // The leader normally long-polls. Pause to avoid a busy loop if it returns immediately.
                     await time.PauseAsync(options.Value.RetryDelay, stopping);
                     stopping.ThrowIfCancellationRequested();
                 }
@@ -40,13 +40,13 @@ public sealed partial class Worker(
 
     private async Task WorkAsync(string name, WorkItem item, CancellationToken stopping)
     {
-        // On the thread pool, so that a long computation does not hold up the others.
+        // Run on the thread pool, so that a long computation does not block the other workers.
         var result = await Task.Run(() => Computation.Run(item.Payload, item.Rounds, stopping), stopping);
         var outcome = await AskLeaderAsync((leader, cancel) => client.PostResultAsync(leader, item.Id, name, result, cancel), stopping);
         LogResult(item.Id, outcome, name);
     }
 
-    /// <summary>Asks the leader, and the next one if that one fails or is replaced, until there is an answer.</summary>
+    /// <summary>Sends a request to the current leader, and retries after a failure or leader change until it gets a response.</summary>
     private async Task<T> AskLeaderAsync<T>(Func<Uri, CancellationToken, Task<T>> ask, CancellationToken stopping)
     {
         while (true)
@@ -69,6 +69,6 @@ public sealed partial class Worker(
     [LoggerMessage(1, LogLevel.Debug, "Task {TaskId}: {Outcome}, by {Worker}")]
     private partial void LogResult(long taskId, ResultOutcome outcome, string worker);
 
-    [LoggerMessage(2, LogLevel.Debug, "Trying again after {Leader} failed: {Reason}")]
+    [LoggerMessage(2, LogLevel.Debug, "Request to {Leader} failed, retrying: {Reason}")]
     private partial void LogRetry(Uri leader, string reason);
 }

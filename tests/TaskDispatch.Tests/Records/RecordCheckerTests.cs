@@ -51,21 +51,21 @@ public sealed class RecordCheckerTests
     [Fact]
     public void A_term_that_begins_after_a_higher_one_is_found() =>
         Assert.Contains(
-            "Terms do not rise: b began term 2 after a had begun term 3.", Check(Began("a", 10, 3), Began("b", 20, 2)).Violations);
+            "Terms do not increase: b began term 2 after a had begun term 3.", Check(Began("a", 10, 3), Began("b", 20, 2)).Violations);
 
     [Fact]
     public void A_term_that_begins_twice_is_found()
     {
         var violations = Check(Began("a", 10, 1), Began("b", 20, 1)).Violations;
 
-        Assert.Contains("Terms do not rise: b began term 1 after a had begun term 1.", violations);
+        Assert.Contains("Terms do not increase: b began term 1 after a had begun term 1.", violations);
         Assert.Contains("Term 1 belongs to several processes: a, b.", violations);
     }
 
     [Fact]
     public void A_member_that_sees_an_older_term_is_found() =>
         Assert.Equal(
-            ["Terms do not rise: a saw term 1 after term 2."], Check(Seen("a", 10, 2, "b"), Seen("a", 20, 1, "a")).Violations);
+            ["Terms do not increase: a saw term 1 after term 2."], Check(Seen("a", 10, 2, "b"), Seen("a", 20, 1, "a")).Violations);
 
     [Fact]
     public void Members_that_are_at_different_points_are_fine() =>
