@@ -2,7 +2,7 @@ using System.Globalization;
 
 namespace Comparison;
 
-/// <summary>What the command line asks for.</summary>
+/// <summary>The parsed command line.</summary>
 internal sealed record CommandLine
 {
     public const string Usage = """
@@ -30,7 +30,7 @@ internal sealed record CommandLine
 
     public int Port { get; init; } = 5090;
 
-    /// <summary>The port for phones on the network; null if nothing may listen there.</summary>
+    /// <summary>The port for phones on the network, or null to not listen on the network.</summary>
     public int? Phones { get; init; }
 
     public bool EndWithInput { get; init; }
@@ -51,13 +51,13 @@ internal sealed record CommandLine
     /// <summary>The arguments as they were given.</summary>
     public IReadOnlyList<string> Arguments { get; init; } = [];
 
-    /// <summary>How to start the same again.</summary>
+    /// <summary>Returns the command that repeats this run.</summary>
     public override string ToString() =>
         string.Join(' ', ["dotnet run -c Release --project samples/Comparison --", .. Arguments.Select(Quote)]);
 
     private static string Quote(string argument) => argument.Contains(' ', StringComparison.Ordinal) ? $"\"{argument}\"" : argument;
 
-    /// <exception cref="FormatException">It cannot be understood; the message says why.</exception>
+    /// <exception cref="FormatException">The arguments are invalid.</exception>
     public static CommandLine Parse(IReadOnlyList<string> arguments)
     {
         var parsed = new CommandLine { Arguments = arguments };

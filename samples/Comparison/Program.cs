@@ -6,7 +6,7 @@ using TaskDispatch.Cluster;
 
 const int MinThreads = 32;
 
-// The same faults on several clusters at once: what does each way to promote cost, and what does it save?
+// Injects the same faults into several clusters at once, to compare the costs and benefits of the promotion policies.
 if (!OperatingSystem.IsLinux() && !OperatingSystem.IsMacOS())
 {
     Console.Error.WriteLine(
@@ -15,7 +15,7 @@ if (!OperatingSystem.IsLinux() && !OperatingSystem.IsMacOS())
     return 2;
 }
 
-// SQLite's calls block their threads. While the database is locked, on purpose, everything else must go on.
+// SQLite calls block their threads. Keep enough threads for everything else while the database is deliberately locked.
 ThreadPool.SetMinThreads(MinThreads, MinThreads);
 
 using var stop = new CancellationTokenSource();
@@ -36,7 +36,7 @@ try
 
     if (command.EndWithInput)
     {
-        // What started this program is gone, or wants it to end.
+        // Stop when standard input closes, which means that the parent process exited or requested a stop.
         _ = Task.Run(() =>
         {
             while (Console.In.Read() >= 0)

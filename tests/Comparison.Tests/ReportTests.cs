@@ -27,10 +27,10 @@ public sealed partial class ReportTests
     {
         // Automatic: 60 x 0.5 s + 120 x 2 s = 4.5 min, and 120 mistakes. Approval: 60 x 7.5 s + 120 x 5 s = 17.5 min. 13 min / 120 = 6.5 s.
         Assert.Equal(
-            "With an operator who reacts after 7 s, approval pays if a false promotion costs you more than 6.5 s of lost service. " +
-            "Without a leader in a year: 4.50 minutes with automatic, 17.5 with operator-approved; false promotions: 120 and 0.",
+            "With an operator reaction time of 7 s, approval pays off if a false promotion costs more than 6.5 s of lost service. " +
+            "Yearly downtime: 4.50 minutes with automatic, 17.5 with operator-approved; false promotions: 120 and 0.",
             Report.Verdict());
-        Assert.StartsWith("Lost are the minutes in which nobody leads, and a price for each false promotion: one whose old leader was alive, and back within 30 s.", Report.WhatIsLost(), StringComparison.Ordinal);
+        Assert.StartsWith("The loss is the time without a leader plus a cost for each false promotion, which replaces a leader that was alive and back within 30 s.", Report.WhatIsLost(), StringComparison.Ordinal);
     }
 
     [Fact]
@@ -38,7 +38,7 @@ public sealed partial class ReportTests
     {
         var quick = Report with { Script = Report.Script with { Operator = new OperatorSettings(0.5, 0) } };
 
-        Assert.StartsWith("With an operator who reacts after 0.5 s, approval avoids no false promotion here, so automatic loses less at any price.", quick.Verdict(), StringComparison.Ordinal);
+        Assert.StartsWith("With an operator reaction time of 0.5 s, approval prevents no false promotions here, so automatic is better at any cost.", quick.Verdict(), StringComparison.Ordinal);
     }
 
     [Fact]

@@ -4,18 +4,18 @@ using System.Runtime.Versioning;
 namespace Comparison.Columns;
 
 /// <summary>
-/// Starts the clusters and their work, and lets the counters begin when all are calm. A new process compiles what it runs; up to nine at
-/// once keep a small machine so busy that members may lose each other before any harm is done to them.
+/// Starts the clusters and their workload, and starts the counters once all are stable. JIT compilation in up to nine new processes can
+/// overload a small machine enough to disconnect members before any fault is injected.
 /// </summary>
 [UnsupportedOSPlatform("windows")]
 internal sealed class CalmStart(IReadOnlyList<Column> columns, Action<string> say)
 {
     private static readonly TimeSpan StartPatience = TimeSpan.FromSeconds(120);
 
-    /// <summary>For how long nothing may change in a cluster, under work.</summary>
+    /// <summary>How long a cluster must stay unchanged under load to count as stable.</summary>
     private static readonly TimeSpan Calm = TimeSpan.FromSeconds(4);
 
-    /// <summary>The members use less of the processors when they have compiled what they run often.</summary>
+    /// <summary>The fraction of all CPUs below which the members are assumed to have JIT-compiled their hot paths.</summary>
     private const double CalmShare = 0.6;
 
     private static readonly TimeSpan CalmPatience = TimeSpan.FromSeconds(30);
@@ -26,24 +26,24 @@ internal sealed class CalmStart(IReadOnlyList<Column> columns, Action<string> sa
     private readonly Stopwatch _sinceStart = new();
 
     /// <summary>
-    /// Whether to wait also until no leader coordinates: the failure of such a one takes longer than others, and scenarios are compared.
+    /// Whether to also wait until no leader is the coordinator. Such a leader takes longer to fail over, which would skew comparisons.
     /// </summary>
     public bool IsForMeasuring { get; init; }
 
-    /// <summary>Whether nothing changed by itself before the counters began.</summary>
+    /// <summary>Whether the clusters became stable before the counters started.</summary>
     public bool IsCalm { get; private set; }
 
-    /// <summary>Whether the counters have begun.</summary>
+    /// <summary>Whether the counters have started.</summary>
     public bool IsOver { get; private set; }
 
-    /// <summary>What is still waited for, in one sentence.</summary>
+    /// <summary>Describes what startup is still waiting for.</summary>
     public string WaitsFor => columns.FirstOrDefault(column => column.Lacks.Length > 0) is { } column
         ? $"{column.Mode.Title}: {column.Lacks}"
         : "All lead. Their processes still compile what they run";
 
-    /// <summary>Ends when the counters have begun.</summary>
+    /// <summary>Completes when the counters have started.</summary>
     /// <exception cref="TaskDispatch.Cluster.DispatchClusterException">
-    /// A cluster has no leader, or not all its members, after two minutes, or a member has ended.
+    /// A member exited, or a cluster still lacks a leader or a member after two minutes.
     /// </exception>
     public async Task RunAsync(CancellationToken cancellationToken)
     {
@@ -61,11 +61,9 @@ internal sealed class CalmStart(IReadOnlyList<Column> columns, Action<string> sa
         await BeginAsync(cancellationToken);
     }
 
-    /// <summary>
-    /// The same with clusters that run, once each is in good order again: nothing that was done to them counts any longer.
-    /// </summary>
+    /// <summary>Waits for running clusters to become healthy and stable again, and discards the effects of earlier faults.</summary>
     /// <exception cref="TaskDispatch.Cluster.DispatchClusterException">
-    /// A cluster has no leader, or not all its members, after two minutes, or a member has ended.
+    /// A member exited, or a cluster still lacks a leader or a member after two minutes.
     /// </exception>
     public async Task RunAgainAsync(CancellationToken cancellationToken)
     {
@@ -93,7 +91,7 @@ internal sealed class CalmStart(IReadOnlyList<Column> columns, Action<string> sa
         IsOver = true;
     }
 
-    /// <summary>Waits until nothing has changed for some time; false when that takes too long.</summary>
+    /// <summary>Waits until the clusters are stable. Returns false on timeout.</summary>
     private async Task<bool> WaitForCalmAsync(CancellationToken cancellationToken)
     {
         var waiting = Stopwatch.StartNew();
@@ -112,7 +110,7 @@ internal sealed class CalmStart(IReadOnlyList<Column> columns, Action<string> sa
         return true;
     }
 
-    /// <summary>Waits until the members leave something of the processors to others; false when that takes too long.</summary>
+    /// <summary>Waits until the members' CPU usage has dropped. Returns false on timeout.</summary>
     private async Task<bool> WaitForProcessorsAsync(CancellationToken cancellationToken)
     {
         var waiting = Stopwatch.StartNew();

@@ -5,14 +5,14 @@ using TaskDispatch.Working;
 
 namespace Comparison.Columns;
 
-/// <summary>Speaks to a cluster as an operator's tool does: over the HTTP interface of whichever member answers.</summary>
+/// <summary>Calls a cluster's management API through any member that responds, as the CLI does.</summary>
 internal sealed class ClusterClient(DispatchCluster cluster, Func<string, bool> mayAnswer) : IDisposable
 {
     private static readonly TimeSpan StatusPatience = TimeSpan.FromMilliseconds(500);
 
     private readonly HttpClient _http = new(MemberConnection.CreateHandler()) { Timeout = TimeSpan.FromSeconds(12) };
 
-    /// <summary>What the members say of the cluster: of those that answer, the one that knows most comes first.</summary>
+    /// <summary>Returns the status of each member that responds, the most up-to-date first.</summary>
     public async Task<IReadOnlyList<JsonElement>> StatusAsync(CancellationToken cancellationToken)
     {
         var answers = await Task.WhenAll(
@@ -26,40 +26,36 @@ internal sealed class ClusterClient(DispatchCluster cluster, Func<string, bool> 
         ];
     }
 
-    /// <summary>Approves or rejects a promotion request; the answer says what came of it.</summary>
+    /// <summary>Approves or rejects a promotion request.</summary>
     /// <param name="verb"><c>approve</c> or <c>reject</c>.</param>
     /// <param name="request">The request's number.</param>
     /// <param name="revision">The revision on which the operator decided.</param>
-    /// <param name="reason">In the operator's words.</param>
-    /// <param name="cancellationToken">Ends the wait.</param>
+    /// <param name="reason">The operator's reason.</param>
+    /// <param name="cancellationToken">Cancels the wait.</param>
     public Task<Decision> DecideAsync(string verb, long request, int revision, string reason, CancellationToken cancellationToken) =>
         ActAsync(verb, new { request, revision, reason }, cancellationToken);
 
     /// <summary>Promotes a member without a request.</summary>
-    /// <param name="member">Whom.</param>
-    /// <param name="term">The last leader's term.</param>
-    /// <param name="reason">In the operator's words.</param>
-    /// <param name="cancellationToken">Ends the wait.</param>
     public Task<Decision> PromoteAsync(string member, long term, string reason, CancellationToken cancellationToken) =>
         ActAsync("promote", new { candidate = member, expectedTerm = term, reason }, cancellationToken);
 
-    /// <summary>Lets a leader give its leadership to another member.</summary>
+    /// <summary>Hands the leadership over to another member.</summary>
     /// <param name="term">The leader's term.</param>
-    /// <param name="reason">In the operator's words.</param>
-    /// <param name="cancellationToken">Ends the wait.</param>
+    /// <param name="reason">The operator's reason.</param>
+    /// <param name="cancellationToken">Cancels the wait.</param>
     public Task<Decision> HandOverAsync(long term, string reason, CancellationToken cancellationToken) =>
         ActAsync("hand-over", new { expectedTerm = term, reason }, cancellationToken);
 
-    /// <summary>Sets an election's policy, also to what it is: then the cluster forgets its earlier promotions.</summary>
-    /// <param name="policy">The policy, as a member's status has it.</param>
-    /// <param name="reason">In the operator's words.</param>
-    /// <param name="cancellationToken">Ends the wait.</param>
+    /// <summary>Sets an election's policy. Even an unchanged policy resets the count of recent promotions.</summary>
+    /// <param name="policy">The policy, in the format of a member's status.</param>
+    /// <param name="reason">The operator's reason.</param>
+    /// <param name="cancellationToken">Cancels the wait.</param>
     public Task<Decision> SetPolicyAsync(JsonElement policy, string reason, CancellationToken cancellationToken) =>
         ActAsync("policy", new { policy, reason }, cancellationToken);
 
     private async Task<Decision> ActAsync<T>(string verb, T command, CancellationToken cancellationToken)
     {
-        // The same key at every member: it takes effect once.
+        // Send the same idempotency key to every member, so that the command takes effect once.
         var key = Guid.NewGuid().ToString("N");
         var last = new Decision(false, "no member answers");
         foreach (var name in cluster.Running.Where(mayAnswer))
@@ -92,7 +88,7 @@ internal sealed class ClusterClient(DispatchCluster cluster, Func<string, bool> 
         return last;
     }
 
-    /// <summary>The status that one member gives; null when it does not, whatever the reason: it may be dying.</summary>
+    /// <summary>Returns one member's status, or null on any network error, because the member may be exiting.</summary>
     public static async Task<JsonElement?> ReadStatusAsync(HttpClient http, Uri member, CancellationToken cancellationToken)
     {
         using var patience = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
@@ -114,7 +110,7 @@ internal sealed class ClusterClient(DispatchCluster cluster, Func<string, bool> 
             ? value.GetString()
             : null;
 
-    // A member that is killed in the middle of an answer leaves an IOException.
+    // A member that is killed during a response causes an IOException.
     private static bool IsNetwork(Exception error, CancellationToken cancellationToken) =>
         error is HttpRequestException or IOException or JsonException or NotSupportedException
         || (error is OperationCanceledException && !cancellationToken.IsCancellationRequested);

@@ -3,23 +3,18 @@ using System.Text.Json;
 namespace Comparison.Columns;
 
 /// <summary>
-/// A cluster in good order: all members have a session, and agree on who leads and on who coordinates. That may be the same one: the
-/// coordinator prefers another as the leader, but a cluster where they coincide is as sound.
+/// The state of a healthy cluster, in which all members have a session and agree on the leader and the coordinator. The coordinator prefers
+/// another member as leader, but a cluster in which one member has both roles is still healthy.
 /// </summary>
-/// <param name="Leader">Who leads.</param>
-/// <param name="Term">In which term.</param>
-/// <param name="Coordinator">Who coordinates.</param>
 internal sealed record ClusterStanding(string Leader, long Term, string Coordinator)
 {
-    /// <summary>What the members' answers to <c>/failover/status</c> show together; null while the cluster is not in good order.</summary>
-    /// <param name="answers">The answers.</param>
-    /// <param name="members">How many members there are.</param>
+    /// <summary>Combines the members' responses to <c>/failover/status</c>. Returns null if the cluster is not healthy.</summary>
     public static ClusterStanding? Of(IReadOnlyCollection<JsonElement> answers, int members) =>
         answers.Count == members && answers.Select(Of).Distinct().ToArray() is [{ } agreed] ? agreed : null;
 
-    /// <summary>What a cluster lacks to be in good order, for people; empty when it lacks nothing.</summary>
-    /// <param name="answers">The members' answers to <c>/failover/status</c>.</param>
-    /// <param name="members">How many members there are.</param>
+    /// <summary>Describes why a cluster is not healthy, or returns an empty string if it is.</summary>
+    /// <param name="answers">The members' responses to <c>/failover/status</c>.</param>
+    /// <param name="members">The number of members.</param>
     public static string Lacks(IReadOnlyCollection<JsonElement> answers, int members)
     {
         if (answers.Count < members)

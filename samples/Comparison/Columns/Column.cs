@@ -10,7 +10,7 @@ using TaskDispatch.Records;
 
 namespace Comparison.Columns;
 
-/// <summary>One cluster under one mode, with its work, its faults and all that is measured of it. Safe to use from any thread.</summary>
+/// <summary>One cluster running in one mode, with its workload, faults and measurements. Thread-safe.</summary>
 [UnsupportedOSPlatform("windows")]
 internal sealed class Column : IAsyncDisposable
 {
@@ -18,7 +18,7 @@ internal sealed class Column : IAsyncDisposable
     private const int MaxHappenings = 60;
 
     /// <summary>
-    /// More patient than the defaults, for up to nine processes and a browser on one small machine; the same in every column.
+    /// Longer timeouts than the defaults, for up to nine processes and a browser on one small machine. All columns use the same values.
     /// </summary>
     private static readonly string[] Timings =
     [
@@ -73,60 +73,62 @@ internal sealed class Column : IAsyncDisposable
 
     public FaultInjector Faults { get; }
 
-    /// <summary>The newest status that the cluster gave of itself; null before the first.</summary>
+    /// <summary>The latest cluster status, or null before the first response.</summary>
     public JsonElement? Status { get; private set; }
 
-    /// <summary>The promotion request that is open as far as known, or null.</summary>
+    /// <summary>The open promotion request as of the last poll, or null.</summary>
     public OpenRequest? Request { get; private set; }
 
-    /// <summary>The last request that is no longer open, or null.</summary>
+    /// <summary>The most recently closed request, or null.</summary>
     public OpenRequest? LastRequest { get; private set; }
 
-    /// <summary>Who could be promoted into a seat that stays empty, since everybody was rejected; null while there is none.</summary>
+    /// <summary>The members that can be promoted manually after all candidates were rejected, or null in any other state.</summary>
     public IReadOnlyList<string>? Seat { get; private set; }
 
-    /// <summary>The last count of the work; null before the first.</summary>
+    /// <summary>The latest task counts, or null before the first sample.</summary>
     public WorkCount? Counted { get; private set; }
 
     /// <summary>How many tasks were done since the counters began, as of the last sample.</summary>
     public long Done => (Counted?.Counts.Done ?? 0) - _doneBefore;
 
-    /// <summary>How many results a replaced leader has recorded since the counters began: with a fence, none.</summary>
+    /// <summary>The number of results recorded by replaced leaders since the counters started. With fencing, this is 0.</summary>
     public int RecordedByReplaced => _fence.RecordedByReplaced - _replacedBefore;
 
-    /// <summary>How many writes of replaced leaders the database has refused since the counters began.</summary>
+    /// <summary>The number of writes from replaced leaders that the database has rejected since the counters started.</summary>
     public long RefusedWrites => (Counted?.Counts.RefusedWrites ?? 0) - _refusedBefore;
 
-    /// <summary>How busy the machine is.</summary>
+    /// <summary>Measures how overloaded the machine is.</summary>
     public Lateness Lateness { get; } = new(WatchInterval);
 
-    /// <summary>What happened, oldest first.</summary>
+    /// <summary>The event log, oldest first.</summary>
     public IEnumerable<Happening> Happenings => _happenings;
 
-    /// <summary>For how long the cluster has been in good order without any change; zero while it is not.</summary>
+    /// <summary>How long the cluster has been healthy and unchanged, or zero if it is not healthy.</summary>
     public TimeSpan CalmFor =>
         _order is { } order ? TimeSpan.FromMicroseconds((BootClock.NowNanoseconds - order.Since) / 1e3) : TimeSpan.Zero;
 
-    /// <summary>Whether the leader coordinates too. Its failure interrupts both, so the coordinator steps down after ten seconds.</summary>
+    /// <summary>
+    /// Whether the leader is also the coordinator. One crash would affect both roles, so the coordinator steps down after ten seconds.
+    /// </summary>
     public bool IsLedByCoordinator => _order is { Standing: var standing } && standing.Leader == standing.Coordinator;
 
-    /// <summary>What the cluster lacks to be in good order, for people; empty when it lacks nothing.</summary>
+    /// <summary>Describes why the cluster is not healthy, or is empty if it is.</summary>
     public string Lacks { get; private set; } = "its members start";
 
-    /// <summary>How much of the processors its members have used; of those that run.</summary>
+    /// <summary>The total CPU time of the running members.</summary>
     public TimeSpan ProcessorTime => TimeSpan.FromTicks(Cluster.Running.Sum(name => ProcessorTimeOf(Cluster.Member(name).Id).Ticks));
 
-    /// <summary>From when on what happens counts.</summary>
+    /// <summary>The time at which the counters started.</summary>
     public long CountedFrom { get; private set; }
 
-    /// <summary>The term of the present leader or, in a vacancy, of the last, as the cluster has it.</summary>
+    /// <summary>The current term as reported by the cluster. During a vacancy, this is the last leader's term.</summary>
     public long Term => Status is { } status && Find(status, "elections", 0) is { } election ? election.GetProperty("term").GetInt64() : 0;
 
-    /// <summary>The present leadership, or null.</summary>
+    /// <summary>The current leadership, or null.</summary>
     public LedSpan? Leader => Ledger.Spans() is [.., { Ended: null } last] ? last : null;
 
-    /// <summary>Starts the processes, and waits until the cluster is in good order.</summary>
-    /// <exception cref="DispatchClusterException">A member has ended, or it takes too long.</exception>
+    /// <summary>Starts the processes and waits until the cluster is healthy.</summary>
+    /// <exception cref="DispatchClusterException">A member exited, or the wait timed out.</exception>
     public async Task StartAsync(TimeSpan patience, CancellationToken cancellationToken)
     {
         await Cluster.Store.InitializeAsync(cancellationToken);
@@ -144,8 +146,8 @@ internal sealed class Column : IAsyncDisposable
         await WaitForOrderAsync(patience, cancellationToken);
     }
 
-    /// <summary>Waits until the cluster is in good order.</summary>
-    /// <exception cref="DispatchClusterException">A member has ended, or it takes too long.</exception>
+    /// <summary>Waits until the cluster is healthy.</summary>
+    /// <exception cref="DispatchClusterException">A member exited, or the wait timed out.</exception>
     public async Task WaitForOrderAsync(TimeSpan patience, CancellationToken cancellationToken)
     {
         using var timer = new PeriodicTimer(WatchInterval);
@@ -162,14 +164,14 @@ internal sealed class Column : IAsyncDisposable
         }
     }
 
-    /// <summary>Lets clients bring work, also again after it was finished.</summary>
+    /// <summary>Starts or restarts the workload.</summary>
     public void StartWork()
     {
         _feed ??= new TaskFeed(Cluster.Store, _workload.TasksPerSecond, _workload.HashRounds);
         _feed.Start();
     }
 
-    /// <summary>Forgets what has happened so far.</summary>
+    /// <summary>Resets the counters.</summary>
     public void StartCounters()
     {
         CountedFrom = BootClock.NowNanoseconds;
@@ -180,7 +182,7 @@ internal sealed class Column : IAsyncDisposable
         Say("the counters begin");
     }
 
-    /// <summary>Begins a new count, also of the promotions that the cluster allows by itself. An empty seat is filled.</summary>
+    /// <summary>Fills any vacancy, then resets the counters and the cluster's count of automatic promotions.</summary>
     public async Task StartOverAsync(CancellationToken cancellationToken)
     {
         await FillSeatAsync(cancellationToken);
@@ -195,8 +197,7 @@ internal sealed class Column : IAsyncDisposable
     }
 
     /// <summary>
-    /// Stops the clients, and waits until all acknowledged work is done, or that takes too long; gives what has come to it since the last
-    /// time.
+    /// Stops the workload and waits until all acknowledged tasks are done or progress stalls. Returns the change since the last call.
     /// </summary>
     public async Task<TaskVerdict> FinishWorkAsync(TimeSpan patience)
     {
@@ -205,7 +206,7 @@ internal sealed class Column : IAsyncDisposable
         return before is null ? now : now.Since(before);
     }
 
-    /// <summary>Starts a member, also again after it ended.</summary>
+    /// <summary>Starts or restarts a member.</summary>
     public void Start(string name)
     {
         Cluster.Start(name);
@@ -221,10 +222,10 @@ internal sealed class Column : IAsyncDisposable
         }
     }
 
-    /// <summary>The present process of a member, or its last.</summary>
+    /// <summary>Returns a member's current or last process.</summary>
     public ProcessLife Life(string name) => _lives[name];
 
-    /// <summary>What was done to a member; null when nothing is.</summary>
+    /// <summary>Returns the label of the fault that is applied to a member, or null.</summary>
     public string? Note(string name) => _notes.GetValueOrDefault(name);
 
     public void Note(string name, string? note)
@@ -239,9 +240,9 @@ internal sealed class Column : IAsyncDisposable
         }
     }
 
-    /// <summary>Adds to the story.</summary>
+    /// <summary>Adds an entry to the event log.</summary>
     /// <param name="text">What happened.</param>
-    /// <param name="isOfFault">Whether it names the fault that is played.</param>
+    /// <param name="isOfFault">Whether the entry reveals the current fault.</param>
     public void Say(string text, bool isOfFault = false)
     {
         _happenings.Enqueue(new Happening((BootClock.NowNanoseconds - _began) / 1e9, text, isOfFault));
@@ -251,7 +252,7 @@ internal sealed class Column : IAsyncDisposable
         }
     }
 
-    /// <summary>Gives an operator's word to the cluster.</summary>
+    /// <summary>Sends an operator's decision to the cluster.</summary>
     public async Task<Decision> DecideAsync(string verb, long request, int revision, string reason, CancellationToken cancellationToken)
     {
         var decision = await _client.DecideAsync(verb, request, revision, reason, cancellationToken);
@@ -259,14 +260,14 @@ internal sealed class Column : IAsyncDisposable
         return decision;
     }
 
-    /// <summary>Lets the database compare terms, or accept any.</summary>
+    /// <summary>Turns the database's fencing on or off.</summary>
     public async Task SetFenceAsync(bool isOn, CancellationToken cancellationToken)
     {
         await _fence.SetAsync(isOn, cancellationToken);
         Say(isOn ? "the database compares terms again" : "the database accepts writes in any term");
     }
 
-    /// <summary>Promotes a member into an empty seat.</summary>
+    /// <summary>Promotes a member manually to fill a vacancy.</summary>
     public async Task<Decision> PromoteAsync(string member, CancellationToken cancellationToken)
     {
         var decision = await _client.PromoteAsync(member, Term, "chosen on the comparison's page", cancellationToken);
@@ -274,7 +275,7 @@ internal sealed class Column : IAsyncDisposable
         return decision;
     }
 
-    /// <summary>Lets the leader give its leadership to another member, as before a planned stop.</summary>
+    /// <summary>Hands the leadership over to another member, as before a planned stop.</summary>
     public async Task<Decision> HandOverAsync(CancellationToken cancellationToken)
     {
         var decision = await _client.HandOverAsync(Leader?.Term ?? 0, "a planned stop follows", cancellationToken);
@@ -316,7 +317,7 @@ internal sealed class Column : IAsyncDisposable
         }
         catch (Exception error) when (error is ArgumentException or InvalidOperationException)
         {
-            // It has just ended.
+            // The process has just exited.
             return TimeSpan.Zero;
         }
     }
@@ -337,7 +338,7 @@ internal sealed class Column : IAsyncDisposable
 
     private async Task SampleAsync(CancellationToken cancellationToken)
     {
-        // Acknowledged first: what is acknowledged meanwhile is not missed from the count.
+        // Read the acknowledged count first, so that a task acknowledged in between does not appear to be lost.
         var acknowledged = _feed?.Acknowledged ?? 0;
         try
         {
@@ -348,7 +349,7 @@ internal sealed class Column : IAsyncDisposable
         }
         catch (System.Data.Common.DbException)
         {
-            // Locked for once: the next sample comes soon.
+            // The database is locked, so skip this sample.
         }
     }
 

@@ -1,6 +1,6 @@
 namespace Comparison.Columns;
 
-/// <summary>What came of an operator's word.</summary>
+/// <summary>The result of an operator command.</summary>
 /// <param name="Done">Whether it took effect.</param>
-/// <param name="Message">What the cluster said.</param>
+/// <param name="Message">The cluster's response.</param>
 internal sealed record Decision(bool Done, string Message);

@@ -2,14 +2,14 @@ using System.Text.Json;
 
 namespace Comparison.Columns;
 
-/// <summary>A seat that stays empty: everybody who could lead was rejected, and the cluster advises to promote one of them.</summary>
+/// <summary>Detects a vacancy in which all candidates were rejected and the cluster recommends a manual promotion.</summary>
 internal static class EmptySeat
 {
     /// <summary>
-    /// Who could be promoted into it; null while there is none. A member that comes back meanwhile is not among them: it cannot lead until
-    /// it has heard the coordinator, and then the cluster proposes it by itself.
+    /// Returns the members that can be promoted, or null if there is no such vacancy. A member that has just returned is excluded, because
+    /// it cannot lead until it reaches the coordinator, which then proposes it automatically.
     /// </summary>
-    /// <param name="status">What a member answers to <c>/failover/status</c>.</param>
+    /// <param name="status">A member's response to <c>/failover/status</c>.</param>
     public static IReadOnlyList<string>? Of(JsonElement status)
     {
         if (status.GetProperty("elections").EnumerateArray().FirstOrDefault() is not { ValueKind: JsonValueKind.Object } election

@@ -3,11 +3,11 @@ using Microsoft.Data.Sqlite;
 namespace Comparison.Columns;
 
 /// <summary>
-/// Takes the fence away from a cluster's database, so that it accepts writes in any term, and counts what comes of it. Not thread-safe.
+/// Turns off fencing in a cluster's database, so that it accepts writes in any term, and counts the stale writes. Not thread-safe.
 /// </summary>
 internal sealed class FenceSwitch(string connectionString)
 {
-    /// <summary>The table forgets each term at once, so none is ever too low.</summary>
+    /// <summary>A trigger resets the stored term after every update, so that no term is ever stale.</summary>
     private const string Off =
         """
         CREATE TRIGGER IF NOT EXISTS any_term AFTER UPDATE ON fence BEGIN
@@ -25,7 +25,7 @@ internal sealed class FenceSwitch(string connectionString)
     private long _lastAttempt;
     private long _highestTerm;
 
-    /// <summary>How many results a leader recorded that had been replaced: the next one had recorded others before.</summary>
+    /// <summary>The number of results that a replaced leader recorded after its successor had recorded one.</summary>
     public int RecordedByReplaced { get; private set; }
 
     public async Task SetAsync(bool isOn, CancellationToken cancellationToken)
@@ -37,7 +37,7 @@ internal sealed class FenceSwitch(string connectionString)
         await command.ExecuteNonQueryAsync(cancellationToken);
     }
 
-    /// <summary>Looks at the results that have come since the last time.</summary>
+    /// <summary>Processes the results recorded since the last call.</summary>
     public async Task CountAsync(CancellationToken cancellationToken)
     {
         await using var connection = new SqliteConnection(connectionString);

@@ -1,7 +1,7 @@
 namespace Comparison.Columns;
 
-/// <summary>One line of a column's story.</summary>
+/// <summary>One entry in a column's event log.</summary>
 /// <param name="At">Seconds since the comparison began.</param>
 /// <param name="Text">What happened.</param>
-/// <param name="IsOfFault">Whether it names the fault that is played: a surprise keeps that to itself.</param>
+/// <param name="IsOfFault">Whether the entry reveals the current fault, and must be hidden during a surprise.</param>
 internal sealed record Happening(double At, string Text, bool IsOfFault = false);

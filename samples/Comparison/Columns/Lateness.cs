@@ -3,8 +3,8 @@ using TaskDispatch.Records;
 
 namespace Comparison.Columns;
 
-/// <summary>How late this process wakes from its sleep: so busy is the machine with something else.</summary>
-/// <param name="interval">How long it means to sleep.</param>
+/// <summary>Measures this process's wake-up delay, which indicates that the machine is overloaded.</summary>
+/// <param name="interval">The intended sleep interval.</param>
 internal sealed class Lateness(TimeSpan interval)
 {
     private static readonly TimeSpan TooLate = TimeSpan.FromMilliseconds(300);
@@ -13,7 +13,7 @@ internal sealed class Lateness(TimeSpan interval)
     private long _wokeAt = BootClock.NowNanoseconds;
     private long _mostNanoseconds;
 
-    /// <summary>It is awake. For one thread at a time; the rest is for any.</summary>
+    /// <summary>Records a wake-up. Must not be called concurrently. The other methods are thread-safe.</summary>
     public void Woke(long now)
     {
         var late = now - _wokeAt - (long)interval.TotalNanoseconds;
@@ -29,11 +29,11 @@ internal sealed class Lateness(TimeSpan interval)
         }
     }
 
-    /// <summary>The worst since this was last asked.</summary>
+    /// <summary>Returns and resets the maximum delay.</summary>
     public TimeSpan TakeMost() => TimeSpan.FromMicroseconds(Interlocked.Exchange(ref _mostNanoseconds, 0) / 1e3);
 
-    /// <summary>Whether it woke too late at some time: then tasks are late for the same reason.</summary>
-    /// <param name="from">From when on.</param>
-    /// <param name="until">Until when; null for now.</param>
+    /// <summary>Whether any wake-up in a period was late enough that tasks were delayed by the machine's load.</summary>
+    /// <param name="from">The start of the period.</param>
+    /// <param name="until">The end of the period, or null for now.</param>
     public bool WasTooLate(long from, long? until) => _tooLateAt.Any(at => at >= from && at <= (until ?? long.MaxValue));
 }

@@ -2,9 +2,9 @@ using TaskDispatch.Store;
 
 namespace Comparison.Columns;
 
-/// <summary>How the work stands. Both figures change at once, so that what is read in between shows no task as lost.</summary>
-/// <param name="Counts">The database's own count.</param>
-/// <param name="Acknowledged">How many tasks the database had acknowledged before it was counted.</param>
+/// <summary>The workload's progress. Both values are replaced together, so that a reader never sees a task as lost by mistake.</summary>
+/// <param name="Counts">The database's own counters.</param>
+/// <param name="Acknowledged">The number of tasks acknowledged before those counters were read.</param>
 internal sealed record WorkCount(TaskCounts Counts, int Acknowledged)
 {
     /// <summary>Acknowledged tasks that are not in the database.</summary>

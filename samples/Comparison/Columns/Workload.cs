@@ -1,6 +1,6 @@
 namespace Comparison.Columns;
 
-/// <summary>What the clients bring to each cluster.</summary>
-/// <param name="TasksPerSecond">How many tasks.</param>
-/// <param name="HashRounds">How much work is in each.</param>
+/// <summary>The load that clients put on each cluster.</summary>
+/// <param name="TasksPerSecond">The task rate.</param>
+/// <param name="HashRounds">The cost of each task.</param>
 internal sealed record Workload(double TasksPerSecond, int HashRounds);

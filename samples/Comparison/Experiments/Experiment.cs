@@ -2,20 +2,20 @@ using Comparison.Faults;
 
 namespace Comparison.Experiments;
 
-/// <summary>A fault that was played on all clusters at the same moment, and what the class expected of it.</summary>
-/// <param name="Number">1, 2, 3 … since the comparison started over.</param>
-/// <param name="Fault">What was done.</param>
-/// <param name="Seconds">For how long.</param>
-/// <param name="Predictions">For how many seconds nobody would lead, by the mode's key; modes without a prediction are left out.</param>
-/// <param name="Began">When, in nanoseconds.</param>
+/// <summary>A fault that was injected into all clusters at the same time, with the class's predictions.</summary>
+/// <param name="Number">The sequence number since the last reset, starting at 1.</param>
+/// <param name="Fault">The injected fault.</param>
+/// <param name="Seconds">Its duration.</param>
+/// <param name="Predictions">The predicted seconds without a leader, by mode key. Modes without a prediction are omitted.</param>
+/// <param name="Began">The start, in nanoseconds.</param>
 internal sealed record Experiment(int Number, FaultInfo Fault, double Seconds, IReadOnlyDictionary<string, double> Predictions, long Began)
 {
     /// <summary>Whether the class has to find out which fault it was.</summary>
     public bool IsSurprise { get; init; }
 
-    /// <summary>When the fault was over; null while it lasts.</summary>
+    /// <summary>The end of the fault, or null while it is active.</summary>
     public long? Ended { get; init; }
 
-    /// <summary>When the next one began; null before.</summary>
+    /// <summary>The start of the next experiment, or null if there is none yet.</summary>
     public long? Next { get; init; }
 }

@@ -4,22 +4,22 @@ using Comparison.Measuring;
 
 namespace Comparison.Experiments;
 
-/// <summary>What came of an experiment in one cluster.</summary>
+/// <summary>The result of an experiment in one cluster.</summary>
 /// <param name="Mode">The mode's key.</param>
-/// <param name="Predicted">For how many seconds nobody would lead, as the class expected; or null.</param>
-/// <param name="WithoutLeaderSeconds">For how long nobody led.</param>
-/// <param name="IsVacant">Whether nobody leads yet.</param>
-/// <param name="Waited">How many tasks waited longer than a second; null where the machine itself was late, so that it says nothing.</param>
-/// <param name="Promotions">How many terms began.</param>
-/// <param name="Replacements">How many of them put another member in the place of a leader that was not asked to stop.</param>
-/// <param name="FalsePromotions">How many of those replaced a leader that was soon back.</param>
+/// <param name="Predicted">The class's prediction of the seconds without a leader, or null.</param>
+/// <param name="WithoutLeaderSeconds">The measured time without a leader.</param>
+/// <param name="IsVacant">Whether there is still no leader.</param>
+/// <param name="Waited">The number of tasks that waited longer than a second, or null if the machine was too busy to measure it.</param>
+/// <param name="Promotions">The number of new terms.</param>
+/// <param name="Replacements">How many of them replaced a leader that was not stopped gracefully.</param>
+/// <param name="FalsePromotions">How many of those replaced a leader that returned soon afterwards.</param>
 internal sealed record ExperimentFigures(
     string Mode, double? Predicted, double WithoutLeaderSeconds, bool IsVacant, int? Waited, int Promotions, int Replacements, int FalsePromotions)
 {
-    /// <summary>A promotion is false when the old leader was back so soon.</summary>
+    /// <summary>A promotion is false if the old leader returns within this time.</summary>
     public const double FalseWithinSeconds = 30;
 
-    /// <summary>What begins later than this after the end of a fault is not a consequence of it.</summary>
+    /// <summary>A vacancy that starts more than this long after a fault has ended is not attributed to it.</summary>
     private static readonly long Aftermath = (long)TimeSpan.FromSeconds(15).TotalNanoseconds;
 
     private static readonly long Before = (long)TimeSpan.FromSeconds(5).TotalNanoseconds;
@@ -46,13 +46,13 @@ internal sealed record ExperimentFigures(
             own.Count(vacancy => vacancy.IsFalse(FalseWithinSeconds)));
     }
 
-    /// <summary>Whether the machine was too busy: it woke this process late, or tasks waited before anything was done to the cluster.</summary>
+    /// <summary>Whether the machine was overloaded: this process woke up late, or tasks were already delayed before the fault.</summary>
     [UnsupportedOSPlatform("windows")]
     private static bool IsBusy(Experiment experiment, Column column) =>
         column.Lateness.WasTooLate(experiment.Began, experiment.Next)
         || CountWaited(column.Work.Since(experiment.Began - Before), experiment.Began - (long)WaitLimit.TotalNanoseconds) > 0;
 
-    /// <summary>Tasks that clients brought until the next experiment; when they were done counts, whenever that was.</summary>
+    /// <summary>Counts the delayed tasks among those submitted before the next experiment, whenever they completed.</summary>
     private static int CountWaited(IReadOnlyList<WorkSample> samples, long? until) =>
         WorkLog.CountDelayed(samples, WaitLimit, until ?? long.MaxValue);
 }

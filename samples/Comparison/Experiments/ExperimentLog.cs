@@ -5,7 +5,7 @@ using TaskDispatch.Records;
 
 namespace Comparison.Experiments;
 
-/// <summary>The experiments since the comparison started over, with their results. Safe to use from any thread.</summary>
+/// <summary>The experiments since the last reset, with their results. Thread-safe.</summary>
 [UnsupportedOSPlatform("windows")]
 internal sealed class ExperimentLog(IReadOnlyList<Column> columns)
 {
@@ -26,7 +26,7 @@ internal sealed class ExperimentLog(IReadOnlyList<Column> columns)
         }
     }
 
-    /// <summary>Whether a surprise is played that is not decided yet in every cluster: nothing may name it.</summary>
+    /// <summary>Whether a surprise is active and still undecided in some cluster, so that its fault must stay hidden.</summary>
     public bool IsSecret
     {
         get
@@ -52,8 +52,8 @@ internal sealed class ExperimentLog(IReadOnlyList<Column> columns)
         }
     }
 
-    /// <summary>The fault of the last experiment is over.</summary>
-    /// <param name="isEarly">Whether before its time: then the result has the time that it did last.</param>
+    /// <summary>Records the end of the last experiment's fault.</summary>
+    /// <param name="isEarly">Whether it was ended early, in which case the result shows the actual duration.</param>
     public void End(bool isEarly)
     {
         var now = BootClock.NowNanoseconds;
@@ -73,8 +73,8 @@ internal sealed class ExperimentLog(IReadOnlyList<Column> columns)
         }
     }
 
-    /// <summary>The results with what was said meanwhile.</summary>
-    /// <param name="votes">What the phones said: when, in nanoseconds, and whether to promote.</param>
+    /// <summary>Returns the results with the votes cast during each experiment.</summary>
+    /// <param name="votes">The time of each vote in nanoseconds, and whether it was an approval.</param>
     public IReadOnlyList<ClassResult> Results(IReadOnlyList<(long At, bool Approves)> votes)
     {
         lock (_lock)
@@ -98,7 +98,7 @@ internal sealed class ExperimentLog(IReadOnlyList<Column> columns)
         }
     }
 
-    /// <summary>How often a leadership changed though nothing was done to the cluster: the machine is busy with something else.</summary>
+    /// <summary>Counts the vacancies that no fault explains, which indicate an overloaded machine.</summary>
     public int CountUnasked()
     {
         var (now, experiments) = (BootClock.NowNanoseconds, All);
@@ -106,7 +106,7 @@ internal sealed class ExperimentLog(IReadOnlyList<Column> columns)
             vacancy.Began >= column.CountedFrom && !experiments.Any(experiment => ExperimentFigures.Belongs(experiment, vacancy))));
     }
 
-    /// <summary>It comes out when somebody leads again everywhere, or the fault is over.</summary>
+    /// <summary>A surprise is revealed when every cluster has a leader again or the fault ends.</summary>
     private bool IsSecretNow(Experiment experiment) =>
         experiment is { IsSurprise: true, Ended: null }
         && columns.Any(column => !column.Ledger.Vacancies(experiment.Began, BootClock.NowNanoseconds)

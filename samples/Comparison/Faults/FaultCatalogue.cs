@@ -1,6 +1,6 @@
 namespace Comparison.Faults;
 
-/// <summary>What people read about the faults; those of the lesson come first, in its order.</summary>
+/// <summary>The descriptions of the faults. The lesson's faults come first, in lesson order.</summary>
 internal static class FaultCatalogue
 {
     public static IReadOnlyList<FaultInfo> All { get; } =

@@ -1,14 +1,14 @@
 namespace Comparison.Faults;
 
-/// <summary>A fault, for people.</summary>
-/// <param name="Kind">Which.</param>
+/// <summary>The description of a fault.</summary>
+/// <param name="Kind">The kind of fault.</param>
 /// <param name="Key">Its name in files and requests.</param>
-/// <param name="Title">What the button says.</param>
-/// <param name="Seconds">How long it usually lasts.</param>
-/// <param name="Watch">What to look at.</param>
-/// <param name="Asks">What the class is asked before it; empty where it is no experiment of the lesson.</param>
-/// <param name="Showed">What it has shown, once it is over; empty where it is no experiment of the lesson.</param>
-/// <param name="HasChoice">Whether it matters how long it lasts: then the page offers a choice.</param>
+/// <param name="Title">The button's label.</param>
+/// <param name="Seconds">The default duration.</param>
+/// <param name="Watch">What to watch for.</param>
+/// <param name="Asks">The question for the class beforehand. Empty if the fault is not part of the lesson.</param>
+/// <param name="Showed">The conclusion shown afterwards. Empty if the fault is not part of the lesson.</param>
+/// <param name="HasChoice">Whether the duration matters, so that the page offers a choice.</param>
 internal sealed record FaultInfo(
     FaultKind Kind,
     string Key,

@@ -6,7 +6,7 @@ using TaskDispatch.Records;
 
 namespace Comparison.Faults;
 
-/// <summary>Does harm to the real processes and links of one cluster, and makes it good again.</summary>
+/// <summary>Injects faults into the real processes and links of one cluster, and removes them again.</summary>
 [UnsupportedOSPlatform("windows")]
 internal sealed class FaultInjector(Column column)
 {
@@ -21,20 +21,20 @@ internal sealed class FaultInjector(Column column)
 
     private readonly MemberFreezer _freezer = new(column.Cluster);
 
-    /// <summary>Completes when the present fault has lasted long enough.</summary>
+    /// <summary>Completes when the current fault should end early.</summary>
     private Task _enough = Task.CompletedTask;
 
     private DispatchCluster Cluster => column.Cluster;
 
-    /// <summary>Applies a fault, and ends when it is over: after the duration, with every process running and every link sound.</summary>
+    /// <summary>Applies a fault for the given duration. Completes once all processes are running and all links are restored.</summary>
     public Task ApplyAsync(FaultKind kind, TimeSpan duration, CancellationToken cancellationToken) =>
         ApplyAsync(kind, duration, enough: new TaskCompletionSource().Task, cancellationToken);
 
-    /// <summary>The same, but it may be over before.</summary>
-    /// <param name="kind">Which.</param>
+    /// <summary>Applies a fault that can be ended early.</summary>
+    /// <param name="kind">The fault to apply.</param>
     /// <param name="duration">How long it lasts.</param>
-    /// <param name="enough">Ends it earlier when it completes.</param>
-    /// <param name="cancellationToken">Gives it up.</param>
+    /// <param name="enough">Ends the fault early when it completes.</param>
+    /// <param name="cancellationToken">Aborts the fault.</param>
     public async Task ApplyAsync(FaultKind kind, TimeSpan duration, Task enough, CancellationToken cancellationToken)
     {
         _enough = enough;
@@ -73,7 +73,7 @@ internal sealed class FaultInjector(Column column)
         }
     }
 
-    /// <summary>Adds to the story what a surprise keeps to itself.</summary>
+    /// <summary>Logs an event that is hidden during a surprise.</summary>
     private void Tell(string text) => column.Say(text, isOfFault: true);
 
     private async Task KillAsync(string target, TimeSpan duration, CancellationToken cancellationToken)
@@ -192,7 +192,7 @@ internal sealed class FaultInjector(Column column)
         Cluster.Member(name).Send(ProcessSignal.Kill);
     }
 
-    /// <summary>Everything sound, every member running; may be called at any time.</summary>
+    /// <summary>Restores all links and resumes or restarts all members. Safe to call at any time.</summary>
     private void Repair()
     {
         foreach (var name in Cluster.Names)
@@ -216,14 +216,14 @@ internal sealed class FaultInjector(Column column)
 
     private IEnumerable<Link> LinksOf(string name) => column.Links.Of(name, Cluster.Names);
 
-    /// <summary>Who leads, or else who led last, or else anybody that runs.</summary>
+    /// <summary>Returns the current leader, or else the last leader, or else any running member.</summary>
     private string Target() =>
         column.Leader?.Life.Member
         ?? (column.Ledger.Spans() is [.., var last] && Cluster.Running.Contains(last.Life.Member)
                 ? last.Life.Member
                 : Cluster.Running.First());
 
-    /// <summary>The coordinator; after a change it may be the leader still, and yields to another after ten seconds.</summary>
+    /// <summary>Returns the coordinator. If it is also the leader, waits for it to step down, which it does after ten seconds.</summary>
     private async Task<string> CoordinatorAsync()
     {
         const int Tries = 150;

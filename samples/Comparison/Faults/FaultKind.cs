@@ -2,54 +2,54 @@ using System.Text.Json.Serialization;
 
 namespace Comparison.Faults;
 
-/// <summary>What can be done to a cluster.</summary>
+/// <summary>The faults that can be injected. Each lasts for a given duration.</summary>
 internal enum FaultKind
 {
-    /// <summary>Its process is killed, and started again at the end.</summary>
+    /// <summary>Kills the leader and restarts it afterwards.</summary>
     [JsonStringEnumMemberName("kill-leader")]
     KillLeader,
 
-    /// <summary>Its process is frozen until the end.</summary>
+    /// <summary>Freezes the leader.</summary>
     [JsonStringEnumMemberName("hang-leader")]
     HangLeader,
 
-    /// <summary>Its process is frozen in the middle of a write, with the database's lock, until the end.</summary>
+    /// <summary>Freezes the leader during a write, while it holds the database's lock.</summary>
     [JsonStringEnumMemberName("hang-writing")]
     HangWriting,
 
-    /// <summary>Nothing passes between it and the others until the end.</summary>
+    /// <summary>Partitions the leader from the other members.</summary>
     [JsonStringEnumMemberName("cut-leader")]
     CutLeader,
 
-    /// <summary>What passes between it and the others is often lost, and sent again, until the end.</summary>
+    /// <summary>Adds packet loss to the leader's links.</summary>
     [JsonStringEnumMemberName("lossy-links")]
     LossyLinks,
 
-    /// <summary>What passes between it and the others is late until the end.</summary>
+    /// <summary>Adds latency to the leader's links.</summary>
     [JsonStringEnumMemberName("slow-links")]
     SlowLinks,
 
-    /// <summary>Whoever leads is cut off again and again, for longer than a lease, until the end.</summary>
+    /// <summary>Repeatedly partitions the current leader for longer than a lease.</summary>
     [JsonStringEnumMemberName("flap-leader")]
     FlapLeader,
 
-    /// <summary>Its process gets a tenth of its processor time until the end.</summary>
+    /// <summary>Limits the leader to a tenth of its CPU time.</summary>
     [JsonStringEnumMemberName("overload-leader")]
     OverloadLeader,
 
-    /// <summary>Its process is killed, and started again at the end.</summary>
+    /// <summary>Kills the coordinator and restarts it afterwards.</summary>
     [JsonStringEnumMemberName("kill-coordinator")]
     KillCoordinator,
 
-    /// <summary>It is asked to stop, hands over, and is started again at the end.</summary>
+    /// <summary>Stops the leader gracefully and restarts it afterwards.</summary>
     [JsonStringEnumMemberName("stop-leader")]
     StopLeader,
 
-    /// <summary>An operator hands over first; then it is asked to stop, and is started again at the end.</summary>
+    /// <summary>Performs a handover, then stops the old leader gracefully and restarts it afterwards.</summary>
     [JsonStringEnumMemberName("hand-over-and-stop")]
     HandOverAndStop,
 
-    /// <summary>All processes are killed, and started again at once.</summary>
+    /// <summary>Kills all members and restarts them together.</summary>
     [JsonStringEnumMemberName("restart-all")]
     RestartAll,
 }

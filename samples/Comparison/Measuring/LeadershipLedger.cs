@@ -3,8 +3,8 @@ using TaskDispatch.Records;
 namespace Comparison.Measuring;
 
 /// <summary>
-/// Who led when, from the members' records and from what was done to their processes. A process that is stopped or gone leads
-/// nothing, whatever the log says. Safe to use from any thread.
+/// Tracks who was the leader when, from the members' records and the injected faults. A process that is frozen or has exited does not count
+/// as the leader, regardless of the log. Thread-safe.
 /// </summary>
 internal sealed class LeadershipLedger
 {
@@ -15,7 +15,7 @@ internal sealed class LeadershipLedger
     private readonly HashSet<ProcessLife> _asked = [];
     private readonly List<(ProcessLife Life, long At, long Term)> _sightings = [];
 
-    /// <summary>Takes the lines in, in any order.</summary>
+    /// <summary>Adds record lines, in any order.</summary>
     public void Add(IEnumerable<RecordLine> lines)
     {
         lock (_lock)
@@ -27,7 +27,7 @@ internal sealed class LeadershipLedger
         }
     }
 
-    /// <summary>The process has ended.</summary>
+    /// <summary>Records that a process exited.</summary>
     public void Gone(ProcessLife life, long at)
     {
         lock (_lock)
@@ -36,7 +36,7 @@ internal sealed class LeadershipLedger
         }
     }
 
-    /// <summary>The process was asked to stop.</summary>
+    /// <summary>Records that a process was sent SIGTERM.</summary>
     public void AskedToStop(ProcessLife life)
     {
         lock (_lock)
@@ -45,7 +45,7 @@ internal sealed class LeadershipLedger
         }
     }
 
-    /// <summary>The process was frozen.</summary>
+    /// <summary>Records that a process was frozen.</summary>
     public void Frozen(ProcessLife life, long at)
     {
         lock (_lock)
@@ -58,7 +58,7 @@ internal sealed class LeadershipLedger
         }
     }
 
-    /// <summary>The process goes on.</summary>
+    /// <summary>Records that a process was resumed.</summary>
     public void Thawed(ProcessLife life, long at)
     {
         lock (_lock)
@@ -67,7 +67,7 @@ internal sealed class LeadershipLedger
         }
     }
 
-    /// <summary>The spans in which somebody led, in order; the last is open while it goes on.</summary>
+    /// <summary>Returns the spans that had a leader, in order. The current span has no end.</summary>
     public IReadOnlyList<LedSpan> Spans()
     {
         lock (_lock)
@@ -84,7 +84,7 @@ internal sealed class LeadershipLedger
     }
 
     /// <summary>
-    /// The vacancies since the first leader, in order, without those that were over at some time; the last may still last.
+    /// Returns the vacancies since the first leader, in order, omitting those that ended by the given time. The last may be ongoing.
     /// </summary>
     public IReadOnlyList<Vacancy> Vacancies(long from, long now)
     {
@@ -114,7 +114,7 @@ internal sealed class LeadershipLedger
         OldLeaderBack = after is null ? null : Back(before.Life, after),
     };
 
-    /// <summary>When a process that no longer led learnt who does: it was alive, and in the cluster again.</summary>
+    /// <summary>Returns when a former leader first saw its successor, which proves that it was alive and back in the cluster.</summary>
     private long? Back(ProcessLife life, LedSpan after)
     {
         var seen = _sightings.Where(sighting => sighting.Life == life && sighting.Term >= after.Term)
@@ -143,7 +143,7 @@ internal sealed class LeadershipLedger
         }
     }
 
-    /// <summary>A leader that acts again after it was frozen still leads; until it acts, nobody knows.</summary>
+    /// <summary>A resumed process counts as the leader again only from its next act, because it may have been replaced.</summary>
     private void EndFreeze(Reign reign, long at)
     {
         if (reign.Freezes is [.., (var from, null)] && _stopped.GetValueOrDefault(reign.Life).To is { } thawed && at >= thawed)

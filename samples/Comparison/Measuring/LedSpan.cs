@@ -1,8 +1,8 @@
 namespace Comparison.Measuring;
 
-/// <summary>From when to when somebody led, and could: the process ran and held the leadership.</summary>
-/// <param name="Term">In which term.</param>
-/// <param name="Life">Which process.</param>
-/// <param name="Began">Nanoseconds, as all stamps here.</param>
-/// <param name="Ended">Null while it goes on.</param>
+/// <summary>An interval in which a process was running and held the leadership.</summary>
+/// <param name="Term">The term.</param>
+/// <param name="Life">The leader's process.</param>
+/// <param name="Began">The start, in nanoseconds like all timestamps here.</param>
+/// <param name="Ended">The end, or null while the span is ongoing.</param>
 internal sealed record LedSpan(long Term, ProcessLife Life, long Began, long? Ended);

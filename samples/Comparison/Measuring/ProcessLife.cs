@@ -5,10 +5,10 @@ namespace Comparison.Measuring;
 
 /// <summary>One process of a member.</summary>
 /// <param name="Member">The member.</param>
-/// <param name="Id">The operating system's number.</param>
+/// <param name="Id">The process ID.</param>
 internal sealed record ProcessLife(string Member, int Id)
 {
-    /// <summary>The process that wrote a line; the name of its record ends with its number.</summary>
+    /// <summary>Returns the process that wrote a line. Its record name ends with the process ID.</summary>
     public static ProcessLife Of(RecordLine line) =>
         new(
             line.Member,

@@ -1,33 +1,33 @@
 namespace Comparison.Measuring;
 
-/// <summary>A time in which nobody led, as the members' records and the fates of their processes show it.</summary>
+/// <summary>A period without a leader, derived from the members' records and the state of their processes.</summary>
 internal sealed record Vacancy
 {
     public required LedSpan Before { get; init; }
 
-    /// <summary>Null while it lasts.</summary>
+    /// <summary>The next leadership, or null while the vacancy is ongoing.</summary>
     public LedSpan? After { get; init; }
 
     public required long Began { get; init; }
 
-    /// <summary>When it ended, or until when it was watched.</summary>
+    /// <summary>The end of the vacancy, or the end of the observation if it is ongoing.</summary>
     public required long Until { get; init; }
 
     /// <summary>When the old leader's process was seen back in the cluster, if it was.</summary>
     public long? OldLeaderBack { get; init; }
 
-    /// <summary>Whether the old leader was asked to stop: then its successor is not a mistake.</summary>
+    /// <summary>Whether the old leader was stopped gracefully, in which case the promotion is never false.</summary>
     public required bool WasPlanned { get; init; }
 
     public double Seconds => (Until - Began) / 1e9;
 
-    /// <summary>A new term began, whoever leads in it.</summary>
+    /// <summary>Whether a new term started, with any leader.</summary>
     public bool IsPromotion => After is not null && After.Term != Before.Term;
 
-    /// <summary>Another member took over.</summary>
+    /// <summary>Whether another member took over.</summary>
     public bool ByAnother => After is not null && After.Life.Member != Before.Life.Member;
 
-    /// <summary>After how many seconds the old leader would have been back; null if it never was.</summary>
+    /// <summary>The seconds until the old leader was back in the cluster, or null if it never returned.</summary>
     public double? BackAfterSeconds => OldLeaderBack is { } back ? (back - Began) / 1e9 : null;
 
     /// <summary>Whether the promotion was false: the old leader was alive, and back within this many seconds.</summary>

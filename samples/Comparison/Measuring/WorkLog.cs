@@ -1,6 +1,6 @@
 namespace Comparison.Measuring;
 
-/// <summary>How the work went, from samples. Safe to use from any thread.</summary>
+/// <summary>Samples of the workload's progress over time. Thread-safe.</summary>
 internal sealed class WorkLog
 {
     private readonly Lock _lock = new();
@@ -23,7 +23,7 @@ internal sealed class WorkLog
         }
     }
 
-    /// <summary>Forgets what is older.</summary>
+    /// <summary>Discards samples older than the given time.</summary>
     public void Forget(long before)
     {
         lock (_lock)
@@ -55,19 +55,19 @@ internal sealed class WorkLog
     }
 
     /// <summary>
-    /// How many of the tasks that clients brought were done later than after the given time. Tasks count in order: the n-th done stands for
-    /// the n-th brought, as exact as the samples are dense. One that is not done yet has waited until the last sample.
+    /// Counts the tasks that took longer than the limit. The n-th completion is matched with the n-th submission, so the accuracy depends
+    /// on the sampling rate. An unfinished task counts as waiting until the last sample.
     /// </summary>
     /// <param name="samples">The samples, oldest first.</param>
-    /// <param name="limit">The longest time that is not yet a delay.</param>
-    /// <param name="broughtUntil">Tasks that were brought later do not count.</param>
+    /// <param name="limit">The maximum latency that does not count as a delay.</param>
+    /// <param name="broughtUntil">Tasks submitted after this time are ignored.</param>
     public static int CountDelayed(IReadOnlyList<WorkSample> samples, TimeSpan limit, long broughtUntil = long.MaxValue)
     {
         var delayed = 0;
         var done = 0;
         for (var i = 1; i < samples.Count && samples[i].At <= broughtUntil; i++)
         {
-            // These tasks were brought by this sample; when was the last of them done?
+            // Find when the last task submitted by this sample was completed.
             while (done < samples.Count && samples[done].Done < samples[i].Brought)
             {
                 done++;

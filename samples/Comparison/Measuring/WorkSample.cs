@@ -1,7 +1,7 @@
 namespace Comparison.Measuring;
 
-/// <summary>The work at one instant.</summary>
-/// <param name="At">When, in nanoseconds.</param>
-/// <param name="Brought">How many tasks the clients had had so far, whether the database took them or not.</param>
-/// <param name="Done">How many had a result.</param>
+/// <summary>The workload's progress at one instant.</summary>
+/// <param name="At">The timestamp, in nanoseconds.</param>
+/// <param name="Brought">The number of tasks generated so far, whether or not the database accepted them.</param>
+/// <param name="Done">The number of tasks with a result.</param>
 internal sealed record WorkSample(long At, int Brought, long Done);

@@ -1,15 +1,15 @@
 namespace Comparison.Modes;
 
-/// <summary>Who decides on a promotion: one column of the comparison.</summary>
+/// <summary>A promotion policy, shown as one column of the comparison.</summary>
 /// <param name="Key">Its short name.</param>
-/// <param name="Title">For people.</param>
+/// <param name="Title">Its display name.</param>
 /// <param name="Says">What it does, in one sentence.</param>
 /// <param name="Settings">The members' settings.</param>
 internal sealed record PromotionMode(string Key, string Title, string Says, params string[] Settings)
 {
     private const string Prefix = $"--Failover:Elections:{TaskDispatch.TaskDispatchOptions.Election}:Promotion";
 
-    /// <summary>How many promotions the third mode allows by itself.</summary>
+    /// <summary>The number of automatic promotions that the third mode allows.</summary>
     public const int MostPromotions = 2;
 
     public static PromotionMode Automatic { get; } = new(

@@ -1,7 +1,7 @@
 namespace Comparison.Phones;
 
-/// <summary>What is to be decided: a promotion request in one of its revisions. A new revision is a new question.</summary>
-/// <param name="Mode">The key of the cluster that asks.</param>
+/// <summary>One revision of a promotion request to vote on. A new revision needs a new vote.</summary>
+/// <param name="Mode">The key of the cluster that opened the request.</param>
 /// <param name="Request">The request's number.</param>
 /// <param name="Revision">Its revision.</param>
 internal sealed record Ballot(string Mode, long Request, int Revision);

@@ -5,15 +5,15 @@ using TaskDispatch.Records;
 namespace Comparison.Phones;
 
 /// <summary>
-/// The class as operators. A phone joins with the code that stands on the projector, and may then do one thing: say approve or reject, once
-/// for each question. More than half of the phones that are there decide. Safe to use from any thread.
+/// Lets the class act as operators. A phone joins with the code on the projector and can then only approve or reject, once per ballot. A
+/// majority of the connected phones decides. Thread-safe.
 /// </summary>
 internal sealed class Classroom
 {
-    /// <summary>More phones than any class has; each holds a connection.</summary>
+    /// <summary>Larger than any class. The limit exists because each phone holds a connection.</summary>
     public const int MostPhones = 300;
 
-    /// <summary>Enough for typing mistakes, and far too few to find the code in a lesson.</summary>
+    /// <summary>The limit per address and minute. It allows for typos but is too low to guess the code during a lesson.</summary>
     private const int MostWrongCodes = 10;
 
     private static readonly long Window = (long)TimeSpan.FromMinutes(1).TotalNanoseconds;
@@ -30,7 +30,7 @@ internal sealed class Classroom
     /// <summary>Four digits, new for each lesson.</summary>
     public string Code { get; } = RandomNumberGenerator.GetInt32(10_000).ToString("D4", System.Globalization.CultureInfo.InvariantCulture);
 
-    /// <summary>How many phones are there now.</summary>
+    /// <summary>The number of connected phones.</summary>
     public int Present
     {
         get
@@ -54,7 +54,7 @@ internal sealed class Classroom
         }
     }
 
-    /// <summary>Lets a phone in; the answer is the secret by which it is known from then on, or null with the reason.</summary>
+    /// <summary>Admits a phone. Returns the secret that identifies it from now on, or the reason for the rejection.</summary>
     public (string? Phone, string? Refusal) Join(string code, IPAddress from)
     {
         lock (_lock)
@@ -89,7 +89,9 @@ internal sealed class Classroom
         }
     }
 
-    /// <summary>A phone that has joined looks on, until the answer is disposed of; null for any other.</summary>
+    /// <summary>
+    /// Counts a phone as connected until the result is disposed. Returns null if it has not joined or has too many connections.
+    /// </summary>
     public IDisposable? Enter(string phone)
     {
         lock (_lock)
@@ -104,11 +106,11 @@ internal sealed class Classroom
         }
     }
 
-    /// <summary>Takes a phone's word; false if it has not joined, or has spoken on this.</summary>
+    /// <summary>Records a vote. Returns false if the phone has not joined or has already voted on this ballot.</summary>
     /// <param name="phone">The phone's secret.</param>
-    /// <param name="ballot">On what.</param>
+    /// <param name="ballot">The ballot to vote on.</param>
     /// <param name="approves">Whether to promote.</param>
-    /// <param name="askedAt">When the cluster asked, in nanoseconds.</param>
+    /// <param name="askedAt">The time at which the request was opened, in nanoseconds.</param>
     public bool TryVote(string phone, Ballot ballot, bool approves, long askedAt)
     {
         lock (_lock)
@@ -135,7 +137,7 @@ internal sealed class Classroom
         }
     }
 
-    /// <summary>What was said so far.</summary>
+    /// <summary>Returns the votes on a ballot so far.</summary>
     public IReadOnlyList<Vote> Votes(Ballot ballot)
     {
         lock (_lock)
@@ -144,7 +146,7 @@ internal sealed class Classroom
         }
     }
 
-    /// <summary>What a phone said; null before.</summary>
+    /// <summary>Returns a phone's vote on a ballot, or null.</summary>
     public Vote? Own(Ballot ballot, string phone)
     {
         lock (_lock)
@@ -153,7 +155,7 @@ internal sealed class Classroom
         }
     }
 
-    /// <summary>What a phone said last on a request, in whichever revision; null if it said nothing.</summary>
+    /// <summary>Returns a phone's latest vote on any revision of a request, or null.</summary>
     public Vote? Own(string mode, long request, string phone)
     {
         lock (_lock)
@@ -166,7 +168,7 @@ internal sealed class Classroom
         }
     }
 
-    /// <summary>Everything that was said in one cluster, whatever the question was.</summary>
+    /// <summary>Returns all votes for one cluster.</summary>
     public IReadOnlyList<Vote> Votes(string mode)
     {
         lock (_lock)
@@ -175,7 +177,9 @@ internal sealed class Classroom
         }
     }
 
-    /// <summary>What each phone said last on each request since the last start over: one who is asked again has one verdict all the same.</summary>
+    /// <summary>
+    /// Returns each phone's latest vote per request since the last reset, so that a new revision does not count it twice.
+    /// </summary>
     public IReadOnlyList<Vote> Verdicts()
     {
         lock (_lock)
@@ -190,7 +194,7 @@ internal sealed class Classroom
         }
     }
 
-    /// <summary>What more than half of the phones that are there want; null while there is no such half.</summary>
+    /// <summary>Returns the decision of a majority of the connected phones, or null if there is no majority yet.</summary>
     public bool? Decision(Ballot ballot)
     {
         var votes = Votes(ballot);
@@ -198,7 +202,7 @@ internal sealed class Classroom
         return votes.Count(vote => vote.Approves) > half ? true : votes.Count(vote => !vote.Approves) > half ? false : null;
     }
 
-    /// <summary>Whoever gets true carries the decision out, and says whether that worked; the others need not.</summary>
+    /// <summary>Returns true for only one caller, which must execute the decision and report a failure.</summary>
     public bool TryBeginToCarryOut(Ballot ballot)
     {
         lock (_lock)
@@ -207,7 +211,7 @@ internal sealed class Classroom
         }
     }
 
-    /// <summary>The decision took no effect: the next vote may try again.</summary>
+    /// <summary>Reports that the decision did not take effect, so that the next vote can retry it.</summary>
     public void CarryingOutFailed(Ballot ballot)
     {
         lock (_lock)
@@ -216,7 +220,7 @@ internal sealed class Classroom
         }
     }
 
-    /// <summary>Forgets what was said; who has joined stays, and how quick they were.</summary>
+    /// <summary>Clears the votes. Joined phones and reaction times are kept.</summary>
     public void StartOver()
     {
         lock (_lock)

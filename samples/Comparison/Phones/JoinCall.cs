@@ -1,5 +1,5 @@
 namespace Comparison.Phones;
 
-/// <summary>Body of a phone that wants to join.</summary>
+/// <summary>The body of a phone's join request.</summary>
 /// <param name="Code">The code on the projector, as it was typed.</param>
 internal sealed record JoinCall(string Code);

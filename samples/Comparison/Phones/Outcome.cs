@@ -5,16 +5,16 @@ using TaskDispatch.Records;
 
 namespace Comparison.Phones;
 
-/// <summary>What became of the last question, and of a phone's word on it.</summary>
-/// <param name="Member">Who leads since then; null while nobody does.</param>
-/// <param name="AfterSeconds">How long after the cluster had asked.</param>
-/// <param name="OldLeader">Who had led.</param>
-/// <param name="IsReturn">Whether the old leader came back before anybody was promoted.</param>
-/// <param name="IsFalse">Whether the old leader was alive, and soon back.</param>
-/// <param name="Own">What the phone had said, or null.</param>
+/// <summary>The outcome of the last promotion request, with one phone's vote on it.</summary>
+/// <param name="Member">The resulting leader, or null while there is none.</param>
+/// <param name="AfterSeconds">The time from the request to the end of the vacancy.</param>
+/// <param name="OldLeader">The previous leader.</param>
+/// <param name="IsReturn">Whether the old leader returned before another member was promoted.</param>
+/// <param name="IsFalse">Whether the promotion was false, because the old leader returned soon afterwards.</param>
+/// <param name="Own">The phone's vote, or null.</param>
 internal sealed record Outcome(string? Member, double AfterSeconds, string OldLeader, bool IsReturn, bool IsFalse, Vote? Own)
 {
-    /// <summary>Null before the first question is closed.</summary>
+    /// <summary>Returns null until the first request has been closed.</summary>
     [UnsupportedOSPlatform("windows")]
     public static Outcome? Of(Column column, Classroom classroom, string phone)
     {

@@ -8,8 +8,8 @@ using Comparison.Serving;
 namespace Comparison.Phones;
 
 /// <summary>
-/// What phones on the network may ask: a page of their own, what waits for an operator, and their word on it. The page for the projector,
-/// its buttons and the clusters stay on loopback.
+/// The endpoints that phones can reach over the network: their page, the open requests, and voting. The projector's page, its controls and
+/// the clusters stay on loopback.
 /// </summary>
 [UnsupportedOSPlatform("windows")]
 internal static class PhoneServer
@@ -18,7 +18,7 @@ internal static class PhoneServer
 
     private static readonly TimeSpan Glance = TimeSpan.FromMilliseconds(250);
 
-    /// <summary>So long an unchanged stream says nothing; then it does, and a phone that has gone is noticed.</summary>
+    /// <summary>The number of unchanged polls after which the state is resent, so that a disconnected phone is detected.</summary>
     private const int GlancesInSilence = 20;
 
     public static WebApplication Build(Stage stage, Classroom classroom, int port)
@@ -48,7 +48,7 @@ internal static class PhoneServer
         return app;
     }
 
-    /// <summary>Where phones find it: this machine's address in the network, or null if it has none.</summary>
+    /// <summary>Returns the URL for phones, or null if this machine has no network address.</summary>
     public static string? Address(WebApplication app)
     {
         var port = new Uri(
@@ -70,7 +70,7 @@ internal static class PhoneServer
         var column = stage.Columns.FirstOrDefault(column => column.Mode.Key == call.Mode);
         if (column?.Request is not { } request || request.Number != call.Request || request.Revision != call.Revision)
         {
-            // It was decided, or the evidence has changed, in the moment of the tap.
+            // The request was decided or revised just before the vote arrived.
             return StatusCodes.Status409Conflict;
         }
 
@@ -98,7 +98,7 @@ internal static class PhoneServer
         using var visit = classroom.Enter(phone);
         if (visit is null)
         {
-            // No content tells the browser not to come back.
+            // Status 204 stops the browser's EventSource from reconnecting.
             context.Response.StatusCode = StatusCodes.Status204NoContent;
             return;
         }

@@ -2,7 +2,7 @@ using QRCoder;
 
 namespace Comparison.Phones;
 
-/// <summary>The phones' address as a picture that a phone's camera reads; it has the code in it.</summary>
+/// <summary>Renders the URL for phones, including the join code, as a QR code.</summary>
 internal static class QrCode
 {
     public static string Draw(string address, string code)

@@ -1,7 +1,7 @@
 namespace Comparison.Phones;
 
-/// <summary>What one phone said.</summary>
+/// <summary>One phone's vote.</summary>
 /// <param name="Approves">Whether to promote.</param>
-/// <param name="At">When, in nanoseconds.</param>
-/// <param name="ReactionSeconds">How long after the cluster had asked.</param>
+/// <param name="At">The timestamp, in nanoseconds.</param>
+/// <param name="ReactionSeconds">The time since the request was opened.</param>
 internal sealed record Vote(bool Approves, long At, double ReactionSeconds);

@@ -1,13 +1,13 @@
 namespace Comparison.Reporting;
 
-/// <summary>A part of a picture; heights grow downwards.</summary>
+/// <summary>A rectangle in a plot. Y increases downwards.</summary>
 internal readonly record struct Box(double Left, double Top, double Right, double Bottom)
 {
     public bool Overlaps(Box other) => Left <= other.Right && other.Left <= Right && Top <= other.Bottom && other.Top <= Bottom;
 
     public bool Contains(Box other) => Left <= other.Left && other.Right <= Right && Top <= other.Top && other.Bottom <= Bottom;
 
-    /// <summary>Whether a straight line passes through.</summary>
+    /// <summary>Whether a line segment intersects the rectangle.</summary>
     public bool IsCrossedBy((double X, double Y) from, (double X, double Y) to)
     {
         if (from.X > to.X)

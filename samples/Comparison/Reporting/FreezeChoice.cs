@@ -2,16 +2,16 @@ using Comparison.Scripting;
 
 namespace Comparison.Reporting;
 
-/// <summary>A year in which freezes last as long as the reader says.</summary>
-/// <param name="Length">How long, in words.</param>
-/// <param name="Year">What the year then costs.</param>
+/// <summary>A yearly projection for one freeze duration that the reader can select.</summary>
+/// <param name="Length">The label of the duration.</param>
+/// <param name="Year">The resulting projection.</param>
 internal sealed record FreezeChoice(string Length, YearlyArithmetic Year)
 {
     private const string Fault = "hang-leader";
 
     /// <summary>
-    /// The year as the script assumes it. If it has freezes of several lengths, then also one for each length: as many freezes, and all of
-    /// them last that long.
+    /// Returns the projection that the script assumes. If the script has freezes of several durations, adds one projection per duration,
+    /// with the same total number of freezes.
     /// </summary>
     public static IReadOnlyList<FreezeChoice> Of(IReadOnlyList<ScenarioOutcome> outcomes, YearSettings year)
     {

@@ -3,7 +3,7 @@ using System.Text;
 
 namespace Comparison.Reporting;
 
-/// <summary>The report as one HTML file that needs nothing else.</summary>
+/// <summary>Writes the report as a self-contained HTML file.</summary>
 internal static class HtmlReport
 {
     private const double MostYears = 1.25;
@@ -13,8 +13,8 @@ internal static class HtmlReport
         var body = new StringBuilder();
         body.Append("<h1>Automatic or operator-approved?</h1>");
         body.Append(
-            "<p>What happens when the leader fails: is a new one brought up automatically, or do the operations staff do it? The same " +
-            "faults hit clusters of three real processes at the same moments, under the same work.</p>");
+            "<p>When the leader fails, should a successor be promoted automatically, or only after an operator approves? The same " +
+            "faults are injected at the same time into clusters of three real processes under the same load.</p>");
         body.Append("<p class=\"verdict\">").Append(Encode(report.Verdict())).Append("</p>");
         foreach (var warning in report.NotMeasured.Prepend(report.Busy()).OfType<string>())
         {
@@ -22,7 +22,7 @@ internal static class HtmlReport
         }
 
         body.Append(
-            "<h2>A year, by the operator's reaction time <small>computed from the measurements below, and from your price</small></h2>");
+            "<h2>Yearly loss by operator reaction time <small>computed from the measurements below and the cost you choose</small></h2>");
         body.Append("<div class=\"choose\"><div>")
             .Append(YearControls.Write(report))
             .Append(Legend(report))
@@ -33,10 +33,10 @@ internal static class HtmlReport
         body.Append("<h2>Measured in this run</h2>").Append(Table(ReportTables.Measured(report)));
         body.Append(report.Violations.Any()
             ? $"<ul class=\"bad\">{string.Concat(report.Violations.Select(violation => $"<li>{Encode(violation)}</li>"))}</ul>"
-            : "<p class=\"good\">One leader at a time, rising terms, nothing lost, nothing recorded twice: " +
+            : "<p class=\"good\">All checks passed (one leader at a time, increasing terms, no lost or duplicate results) " +
                 "in every scenario and mode.</p>");
-        body.Append("<h2>Tasks done per second, scenario by scenario</h2>")
-            .Append(Legend(report, "<span class=\"key fault\"></span>the fault lasts"));
+        body.Append("<h2>Tasks completed per second in each scenario</h2>")
+            .Append(Legend(report, "<span class=\"key fault\"></span>fault active"));
         foreach (var outcome in report.Outcomes)
         {
             body.Append("<figure><figcaption><b>")
@@ -48,8 +48,8 @@ internal static class HtmlReport
                 .Append("</figure>");
         }
 
-        body.Append("<h2>Assumed <small>parameters of the script</small></h2>").Append(Table(ReportTables.Parameters(report)));
-        body.Append("<h2>A year, as a table <small>computed</small></h2>").Append(Table(ReportTables.Yearly(report)));
+        body.Append("<h2>Assumptions <small>parameters of the script</small></h2>").Append(Table(ReportTables.Parameters(report)));
+        body.Append("<h2>Yearly projection <small>computed</small></h2>").Append(Table(ReportTables.Yearly(report)));
         body.Append("<footer>")
             .Append(report.Command is { } command ? $"<code>{Encode(command)}</code><br>" : "")
             .Append("Seed ")
@@ -76,9 +76,9 @@ internal static class HtmlReport
                 (mode.Key, Points: reactions.Select(reaction => (X: reaction, Y: year.Of(mode.Key, reaction).LossMinutes)).ToArray()))
             .ToArray();
 
-        // Everything up to somewhat above the automatic line and the crossover; a slow operator's line leaves the picture at its top.
+        // Scale the axis to show the automatic line and the crossover. The line of a slow operator is clipped at the top.
         var automatic = lines[0].Points[0].Y;
-        var plot = new SvgPlot("Minutes lost a year by the operator's reaction time", "operator's reaction time", "minutes lost a year")
+        var plot = new SvgPlot("Minutes lost per year by operator reaction time", "operator's reaction time", "minutes lost per year")
         {
             XMin = Report.FromSeconds,
             XMax = Report.ToSeconds,
@@ -108,14 +108,14 @@ internal static class HtmlReport
     private static string WorkPlot(ScenarioOutcome outcome)
     {
         var seconds = Math.Max(2, outcome.Modes.Max(mode => mode.DonePerSecond.Count) - 1);
-        var plot = new SvgPlot($"Tasks done per second: {outcome.Name}", "seconds", "tasks per second")
+        var plot = new SvgPlot($"Tasks completed per second: {outcome.Name}", "seconds", "tasks per second")
         {
             XMin = 0,
             XMax = seconds,
             YMax = Math.Max(1, outcome.Modes.Max(mode => mode.DonePerSecond.DefaultIfEmpty(0).Max())),
         };
 
-        // The fault begins a little after the plot does.
+        // The fault starts shortly after the start of the plot.
         var lead = Math.Max(0, seconds - outcome.ObservedSeconds);
         plot.Band(lead, lead + outcome.FaultSeconds, "fault");
         for (var tick = 0; tick <= seconds; tick += 5)

@@ -3,17 +3,17 @@ using System.Runtime.InteropServices;
 
 namespace Comparison.Reporting;
 
-/// <summary>The machine on which something was measured, in one sentence.</summary>
+/// <summary>Describes the machine that ran the measurements in one sentence.</summary>
 internal static class MachineWords
 {
     private const string ProcessorFile = "/proc/cpuinfo";
 
     public static string Describe() => string.Create(
         CultureInfo.InvariantCulture,
-        $"{Environment.ProcessorCount} processors{Processor()}, {GC.GetGCMemoryInfo().TotalAvailableMemoryBytes / 1e9:F0} GB, " +
+        $"{Environment.ProcessorCount} CPU cores{Processor()}, {GC.GetGCMemoryInfo().TotalAvailableMemoryBytes / 1e9:F0} GB, " +
         $"{RuntimeInformation.OSDescription}, {RuntimeInformation.FrameworkDescription}.");
 
-    /// <summary>Its name, where the system tells it.</summary>
+    /// <summary>The CPU model, if the system reports it.</summary>
     private static string Processor()
     {
         const string Key = "model name";

@@ -19,14 +19,14 @@ internal static class MarkdownReport
         text.AppendLine("## Measured in this run").AppendLine();
         Append(text, ReportTables.Measured(report));
         foreach (var violation in report.Violations.DefaultIfEmpty(
-            "One leader at a time, rising terms, nothing lost, nothing recorded twice: in every scenario and mode."))
+            "All checks passed (one leader at a time, increasing terms, no lost or duplicate results) in every scenario and mode."))
         {
             text.AppendLine(violation).AppendLine();
         }
 
-        text.AppendLine("## Assumed: parameters of the script").AppendLine();
+        text.AppendLine("## Assumptions: parameters of the script").AppendLine();
         Append(text, ReportTables.Parameters(report));
-        text.AppendLine("## Computed: a year, from what was measured and the parameters").AppendLine();
+        text.AppendLine("## Yearly projection from the measurements and assumptions").AppendLine();
         Append(text, ReportTables.Yearly(report));
         if (report.Command is { } command)
         {

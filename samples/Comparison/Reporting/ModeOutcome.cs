@@ -1,6 +1,6 @@
 namespace Comparison.Reporting;
 
-/// <summary>What was measured of one mode in one scenario.</summary>
+/// <summary>The measurements of one mode in one scenario.</summary>
 internal sealed record ModeOutcome
 {
     public required string Mode { get; init; }
@@ -8,7 +8,7 @@ internal sealed record ModeOutcome
     /// <summary>All vacancies since the fault began.</summary>
     public required IReadOnlyList<VacancyFigure> Vacancies { get; init; }
 
-    /// <summary>How many tasks were done in the observation.</summary>
+    /// <summary>The number of tasks completed during the observation.</summary>
     public required long TasksDone { get; init; }
 
     /// <summary>How many tasks waited longer than a second for their result.</summary>
@@ -16,16 +16,16 @@ internal sealed record ModeOutcome
 
     public required int TasksAcknowledged { get; init; }
 
-    /// <summary>Acknowledged tasks without a result in the end. Anything but 0 is a bug.</summary>
+    /// <summary>Acknowledged tasks that never got a result. Any value other than 0 is a bug.</summary>
     public required int TasksLost { get; init; }
 
-    /// <summary>Anything but 0 is a bug.</summary>
+    /// <summary>Results that were recorded twice. Any value other than 0 is a bug.</summary>
     public required long RecordedTwice { get; init; }
 
-    /// <summary>Writes that the database refused because of a stale term.</summary>
+    /// <summary>Writes that the database rejected because of a stale term.</summary>
     public required long RefusedWrites { get; init; }
 
-    /// <summary>How often the seat passed to another member.</summary>
+    /// <summary>How often the leadership moved to another member.</summary>
     public required int LeaderChanges { get; init; }
 
     /// <summary>Promotion requests that were opened.</summary>
@@ -34,16 +34,16 @@ internal sealed record ModeOutcome
     /// <summary>Approvals that the simulated operator gave.</summary>
     public required int OperatorActions { get; init; }
 
-    /// <summary>Its reaction times, drawn and used.</summary>
+    /// <summary>The operator's randomly drawn reaction times for those approvals.</summary>
     public required IReadOnlyList<double> ReactionSeconds { get; init; }
 
     /// <summary>Tasks done in each second of the observation.</summary>
     public required IReadOnlyList<double> DonePerSecond { get; init; }
 
-    /// <summary>What the records show against the promises (one leader, rising terms); empty when all is well.</summary>
+    /// <summary>The violated invariants (one leader, increasing terms), or empty if there are none.</summary>
     public required IReadOnlyList<string> Violations { get; init; }
 
-    /// <summary>How late the observer itself woke at worst: so busy was the machine.</summary>
+    /// <summary>The observer's maximum wake-up delay, which indicates how overloaded the machine was.</summary>
     public double MostLateSeconds { get; init; }
 
     public double WithoutLeaderSeconds => Vacancies.Sum(vacancy => vacancy.Seconds);

@@ -3,7 +3,7 @@ using Comparison.Modes;
 
 namespace Comparison.Reporting;
 
-/// <summary>The tables that the Markdown and the HTML report share.</summary>
+/// <summary>The tables shared by the Markdown and HTML reports.</summary>
 internal static class ReportTables
 {
     public static ReportTable Measured(Report report)
@@ -42,16 +42,16 @@ internal static class ReportTables
         var (work, person, year, _) = report.Script;
         List<IReadOnlyList<string>> rows =
         [
-            ["tasks per second, to each cluster", Words.Number(work.TasksPerSecond)],
-            ["operator's reaction in the run: median, spread", $"{Words.Number(person.MedianSeconds)} s, {Words.Number(person.Spread)}"],
+            ["tasks per second per cluster", Words.Number(work.TasksPerSecond)],
+            ["operator reaction in this run: median, spread", $"{Words.Number(person.MedianSeconds)} s, {Words.Number(person.Spread)}"],
             ["a promotion is false if the old leader was back within", Words.Time(year.FalseWithinSeconds)],
-            ["lost per false promotion, beside the time without a leader", Words.Time(year.MinutesPerFalsePromotion * 60)],
-            ["share of the faults at night", $"{year.NightShare * 100:F0} %"],
-            ["a fault at night waits for the morning", Words.Time(year.MorningMinutes * 60)],
+            ["cost of a false promotion, in addition to its downtime", Words.Time(year.MinutesPerFalsePromotion * 60)],
+            ["share of faults at night", $"{year.NightShare * 100:F0} %"],
+            ["wait at night without on-call staff", Words.Time(year.MorningMinutes * 60)],
             .. report.Outcomes.Select(outcome =>
                 (IReadOnlyList<string>)[
                     $"“{outcome.Name}” ({outcome.Fault}, {Words.Time(outcome.FaultSeconds)}{(outcome.Night ? ", at night" : "")})",
-                    $"{Words.Number(outcome.PerYear)} a year",
+                    $"{Words.Number(outcome.PerYear)} per year",
                 ]),
         ];
         return new ReportTable(["Parameter", "Value"], rows);
@@ -73,13 +73,13 @@ internal static class ReportTables
                     Row(mode.Title, Words.Time(minutes * 60), report.Year.Of(mode.Key, minutes * 60))));
             rows.AddRange(report.Script.Year.ReactionMinutes.Take(1).Select(minutes =>
                 Row(
-                    $"{mode.Title}, nobody called at night",
+                    $"{mode.Title}, no on-call at night",
                     Words.Time(minutes * 60),
                     report.Year.WithoutNightShift(mode.Key, minutes * 60))));
         }
 
         return new ReportTable(
-            ["Mode", "Reaction time", "Downtime a year", "Availability", "Nines", "False promotions", "Pages at night", "Lost, all in all"],
+            ["Mode", "Reaction time", "Downtime per year", "Availability", "Nines", "False promotions", "Pages at night", "Total loss"],
             rows);
     }
 

@@ -1,6 +1,6 @@
 namespace Comparison.Reporting;
 
-/// <summary>What was measured in one scenario.</summary>
+/// <summary>The measurements of one scenario.</summary>
 internal sealed record ScenarioOutcome(
     string Name,
     string Fault,

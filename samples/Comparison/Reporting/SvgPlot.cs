@@ -4,15 +4,15 @@ using System.Text;
 
 namespace Comparison.Reporting;
 
-/// <summary>Draws line plots as SVG, without anything from outside.</summary>
+/// <summary>Draws line plots as self-contained SVG.</summary>
 internal sealed class SvgPlot(string title, string xTitle, string yTitle)
 {
     private const double Width = 720, Height = 300, Left = 56, Right = 14, Top = 16, Bottom = 44;
 
-    /// <summary>About how many lines there are across.</summary>
+    /// <summary>The approximate number of horizontal grid lines.</summary>
     private const int Lines = 4;
 
-    /// <summary>How large a letter of the marks' words is at most: as on a narrow screen, where they are larger.</summary>
+    /// <summary>The maximum character size in marker labels, which is reached on narrow screens.</summary>
     private const double LetterWidth = 9, LetterHeight = 18;
 
     private readonly StringBuilder _body = new();
@@ -24,7 +24,7 @@ internal sealed class SvgPlot(string title, string xTitle, string yTitle)
 
     public required double XMax { get; init; }
 
-    /// <summary>The highest value that must be in the picture; the axis ends at a round one.</summary>
+    /// <summary>The highest value that must be visible. It is rounded up to a grid line.</summary>
     public required double YMax
     {
         get;
@@ -35,13 +35,13 @@ internal sealed class SvgPlot(string title, string xTitle, string yTitle)
         }
     }
 
-    /// <summary>From one line across to the next: 1, 2, 2.5 or 5 times a power of ten.</summary>
+    /// <summary>The spacing of the grid lines: 1, 2, 2.5 or 5 times a power of ten.</summary>
     public double Step { get; private init; }
 
     /// <summary>Whether the horizontal axis is logarithmic.</summary>
     public bool IsLogarithmic { get; init; }
 
-    /// <summary>Draws a line; where it is higher than the picture it leaves it, and may come back.</summary>
+    /// <summary>Draws a line, clipped at the top of the plot.</summary>
     public void Line(string style, IEnumerable<(double X, double Y)> points)
     {
         List<(double X, double Y)> run = [];
@@ -69,7 +69,7 @@ internal sealed class SvgPlot(string title, string xTitle, string yTitle)
         Draw(style, run);
     }
 
-    /// <summary>Marks a place on the horizontal axis; the words stand beside it, where no line is.</summary>
+    /// <summary>Marks a position on the horizontal axis. The label is placed next to it, clear of any line.</summary>
     public void Mark(double x, string text) => _marks.Add((X(x), text));
 
     public void Band(double from, double to, string style) =>
@@ -88,7 +88,7 @@ internal sealed class SvgPlot(string title, string xTitle, string yTitle)
 
     public string Draw()
     {
-        // Below what is drawn already.
+        // Put the grid behind the lines that were already drawn.
         var lines = _body.ToString();
         _body.Clear();
         DrawGrid();

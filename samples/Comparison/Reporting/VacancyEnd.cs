@@ -3,7 +3,7 @@ namespace Comparison.Reporting;
 /// <summary>How a vacancy ended.</summary>
 internal enum VacancyEnd
 {
-    /// <summary>Another member was promoted, without a person.</summary>
+    /// <summary>Another member was promoted automatically.</summary>
     Automatic,
 
     /// <summary>An operator approved.</summary>

@@ -2,7 +2,7 @@ using System.Globalization;
 
 namespace Comparison.Reporting;
 
-/// <summary>Numbers as people read them.</summary>
+/// <summary>Formats numbers for display.</summary>
 internal static class Words
 {
     public static string Number(double value) =>

@@ -3,23 +3,21 @@ using Comparison.Serving;
 
 namespace Comparison.Reporting;
 
-/// <summary>
-/// Lets the reader of the report choose what a false promotion costs, how quick the operators are, and how long freezes last.
-/// </summary>
+/// <summary>The report's sliders for the cost of a false promotion, the operator's reaction time and the freeze duration.</summary>
 internal static class YearControls
 {
-    /// <summary>How many reaction times the curves are made of.</summary>
+    /// <summary>The number of reaction times sampled for each curve.</summary>
     private const int Points = 120;
 
     private static readonly string Code = PageFiles.Read("report/year.js");
 
-    /// <summary>The sliders, and the sentence that follows from them.</summary>
+    /// <summary>Returns the sliders and the placeholder for the resulting conclusion.</summary>
     public static string Write(Report report) => $"""
         <div class="price">
-        <label for="price">A false promotion costs</label>
+        <label for="price">Cost of a false promotion</label>
         <input type="range" id="price" min="0" max="100" step="1">
         <output id="price-words">{Words.Time(report.Script.Year.MinutesPerFalsePromotion * 60)}</output>
-        <label for="reaction">Operators react after</label>
+        <label for="reaction">Operator reaction time</label>
         <input type="range" id="reaction" min="0" max="100" step="1">
         <output id="reaction-words">{Words.Time(report.Script.Operator.MedianSeconds)}</output>
         {FreezeSlider(report)}
@@ -27,7 +25,7 @@ internal static class YearControls
         """;
 
     /// <summary>
-    /// The script with its figures. What is in them is numbers and the modes' own words, and no markup can end the script.
+    /// Returns the script with its data. The data holds only numbers and built-in labels, so it cannot close the script element.
     /// </summary>
     public static string Script(Report report)
     {
@@ -56,7 +54,7 @@ internal static class YearControls
 
     private static string FreezeSlider(Report report) => report.FreezeChoices is [var first, _, ..] choices
         ? $"""
-            <label for="freeze">Freezes last</label>
+            <label for="freeze">Freeze duration</label>
             <input type="range" id="freeze" min="0" max="{choices.Count - 1}" step="1" value="0">
             <output id="freeze-words">{first.Length}</output>
             """

@@ -3,24 +3,23 @@ using Comparison.Scripting;
 namespace Comparison.Reporting;
 
 /// <summary>
-/// What the measured scenarios mean in a year. The machine's share of each vacancy is as it was measured; the person's share is
-/// replaced by the reaction time that is asked about.
+/// Projects the measured scenarios onto a year. The system's share of each vacancy is kept as measured, and the operator's share is
+/// replaced by the given reaction time.
 /// </summary>
 /// <remarks>
-/// A vacancy that waited for a person ends after asking, reacting and promoting, or earlier when the old leader comes back by itself, as
-/// far as that was measured. A promotion of somebody else while the old leader would have been back is false.
+/// A vacancy that waited for an operator lasts for the request, the reaction and the promotion. It ends earlier if the old leader was
+/// measured to return first. A promotion is false if the old leader would have returned within the configured window.
 /// </remarks>
 internal sealed class YearlyArithmetic(IReadOnlyList<ScenarioOutcome> outcomes, YearSettings year)
 {
-    /// <summary>The year of a mode whose operator reacts after the given time, day and night.</summary>
+    /// <summary>Projects a mode whose operator has the given reaction time, day and night.</summary>
     public YearFigures Of(string mode, double reactionSeconds) => Of(mode, reactionSeconds, year.NightShare, reactionSeconds);
 
-    /// <summary>The year of a mode when nobody is called at night, and faults then wait for the morning.</summary>
+    /// <summary>Projects a mode without on-call staff, so that faults at night wait until the morning.</summary>
     public YearFigures WithoutNightShift(string mode, double reactionSeconds) => Of(mode, reactionSeconds, 0, year.MorningMinutes * 60);
 
     /// <summary>
-    /// The reaction times, in seconds, at which the better of two modes changes, by the minutes lost; each with the mode that is better
-    /// above it.
+    /// Returns the reaction times, in seconds, at which the mode with fewer lost minutes changes, each with the better mode above it.
     /// </summary>
     public IReadOnlyList<Crossover> Crossovers(string one, string other, double fromSeconds, double toSeconds)
     {
@@ -43,8 +42,8 @@ internal sealed class YearlyArithmetic(IReadOnlyList<ScenarioOutcome> outcomes, 
     }
 
     /// <summary>
-    /// What a false promotion must cost, in seconds of lost service, for the slower mode to lose as little as the quicker one; null if it
-    /// avoids none. What the measured faults do is all that is in it.
+    /// Returns the cost of a false promotion, in seconds of lost service, at which both modes lose the same. Returns null if the slower
+    /// mode avoids no false promotions. The result does not depend on the assumed cost.
     /// </summary>
     public double? BreakEvenSeconds(string quicker, string slower, double reactionSeconds)
     {
@@ -74,7 +73,7 @@ internal sealed class YearlyArithmetic(IReadOnlyList<ScenarioOutcome> outcomes, 
         return new YearFigures(minutes, mistakes, pages, minutes + (mistakes * year.MinutesPerFalsePromotion));
     }
 
-    /// <summary>How long and how false a measured vacancy is expected to be with another reaction time.</summary>
+    /// <summary>Estimates a measured vacancy's duration and false promotions for a different reaction time.</summary>
     private (double Seconds, double False) Expect(VacancyFigure vacancy, double decidingSeconds, double reactionSeconds)
     {
         if (vacancy.AskedAfterSeconds is not { } asked)
@@ -93,7 +92,7 @@ internal sealed class YearlyArithmetic(IReadOnlyList<ScenarioOutcome> outcomes, 
         };
     }
 
-    /// <summary>From the approval to the new leader's first act, as measured in this mode, on average; 0 if nobody approved.</summary>
+    /// <summary>The mean time from an approval to the new leader's first act in this mode, or 0 if there were no approvals.</summary>
     private double DecidingSeconds(string mode) => outcomes
         .SelectMany(outcome => outcome.Modes.Single(found => found.Mode == mode).Vacancies)
         .Where(vacancy => vacancy is { End: VacancyEnd.Approved, AskedAfterSeconds: not null })

@@ -2,15 +2,15 @@ using System.Text.Json;
 
 namespace Comparison.Scripting;
 
-/// <summary>An object of a scenario file, whose keys are all read, or are an error.</summary>
+/// <summary>A JSON object in a scenario file. Any key that is not read is an error.</summary>
 internal sealed class JsonSection
 {
     private readonly string _place;
     private readonly JsonElement _element;
     private readonly HashSet<string> _known = ["//"];
 
-    /// <param name="place">The file and the place in it, for messages.</param>
-    /// <param name="element">What stands there.</param>
+    /// <param name="place">The file and the location in it, for error messages.</param>
+    /// <param name="element">The JSON value at that location.</param>
     public JsonSection(string place, JsonElement element)
     {
         _place = place;
@@ -76,7 +76,7 @@ internal sealed class JsonSection
             : throw Wrong(key, item, FormattableString.Invariant($"must be numbers from {least} to {most}."))),
     ];
 
-    /// <summary>Refuses keys that nobody has asked for: they are misspelt.</summary>
+    /// <summary>Rejects keys that were never read, which are probably misspelled.</summary>
     public void Finish()
     {
         foreach (var property in _element.EnumerateObject().Where(property => !_known.Contains(property.Name)))

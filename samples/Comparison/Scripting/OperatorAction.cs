@@ -1,11 +1,11 @@
 namespace Comparison.Scripting;
 
-/// <summary>What an operator saw, and did about it.</summary>
+/// <summary>A promotion request that the simulated operator saw, and the operator's response.</summary>
 /// <param name="Request">The promotion request.</param>
 /// <param name="SeenAt">When it was first seen, in nanoseconds.</param>
-/// <param name="ReactionSeconds">After how long the operator reacts; null when nobody is there.</param>
+/// <param name="ReactionSeconds">The reaction time, or null if no operator is on duty.</param>
 internal sealed record OperatorAction(long Request, long SeenAt, double? ReactionSeconds)
 {
-    /// <summary>When it was approved, in nanoseconds; null if it never was.</summary>
+    /// <summary>The time of the approval in nanoseconds, or null if there was none.</summary>
     public long? ApprovedAt { get; init; }
 }

@@ -12,15 +12,15 @@ internal sealed record Scenario
     /// <summary>How long the fault lasts.</summary>
     public required TimeSpan Duration { get; init; }
 
-    /// <summary>How long it is watched, from the beginning of the fault.</summary>
+    /// <summary>How long to observe, measured from the start of the fault.</summary>
     public required TimeSpan Observe { get; init; }
 
-    /// <summary>Whether it is night: nobody reacts.</summary>
+    /// <summary>Whether the fault happens at night, when no operator reacts.</summary>
     public bool Night { get; init; }
 
-    /// <summary>How often a year this happens. A parameter, not a measurement.</summary>
+    /// <summary>The assumed number of occurrences per year. This is a parameter, not a measurement.</summary>
     public required double PerYear { get; init; }
 
-    /// <summary>What it shows, for people.</summary>
+    /// <summary>The description shown in the report.</summary>
     public string Says { get; init; } = "";
 }

@@ -11,27 +11,27 @@ using TaskDispatch.Records;
 namespace Comparison.Scripting;
 
 /// <summary>
-/// Runs scenarios without a person, one after the other on the same clusters. The same fault hits all modes at the same moment, and each
-/// scenario begins when all clusters are whole and calm again.
+/// Runs scenarios unattended, in sequence, on the same clusters. Each fault is injected into all modes at the same time, and each scenario
+/// starts once all clusters are healthy and stable again.
 /// </summary>
 [UnsupportedOSPlatform("windows")]
 internal sealed class ScriptRunner(ScenarioFile script, IReadOnlyList<PromotionMode> modes, int seed, Action<string> say) : IAsyncDisposable
 {
     private static readonly TimeSpan WorkPatience = TimeSpan.FromSeconds(120);
 
-    /// <summary>What the plots show before the fault.</summary>
+    /// <summary>The time that the plots show before the fault.</summary>
     private static readonly TimeSpan Prelude = TimeSpan.FromSeconds(2.5);
 
     private static readonly TimeSpan DelayLimit = TimeSpan.FromSeconds(1);
 
-    /// <summary>The records are read as a whole after each scenario; what was found before is not told again.</summary>
+    /// <summary>Violations already reported. The complete records are rechecked after each scenario.</summary>
     private readonly HashSet<string> _told = [];
 
     private IReadOnlyList<Column> _columns = [];
 
     /// <summary>Runs one scenario.</summary>
     /// <exception cref="DispatchClusterException">The clusters did not start.</exception>
-    /// <exception cref="TimeoutException">A member did not do what was asked of it.</exception>
+    /// <exception cref="TimeoutException">A member did not respond in time.</exception>
     public async Task<ScenarioOutcome> RunAsync(Scenario scenario, CancellationToken cancellationToken)
     {
         say(
@@ -62,13 +62,13 @@ internal sealed class ScriptRunner(ScenarioFile script, IReadOnlyList<PromotionM
         }
         catch
         {
-            // The next scenario begins with new ones.
+            // Make the next scenario start with new clusters.
             await DisposeAsync();
             throw;
         }
     }
 
-    /// <summary>Ends the clusters.</summary>
+    /// <summary>Shuts down the clusters.</summary>
     public async ValueTask DisposeAsync()
     {
         var columns = _columns;
@@ -76,7 +76,9 @@ internal sealed class ScriptRunner(ScenarioFile script, IReadOnlyList<PromotionM
         await Task.WhenAll(columns.Select(column => column.DisposeAsync().AsTask()));
     }
 
-    /// <summary>The clusters as the last scenario left them, once they are calm; new ones at first, and if those do not recover.</summary>
+    /// <summary>
+    /// Reuses the previous scenario's clusters once they are stable. Starts new ones at first, or if they do not recover.
+    /// </summary>
     private async Task MakeReadyAsync(CancellationToken cancellationToken)
     {
         if (_columns.Count > 0)
@@ -103,7 +105,7 @@ internal sealed class ScriptRunner(ScenarioFile script, IReadOnlyList<PromotionM
     {
         using var stopOperator = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
 
-        // The same draws for every mode, and other ones for every scenario.
+        // Seed by scenario, so that every mode gets the same reaction times.
         var person = new SimulatedOperator(column, script.Operator, scenario.Night, new Random(HashCode(scenario.Name)));
         var operating = person.RunAsync(stopOperator.Token);
         column.Lateness.TakeMost();
@@ -116,7 +118,7 @@ internal sealed class ScriptRunner(ScenarioFile script, IReadOnlyList<PromotionM
         await stopOperator.CancelAsync();
         await operating;
 
-        // What the members wrote just before is read within one more interval.
+        // Allow one more polling interval for the members' last records to be read.
         await Task.Delay(TimeSpan.FromMilliseconds(200), TimeProvider.System, cancellationToken);
         var vacancies = column.Ledger.Vacancies(from, until).Where(vacancy => vacancy.Began < until).ToArray();
         var verdict = await FinishAsync(column, cancellationToken);
@@ -178,20 +180,20 @@ internal sealed class ScriptRunner(ScenarioFile script, IReadOnlyList<PromotionM
         };
     }
 
-    /// <summary>Waits for the work; whatever waits for approval gets it now, after the measurement: it is morning.</summary>
+    /// <summary>Waits for the remaining tasks. The measurement is over, so pending promotion requests are approved immediately.</summary>
     private static async Task<TaskVerdict> FinishAsync(Column column, CancellationToken cancellationToken)
     {
         using var morning = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
         var operating = new SimulatedOperator(column, new OperatorSettings(0, 0), night: false, new Random(0)).RunAsync(morning.Token);
         var verdict = await column.FinishWorkAsync(WorkPatience);
 
-        // One more sample, so that the last tasks do not seem late.
+        // Wait for one more sample, so that the last tasks are not counted as delayed.
         await Task.Delay(TimeSpan.FromMilliseconds(500), TimeProvider.System, cancellationToken);
         await morning.CancelAsync();
         await operating;
         return verdict;
     }
 
-    /// <summary>Not <see cref="string.GetHashCode()"/>, which differs from run to run.</summary>
+    /// <summary>A stable hash. <see cref="string.GetHashCode()"/> differs between runs.</summary>
     private int HashCode(string text) => text.Aggregate(seed, (hash, letter) => unchecked((hash * 31) + letter));
 }

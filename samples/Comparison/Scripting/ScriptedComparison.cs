@@ -6,24 +6,24 @@ using TaskDispatch.Cluster;
 
 namespace Comparison.Scripting;
 
-/// <summary>The comparison without a person: runs a script, prints what came of it, and writes the report.</summary>
-/// <param name="command">What the command line asks for.</param>
-/// <param name="console">Where it is printed.</param>
-/// <param name="measure">How a scenario is measured; null for real clusters.</param>
+/// <summary>The unattended comparison: runs a script, prints the results and writes the report.</summary>
+/// <param name="command">The parsed command line.</param>
+/// <param name="console">The console to print to.</param>
+/// <param name="measure">A custom way to measure a scenario, or null to use real clusters.</param>
 [UnsupportedOSPlatform("windows")]
 internal sealed class ScriptedComparison(
     CommandLine command,
     IAnsiConsole console,
     Func<Scenario, CancellationToken, Task<ScenarioOutcome>>? measure = null)
 {
-    /// <summary>Runs it; 0 when every promise held, 1 when one did not, 2 when a scenario could not be measured.</summary>
+    /// <summary>Returns 0 if every invariant held, 1 if one was violated, or 2 if a scenario could not be measured.</summary>
     /// <exception cref="ScenarioException">The script cannot be used.</exception>
     public async Task<int> RunAsync(CancellationToken cancellationToken)
     {
         const int Width = 130;
         if (!console.Profile.Out.IsTerminal)
         {
-            // A file has room.
+            // Redirected output is not limited to a terminal's width.
             console.Profile.Width = Width;
         }
 
@@ -39,7 +39,7 @@ internal sealed class ScriptedComparison(
             report = await AddAsync(report, scenario, run, cancellationToken);
             if (report.Outcomes.Count > 0)
             {
-                // After each: what was measured is kept, whatever comes next.
+                // Write after each scenario, so that a later failure does not lose these results.
                 files = ReportFiles.Write(report, command.Out);
             }
         }
@@ -58,7 +58,7 @@ internal sealed class ScriptedComparison(
         return report.Violations.Any() ? 1 : report.NotMeasured.Count > 0 ? 2 : 0;
     }
 
-    /// <summary>Measures a scenario; if its clusters do not start or stop, the report says so, and the others are still measured.</summary>
+    /// <summary>Measures a scenario. If its clusters fail to start or stop, the report notes that and the run continues.</summary>
     private async Task<Report> AddAsync(
         Report report, Scenario scenario, Func<Scenario, CancellationToken, Task<ScenarioOutcome>> run, CancellationToken cancellationToken)
     {
@@ -98,7 +98,7 @@ internal sealed class ScriptedComparison(
             .AddColumns("Scenario", "Mode", "Without a leader", "Changes", "False", "Approvals", "Done", "Delayed", "Lost", "Twice");
         foreach (var row in ReportTables.Measured(report).Rows)
         {
-            // The reaction times stand in the report.
+            // Omit the reaction times, which are in the report.
             table.AddRow([.. row.Where((_, index) => index != 6).Select(cell => new Text(cell))]);
         }
 

@@ -4,9 +4,7 @@ using TaskDispatch.Records;
 
 namespace Comparison.Scripting;
 
-/// <summary>
-/// Approves each promotion request of a column some time after it is first seen, if it is open then still. At night nobody reacts.
-/// </summary>
+/// <summary>Approves each of a column's promotion requests after a random delay, if it is still open. Does nothing at night.</summary>
 [UnsupportedOSPlatform("windows")]
 internal sealed class SimulatedOperator(Column column, OperatorSettings settings, bool night, Random random)
 {
@@ -14,10 +12,10 @@ internal sealed class SimulatedOperator(Column column, OperatorSettings settings
 
     private readonly List<OperatorAction> _actions = [];
 
-    /// <summary>What it saw and did.</summary>
+    /// <summary>The requests seen so far and the responses to them.</summary>
     public IReadOnlyList<OperatorAction> Actions => _actions;
 
-    /// <summary>Works until it is stopped.</summary>
+    /// <summary>Runs until cancelled.</summary>
     public async Task RunAsync(CancellationToken cancellationToken)
     {
         using var timer = new PeriodicTimer(Glance);
@@ -55,7 +53,7 @@ internal sealed class SimulatedOperator(Column column, OperatorSettings settings
         {
             var decision = await column.DecideAsync("approve", request.Number, request.Revision, "simulated operator", cancellationToken);
 
-            // Refused for its revision: the evidence has changed meanwhile, and the next look shows the new one.
+            // The approval fails if the revision is stale. The next poll then retries with the new revision.
             if (decision.Done)
             {
                 _actions[_actions.IndexOf(action)] = action with { ApprovedAt = now };
@@ -65,7 +63,7 @@ internal sealed class SimulatedOperator(Column column, OperatorSettings settings
 
     private double Reaction()
     {
-        // Box and Muller: a normal variate of two uniform ones.
+        // Box-Muller transform: a normal variate from two uniform ones.
         var normal = Math.Sqrt(-2 * Math.Log(1 - random.NextDouble())) * Math.Cos(2 * Math.PI * random.NextDouble());
         return settings.MedianSeconds * Math.Exp(settings.Spread * normal);
     }

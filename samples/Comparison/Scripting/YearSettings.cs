@@ -1,14 +1,14 @@
 namespace Comparison.Scripting;
 
-/// <summary>What is assumed about a year. Parameters, not measurements; they stand in the report.</summary>
-/// <param name="NightShare">Which fraction of the faults falls into the night.</param>
-/// <param name="MorningMinutes">How long a fault at night waits when nobody is called, on average.</param>
+/// <summary>The assumptions of the yearly projection. They are parameters, not measurements, and are listed in the report.</summary>
+/// <param name="NightShare">The fraction of faults that occur at night.</param>
+/// <param name="MorningMinutes">The mean wait of a fault at night without on-call staff.</param>
 /// <param name="FalseWithinSeconds">A promotion is false when the old leader was back within this many seconds.</param>
 /// <param name="MinutesPerFalsePromotion">
-/// What a false promotion costs beside the time without a leader, in minutes of lost service: caches cold, work begun again, people who
-/// look into it.
+/// The cost of a false promotion in addition to its vacancy, in minutes of lost service. It covers cold caches, repeated work and
+/// investigation.
 /// </param>
-/// <param name="ReactionMinutes">For which reaction times of the operator the table is made.</param>
+/// <param name="ReactionMinutes">The operator reaction times listed in the table.</param>
 internal sealed record YearSettings(
     double NightShare,
     double MorningMinutes,

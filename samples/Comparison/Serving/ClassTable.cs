@@ -7,11 +7,13 @@ using Comparison.Reporting;
 
 namespace Comparison.Serving;
 
-/// <summary>The class against the machine: what both have done today, for the head of the report.</summary>
+/// <summary>Compares today's results of the class and the automatic policy, for the top of the report.</summary>
 internal static class ClassTable
 {
-    /// <param name="rows">Today's experiments; the machine is the automatic cluster, and the class decides in the approved one.</param>
-    /// <param name="below">Where the rest of the report comes from.</param>
+    /// <param name="rows">
+    /// Today's experiments. The class decides in the operator-approved cluster, and the automatic cluster is "the machine".
+    /// </param>
+    /// <param name="below">A note on the origin of the rest of the report.</param>
     public static string Write(IReadOnlyList<ClassResult> rows, string below)
     {
         if (rows.Count == 0)

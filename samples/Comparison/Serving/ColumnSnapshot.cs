@@ -9,7 +9,7 @@ namespace Comparison.Serving;
 /// <summary>One cluster, as the page shows it.</summary>
 internal sealed record ColumnSnapshot
 {
-    /// <summary>How much of the past the plot shows.</summary>
+    /// <summary>The time span of the plot.</summary>
     public const int PlotSeconds = 90;
 
     public required string Mode { get; init; }
@@ -22,7 +22,7 @@ internal sealed record ColumnSnapshot
 
     public required long Term { get; init; }
 
-    /// <summary>How long nobody has led now; 0 while somebody does.</summary>
+    /// <summary>The duration of the current vacancy, or 0 if there is a leader.</summary>
     public required double VacantSeconds { get; init; }
 
     public required double WithoutLeaderSeconds { get; init; }
@@ -42,7 +42,7 @@ internal sealed record ColumnSnapshot
     /// <summary>Results that a replaced leader recorded.</summary>
     public required int RecordedByReplaced { get; init; }
 
-    /// <summary>Writes of replaced leaders that the database refused.</summary>
+    /// <summary>Writes from replaced leaders that the database rejected.</summary>
     public required long RefusedWrites { get; init; }
 
     public required IReadOnlyList<MemberSnapshot> Members { get; init; }
@@ -56,16 +56,16 @@ internal sealed record ColumnSnapshot
     /// <summary>The vacancies in the plot: from and to, in seconds before now.</summary>
     public required IReadOnlyList<IReadOnlyList<double>> Vacancies { get; init; }
 
-    /// <summary>Who led in the plot: member, term, and from and to in seconds before now.</summary>
+    /// <summary>The leaderships in the plot.</summary>
     public required IReadOnlyList<Leading> Led { get; init; }
 
-    /// <summary>What the phones said, as far as the plot goes.</summary>
+    /// <summary>The votes within the plot's time span.</summary>
     public required IReadOnlyList<VoteSnapshot> Votes { get; init; }
 
-    /// <summary>The promotion request with its evidence, as the cluster's HTTP interface gave it; or null.</summary>
+    /// <summary>The promotion request with its evidence, as returned by the management API, or null.</summary>
     public required JsonElement? Request { get; init; }
 
-    /// <summary>Who could be promoted into a seat that stays empty, or null.</summary>
+    /// <summary>The members that can be promoted manually after all candidates were rejected, or null.</summary>
     public required IReadOnlyList<string>? Seat { get; init; }
 
     public required IReadOnlyList<Happening> Story { get; init; }
@@ -73,7 +73,7 @@ internal sealed record ColumnSnapshot
     /// <param name="column">The cluster.</param>
     /// <param name="classroom">The class with its phones, or null.</param>
     /// <param name="now">The instant, in nanoseconds.</param>
-    /// <param name="isSecret">Whether nothing may name the fault that is played.</param>
+    /// <param name="isSecret">Whether the current fault must stay hidden.</param>
     [UnsupportedOSPlatform("windows")]
     public static ColumnSnapshot Of(Column column, Classroom? classroom, long now, bool isSecret)
     {

@@ -2,15 +2,15 @@ using Comparison.Faults;
 
 namespace Comparison.Serving;
 
-/// <summary>Body of a click on a fault; everything may be left out.</summary>
-/// <param name="Seconds">How long it is to last.</param>
-/// <param name="Predictions">For how many seconds nobody will lead, by the mode's key.</param>
-/// <param name="IsSecret">Whether the page keeps it to itself, as a surprise.</param>
+/// <summary>The body of a request to inject a fault. All fields are optional.</summary>
+/// <param name="Seconds">The duration of the fault.</param>
+/// <param name="Predictions">The predicted seconds without a leader, by mode key.</param>
+/// <param name="IsSecret">Whether the page hides the fault, as for a surprise.</param>
 internal sealed record FaultCall(double? Seconds = null, IReadOnlyDictionary<string, double>? Predictions = null, bool IsSecret = false)
 {
     private const double Most = 600;
 
-    /// <summary>What is wrong with it, or null.</summary>
+    /// <summary>Returns a validation error, or null.</summary>
     /// <param name="fault">The fault that was clicked on.</param>
     /// <param name="modes">The clusters' keys.</param>
     public string? Problem(FaultInfo fault, IEnumerable<string> modes) =>

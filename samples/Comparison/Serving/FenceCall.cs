@@ -1,5 +1,5 @@
 namespace Comparison.Serving;
 
-/// <summary>Body of a click on the fence's switch.</summary>
-/// <param name="IsOn">Whether the databases are to compare terms.</param>
+/// <summary>The body of a request to turn fencing on or off.</summary>
+/// <param name="IsOn">Whether the databases reject stale terms.</param>
 internal sealed record FenceCall(bool IsOn);

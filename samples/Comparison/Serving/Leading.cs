@@ -1,8 +1,8 @@
 namespace Comparison.Serving;
 
-/// <summary>Who led from when to when, as the plot shows it.</summary>
-/// <param name="Member">Who.</param>
-/// <param name="Term">In which term.</param>
-/// <param name="From">Seconds before now.</param>
-/// <param name="To">Seconds before now; 0 while it goes on.</param>
+/// <summary>One leadership, as shown in the plot.</summary>
+/// <param name="Member">The leader.</param>
+/// <param name="Term">The term.</param>
+/// <param name="From">The start, in seconds before now.</param>
+/// <param name="To">The end, in seconds before now, or 0 while it is ongoing.</param>
 internal sealed record Leading(string Member, long Term, double From, double To);

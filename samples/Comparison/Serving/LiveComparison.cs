@@ -9,7 +9,7 @@ using Spectre.Console;
 
 namespace Comparison.Serving;
 
-/// <summary>The comparison with a person: the clusters, and the page.</summary>
+/// <summary>The interactive comparison: runs the clusters and serves the page.</summary>
 [UnsupportedOSPlatform("windows")]
 internal sealed class LiveComparison(CommandLine command, IAnsiConsole console)
 {
@@ -43,7 +43,7 @@ internal sealed class LiveComparison(CommandLine command, IAnsiConsole console)
         }
     }
 
-    /// <summary>Lets phones on the network take part, if that was asked for.</summary>
+    /// <summary>Starts the server for phones, if it is enabled.</summary>
     private async Task<WebApplication?> ServePhonesAsync(Stage stage, CancellationToken cancellationToken)
     {
         if (command.Phones is not { } port || stage.Classroom is not { } classroom)
@@ -77,7 +77,7 @@ internal sealed class LiveComparison(CommandLine command, IAnsiConsole console)
         var builder = WebApplication.CreateSlimBuilder();
         builder.WebHost.UseUrls($"http://127.0.0.1:{command.Port}");
 
-        // Another site's name for this machine is still another site.
+        // Reject other host names, to prevent DNS rebinding.
         builder.Configuration["AllowedHosts"] = "localhost;127.0.0.1";
         builder.Services.AddHostFiltering(options => options.AllowedHosts = ["localhost", "127.0.0.1"]);
         builder.Services.AddSerilog(logging => logging

@@ -3,7 +3,7 @@ using System.Text;
 
 namespace Comparison.Serving;
 
-/// <summary>The files of the pages, and what every answer to a browser needs.</summary>
+/// <summary>Serves the pages' static files and adds the security headers.</summary>
 internal static class PageFiles
 {
     private const string ContentSecurity =
@@ -16,7 +16,7 @@ internal static class PageFiles
         app.MapGet(route, () => Results.Text(text, type, Encoding.UTF8));
     }
 
-    /// <summary>A file that is part of the program.</summary>
+    /// <summary>Reads an embedded resource.</summary>
     public static string Read(string name)
     {
         using var stream = Assembly.GetExecutingAssembly().GetManifestResourceStream(name)
@@ -25,7 +25,7 @@ internal static class PageFiles
         return reader.ReadToEnd();
     }
 
-    /// <summary>No other site may press the buttons, and nothing from outside runs on the pages.</summary>
+    /// <summary>Rejects cross-site POST requests and blocks external content.</summary>
     public static async Task GuardAsync(HttpContext context, RequestDelegate next)
     {
         context.Response.Headers.ContentSecurityPolicy = ContentSecurity;

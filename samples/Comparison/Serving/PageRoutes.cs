@@ -5,7 +5,7 @@ using Comparison.Phones;
 
 namespace Comparison.Serving;
 
-/// <summary>What the page's server answers.</summary>
+/// <summary>The endpoints of the projector's page.</summary>
 [UnsupportedOSPlatform("windows")]
 internal static class PageRoutes
 {

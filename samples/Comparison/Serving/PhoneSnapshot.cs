@@ -1,8 +1,8 @@
 namespace Comparison.Serving;
 
 /// <summary>The class with its phones, as the page shows it.</summary>
-/// <param name="Address">Where a phone finds its page; null if this machine has no address in a network.</param>
-/// <param name="Code">What lets it in.</param>
-/// <param name="Present">How many phones are there.</param>
-/// <param name="MedianSeconds">Within which time half of all answers came; null before the first.</param>
+/// <param name="Address">The URL for phones, or null if this machine has no network address.</param>
+/// <param name="Code">The join code.</param>
+/// <param name="Present">The number of connected phones.</param>
+/// <param name="MedianSeconds">The median reaction time, or null before the first vote.</param>
 internal sealed record PhoneSnapshot(string? Address, string Code, int Present, double? MedianSeconds);

@@ -5,13 +5,13 @@ using System.Text.Json;
 namespace Comparison.Serving;
 
 /// <summary>
-/// The report beside the lesson: the one that a script has written on this machine, or else the finished one that comes with the program.
-/// It opens with what the class has done today, whose reaction times are in its plot.
+/// Serves the report generated on this machine, or else the bundled one. The page starts with the class's results from today and plots its
+/// reaction times.
 /// </summary>
 [UnsupportedOSPlatform("windows")]
 internal static class ReportPage
 {
-    /// <summary>A report is one file, so its style and script stand in it; still it loads nothing.</summary>
+    /// <summary>The report is a single file, so inline style and script are allowed. It cannot load anything else.</summary>
     private const string ContentSecurity =
         "default-src 'none'; script-src 'unsafe-inline'; style-src 'unsafe-inline'; base-uri 'none'; form-action 'none'; " +
         "frame-ancestors 'none'";
@@ -20,7 +20,7 @@ internal static class ReportPage
     private const string End = "</body>";
 
     /// <param name="app">The page's server.</param>
-    /// <param name="directory">Where scripts write their reports.</param>
+    /// <param name="directory">The output directory of scripted runs.</param>
     /// <param name="stage">The lesson.</param>
     public static void MapReport(this WebApplication app, string directory, Stage stage)
     {
@@ -39,7 +39,7 @@ internal static class ReportPage
         });
     }
 
-    /// <summary>Puts today's results first, and reaction times, in seconds, where the report's script looks for them.</summary>
+    /// <summary>Inserts today's results at the top, and the reaction times in seconds as data for the report's script.</summary>
     internal static string WithClass(string report, string today, IReadOnlyList<double> reactions) => report
         .Replace(Begin, Begin + today, StringComparison.Ordinal)
         .Replace(

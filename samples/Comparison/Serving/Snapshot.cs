@@ -5,15 +5,15 @@ using TaskDispatch.Records;
 namespace Comparison.Serving;
 
 /// <summary>What the page shows, at one instant.</summary>
-/// <param name="WaitsFor">What the start still waits for, or null.</param>
-/// <param name="Playing">The key of the fault that is played, or null.</param>
-/// <param name="Undecided">The cluster without a leader on which somebody has to decide first, or null.</param>
-/// <param name="IsBusy">Whether the machine was too busy within the last seconds for exact times.</param>
-/// <param name="HasFence">Whether the databases compare terms.</param>
-/// <param name="Unasked">How often a leadership changed though nothing was done.</param>
+/// <param name="WaitsFor">What startup is still waiting for, or null.</param>
+/// <param name="Playing">The key of the active fault, or null.</param>
+/// <param name="Undecided">The leaderless cluster that needs a decision before the next experiment, or null.</param>
+/// <param name="IsBusy">Whether the machine was recently too busy for accurate timing.</param>
+/// <param name="HasFence">Whether fencing is on.</param>
+/// <param name="Unasked">The number of vacancies that no fault explains.</param>
 /// <param name="Faults">The faults in the plot: from and to, in seconds before now.</param>
 /// <param name="Columns">The clusters.</param>
-/// <param name="Results">What came of the experiments.</param>
+/// <param name="Results">The results of the experiments.</param>
 /// <param name="Phones">The class with its phones, or null.</param>
 [UnsupportedOSPlatform("windows")]
 internal sealed record Snapshot(

@@ -6,7 +6,7 @@ using Comparison.Phones;
 
 namespace Comparison.Serving;
 
-/// <summary>All columns, and the one fault that is played on them at a time. Safe to use from any thread.</summary>
+/// <summary>Holds all columns and applies one fault at a time to them. Thread-safe.</summary>
 [UnsupportedOSPlatform("windows")]
 internal sealed class Stage(IReadOnlyList<Column> columns) : IAsyncDisposable
 {
@@ -20,28 +20,28 @@ internal sealed class Stage(IReadOnlyList<Column> columns) : IAsyncDisposable
 
     public ExperimentLog Experiments { get; } = new(columns);
 
-    /// <summary>The class with its phones; null when no phones were asked for.</summary>
+    /// <summary>The class with its phones, or null if phones are disabled.</summary>
     public Classroom? Classroom { get; init; }
 
-    /// <summary>Where the phones find their page.</summary>
+    /// <summary>The URL for phones.</summary>
     public string? PhoneAddress { get; set; }
 
-    /// <summary>What the start still waits for; null when the lesson can begin.</summary>
+    /// <summary>Returns what startup is still waiting for, or null when the lesson can begin.</summary>
     public Func<string?> WaitsFor { get; set; } = () => null;
 
-    /// <summary>The fault that is played now, or null.</summary>
+    /// <summary>The active fault, or null.</summary>
     public FaultInfo? Playing { get; private set; }
 
-    /// <summary>The cluster without a leader on which somebody has to decide before the next experiment; null while there is none.</summary>
+    /// <summary>The leaderless cluster that needs a decision before the next experiment, or null.</summary>
     public string? Undecided => Playing is null && WaitsFor() is null
         ? Columns.FirstOrDefault(column => column.Leader is null)?.Mode.Title
         : null;
 
-    /// <summary>Applies a fault to all columns at the same moment. Returns null, or why it is not the moment.</summary>
+    /// <summary>Applies a fault to all columns at the same time. Returns null, or the reason why it cannot start now.</summary>
     /// <param name="fault">The fault.</param>
     /// <param name="isSurprise">Whether the class has to find out which fault it is.</param>
     /// <param name="duration">How long it lasts.</param>
-    /// <param name="predictions">For how many seconds nobody will lead, by the mode's key.</param>
+    /// <param name="predictions">The predicted seconds without a leader, by mode key.</param>
     public string? Play(FaultInfo fault, bool isSurprise, TimeSpan duration, IReadOnlyDictionary<string, double> predictions)
     {
         lock (_lock)
@@ -51,7 +51,7 @@ internal sealed class Stage(IReadOnlyList<Column> columns) : IAsyncDisposable
                 return "One experiment at a time: the last one is not over yet.";
             }
 
-            // What has no leader cannot lose it: the result would be 0 s.
+            // A cluster without a leader cannot lose one, so the result would be a misleading 0 s.
             if (fault.Kind != FaultKind.RestartAll && Undecided is { } title)
             {
                 return $"First decide: {title} has no leader.";
@@ -65,7 +65,7 @@ internal sealed class Stage(IReadOnlyList<Column> columns) : IAsyncDisposable
         }
     }
 
-    /// <summary>Ends the fault that is played before its time; false when there is none.</summary>
+    /// <summary>Ends the active fault early. Returns false if there is none.</summary>
     public bool TryEnd()
     {
         lock (_lock)
@@ -74,17 +74,17 @@ internal sealed class Stage(IReadOnlyList<Column> columns) : IAsyncDisposable
         }
     }
 
-    /// <summary>Whether the databases compare terms.</summary>
+    /// <summary>Whether fencing is on.</summary>
     public bool HasFence { get; private set; } = true;
 
-    /// <summary>Lets all databases compare terms, or accept any.</summary>
+    /// <summary>Turns fencing on or off in all databases.</summary>
     public async Task SetFenceAsync(bool isOn, CancellationToken cancellationToken)
     {
         await Task.WhenAll(Columns.Select(column => column.SetFenceAsync(isOn, cancellationToken)));
         HasFence = isOn;
     }
 
-    /// <summary>All results of the lesson, also those from before it started over.</summary>
+    /// <summary>Returns all results of the lesson, including those from before a reset.</summary>
     public IReadOnlyList<ClassResult> Today()
     {
         lock (_lock)
@@ -93,7 +93,7 @@ internal sealed class Stage(IReadOnlyList<Column> columns) : IAsyncDisposable
         }
     }
 
-    /// <summary>Forgets the results and all that was counted; false while a fault is played.</summary>
+    /// <summary>Resets the results and counters. Returns false during startup or while a fault is active.</summary>
     public async Task<bool> TryStartOverAsync(CancellationToken cancellationToken)
     {
         lock (_lock)

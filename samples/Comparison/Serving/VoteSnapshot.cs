@@ -1,8 +1,8 @@
 namespace Comparison.Serving;
 
-/// <summary>What a phone said, as the plot shows it.</summary>
+/// <summary>A vote, as shown in the plot.</summary>
 /// <param name="Ago">How many seconds ago.</param>
 /// <param name="Approves">Whether to promote.</param>
-/// <param name="IsOpen">Whether it belongs to the question that is open now.</param>
-/// <param name="ReactionSeconds">How long after the cluster had asked.</param>
+/// <param name="IsOpen">Whether the vote is on the open ballot.</param>
+/// <param name="ReactionSeconds">The time since the request was opened.</param>
 internal sealed record VoteSnapshot(double Ago, bool Approves, bool IsOpen, double ReactionSeconds);

@@ -1,6 +1,6 @@
 namespace Comparison.Serving;
 
-/// <summary>Body of an operator's click.</summary>
+/// <summary>The body of an approval or rejection from the page.</summary>
 /// <param name="Request">The request's number.</param>
-/// <param name="Revision">The revision that was on the page.</param>
+/// <param name="Revision">The revision shown on the page.</param>
 internal sealed record Word(long Request, int Revision);
