@@ -6,7 +6,7 @@ using Microsoft.Extensions.Time.Testing;
 
 namespace Failover.Transport.Tests;
 
-/// <summary>A membership change reopens all connections at once. Needless TLS handshakes then delay the election until leases expire.</summary>
+/// <summary>A membership change reopens all connections at once. Repeated TLS handshakes then cost the leases.</summary>
 public sealed class SlowHandshakeTests
 {
     private readonly FakeTimeProvider _time = new();
@@ -52,7 +52,7 @@ public sealed class SlowHandshakeTests
     {
         await using var cluster = new PortCluster(_network);
         await cluster.StartAsync("a", options => options with { FindMembership = () => new Membership(HasVote: true, 2, "2 add-b") });
-        var b = await cluster.StartAsync("b", options => options with { FindMembership = () => new Membership(HasVote: false, generation) });
+        var b = await cluster.StartAsync("b", options => options with { FindMembership = () => new(HasVote: false, generation) });
 
         var error = await Assert.ThrowsAsync<IOException>(() => b.DialSessionAsync("a", TestContext.Current.CancellationToken));
 

@@ -15,7 +15,8 @@ internal sealed class JournalLogger(Journal journal, string member) : ILoggerPro
 
     public bool IsEnabled(LogLevel logLevel) => true;
 
-    public void Log<TState>(LogLevel logLevel, EventId eventId, TState state, Exception? exception, Func<TState, Exception?, string> formatter)
+    public void Log<TState>(
+        LogLevel logLevel, EventId eventId, TState state, Exception? exception, Func<TState, Exception?, string> formatter)
     {
         var line = $"{member} {logLevel} {eventId.Id} {formatter(state, exception)} {exception}";
         FirstError ??= logLevel >= LogLevel.Error && exception is not null ? line : null;

@@ -42,8 +42,8 @@ internal sealed class LivenessChecker(RandomCluster cluster, SafetyChecker safet
     {
         var (status, state) = (member.Operations.Status, member.State);
         var leaders = status.Elections.Select(election => $"{election.Name}: {election.Leader?.Member ?? "none"} in term {election.Term}");
-        return $"  {member}: session {status.HasSession}, coordinator {status.Coordinator ?? "none"}, entry {state.Index} of {state.Origin}, "
-            + $"voters {string.Join(' ', state.Voters ?? ["as configured"])}, {string.Join(", ", leaders)}";
+        return $"  {member}: session {status.HasSession}, coordinator {status.Coordinator ?? "none"}, entry {state.Index} "
+            + $"of {state.Origin}, voters {string.Join(' ', state.Voters ?? ["as configured"])}, {string.Join(", ", leaders)}";
     }
 
     private (string Rule, string Evidence)? FindDivergence()
@@ -66,7 +66,8 @@ internal sealed class LivenessChecker(RandomCluster cluster, SafetyChecker safet
 
         foreach (var name in RandomCluster.Elections)
         {
-            if (members[0].Operations.Status.Elections.FirstOrDefault(election => election.Name == name) is not { Leader: { } leader } status)
+            var status = members[0].Operations.Status.Elections.FirstOrDefault(election => election.Name == name);
+            if (status is not { Leader: { } leader })
             {
                 return ("every election gets a leader", $"'{name}' has none");
             }
@@ -88,7 +89,8 @@ internal sealed class LivenessChecker(RandomCluster cluster, SafetyChecker safet
         var started = Stopwatch.GetTimestamp();
         await Task.Delay(IdleWindow, TimeProvider.System);
         var traffic = before
-            .Select(old => (old.Member, Connects: old.Member.Traffic!.Connects - old.Connects, Writes: old.Member.Traffic.Writes - old.Writes))
+            .Select(old =>
+                (old.Member, Connects: old.Member.Traffic!.Connects - old.Connects, Writes: old.Member.Traffic.Writes - old.Writes))
             .ToLookup(used => used.Member.IsRunning);
         var seconds = Stopwatch.GetElapsedTime(started).TotalSeconds;
 

@@ -34,7 +34,8 @@ internal sealed class RandomCluster : IAsyncDisposable
     /// <summary>Every run of every member, including disposed ones.</summary>
     public IReadOnlyList<MemberInstance> Instances => _instances;
 
-    public IEnumerable<MemberInstance> Running => _instances.Where(member => member.IsRunning).OrderBy(member => member.Name, StringComparer.Ordinal);
+    public IEnumerable<MemberInstance> Running =>
+        _instances.Where(member => member.IsRunning).OrderBy(member => member.Name, StringComparer.Ordinal);
 
     /// <summary>The voters according to the running member that has applied the most entries.</summary>
     public IReadOnlyList<string> Voters => [.. Running.MaxBy(member => member.State.Index)?.State.Voters ?? _cluster.Names];

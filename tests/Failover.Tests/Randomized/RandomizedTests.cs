@@ -35,10 +35,12 @@ public sealed class RandomizedTests(ITestOutputHelper output)
         Failpoints.EntriesPerSnapshot = 7;
         try
         {
-            await Parallel.ForEachAsync(
-                seeds,
-                new ParallelOptions { MaxDegreeOfParallelism = ConcurrentScenarios, CancellationToken = TestContext.Current.CancellationToken },
-                async (seed, _) => journals.Enqueue(await Scenario.RunAsync(seed)));
+            var options = new ParallelOptions
+            {
+                MaxDegreeOfParallelism = ConcurrentScenarios,
+                CancellationToken = TestContext.Current.CancellationToken,
+            };
+            await Parallel.ForEachAsync(seeds, options, async (seed, _) => journals.Enqueue(await Scenario.RunAsync(seed)));
         }
         finally
         {

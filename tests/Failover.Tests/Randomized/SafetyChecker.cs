@@ -23,7 +23,7 @@ internal sealed class SafetyChecker(Journal journal)
                 journal.Report("applied entries are never lost", $"{history} converged at entry {state.Index} after entry {applied}");
             }
 
-            if (_histories.Values.LastOrDefault(other => other.Installation == _installation) is { } latest && latest != history)
+            if (InInstallationOf(history).MaxBy(other => other.Number) is var latest && latest != history)
             {
                 journal.Report("the latest recovery wins", $"the members converged on {history} instead of {latest}");
             }
@@ -79,7 +79,7 @@ internal sealed class SafetyChecker(Journal journal)
                     $"{member} leads '{election}' in term {term} of {history} after {latest.Member} led in term {latest.Term}");
             }
 
-            foreach (var earlier in _histories.Values.Where(other => other.Installation == history.Installation && other.Number < history.Number))
+            foreach (var earlier in InInstallationOf(history).Where(other => other.Number < history.Number))
             {
                 if (earlier.Leaders.GetValueOrDefault(election) is var old && old.Term >= term)
                 {
@@ -90,6 +90,9 @@ internal sealed class SafetyChecker(Journal journal)
             }
         }
     }
+
+    private IEnumerable<History> InInstallationOf(History history) =>
+        _histories.Values.Where(other => other.Installation == history.Installation);
 
     private History HistoryOf(AppliedState state)
     {

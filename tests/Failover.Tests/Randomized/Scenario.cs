@@ -6,6 +6,9 @@ internal static class Scenario
     private const int Rounds = 2;
     private const int StepsPerRound = 24;
 
+    /// <summary>Five sizes and six procedures, both taken in turn: 30 consecutive seeds cover every combination.</summary>
+    private static readonly int[] InitialVoters = [3, 1, 3, 5, 1];
+
     /// <summary>Turns a start, stop or command that hangs into a finding.</summary>
     private static readonly TimeSpan Timeout = TimeSpan.FromMinutes(5);
 
@@ -27,7 +30,7 @@ internal static class Scenario
 
     private static async Task RunAsync(Random random, Journal journal)
     {
-        var initialVoters = random.Pick([1, 3, 3, 5]);
+        var initialVoters = InitialVoters[(uint)journal.Seed % InitialVoters.Length];
         journal.Step($"bootstrap with {initialVoters} voters");
         var safety = new SafetyChecker(journal);
         await using var cluster = new RandomCluster(initialVoters, journal, safety);

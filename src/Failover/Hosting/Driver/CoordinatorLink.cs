@@ -53,7 +53,8 @@ internal sealed class CoordinatorLink(
         try
         {
             // Restarting a slow TLS handshake only adds load, so a connected attempt gets more time.
-            channel = await port.DialSessionAsync(member, timeout.Token, () => timeout.CancelAfter(limit > handshakeLimit ? limit : handshakeLimit));
+            channel = await port.DialSessionAsync(
+                member, timeout.Token, () => timeout.CancelAfter(limit > handshakeLimit ? limit : handshakeLimit));
         }
         catch (Exception error)
         {
