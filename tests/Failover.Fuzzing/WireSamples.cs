@@ -12,6 +12,8 @@ internal static class WireSamples
 {
     private static readonly Mark SomeMark = new(3, StateBuilder.ProcessOf("m"));
 
+    private static readonly ClusterHistory? SomeHistory = ClusterHistory.Of(ClusterHistory.Branch("root", 100, "a"));
+
     private static readonly Marks[] AllMarks =
     [
         default(Marks) with { Founding = new FoundingReport(FoundingState.New) },
@@ -27,7 +29,7 @@ internal static class WireSamples
            from joinedPort in new int?[] { null, 7400 }
            let request = new HandshakeRequest(
                sender.Versions, kind, sender.ClusterId, sender.Identity, target, sender.Roster, marks, sender.ConfigurationFor(target))
-           select (request with { JoinedPort = joinedPort }).Encode(),
+           select (request with { JoinedPort = joinedPort, History = joinedPort is null ? null : SomeHistory }).Encode(),
     ];
 
     /// <summary>Handshake responses with every code.</summary>

@@ -1,5 +1,3 @@
-using Failover.Elections;
-
 namespace Failover.Core.Tests.Elections;
 
 /// <summary>How histories relate, and where the terms of a recovered one start.</summary>

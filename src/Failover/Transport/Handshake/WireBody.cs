@@ -85,9 +85,10 @@ internal ref struct WireBody(ReadOnlySpan<byte> bytes)
         WriteInt64(stream, founding.Index);
     }
 
-    /// <summary>Writes a history, or nothing. It is the last field, which releases before 1.0 skip.</summary>
+    /// <summary>Writes whether there is a history, and then the history. Releases before 1.0 skip both.</summary>
     public static void WriteHistory(Stream stream, ClusterHistory? history)
     {
+        stream.WriteByte(history is null ? (byte)0 : (byte)1);
         if (history is var (root, floor, id))
         {
             WriteInt64(stream, root);
@@ -114,7 +115,7 @@ internal ref struct WireBody(ReadOnlySpan<byte> bytes)
     /// <summary>Reads the sender's history; null if it has none yet, or if its release does not state one.</summary>
     public ClusterHistory? ReadHistory()
     {
-        if (IsAtEnd)
+        if (IsAtEnd || ReadByte() == 0)
         {
             return null;
         }
