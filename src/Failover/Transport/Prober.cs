@@ -104,6 +104,11 @@ internal sealed class Prober(
                     connection, connection.Transport.Input, StreamKind.Probe, member, cancellationToken, isProbe: true);
                 return new ProbeResult(ProbeOutcome.Answered, answer.Identity, answer.RaftTerm, FindEndPoint(address, connection, answer));
             }
+            catch (HandshakeException exception) when (exception.Code == AnswerCode.NotServing)
+            {
+                // Expected while a member starts, stops or switches to the next voter set.
+                return Silent;
+            }
             catch (HandshakeException exception)
             {
                 log.Write($"{member} {exception.Message}", (logger, more) =>
