@@ -26,7 +26,10 @@ public static class ClusterOfOneExtensions
         {
             options.Member = null;
             options.Members.Clear();
+            options.Join.Clear();
+            options.IsJoinPresent = false;
             options.ListenAddress = null;
+            options.ClusterAddress = null;
             options.Witness = false;
             options.DataDirectory = directory.Path;
             (options.Tls.Certificate, options.Tls.Key, options.Tls.Password, options.Tls.Authority) = (null, null, null, null);
