@@ -111,7 +111,7 @@ public sealed class VacancyTests(Chromium chromium, ApprovedCluster shared) : IA
         await Task.WhenAll(dead.Select(_cluster.KillAsync));
 
         await Expect(page.Page.Locator("#notice")).ToContainTextAsync(
-            $"No majority: {dead[0]} and {dead[1]} do not answer. Nobody can lead or be promoted. Start one of them.",
+            $"No majority: {dead[0]} and {dead[1]} are not responding. No member can lead or be promoted. Start one of them.",
             new LocatorAssertionsToContainTextOptions { Timeout = 60_000 });
         await Expect(page.Election).ToContainTextAsync("Nobody can lead");
         await Expect(page.Page.Locator(".leader, .crown")).ToHaveCountAsync(0);

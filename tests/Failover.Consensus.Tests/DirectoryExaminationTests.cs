@@ -93,7 +93,7 @@ public sealed class DirectoryExaminationTests : IAsyncDisposable
             (DirectoryCondition.InUse, $"{Environment.ProcessId}", "m1", null),
             (found.Condition, found.UsedBy, found.Member, found.Elections));
         Assert.True(found is { LastIndex: > 0, RaftTerm: > 0 });
-        Assert.Equal("its member has run since", await OrderAfterRestartAsync(cluster, found));
+        Assert.Equal("its member has run in the meantime", await OrderAfterRestartAsync(cluster, found));
     }
 
     [Fact]
@@ -173,7 +173,7 @@ public sealed class DirectoryExaminationTests : IAsyncDisposable
         var found = await ExamineAsync(First);
         using (DirectoryLock.Acquire(First))
         {
-            Assert.Equal("a process uses it now", RecoveryOrder.Write(found, new RecoveryRequest("both other sites burnt down")));
+            Assert.Equal("a process is now using it", RecoveryOrder.Write(found, new RecoveryRequest("both other sites burnt down")));
         }
 
         Assert.Null(RecoveryOrder.Write(found, new RecoveryRequest("both other sites burnt down")));

@@ -3,15 +3,12 @@ using Failover.Elections;
 
 namespace Failover.Hosting;
 
-/// <summary>
-/// The newest state of the cluster that this member has, for readers outside the driver's loop. Safe to use from any thread; readers
-/// delay nobody.
-/// </summary>
+/// <summary>This member's latest cluster state, for readers outside the driver loop. Thread-safe; readers never block the driver.</summary>
 internal sealed class ClusterFeed
 {
     private TaskCompletionSource? _changed;
 
-    /// <summary>An entry has added these audit records, of which the state keeps only the latest. Handlers must not block.</summary>
+    /// <summary>Raised with the audit records of each entry, because the state keeps only the latest. Handlers must not block.</summary>
     public event Action<IReadOnlyList<AuditRecord>>? Audited;
 
     /// <summary>The state after the entries applied here so far.</summary>
@@ -21,28 +18,28 @@ internal sealed class ClusterFeed
         set => Volatile.Write(ref field, value);
     } = ClusterState.Initial;
 
-    /// <summary>The member that is known to coordinate, or null.</summary>
+    /// <summary>The current coordinator, or null if none is known.</summary>
     public string? Coordinator
     {
         get => Volatile.Read(ref field);
         set => Volatile.Write(ref field, value);
     }
 
-    /// <summary>Why nothing can be decided, for people; null while this member has a session, or does not know.</summary>
+    /// <summary>A user-facing description of the outage; null while this member has a session or the cause is unknown.</summary>
     public string? Outage
     {
         get => Abandonment ?? Volatile.Read(ref field);
         set => Volatile.Write(ref field, value);
     }
 
-    /// <summary>Why this voter has stopped serving for good, if a recovery has replaced its history; otherwise null.</summary>
+    /// <summary>Why this voter has stopped serving permanently, if a recovery has replaced its history; otherwise null.</summary>
     public string? Abandonment
     {
         get => Volatile.Read(ref field);
         set => Volatile.Write(ref field, value);
     }
 
-    /// <summary>Completes at the next change. Take it before looking at what may change, so that nothing is missed.</summary>
+    /// <summary>Completes at the next change. Get it before reading the state, so that no change is missed.</summary>
     public Task NextChange
     {
         get
@@ -60,6 +57,6 @@ internal sealed class ClusterFeed
     /// <summary>Raises <see cref="Audited"/>.</summary>
     public void Audit(IReadOnlyList<AuditRecord> records) => Audited?.Invoke(records);
 
-    /// <summary>The state changed, or the coordinator, or this member's lease.</summary>
+    /// <summary>Signals a change to the state, the coordinator or this member's lease.</summary>
     public void Signal() => Interlocked.Exchange(ref _changed, null)?.TrySetResult();
 }

@@ -5,15 +5,16 @@ using Microsoft.Extensions.Logging;
 namespace Failover.Hosting;
 
 /// <summary>
-/// The process that this one replaces. Some updates start the new one first, and stop the old one when the new one runs: overlapped recycling
-/// in IIS, <c>order: start-first</c> in a Docker stack.
+/// The process that this one replaces. Some deployments start the new process before they stop the old one, such as overlapped recycling in
+/// IIS and <c>order: start-first</c> in a Docker stack.
 /// </summary>
 internal static class EarlierProcess
 {
     private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(50);
 
     /// <summary>
-    /// Waits until nobody holds this member's data directory, for as long as a stop may take. Whoever has it then is told when it is opened.
+    /// Waits for this member's data directory to be unlocked, for as long as a shutdown may take. If it is still locked then, opening it
+    /// reports the holder.
     /// </summary>
     public static async Task WaitForDirectoryAsync(
         ClusterSettings settings, TimeProvider timeProvider, ILogger logger, CancellationToken cancellationToken)

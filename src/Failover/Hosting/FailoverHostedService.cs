@@ -4,8 +4,8 @@ using Microsoft.Extensions.Logging;
 namespace Failover.Hosting;
 
 /// <summary>
-/// Joins the cluster after every other service of the host has started, and hands over and leaves before any of them stops:
-/// a leader service finds the whole application around it. A host that is only disposed of leaves, too.
+/// Joins the cluster after all other hosted services have started, and hands over and leaves before any of them stops, so that a leader
+/// service can rely on the whole application. Disposing the host without stopping it also leaves the cluster.
 /// </summary>
 internal sealed class FailoverHostedService(
     ClusterSettings settings,
@@ -19,7 +19,7 @@ internal sealed class FailoverHostedService(
     ILogger<FailoverHostedService> logger,
     IHostApplicationLifetime? lifetime = null) : IHostedLifecycleService, IFailoverCluster, IAsyncDisposable, IDisposable
 {
-    /// <summary>How long the handlers of a member that crashes in a test may take over the events that they have.</summary>
+    /// <summary>How long event handlers may take to process their queued events when a test simulates a crash.</summary>
     private static readonly TimeSpan AbortPatience = TimeSpan.FromSeconds(1);
 
     private readonly Lock _gate = new();
@@ -51,9 +51,9 @@ internal sealed class FailoverHostedService(
     public Task StartAsync(CancellationToken cancellationToken) => start.HasBegun
         ? Task.CompletedTask
         : throw new FailoverException(
-            "Only StartAsync of the hosted services is called, by the legacy WebHost or by a program that starts them without a host, and " +
-            "this member would never join its cluster. Build a host with WebApplication.CreateBuilder, Host.CreateApplicationBuilder or " +
-            "Host.CreateDefaultBuilder, and start that.");
+            "Only StartAsync was called on the hosted services, so this member would never join its cluster. This happens with the " +
+            "legacy WebHost, or when hosted services are started without a host. Build and start a host with " +
+            "WebApplication.CreateBuilder, Host.CreateApplicationBuilder or Host.CreateDefaultBuilder.");
 
     public async Task StartedAsync(CancellationToken cancellationToken)
     {
@@ -79,7 +79,7 @@ internal sealed class FailoverHostedService(
         }
         catch (OperationCanceledException) when (IsHostStopping)
         {
-            // Asked to stop while it starts: it stops as it would later.
+            // A stop was requested during startup. The normal shutdown path handles it.
             return;
         }
 
@@ -88,15 +88,15 @@ internal sealed class FailoverHostedService(
     }
 
     /// <summary>
-    /// Hands over and leaves. A host may be stopped twice at the same time, by a test and by the application's own <c>Main</c>: the second
-    /// call waits, too, so that no other service stops under a leader service.
+    /// Hands over and leaves. A test and the application's <c>Main</c> may stop the host concurrently. The second call also waits, so that
+    /// no other service stops while a leader service is running.
     /// </summary>
     public async Task StoppingAsync(CancellationToken cancellationToken)
     {
         start.End();
         if (Interlocked.Exchange(ref _isStopping, true))
         {
-            // A leader service that stops its host would wait for its own end.
+            // A leader service that stops its host would deadlock by waiting for itself.
             if (LeaderServiceRunner.CurrentLeadership is null)
             {
                 await _left.Task.WaitAsync(cancellationToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
@@ -115,8 +115,8 @@ internal sealed class FailoverHostedService(
         }
     }
 
-    /// <summary>Ends this member as a crash would: nothing is released, and no goodbye is sent. For tests.</summary>
-    /// <param name="whenNothingActs">Called between: a dead process does not act, so only now may its address refuse connections.</param>
+    /// <summary>Simulates a crash for tests and the warm-up: nothing is released, and no goodbye is sent.</summary>
+    /// <param name="whenNothingActs">Called once the member has stopped acting. Only then may its address refuse connections.</param>
     public async Task AbortAsync(Action whenNothingActs)
     {
         _isStopping = true;
@@ -133,7 +133,7 @@ internal sealed class FailoverHostedService(
 
     public Task StopAsync(CancellationToken cancellationToken) => Task.CompletedTask;
 
-    /// <summary>Closes everything. Whoever calls it meanwhile waits, too: afterwards the next host may use the port and the data.</summary>
+    /// <summary>Closes everything. Concurrent callers also wait, because the next host may then reuse the port and the data.</summary>
     public async Task StoppedAsync(CancellationToken cancellationToken)
     {
         Task closed;
@@ -141,7 +141,7 @@ internal sealed class FailoverHostedService(
         {
             if (Interlocked.Exchange(ref _runtime, null) is { } runtime)
             {
-                // While a leader service still runs the listener stays, until the process ends: refused connections would prove a crash.
+                // If a leader service is still running, keep listening until the process exits: a refused connection confirms a crash.
                 _closed = Task.Run(() => _isReleased ? runtime.DisposeAsync().AsTask() : runtime.CloseAsync(), CancellationToken.None);
             }
 
@@ -170,7 +170,7 @@ internal sealed class FailoverHostedService(
             return;
         }
 
-        // Asking the driver first keeps this member from being promoted again while it lets go.
+        // Stop the driver first, so that this member is not promoted again while it releases its leaderships.
         runtime.Driver.Stop();
         await shutdown.RunAsync(
             async (isReleased, patience) =>
@@ -181,7 +181,7 @@ internal sealed class FailoverHostedService(
                     await runtime.Driver.LeaveAsync(patience);
                 }
 
-                // What is left are the last events of handlers, and a handler may stop the host.
+                // Signal now, because only the handlers' last events remain, and a handler may itself stop the host.
                 _left.TrySetResult();
             },
             cancellationToken);

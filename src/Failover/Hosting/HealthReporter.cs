@@ -7,12 +7,12 @@ using Microsoft.Extensions.Logging;
 namespace Failover.Hosting;
 
 /// <summary>
-/// Runs the health checks at an interval, and reports this member as unfit when they said Unhealthy, or nothing, for longer than the
-/// grace period.
+/// Runs the health checks periodically, and reports this member as unhealthy once they have failed or timed out for longer than the grace
+/// period.
 /// </summary>
 /// <remarks>
-/// An <see cref="IHealthCheckPublisher"/> has the interval that the application chose for all of them, a second at least, and sees all
-/// checks.
+/// An <see cref="IHealthCheckPublisher"/> would not do: all publishers share the application's interval, which is at least a second, and
+/// receive all checks.
 /// </remarks>
 internal sealed class HealthReporter(
     HealthCheckService healthChecks,
@@ -22,7 +22,7 @@ internal sealed class HealthReporter(
     [FromKeyedServices(FailoverServices.ClockKey)] TimeProvider timeProvider,
     ILogger<HealthReporter> logger) : BackgroundService
 {
-    // A check that looks at the member itself: one that says "does not lead" would keep it from ever leading.
+    // Checks with this tag examine the member itself. One that fails while the member is not the leader would keep it from ever leading.
     private const string OwnTag = "failover";
 
     private static readonly TimeSpan ShortestPatience = TimeSpan.FromSeconds(1);
@@ -43,13 +43,13 @@ internal sealed class HealthReporter(
         while (await timer.WaitForNextTickAsync(stoppingToken).ConfigureAwait(false));
     }
 
-    /// <summary>What is wrong with this member now, or null.</summary>
+    /// <summary>Returns the current health problem, or null.</summary>
     private async Task<string?> FindProblemAsync(CancellationToken stoppingToken)
     {
         var patience = settings.UnhealthyGracePeriod > ShortestPatience ? settings.UnhealthyGracePeriod : ShortestPatience;
         try
         {
-            // On the thread pool: a check may block before it awaits. One that hangs is waited for again, not started again.
+            // Run on the thread pool, because a check may block before it awaits. A hung check is awaited again, not restarted.
             _check ??= Task.Run(() => healthChecks.CheckHealthAsync(Counts, stoppingToken), stoppingToken);
             var report = await _check.WaitAsync(patience, timeProvider, stoppingToken);
             _check = null;

@@ -4,18 +4,18 @@ using Microsoft.Extensions.Logging;
 namespace Failover.Hosting;
 
 /// <summary>
-/// How far the host has started. This member joins when every hosted service has started, so a service whose <c>StartAsync</c> waits
-/// for the cluster would keep the host from ever starting. Safe to use from any thread.
+/// Tracks the host's startup. This member joins after all hosted services have started, so a service whose <c>StartAsync</c> waits for the
+/// cluster would deadlock the host. Thread-safe.
 /// </summary>
 internal sealed class HostStart
 {
     private const string SecondProvider =
-        "Failover is used from a second service provider, which BuildServiceProvider() made. Only the host's own joins the cluster, so " +
-        "nothing from the other ever leads. Inject what is needed, or take it from the Services of the host.";
+        "Failover was resolved from a second service provider, created by BuildServiceProvider(). Only the host's provider joins the " +
+        "cluster, so services from the second one never lead. Use dependency injection, or resolve them from the host's Services.";
 
     private const string WayOut =
-        "this member joins its cluster when every hosted service has started. Let a LeaderService do the work (AddLeaderService), " +
-        "or wait in the ExecuteAsync of a BackgroundService, which does not hold up the start.";
+        "this member joins its cluster only after every hosted service has started. Move the work to a LeaderService " +
+        "(AddLeaderService), or wait in the ExecuteAsync of a BackgroundService, which does not block startup.";
 
     private static readonly TimeSpan SuspiciousWait = TimeSpan.FromSeconds(10);
 
@@ -27,9 +27,6 @@ internal sealed class HostStart
     private CancellationToken? _token;
     private bool _isWatched;
 
-    /// <param name="owner">Knows whether another service provider has the host.</param>
-    /// <param name="timeProvider">Measures how long a wait goes on.</param>
-    /// <param name="logger">Receives a warning about a wait that may never end.</param>
     public HostStart(HostOwner owner, TimeProvider timeProvider, ILogger<HostStart> logger)
     {
         _owner = owner;
@@ -53,8 +50,8 @@ internal sealed class HostStart
         }
     }
 
-    /// <summary>The host starts its services.</summary>
-    /// <param name="cancellationToken">The token that it passes to each of them, and to nobody else.</param>
+    /// <summary>Records that the host is starting its services.</summary>
+    /// <param name="cancellationToken">The token that the host passes only to starting services.</param>
     public void Begin(CancellationToken cancellationToken)
     {
         lock (_gate)
@@ -68,8 +65,8 @@ internal sealed class HostStart
         }
     }
 
-    /// <summary>Refuses to wait for a start that never comes, because the host is another service provider's.</summary>
-    /// <exception cref="FailoverException">The message says how to get at the host's own services.</exception>
+    /// <summary>Throws if the host belongs to another service provider, because this member would never start.</summary>
+    /// <exception cref="FailoverException">The message explains how to resolve the host's services.</exception>
     public void ThrowIfElsewhere()
     {
         if (_owner.IsAnother(this) && !HasBegun)
@@ -78,15 +75,15 @@ internal sealed class HostStart
         }
     }
 
-    /// <summary>This member joins now, or never will: from now on anybody may wait.</summary>
+    /// <summary>Records that startup has completed or was abandoned. From now on it is safe to wait for the cluster.</summary>
     public void End() => _over.TrySetResult();
 
     /// <summary>
-    /// Refuses a wait for the cluster that keeps the host from starting. Such a wait is recognised by its token, which only hosted
-    /// services have that are starting now; any other wait is logged after a while, because it may never end (docs/guides/leader-services.md).
+    /// Rejects a wait for the cluster that would deadlock the host's startup. It is recognized by its token, which only starting hosted
+    /// services have. Any other long wait is logged, because it may never end (docs/guides/leader-services.md).
     /// </summary>
-    /// <param name="what">What is waited for.</param>
-    /// <param name="cancellationToken">What would end the wait.</param>
+    /// <param name="what">What the caller is waiting for.</param>
+    /// <param name="cancellationToken">The token of the wait.</param>
     /// <exception cref="FailoverException">The wait would never end.</exception>
     public void ThrowIfHeldUp(string what, CancellationToken cancellationToken)
     {
@@ -100,7 +97,7 @@ internal sealed class HostStart
         {
             if (_token == cancellationToken && cancellationToken.CanBeCanceled)
             {
-                throw new FailoverException($"A hosted service waits for {what} while it starts, and would never stop waiting: {WayOut}");
+                throw new FailoverException($"A hosted service is waiting for {what} during startup, which would deadlock: {WayOut}");
             }
 
             if (_isWatched)
@@ -130,9 +127,9 @@ internal sealed class HostStart
             {
                 _logger.NeverStarts(_owner.IsAnother(this)
                     ? SecondProvider
-                    : $"Something has waited for {what} for {SuspiciousWait.TotalSeconds:0} s, and no host was started. A member joins its " +
-                        "cluster when its host starts: build one with Host.CreateApplicationBuilder or WebApplication.CreateBuilder, and " +
-                        "call its RunAsync or StartAsync.");
+                    : $"A caller has been waiting for {what} for {SuspiciousWait.TotalSeconds:0} s, but no host was started. A member " +
+                      "joins its cluster when its host starts. Build a host with Host.CreateApplicationBuilder or " +
+                      "WebApplication.CreateBuilder, and call its RunAsync or StartAsync.");
             }
         }
     }

@@ -4,8 +4,8 @@ using Microsoft.Extensions.Logging;
 namespace Failover.Hosting;
 
 /// <summary>
-/// Where a host without settings keeps its data. Tests start several of them in one process: the first has the default directory, each
-/// other one a temporary directory while it runs. Safe to use from any thread.
+/// The data directory of a host without settings. Tests start several such hosts in one process: the first gets the default directory, and
+/// each of the others a temporary one. Thread-safe.
 /// </summary>
 internal sealed class LoneDirectory : IDisposable
 {
@@ -21,9 +21,9 @@ internal sealed class LoneDirectory : IDisposable
         _temporary = temporary;
     }
 
-    /// <summary>Finds the directory of a host, and keeps it from others of this process until it is disposed of.</summary>
-    /// <param name="settings">The host's settings; changed where its directory is another.</param>
-    /// <param name="logger">Receives a warning when the directory is another.</param>
+    /// <summary>Chooses a host's directory, and reserves it within this process until the result is disposed.</summary>
+    /// <param name="settings">The host's settings; updated if a temporary directory is used.</param>
+    /// <param name="logger">Receives a warning if a temporary directory is used.</param>
     public static LoneDirectory Claim(ref ClusterSettings settings, ILogger logger)
     {
         if (!settings.IsWithoutSettings)
@@ -45,7 +45,7 @@ internal sealed class LoneDirectory : IDisposable
         return new LoneDirectory(null, temporary);
     }
 
-    /// <summary>Lets go of the directory, once: afterwards it may belong to another host.</summary>
+    /// <summary>Releases the directory only once, because it may belong to another host afterwards.</summary>
     public void Dispose()
     {
         if (Interlocked.Exchange(ref _isDisposed, true))

@@ -4,10 +4,10 @@ using Failover.Operations;
 namespace Failover.Hosting;
 
 /// <summary>
-/// The process's driver for everybody on the application side. The driver itself exists only once the host has started: until then reports
-/// are kept for it, and whatever needs an answer is refused. Safe to use from any thread.
+/// Forwards the application's calls to the driver, which exists only after the host has started. Until then, reports are buffered and all
+/// other calls throw. Thread-safe.
 /// </summary>
-/// <param name="start">Knows why there may never be a driver.</param>
+/// <param name="start">Detects that there will never be a driver.</param>
 internal sealed class MemberDriverProxy(HostStart? start = null) : IMemberDriver
 {
     private readonly Lock _gate = new();
@@ -15,12 +15,11 @@ internal sealed class MemberDriverProxy(HostStart? start = null) : IMemberDriver
     private (bool IsHealthy, string? Reason)? _earlyHealth;
     private IMemberDriver? _driver;
 
-    /// <summary>Whether there is a driver.</summary>
     public bool IsAttached => Volatile.Read(ref _driver) is not null;
 
     private IMemberDriver Driver => Volatile.Read(ref _driver) ?? throw Refuse();
 
-    /// <summary>Makes the driver known, and gives it what was reported before.</summary>
+    /// <summary>Sets the driver, and passes the buffered reports to it.</summary>
     public void Attach(IMemberDriver driver)
     {
         lock (_gate)
@@ -100,7 +99,7 @@ internal sealed class MemberDriverProxy(HostStart? start = null) : IMemberDriver
     {
         start?.ThrowIfElsewhere();
         return new FailoverException(
-            "Failover has not started yet. This member joins its cluster when every hosted service has started. " +
-            "Ask when IHostApplicationLifetime.ApplicationStarted has come, or from a LeaderService.");
+            "Failover has not started yet. This member joins its cluster after every hosted service has started. " +
+            "Make this call after IHostApplicationLifetime.ApplicationStarted, or from a LeaderService.");
     }
 }

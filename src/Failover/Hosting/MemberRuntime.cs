@@ -11,7 +11,7 @@ using Microsoft.Extensions.Logging;
 
 namespace Failover.Hosting;
 
-/// <summary>The life of a member that keeps data: it votes, unless it has only joined so far, or lost its vote.</summary>
+/// <summary>The runtime of a member with a data directory. It is a voter, unless it has not been added yet or was removed.</summary>
 internal sealed class MemberRuntime : IMemberRuntime
 {
     private readonly ClusterSettings _settings;
@@ -121,10 +121,10 @@ internal sealed class MemberRuntime : IMemberRuntime
 
     public MemberDriver Driver { get; }
 
-    /// <summary>Opens the data directory and the port, and joins the cluster. Does not wait for anybody.</summary>
+    /// <summary>Opens the data directory and the port, and joins the cluster, without waiting for other members.</summary>
     public async Task StartAsync(CancellationToken cancellationToken)
     {
-        // The loop first: the log replays its entries into the inbox.
+        // Start the loop first, because the log replays its entries into the inbox.
         Driver.Start(_log);
         try
         {
@@ -149,13 +149,13 @@ internal sealed class MemberRuntime : IMemberRuntime
     {
         try
         {
-            // The others hear of it, and elect at once (docs/design/raft.md).
+            // Resigning notifies the other voters, which elect a coordinator at once (docs/design/raft.md).
             await _log.ResignAsync(CancellationToken.None);
             await Driver.SettleAsync();
         }
         catch (Exception error) when (error is OperationCanceledException or InvalidOperationException)
         {
-            // It may have ended by itself.
+            // The log may already have stopped.
         }
 
         await _reports.DisposeAsync();
@@ -170,7 +170,7 @@ internal sealed class MemberRuntime : IMemberRuntime
         await Driver.CloseAsync();
     }
 
-    /// <summary>Closes everything, the listener last (rule 6): only when no leader service runs in this process.</summary>
+    /// <summary>Closes everything, the listener last (rule 6). Call it only when no leader service is running in this process.</summary>
     public async ValueTask DisposeAsync()
     {
         await CloseAsync();
@@ -198,7 +198,7 @@ internal sealed class MemberRuntime : IMemberRuntime
         }
         catch (IOException)
         {
-            // A file was replaced while it was looked at; the next collection sees the new one.
+            // A file was replaced during the enumeration. The next metrics collection sees the new one.
             return 0;
         }
     }

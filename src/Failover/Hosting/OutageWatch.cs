@@ -4,18 +4,18 @@ using Failover.Transport;
 namespace Failover.Hosting;
 
 /// <summary>
-/// Finds out, while this member has no session, whether a majority is there at all: who looks at its status then has to know whom to start.
+/// Checks whether a majority is available while this member has no session, so that its status can name the members to start.
 /// </summary>
 /// <param name="hasSession">Whether this member has a session with the coordinator.</param>
-/// <param name="askOthers">Asks all other members; see <see cref="PeerSurvey"/>.</param>
-/// <param name="feed">Gets the result.</param>
+/// <param name="askOthers">Probes all other members; see <see cref="PeerSurvey"/>.</param>
+/// <param name="feed">Receives the result.</param>
 internal sealed class OutageWatch(
     Func<bool> hasSession, Func<CancellationToken, Task<IReadOnlyList<PeerFinding>>> askOthers, ClusterFeed feed)
 {
-    /// <summary>The members without which a new cluster does not begin; none once it has begun.</summary>
+    /// <summary>The members that a new cluster needs in order to bootstrap; empty afterwards.</summary>
     public Func<IReadOnlyList<string>> Awaited { get; init; } = () => [];
 
-    /// <summary>Looks. To be called every second or so, never twice at once.</summary>
+    /// <summary>To be called about once a second, never concurrently.</summary>
     public async Task CheckAsync(CancellationToken cancellationToken)
     {
         var outage = hasSession() ? null : Describe(await askOthers(cancellationToken), Awaited());
@@ -27,14 +27,15 @@ internal sealed class OutageWatch(
         }
     }
 
-    /// <summary>That there is no majority, and whom to start; null where enough members answer.</summary>
-    /// <param name="others">What came of asking the other members.</param>
-    /// <param name="awaited">Those without which a new cluster does not begin.</param>
+    /// <summary>Describes a missing majority and which members to start; null if enough members respond.</summary>
+    /// <param name="others">The results of probing the other members.</param>
+    /// <param name="awaited">The members that a new cluster needs in order to bootstrap.</param>
     public static string? Describe(IReadOnlyList<PeerFinding> others, IReadOnlyList<string> awaited)
     {
         if (awaited.Count > 0)
         {
-            return $"This cluster has not begun: it waits for {string.Join(", ", awaited)}. It begins when all its members run with the same list.";
+            return $"This cluster has not bootstrapped: it is waiting for {string.Join(", ", awaited)}. " +
+                "It bootstraps when all its voters are running with the same voter set.";
         }
 
         string[] missing = [.. others.Where(finding => !finding.Answers).Select(finding => finding.Member)];
@@ -46,8 +47,9 @@ internal sealed class OutageWatch(
         }
 
         var (who, whom) = missing is [var only]
-            ? ($"{only} does not answer", "it")
-            : ($"{string.Join(", ", missing[..^1])} and {missing[^1]} do not answer", lacking == 1 ? "one of them" : $"{lacking} of them");
-        return $"No majority: {who}. Nobody can lead or be promoted. Start {whom}.";
+            ? ($"{only} is not responding", "it")
+            : ($"{string.Join(", ", missing[..^1])} and {missing[^1]} are not responding",
+                lacking == 1 ? "one of them" : $"{lacking} of them");
+        return $"No majority: {who}. No member can lead or be promoted. Start {whom}.";
     }
 }

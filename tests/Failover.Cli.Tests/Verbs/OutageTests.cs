@@ -4,7 +4,7 @@ namespace Failover.Cli.Tests.Verbs;
 
 public sealed class OutageTests
 {
-    private const string Outage = "No majority: n1 and n3 do not answer.";
+    private const string Outage = "No majority: n1 and n3 are not responding.";
 
     public static TheoryData<string> Reads =>
     [

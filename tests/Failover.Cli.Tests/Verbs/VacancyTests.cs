@@ -50,7 +50,7 @@ public sealed class VacancyTests
     [Fact]
     public async Task Without_a_majority_nobody_is_shown_as_leader()
     {
-        const string Outage = "No majority: n1 and n3 do not answer. Nobody can lead or be promoted. Start one of them.";
+        const string Outage = "No majority: n1 and n3 are not responding. No member can lead or be promoted. Start one of them.";
         await using var member = await FakeMember.StartAsync(new FakeCluster { HasSession = false, Outage = Outage });
         var tool = new Tool(member);
 

@@ -18,9 +18,9 @@ public sealed class HostStartTests : IDisposable
         var error = await Assert.ThrowsAsync<FailoverException>(() => harness.Orders.WaitForLeadershipAsync(_start.Token).Soon());
 
         Assert.Equal(
-            "A hosted service waits for the leadership of election 'orders' while it starts, and would never stop waiting: this member joins its " +
-            "cluster when every hosted service has started. Let a LeaderService do the work (AddLeaderService), or wait in the ExecuteAsync of " +
-            "a BackgroundService, which does not hold up the start.",
+            "A hosted service is waiting for the leadership of election 'orders' during startup, which would deadlock: this member " +
+            "joins its cluster only after every hosted service has started. Move the work to a LeaderService (AddLeaderService), " +
+            "or wait in the ExecuteAsync of a BackgroundService, which does not block startup.",
             error.Message);
     }
 

@@ -24,7 +24,10 @@ public sealed class SecondProviderTests : IDisposable
         var wait = await Assert.ThrowsAsync<FailoverException>(() => election.WaitForLeadershipAsync(TestContext.Current.CancellationToken).Soon());
         var call = await Assert.ThrowsAsync<FailoverException>(() => election.HandOverAsync(null, TestContext.Current.CancellationToken).Soon());
 
-        Assert.StartsWith("Failover is used from a second service provider, which BuildServiceProvider() made.", wait.Message, StringComparison.Ordinal);
+        Assert.StartsWith(
+            "Failover was resolved from a second service provider, created by BuildServiceProvider().",
+            wait.Message,
+            StringComparison.Ordinal);
         Assert.Equal(wait.Message, call.Message);
     }
 
@@ -52,7 +55,10 @@ public sealed class SecondProviderTests : IDisposable
         await _time.PassAsync(TimeSpan.FromSeconds(10));
 
         var (_, message) = await _logs.NextAsync(1408);
-        Assert.StartsWith("Something has waited for the leadership of election 'orders' for 10 s, and no host was started.", message, StringComparison.Ordinal);
+        Assert.StartsWith(
+            "A caller has been waiting for the leadership of election 'orders' for 10 s, but no host was started.",
+            message,
+            StringComparison.Ordinal);
         await patience.CancelAsync();
         await Assert.ThrowsAnyAsync<OperationCanceledException>(() => wait.Soon());
     }

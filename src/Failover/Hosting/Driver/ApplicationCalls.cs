@@ -7,8 +7,8 @@ using Failover.Transport;
 namespace Failover.Hosting.Driver;
 
 /// <summary>
-/// What the application side asks of this member. What only the coordinator can answer goes to it, wherever it is and moves to. The calls
-/// of <see cref="IMemberDriver"/> may come from any thread; the other methods are for the loop thread.
+/// Handles the application's calls, and forwards those that need the coordinator to the current one. The <see cref="IMemberDriver"/>
+/// methods are thread-safe; the others are for the loop thread only.
 /// </summary>
 internal sealed class ApplicationCalls(DriverSettings settings, IClusterPort port, Inbox inbox, MemberSession session, ClusterFeed feed)
     : IMemberDriver
@@ -54,7 +54,7 @@ internal sealed class ApplicationCalls(DriverSettings settings, IClusterPort por
         {
             { Done: true } => await ReadAsync(
                 _ => ElectionSnapshots.Of(feed.State, feed.State.Elections[election], session.Id), cancellationToken),
-            { Message: var reason } => throw new FailoverException($"The hand-over of '{election}' was refused: {reason}."),
+            { Message: var reason } => throw new FailoverException($"The handover of '{election}' was rejected: {reason}."),
             null => throw new FailoverException(HasStopped),
         };
     }
@@ -65,7 +65,7 @@ internal sealed class ApplicationCalls(DriverSettings settings, IClusterPort por
         var pending = new PendingCommand(command.By);
         var isPosted = inbox.Post(_ =>
         {
-            // Two may wait for one key: a repetition comes while the first is under way.
+            // Two callers may wait for the same key, if a retry arrives while the first attempt is in progress.
             _commands.Add(pending);
             session.Ask(command);
         });
@@ -126,7 +126,7 @@ internal sealed class ApplicationCalls(DriverSettings settings, IClusterPort por
             session.Confirm(request, now);
         });
 
-        // A confirmed renewal proves that this session was open then; that it still leads in this term is known here.
+        // A confirmed renewal proves that the session was open at that time. Whether it still leads in this term is known locally.
         return isPosted && await confirmed.Task.WaitAsync(cancellationToken)
             && await ReadAsync(now => session.ActsIn(election, term, now), cancellationToken);
     }
@@ -139,7 +139,7 @@ internal sealed class ApplicationCalls(DriverSettings settings, IClusterPort por
         return [.. others.Where((_, index) => answers[index].Outcome != ProbeOutcome.Answered)];
     }
 
-    /// <summary>Notes what has been sent: whatever waits while a session channel is open.</summary>
+    /// <summary>Marks the pending commands as sent if a session channel is open.</summary>
     public void NoteSent()
     {
         if (session.IsOpen)
@@ -151,7 +151,7 @@ internal sealed class ApplicationCalls(DriverSettings settings, IClusterPort por
         }
     }
 
-    /// <summary>The coordinator answered a command, perhaps before the entry that the answer is about was applied here.</summary>
+    /// <summary>Handles the coordinator's response to a command, which may arrive before its entry is applied locally.</summary>
     public void OnAnswered(OperatorResult result)
     {
         if (result.IsDryRun || feed.State.Results.ContainsKey(result.Key))
@@ -164,7 +164,7 @@ internal sealed class ApplicationCalls(DriverSettings settings, IClusterPort por
         }
     }
 
-    /// <summary>Entries were applied, and with them the outcomes of commands.</summary>
+    /// <summary>Completes the commands whose results have been applied.</summary>
     public void OnApplied(IReadOnlyList<ClusterEvent> events)
     {
         foreach (var answered in events.OfType<ClusterEvent.OperatorAnswered>())
@@ -178,7 +178,6 @@ internal sealed class ApplicationCalls(DriverSettings settings, IClusterPort por
         }
     }
 
-    /// <summary>The coordinator explained an election.</summary>
     public void OnExplained(string key, Explanation? explanation)
     {
         if (_queries.Remove(key, out var waiting))
@@ -187,7 +186,7 @@ internal sealed class ApplicationCalls(DriverSettings settings, IClusterPort por
         }
     }
 
-    /// <summary>A quorum confirmed the lease.</summary>
+    /// <summary>Called when a majority has confirmed the lease.</summary>
     public void OnLeaseConfirmed(long request)
     {
         if (_confirmations.Remove(request, out var waiting))
@@ -196,7 +195,7 @@ internal sealed class ApplicationCalls(DriverSettings settings, IClusterPort por
         }
     }
 
-    /// <summary>The session ended: its lease cannot be confirmed.</summary>
+    /// <summary>Fails the pending confirmations, because the session has ended.</summary>
     public void OnLeaseEnded()
     {
         foreach (var waiting in _confirmations.Values)
@@ -207,7 +206,7 @@ internal sealed class ApplicationCalls(DriverSettings settings, IClusterPort por
         _confirmations.Clear();
     }
 
-    /// <summary>The loop has ended: no answer will come.</summary>
+    /// <summary>Ends all pending calls, because the loop has ended.</summary>
     public void Close()
     {
         OnLeaseEnded();
@@ -218,7 +217,7 @@ internal sealed class ApplicationCalls(DriverSettings settings, IClusterPort por
         }
     }
 
-    /// <summary>Reads what belongs to the loop thread.</summary>
+    /// <summary>Reads state that the loop thread owns.</summary>
     /// <exception cref="FailoverException">The loop has ended.</exception>
     private Task<T> ReadAsync<T>(Func<TimeSpan, T> read, CancellationToken cancellationToken)
     {
@@ -228,7 +227,7 @@ internal sealed class ApplicationCalls(DriverSettings settings, IClusterPort por
             : throw new FailoverException(HasStopped);
     }
 
-    /// <summary>Gives a command up. When this completes it is known whether it was sent.</summary>
+    /// <summary>Withdraws a command. On completion it is known whether the command was sent.</summary>
     private Task WithdrawAsync(PendingCommand pending)
     {
         var withdrawn = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);

@@ -4,22 +4,22 @@ using Failover.Transport;
 
 namespace Failover.Hosting.Driver;
 
-/// <summary>The session channels of this process by number, for the loop thread only; each has a reader that posts what arrives.</summary>
+/// <summary>The session channels by number, for the loop thread only. Each has a reader that posts messages to the inbox.</summary>
 internal sealed class ChannelTable(Inbox inbox)
 {
-    /// <summary>How much of a channel may wait for the loop, in bytes. Then its peer waits, too, whose own queue has an end.</summary>
+    /// <summary>The bytes that one channel may queue in the inbox. Beyond that, backpressure reaches the peer's bounded queue.</summary>
     private const int MaxWaitingBytes = 1024 * 1024;
 
-    /// <summary>What a message takes here beside its texts.</summary>
+    /// <summary>The estimated memory overhead of a message, in addition to its payload.</summary>
     private const int BytesPerMessage = 1024;
 
     private readonly Dictionary<int, IFrameChannel> _channels = [];
     private int _last;
 
-    /// <summary>Takes a channel in, and calls back on the loop thread for each message and at the end.</summary>
+    /// <summary>Adds a channel, and calls back on the loop thread for each message and when it closes.</summary>
     /// <param name="channel">The channel, which this table owns from now on.</param>
     /// <param name="received">Called for each message.</param>
-    /// <param name="closed">Called at the end.</param>
+    /// <param name="closed">Called when the channel closes.</param>
     public int Add(IFrameChannel channel, Action<int, SessionMessage, TimeSpan> received, Action<int, string, string, TimeSpan> closed)
     {
         var number = ++_last;
@@ -60,7 +60,7 @@ internal sealed class ChannelTable(Inbox inbox)
         Action<int, SessionMessage, TimeSpan> received,
         Action<int, string, string, TimeSpan> closed)
     {
-        // Off the loop thread, which is the caller: reading may complete at once.
+        // Leave the loop thread, which is the caller, because reads may complete synchronously.
         await Task.CompletedTask.ConfigureAwait(ConfigureAwaitOptions.ForceYielding);
         string? reason = null;
         var waiting = 0;

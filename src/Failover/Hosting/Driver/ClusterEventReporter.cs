@@ -5,11 +5,7 @@ using Microsoft.Extensions.Logging;
 
 namespace Failover.Hosting.Driver;
 
-/// <summary>Logs and counts what the replicated log changed. What concerns every member is logged once, by the coordinator.</summary>
-/// <param name="member">This member.</param>
-/// <param name="members">The names of all members.</param>
-/// <param name="metrics">Counts what happens.</param>
-/// <param name="logger">Says it.</param>
+/// <summary>Logs and counts the events of applied entries. Cluster-wide events are logged once, by the coordinator.</summary>
 internal sealed class ClusterEventReporter(MemberSettings member, IReadOnlyCollection<string> members, FailoverMetrics metrics, ILogger logger)
 {
     private readonly PolicyReporter _policies = new(member, members, logger);
@@ -17,8 +13,8 @@ internal sealed class ClusterEventReporter(MemberSettings member, IReadOnlyColle
     /// <summary>Reports an applied entry.</summary>
     /// <param name="state">The state after it.</param>
     /// <param name="events">What it changed.</param>
-    /// <param name="isNews">Whether it happened while this process was a member, so that it counts it.</param>
-    /// <param name="isCoordinator">Whether this member coordinates.</param>
+    /// <param name="isNews">Whether it happened while this process was a member, and so counts in its metrics.</param>
+    /// <param name="isCoordinator">Whether this member is the coordinator.</param>
     public void Report(ClusterState state, IReadOnlyList<ClusterEvent> events, bool isNews, bool isCoordinator)
     {
         _policies.CompareEnrolled(state);
@@ -65,7 +61,7 @@ internal sealed class ClusterEventReporter(MemberSettings member, IReadOnlyColle
         }
     }
 
-    /// <summary>By the wall clocks of the coordinators, which stamped the vacancy and the promotion.</summary>
+    /// <summary>Uses the wall clocks of the coordinators that timestamped the vacancy and the promotion.</summary>
     private static void Trace(ClusterEvent.Promoted promoted) => FailoverActivity.Record(
         "promotion",
         promoted.At - promoted.Vacancy,

@@ -6,23 +6,23 @@ using Failover.Serialization;
 
 namespace Failover.Hosting.Driver;
 
-/// <summary>Applies the log's entries to the core's state, and tells the driver of each. Called by the log, one call at a time.</summary>
-/// <param name="applied">
-/// Takes the new state and what led to it; null events where a snapshot replaced the state. Must only enqueue.
-/// </param>
-/// <param name="snapshotTaken">Takes the size of each snapshot, in bytes. Must not block.</param>
+/// <summary>Applies log entries to the core's state, and notifies the driver. Called by the log, never concurrently.</summary>
+/// <param name="applied">Receives the new state and its events, which are null after a snapshot. Must only enqueue.</param>
+/// <param name="snapshotTaken">Receives the size of each snapshot, in bytes. Must not block.</param>
 internal sealed class ClusterStateMachine(Action<ClusterState, IReadOnlyList<ClusterEvent>?> applied, Action<int> snapshotTaken)
     : IReplicatedStateMachine
 {
     private volatile ClusterState _state = ClusterState.Initial;
 
-    /// <summary>Keeps what was applied, for members without a vote that follow this one; null where none does.</summary>
+    /// <summary>Keeps the recent entries for non-voting members that follow this one; null if none can.</summary>
     public RecentEntries? Recent { get; init; }
 
-    /// <summary>Takes the audit records of each entry, before anybody learns of its state. Must not block.</summary>
+    /// <summary>Receives the audit records of each entry, before the driver receives its state. Must not block.</summary>
     public Action<IReadOnlyList<AuditRecord>>? Audited { get; init; }
 
-    /// <summary>Takes the first state of each history, before the driver does. Must be set before the log starts, and must not block.</summary>
+    /// <summary>
+    /// Receives the first state of each history, before the driver does. Must be set before the log starts, and must not block.
+    /// </summary>
     public Action<ClusterState>? HistoryEntered { get; set; }
 
     /// <summary>The state after the last applied entry.</summary>

@@ -8,9 +8,7 @@ using Microsoft.Extensions.Logging;
 
 namespace Failover.Hosting.Driver;
 
-/// <summary>
-/// This member's channel to the coordinator: opens it, reads it, and notices its loss. For the loop thread only, except what arrives.
-/// </summary>
+/// <summary>Opens and reads this member's channel to the coordinator, and detects its loss. Call it on the loop thread only.</summary>
 internal sealed class CoordinatorLink(
     DriverSettings settings,
     MemberSession session,
@@ -31,8 +29,8 @@ internal sealed class CoordinatorLink(
     private string? _resigned;
 
     /// <summary>
-    /// Short at first: where the packet that opens a connection is lost, the system sends it again after a second, and a lease may not have
-    /// that long. Longer after each dial that took too long, for a machine that is busy.
+    /// Short at first, because the OS retransmits a lost SYN only after a second, and the lease may not last that long. It doubles after
+    /// each timeout, to allow for a busy machine.
     /// </summary>
     private TimeSpan DialTimeout
     {
@@ -43,7 +41,7 @@ internal sealed class CoordinatorLink(
         }
     }
 
-    /// <summary>Opens a channel to a member, and tells the session of it.</summary>
+    /// <summary>Opens a channel to a member, and reports the result to the session.</summary>
     public async Task DialAsync(string member)
     {
         IFrameChannel? channel = null;
@@ -58,7 +56,7 @@ internal sealed class CoordinatorLink(
         }
         catch (Exception error)
         {
-            // Whatever it was: a session that heard nothing of it would not dial again.
+            // Catch everything, because the session does not reconnect until it is notified of the failure.
             logger.DialFailed(member, error.Message);
             isTimeout = error is OperationCanceledException;
         }
@@ -79,14 +77,14 @@ internal sealed class CoordinatorLink(
         });
     }
 
-    /// <summary>The coordinator resigned: another can be elected at once.</summary>
+    /// <summary>Starts a Raft election at once, because the coordinator has resigned.</summary>
     public void OnCoordinatorCeased(string member, long raftTerm)
     {
         _resigned = member;
         log.ReplaceCoordinator(member, raftTerm, RankAfter(member));
     }
 
-    /// <summary>Looks from here at another member's address, because the coordinator asked what this member sees.</summary>
+    /// <summary>Probes another member's address on behalf of the coordinator.</summary>
     public async Task LookAsync(string member, string? endPoint)
     {
         var result = await port.ProbeAsync(member, endPoint, CancellationToken.None);
@@ -103,7 +101,7 @@ internal sealed class CoordinatorLink(
     {
         if (session.IsOn(number))
         {
-            // One that never welcomed this session was no loss: it may have resigned just before.
+            // Losing a coordinator that never accepted this session is expected, because it may have just resigned.
             var severity = Severity.Of(isStopping() || member == _resigned || !session.IsOpen);
             logger.LostCoordinator(severity, member, reason);
             _ = ReplaceIfCrashedAsync(member, RankAfter(member));
@@ -112,7 +110,7 @@ internal sealed class CoordinatorLink(
         session.ChannelClosed(number, now);
     }
 
-    /// <summary>Nobody needs to wait for a coordinator whose process has ended.</summary>
+    /// <summary>Skips the Raft election timeout if the coordinator's process has exited.</summary>
     private async Task ReplaceIfCrashedAsync(string coordinator, int rank)
     {
         var result = await port.ProbeAsync(coordinator, CancellationToken.None);

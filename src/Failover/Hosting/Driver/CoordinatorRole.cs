@@ -11,8 +11,8 @@ using Microsoft.Extensions.Logging;
 namespace Failover.Hosting.Driver;
 
 /// <summary>
-/// Hears the members' sessions for the core's coordinator, and does what it wants done. Whatever takes time is begun here, and its end
-/// comes back through the inbox. For the loop thread only.
+/// Passes session messages to the core's coordinator, and executes its outputs. Slow operations are started here, and their results return
+/// through the inbox. For the loop thread only.
 /// </summary>
 internal sealed class CoordinatorRole(
     DriverSettings settings,
@@ -28,20 +28,20 @@ internal sealed class CoordinatorRole(
     ILogger logger)
 {
     /// <summary>
-    /// How long a dial waits on which no promotion depends: the coordinator, and whoever leads next, need the processors then. A member that
-    /// coordinates next within that time waits for its dial.
+    /// The delay of a probe on which no promotion depends, which leaves the CPU to the coordinator and the next leader. A member that
+    /// becomes the coordinator during this delay has to wait for its probe.
     /// </summary>
     private static readonly TimeSpan Courtesy = TimeSpan.FromMilliseconds(25);
 
     private readonly DisconnectionReporter _disconnections = new(port, Courtesy, timeProvider, logger);
 
-    /// <summary>Ends the idle connections to processes.</summary>
+    /// <summary>Cancels the idle connections that watch other processes.</summary>
     private readonly Dictionary<ProcessAddress, CancellationTokenSource> _watches = [];
 
-    /// <summary>The channels of members that said that they stop.</summary>
+    /// <summary>The channels of members that have announced their shutdown.</summary>
     private readonly HashSet<int> _leaving = [];
 
-    /// <summary>Takes in the channels of the other members' sessions, for as long as the port is open.</summary>
+    /// <summary>Accepts the session channels of other members until the port closes.</summary>
     public async Task AcceptAsync()
     {
         await foreach (var channel in port.AcceptedSessions.ReadAllAsync())
@@ -50,7 +50,7 @@ internal sealed class CoordinatorRole(
         }
     }
 
-    /// <summary>Does one thing.</summary>
+    /// <summary>Executes one output of the coordinator.</summary>
     public void Do(CoordinatorOutput output)
     {
         switch (output)
@@ -123,7 +123,7 @@ internal sealed class CoordinatorRole(
                 return;
             }
 
-            // Not what it says itself: nobody is to be dialled elsewhere on its word.
+            // Do not trust the address in the message, or a member could direct probes to any host.
             message = hello with { Session = hello.Session with { EndPoint = channel.EndPoint } };
         }
 
@@ -141,7 +141,7 @@ internal sealed class CoordinatorRole(
         var isLeaving = _leaving.Remove(number);
         if (coordinator.IsLeading)
         {
-            // A member that has not been admitted yet has no session; and this one is there.
+            // Do not probe a member that has no session yet, or this member itself.
             var isExpected = isLeaving || isStopping() || coordinator.IsOver || member == settings.Session.Member;
             _ = _disconnections.ReportAsync(member, reason, isExpected ? null : feed.State.SessionOf(member));
         }
@@ -175,7 +175,7 @@ internal sealed class CoordinatorRole(
         }
         catch (Exception error)
         {
-            // Not even appended. The coordinator must learn that it may decide again, or it would never do so.
+            // The entry was not appended. The coordinator must still be notified, or it would never propose again.
             logger.EntryFailed(error);
         }
 
@@ -203,7 +203,7 @@ internal sealed class CoordinatorRole(
         }
         catch (Exception)
         {
-            // Not confirmed, whatever it was: the next renewal asks again, once the coordinator has heard of this.
+            // Any failure counts as not confirmed. Once the coordinator is notified, the next renewal retries.
         }
 
         inbox.Post(now => coordinator.RoundTripEnded(roundTrip.Id, isConfirmed, now));
@@ -218,7 +218,7 @@ internal sealed class CoordinatorRole(
         }
         catch (OperationCanceledException)
         {
-            // It stays the coordinator, and tries again in a later Raft term.
+            // This member remains the coordinator, and retries in a later Raft term.
         }
     }
 
@@ -226,8 +226,8 @@ internal sealed class CoordinatorRole(
     {
         if (probe.Member == settings.Session.Member && feed.State.VotersOr(settings.Coordinator.Members).Count == 1)
         {
-            // A cluster of one: nobody else can be mistaken for it, and its port may be one that the system chose.
-            // The data directory serves one process at a time: its last user has ended.
+            // The only voter needs no probe, and its port may be an ephemeral one. The data directory is locked by one process at a time,
+            // so the previous process has exited.
             inbox.Post(now => coordinator.Probed(probe.Id, new ProbeAnswer(false, settings.Session.Process, SessionState.Nowhere), now));
             return;
         }

@@ -6,18 +6,18 @@ using Microsoft.Extensions.Logging;
 namespace Failover.Hosting.Driver;
 
 /// <summary>
-/// Logs that a member's channel to this coordinator closed. That is a warning only where its process no longer answers: one that does has
-/// just changed its channel, as members do around an election.
+/// Logs that a member's channel to this coordinator has closed. It is a warning only if the process no longer responds. Otherwise the
+/// member has merely reconnected, which is normal around a Raft election.
 /// </summary>
-/// <param name="port">Dials the member.</param>
-/// <param name="delay">How long that waits: after a crash the failover comes first.</param>
+/// <param name="port">Probes the member.</param>
+/// <param name="delay">Delays the probe, so that the failover after a crash runs first.</param>
 /// <param name="timeProvider">Measures the delay.</param>
 /// <param name="logger">Receives event 2103.</param>
 internal sealed class DisconnectionReporter(IClusterPort port, TimeSpan delay, TimeProvider timeProvider, ILogger logger)
 {
-    /// <param name="member">Whose channel closed.</param>
-    /// <param name="reason">Why, as the channel says.</param>
-    /// <param name="session">The session whose process should be there; null where the end of the channel was expected.</param>
+    /// <param name="member">The member whose channel closed.</param>
+    /// <param name="reason">The channel's close reason.</param>
+    /// <param name="session">The session whose process should respond; null if the disconnection was expected.</param>
     public async Task ReportAsync(string member, string reason, SessionState? session)
     {
         var isFine = session is null || await AnswersAsync(member, session);

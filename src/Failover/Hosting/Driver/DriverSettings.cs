@@ -3,7 +3,7 @@ using Failover.Sessions;
 
 namespace Failover.Hosting.Driver;
 
-/// <summary>What the driver gives to the core.</summary>
+/// <summary>The settings of the driver and the core.</summary>
 internal sealed record DriverSettings(MemberSettings Session, CoordinatorSettings Coordinator)
 {
     /// <summary>How long opening a channel, a barrier or a proposal may take before it counts as failed.</summary>

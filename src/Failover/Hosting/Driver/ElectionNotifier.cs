@@ -4,31 +4,27 @@ using Failover.Sessions;
 
 namespace Failover.Hosting.Driver;
 
-/// <summary>Tells the application's elections how their state changed. For the loop thread only.</summary>
-/// <param name="member">This member.</param>
-/// <param name="session">Knows which session is this member's.</param>
-/// <param name="feed">The newest state.</param>
+/// <summary>Notifies the application's elections of state changes. For the loop thread only.</summary>
 internal sealed class ElectionNotifier(MemberSettings member, MemberSession session, ClusterFeed feed)
 {
     private readonly Dictionary<string, IElectionObserver> _observers = new(StringComparer.Ordinal);
     private bool _knowsPresent;
 
-    /// <summary>Who coordinated when the present state was last due.</summary>
+    /// <summary>The coordinator when the current state was last due to be published.</summary>
     private string? _coordinator;
 
-    /// <summary>When the present state is due without further news; null once it was told.</summary>
+    /// <summary>When to publish the current state if no more entries arrive; null once it has been published.</summary>
     public TimeSpan? PresentDueAt { get; private set; }
 
-    /// <summary>Adds an election's observer.</summary>
     public void Add(string election, IElectionObserver observer) => _observers.Add(election, observer);
 
-    /// <summary>The observer of an election; null where the application has no such election.</summary>
+    /// <summary>Returns an election's observer; null if the application has no such election.</summary>
     public IElectionObserver? Find(string election) => _observers.GetValueOrDefault(election);
 
     /// <summary>
-    /// Whether what is being applied is news to this process. Until its own session is open it reads what happened without it, of which
-    /// applications learn only the outcome. A member that gets no session tells them when the log has been quiet for a lease under one
-    /// coordinator: without one, or under one that has just begun, the others may know more.
+    /// Whether the entry being applied is new rather than replayed. Until its session opens, this process replays history, and the
+    /// application sees only the result. A member that gets no session publishes the state once the log has been idle for a lease under the
+    /// same coordinator. With no coordinator or a new one, other members may have later entries.
     /// </summary>
     public bool IsNews(TimeSpan now)
     {
@@ -40,9 +36,9 @@ internal sealed class ElectionNotifier(MemberSettings member, MemberSession sess
         return _knowsPresent;
     }
 
-    /// <summary>Tells what an applied entry changed, or, once this process has a session, the state that it found.</summary>
+    /// <summary>Publishes the changes of an applied entry, or the current state when this process gets its first session.</summary>
     /// <param name="before">The state before it.</param>
-    /// <param name="events">What changed; null where a snapshot replaced the state.</param>
+    /// <param name="events">What changed; null if a snapshot replaced the state.</param>
     public void TellChanges(ClusterState before, IReadOnlyList<ClusterEvent>? events)
     {
         if (before.Origin is not null && before.Origin != feed.State.Origin)
@@ -59,7 +55,7 @@ internal sealed class ElectionNotifier(MemberSettings member, MemberSession sess
         }
     }
 
-    /// <summary>Tells the present state when it is due.</summary>
+    /// <summary>Publishes the current state when it is due.</summary>
     public void Tick(TimeSpan now)
     {
         if (PresentDueAt is not { } due || now < due)

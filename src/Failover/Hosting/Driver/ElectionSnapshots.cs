@@ -3,7 +3,7 @@ using Failover.Sessions;
 
 namespace Failover.Hosting.Driver;
 
-/// <summary>What applications see of an election's state.</summary>
+/// <summary>Maps an election's state to the snapshots that applications see.</summary>
 internal static class ElectionSnapshots
 {
     public static ElectionSnapshot Of(ClusterState state, ElectionState election, SessionId self) => new()
@@ -17,7 +17,7 @@ internal static class ElectionSnapshots
         IsPaused = election.Pause is not null,
     };
 
-    /// <summary>The election just after it became vacant, although the entry that did it may also have filled it.</summary>
+    /// <summary>The election just after it became vacant, even if the same entry also promoted a successor.</summary>
     public static ElectionSnapshot Of(ClusterState state, ClusterEvent.Vacated vacated) => new()
     {
         Election = vacated.Election,

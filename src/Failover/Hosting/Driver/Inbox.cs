@@ -1,8 +1,8 @@
 namespace Failover.Hosting.Driver;
 
 /// <summary>
-/// What waits for the driver's loop. Any thread posts; one thread takes. The wait has an end, so that one thread serves
-/// both messages and timers.
+/// The input queue of the driver loop, with many producers and one consumer. Waiting has a timeout, so that one thread can serve both
+/// messages and timers.
 /// </summary>
 internal sealed class Inbox(TimeProvider timeProvider)
 {
@@ -47,7 +47,7 @@ internal sealed class Inbox(TimeProvider timeProvider)
         return Post(_ => done.TrySetResult()) ? done.Task : Task.CompletedTask;
     }
 
-    /// <summary>Waits for inputs, at most that long (null: without limit), and takes them all. False once closed and empty.</summary>
+    /// <summary>Waits for inputs up to the timeout (null: forever), and takes them all. False once closed and empty.</summary>
     public bool Take(List<Input> into, TimeSpan? timeout)
     {
         lock (_gate)

@@ -12,20 +12,20 @@ using Microsoft.Extensions.Logging;
 namespace Failover.Hosting.Driver;
 
 /// <summary>
-/// Joins the pure core with the log and the cluster port: one thread takes inputs from the inbox, passes them to the member session and to
-/// the coordinator, and does what they want done.
+/// Connects the pure core to the log and the cluster port. One thread takes inputs from the inbox, passes them to the member session and
+/// the coordinator, and executes their outputs.
 /// </summary>
 /// <remarks>
 /// The driver's duties:
 /// <list type="number">
 /// <item>Everything the core sees comes through the inbox, one input at a time, with the time at which it is taken.</item>
-/// <item>An applied entry reaches the core before the news that its proposal was applied, and before the news that this
-/// member coordinates in a later Raft term.</item>
-/// <item>Outputs are done in the order in which they were given. None of them waits.</item>
-/// <item>Applications learn of the end of a leadership before anything that may come after it, and of a new leader before the
-/// leadership that begins here.</item>
+/// <item>An applied entry reaches the core before the notification that its proposal was applied, and before the notification that this
+/// member is the coordinator in a later Raft term.</item>
+/// <item>Outputs are executed in order, and none of them blocks.</item>
+/// <item>Applications are notified of the end of a leadership before any later event, and of a new leader before the local leadership
+/// begins.</item>
 /// <item>The core learns when the oldest unprocessed input arrived, so that it does not mistake a backlog for a silent peer.</item>
-/// <item>The thread is the driver's own: a starved thread pool delays no decision, and the lease is watched elsewhere.</item>
+/// <item>The thread is dedicated, so that thread pool starvation delays no decision. The lease has a separate watchdog.</item>
 /// </list>
 /// </remarks>
 internal sealed class MemberDriver : IReplicatedLogObserver
@@ -48,7 +48,7 @@ internal sealed class MemberDriver : IReplicatedLogObserver
     private readonly TaskCompletionSource _stopped = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private readonly Thread _thread;
 
-    // These need the log, which needs the driver: they exist from the start of the loop on.
+    // These depend on the log, which depends on the driver, so they are set in Start.
     private CoordinatorLink _link = null!;
     private CoordinatorRole _role = null!;
     private IReplicatedLog _log = null!;
@@ -96,13 +96,13 @@ internal sealed class MemberDriver : IReplicatedLogObserver
     /// <summary>What the log is applied to.</summary>
     public ClusterStateMachine StateMachine { get; }
 
-    /// <summary>What the application side asks of this member.</summary>
+    /// <summary>The application's interface to this driver.</summary>
     public ApplicationCalls Calls { get; }
 
     /// <summary>Completes when everything is released and the coordinator knows that this session is over.</summary>
     public Task Stopped => _stopped.Task;
 
-    /// <summary>Called, once, when this process cannot go on: it must stop acting and end.</summary>
+    /// <summary>Called once after a fatal error. The process must then stop acting and exit.</summary>
     public Action<Exception>? Failed { get; set; }
 
     /// <inheritdoc />
@@ -124,14 +124,14 @@ internal sealed class MemberDriver : IReplicatedLogObserver
         _ = WatchListenerAsync();
     }
 
-    /// <summary>Releases every leadership and says goodbye; see <see cref="Stopped"/>.</summary>
+    /// <summary>Releases every leadership and ends the session; see <see cref="Stopped"/>.</summary>
     public void Stop()
     {
         _isStopping = true;
         _inbox.Post(_session.Stop);
     }
 
-    /// <summary>Says goodbye to the coordinator, once everything is released. Waits at most one lease.</summary>
+    /// <summary>Ends the session with the coordinator once everything is released. Waits at most one lease.</summary>
     public async Task LeaveAsync(CancellationToken cancellationToken)
     {
         var started = TimeProvider.System.GetTimestamp();
@@ -203,7 +203,7 @@ internal sealed class MemberDriver : IReplicatedLogObserver
 
     private void Run()
     {
-        // While the log is being opened. Later, on a busy machine, it would make a new coordinator look as if it hung.
+        // Prepare while the log is opening. On a busy machine, doing it later would make a new coordinator appear to hang.
         CoreCodec.Prepare();
         List<Input> inputs = [];
         while (_inbox.Take(inputs, UntilWake()))
@@ -267,12 +267,12 @@ internal sealed class MemberDriver : IReplicatedLogObserver
         return earliest - Now;
     }
 
-    /// <summary>Called by the log, where nothing may be done but to enqueue.</summary>
+    /// <summary>Called by the log, so it must only enqueue.</summary>
     private void OnApplied(ClusterState state, IReadOnlyList<ClusterEvent>? events) => _inbox.Post(now =>
     {
         var before = _feed.State;
 
-        // First of all: an application that learns of a change may look at once.
+        // Publish the state first, because an application may read it as soon as it is notified.
         _feed.State = state;
         _reporter.Report(state, events ?? [], _notifier.IsNews(now), _coordinator.IsLeading);
         _session.Applied(state, events, now);
@@ -285,7 +285,7 @@ internal sealed class MemberDriver : IReplicatedLogObserver
         Calls.OnApplied(events ?? []);
     });
 
-    /// <summary>Duty 4: ends, then what changed, then beginnings.</summary>
+    /// <summary>Duty 4: reports ended leaderships, then state changes, then new leaderships.</summary>
     private void TellApplications(ClusterState before, IReadOnlyList<ClusterEvent>? events)
     {
         var beginnings = _session.TakeOutputs().ToLookup(output => output is SessionOutput.LeadershipBegan);
@@ -391,14 +391,14 @@ internal sealed class MemberDriver : IReplicatedLogObserver
         }
     }
 
-    /// <summary>Asks the application's policy for a coordinator that runs without the application.</summary>
+    /// <summary>Evaluates the application's policy on behalf of a coordinator that does not run the application.</summary>
     private async Task ConsultAsync(SessionOutput.Consult consult)
     {
         var verdict = await _policies.AskAsync(consult.Question.Policy, consult.Question.Context);
         _inbox.Post(_ => _session.Decided(consult.Channel, consult.Question.Id, verdict));
     }
 
-    /// <summary>The watchdog saw the lease lapse: the loop was late.</summary>
+    /// <summary>Called when the watchdog saw the lease expire because the loop was late.</summary>
     private void AbandonLapsed(SessionId session, TimeSpan now)
     {
         if (_session.Id == session)

@@ -6,24 +6,21 @@ using Microsoft.Extensions.Logging;
 
 namespace Failover.Hosting.Driver;
 
-/// <summary>Logs where the cluster has another policy than this member is configured with, and why.</summary>
-/// <param name="member">This member.</param>
-/// <param name="members">The names of all members.</param>
-/// <param name="logger">Receives events 1511 and 1513.</param>
+/// <summary>Logs when and why the cluster's policy differs from this member's configuration (events 1511 and 1513).</summary>
 internal sealed class PolicyReporter(MemberSettings member, IReadOnlyCollection<string> members, ILogger logger)
 {
     private readonly Dictionary<string, PromotionPolicy> _configured = member.Enrolments.ToDictionary(
         enrolment => enrolment.Election, enrolment => enrolment.Policy, StringComparer.Ordinal);
 
-    /// <summary>The elections in which this process is not enrolled yet.</summary>
+    /// <summary>The elections for which this process has not registered yet.</summary>
     private readonly HashSet<string> _waiting = [.. member.Enrolments.Select(enrolment => enrolment.Election)];
 
     private ElectionTable _compared = ElectionTable.Empty;
     private int _differences;
 
     /// <summary>
-    /// Compares the elections in which this process has just enrolled. One changed setting may concern thousands: the first are named, and the
-    /// others are counted.
+    /// Compares the elections for which this process has just registered. One changed setting may affect thousands, so only the first few
+    /// are named, and the rest are counted.
     /// </summary>
     public void CompareEnrolled(ClusterState state)
     {
@@ -47,7 +44,7 @@ internal sealed class PolicyReporter(MemberSettings member, IReadOnlyCollection<
         }
     }
 
-    /// <summary>The policy of an election was set. Before this process has enrolled there, that is history, and may have been changed again.</summary>
+    /// <summary>Compares a changed policy. Changes from before this process registered are skipped, because they may be obsolete.</summary>
     public void CompareChanged(ClusterState state, string name)
     {
         if (!_waiting.Contains(name))
@@ -77,12 +74,12 @@ internal sealed class PolicyReporter(MemberSettings member, IReadOnlyCollection<
         return true;
     }
 
-    /// <summary>Null where nothing is in the way: the coordinator changes it in a moment.</summary>
+    /// <summary>Returns why the configured policy is not in effect; null if the coordinator is about to apply it.</summary>
     private string? WhyNotFollowed(ClusterState state, ElectionState election, PromotionPolicy configured)
     {
         if (election.IsPolicySetByOperator)
         {
-            return $"An operator has set it; 'failover policy reset {election.Name}' lets it follow the settings again";
+            return $"An operator has set it. Run 'failover policy reset {election.Name}' to use the configured policy again";
         }
 
         var others = state.VotersOr(members)
@@ -91,6 +88,6 @@ internal sealed class PolicyReporter(MemberSettings member, IReadOnlyCollection<
             .ToArray();
         return others.Length == 0
             ? null
-            : $"It changes when every member runs with the same settings; it waits for {string.Join(", ", others)}";
+            : $"It changes when every member runs with the same settings. Waiting for {string.Join(", ", others)}";
     }
 }

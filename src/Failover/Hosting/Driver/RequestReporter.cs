@@ -5,14 +5,14 @@ using Microsoft.Extensions.Logging;
 namespace Failover.Hosting.Driver;
 
 /// <summary>
-/// Logs what one entry did to promotion requests. Where it did the same to many, as after a crash, one message counts them. The first keeps
-/// its level all the same: people have alerts on these events.
+/// Logs one entry's changes to promotion requests. If many changed in the same way, as after a crash, one message summarizes them. The
+/// first is still logged at its normal level, because operators alert on these events.
 /// </summary>
-/// <param name="events">All that the entry changed.</param>
+/// <param name="events">All events of the entry.</param>
 /// <param name="logger">Receives events 1500 to 1506.</param>
 internal sealed class RequestReporter(IReadOnlyList<ClusterEvent> events, ILogger logger)
 {
-    /// <summary>How many requests took each step, of the steps that were logged so far.</summary>
+    /// <summary>The number of requests for each kind of change that has been logged so far.</summary>
     private readonly Dictionary<string, int> _counts = [];
 
     public void Log(ClusterEvent.RequestChanged changed)
@@ -30,7 +30,7 @@ internal sealed class RequestReporter(IReadOnlyList<ClusterEvent> events, ILogge
         }
     }
 
-    /// <returns>Whether that step is worth a warning.</returns>
+    /// <returns>Whether this kind of change is logged as a warning or higher.</returns>
     private bool Log(ClusterEvent.RequestChanged changed, bool isCounted)
     {
         var request = changed.Request;

@@ -4,14 +4,14 @@ using Failover.Sessions;
 namespace Failover.Hosting.Driver;
 
 /// <summary>
-/// Keeps the lease of this member's session as the core wants it (rules 1 and 5), and reports it. For the loop thread only.
+/// Maintains and publishes the session's lease as the core directs (rules 1 and 5). For the loop thread only.
 /// </summary>
-/// <param name="safetyMargin">How much earlier than the coordinator expects this process stops acting.</param>
-/// <param name="timeProvider">The clock of the driver and of the lease.</param>
-/// <param name="watchdog">Ends a lease that lapses while the loop is late.</param>
-/// <param name="current">Where others read the lease.</param>
+/// <param name="safetyMargin">How long before the coordinator's deadline this process stops acting.</param>
+/// <param name="timeProvider">The clock of the driver and the lease.</param>
+/// <param name="watchdog">Ends a lease that expires while the loop is late.</param>
+/// <param name="current">Publishes the lease to other threads.</param>
 /// <param name="metrics">Counts the renewals.</param>
-/// <param name="onLapsed">Called on the watchdog's thread when a session's lease lapsed; must not block.</param>
+/// <param name="onLapsed">Called on the watchdog's thread when a session's lease has expired; must not block.</param>
 internal sealed class SessionLeaseKeeper(
     TimeSpan safetyMargin,
     TimeProvider timeProvider,
@@ -24,15 +24,15 @@ internal sealed class SessionLeaseKeeper(
     private DateTimeOffset _since;
     private DateTimeOffset? _renewalSentAt;
 
-    /// <summary>The lease of the present session, or null.</summary>
+    /// <summary>The lease of the current session, or null.</summary>
     public SessionLease? Current => current.Value;
 
-    /// <summary>A renewal is about to be sent: the span of its confirmation begins.</summary>
+    /// <summary>Starts the trace span of a renewal that is about to be sent.</summary>
     public void OnRenewalSent() => _renewalSentAt = FailoverActivity.IsListenedTo ? timeProvider.GetUtcNow() : null;
 
     /// <summary>Extends the session's lease; a new session gets a new one.</summary>
     /// <param name="session">The session.</param>
-    /// <param name="until">Until when the coordinator waits for this session, in the driver's time.</param>
+    /// <param name="until">The coordinator's deadline for this session, on the driver's clock.</param>
     /// <returns>Whether the session is new.</returns>
     public bool Extend(SessionId session, TimeSpan until)
     {
@@ -59,7 +59,7 @@ internal sealed class SessionLeaseKeeper(
     }
 
     /// <summary>Ends the session's lease, and every leadership under it.</summary>
-    /// <returns>False where it had no lease.</returns>
+    /// <returns>False if the session had no lease.</returns>
     public bool End(SessionId session, string reason)
     {
         if (current.Value is not { } lease || _session != session)

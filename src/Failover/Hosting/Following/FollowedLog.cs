@@ -8,18 +8,18 @@ using Microsoft.Extensions.Logging;
 namespace Failover.Hosting.Following;
 
 /// <summary>
-/// The replicated log as a member without a vote has it: it follows one of the members that vote, and when that one is gone another, from the
-/// entry on that it has got to. It appends nothing, and never coordinates.
+/// The replicated log of a non-voting member. It follows one voter, and if that voter fails, resumes from the same index with another. It
+/// never appends entries or becomes the coordinator.
 /// </summary>
-/// <param name="voters">Where the members that vote are; learns of them.</param>
+/// <param name="voters">The addresses of the voters, which this log keeps up to date.</param>
 /// <param name="connector">Chooses a voter and connects to it.</param>
-/// <param name="stateMachine">What the entries are applied to.</param>
-/// <param name="observer">Is told who coordinates.</param>
+/// <param name="stateMachine">Receives the entries.</param>
+/// <param name="observer">Is notified of coordinator changes.</param>
 /// <param name="history">The history of this process.</param>
-/// <param name="state">The state that it has already, from which it never goes back; or null.</param>
-/// <param name="lease">How long this member's lease is: in that time it finds another to follow.</param>
-/// <param name="timeProvider">Measures how long nothing has come.</param>
-/// <param name="logger">Says whom this member follows.</param>
+/// <param name="state">The state already applied, which is never rolled back; or null.</param>
+/// <param name="lease">This member's lease duration, within which it must find another voter.</param>
+/// <param name="timeProvider">Measures the time since the last response.</param>
+/// <param name="logger">Logs which voter this member follows.</param>
 internal sealed class FollowedLog(
     VoterBook voters,
     VoterConnector connector,
@@ -37,10 +37,10 @@ internal sealed class FollowedLog(
     private string? _coordinator;
     private long _heardAt;
 
-    /// <summary>What came of the last attempt at each address, while nobody is followed; else null.</summary>
+    /// <summary>The result of the last attempt at each address while no voter is followed; otherwise null.</summary>
     public string? Problem => connector.Problem;
 
-    /// <summary>What the member that is followed says of an outage; or null.</summary>
+    /// <summary>The outage that the followed voter reports, or null.</summary>
     public string? Outage { get; private set; }
 
     /// <inheritdoc />
@@ -56,7 +56,7 @@ internal sealed class FollowedLog(
 
     /// <inheritdoc />
     public Task<long> ProposeAsync(ReadOnlyMemory<byte> entry, long raftTerm, CancellationToken cancellationToken) =>
-        Task.FromException<long>(new NotCoordinatorException("A member without a vote appends nothing."));
+        Task.FromException<long>(new NotCoordinatorException("A non-voting member cannot append log entries."));
 
     /// <inheritdoc />
     public Task<bool> ConfirmLeadershipAsync(long raftTerm, bool isUrgent, CancellationToken cancellationToken) => Task.FromResult(false);
@@ -67,7 +67,7 @@ internal sealed class FollowedLog(
     /// <inheritdoc />
     public void ReplaceCoordinator(string coordinator, long? raftTerm, int rank)
     {
-        // Those that vote notice it themselves.
+        // The voters detect a lost coordinator themselves.
     }
 
     /// <summary>Idempotent: after a failed switch to the next log, this one is disposed again when the member stops.</summary>
@@ -103,7 +103,7 @@ internal sealed class FollowedLog(
             }
             catch (Exception error)
             {
-                // Another release has written what this one cannot read, and would everywhere.
+                // Another release wrote data that this one cannot read. Following a different voter would not help.
                 observer.OnFailed(error);
                 return;
             }
@@ -214,7 +214,7 @@ internal sealed class FollowedLog(
         }
     }
 
-    /// <summary>Who has followed nobody for a whole lease has no business with a coordinator.</summary>
+    /// <summary>Forgets the coordinator once no voter has been followed for a whole lease.</summary>
     private void GiveUpCoordinator()
     {
         if (timeProvider.GetElapsedTime(_heardAt) > lease)

@@ -6,7 +6,7 @@ using Microsoft.Extensions.Logging;
 
 namespace Failover.Hosting.Following;
 
-/// <summary>The life of a member without a vote: the same driver as that of the others, over a log that it follows and does not keep.</summary>
+/// <summary>The runtime of a non-voting member: the same driver as a voter's, over a log that it follows but does not store.</summary>
 internal sealed class JoinedRuntime : IMemberRuntime
 {
     private readonly ClusterPort _port;
@@ -104,7 +104,7 @@ internal sealed class JoinedRuntime : IMemberRuntime
         await Driver.CloseAsync();
     }
 
-    /// <summary>Closes everything, the listener last (rule 6): only when no leader service runs in this process.</summary>
+    /// <summary>Closes everything, the listener last (rule 6). Call it only when no leader service is running in this process.</summary>
     public async ValueTask DisposeAsync()
     {
         await CloseAsync();

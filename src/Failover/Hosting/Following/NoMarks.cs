@@ -2,7 +2,7 @@ using Failover.Transport;
 
 namespace Failover.Hosting.Following;
 
-/// <summary>A member without a vote promises nothing that a data directory would have to remember.</summary>
+/// <summary>A non-voting member persists no Raft state, so it needs no rollback detection.</summary>
 internal sealed class NoMarks : IMarkBook
 {
     public Marks For(string member) => default;

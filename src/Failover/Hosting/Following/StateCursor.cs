@@ -10,7 +10,7 @@ namespace Failover.Hosting.Following;
 /// </summary>
 /// <param name="history">Knows which histories are abandoned.</param>
 /// <param name="state">The state that the member starts from, or null.</param>
-/// <param name="absence">How long no member of the own history must have responded before an unrelated one is accepted.</param>
+/// <param name="absence">How long this member's history must have been unreachable before an unrelated one is accepted.</param>
 /// <param name="timeProvider">Measures that.</param>
 internal sealed class StateCursor(HistoryGuard history, ClusterState? state, TimeSpan absence, TimeProvider timeProvider)
 {

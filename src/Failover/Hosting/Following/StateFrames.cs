@@ -4,20 +4,20 @@ using Failover.Transport;
 namespace Failover.Hosting.Following;
 
 /// <summary>
-/// How the present state gets from a member that votes to one without a vote: the second asks, and the first answers in as many pieces as it
-/// takes, each of which is asked for. So nothing ever waits in the channel that its reader is too slow for.
+/// The framing that transfers state from a voter to a non-voting member. A response is split into chunks, and the reader requests each one,
+/// so that data never queues up for a slow reader.
 /// </summary>
 internal static class StateFrames
 {
-    /// <summary>The longest piece, in bytes.</summary>
+    /// <summary>The maximum chunk size, in bytes.</summary>
     public const int PieceLength = 256 * 1024;
 
-    /// <summary>Asks for the next piece. No question is as short.</summary>
+    /// <summary>Requests the next chunk. It is shorter than any query.</summary>
     public static readonly ReadOnlyMemory<byte> GoOn = new byte[] { 0 };
 
     private const int MostBytes = 512 * 1024 * 1024;
 
-    /// <summary>The first piece of what is left of an answer. The first byte says whether more follows.</summary>
+    /// <summary>Removes the next chunk from a response, and returns its frame. The first byte indicates whether more follow.</summary>
     public static byte[] Cut(ref ReadOnlyMemory<byte> rest)
     {
         var piece = rest[..Math.Min(rest.Length, PieceLength)];
@@ -28,13 +28,13 @@ internal static class StateFrames
         return frame;
     }
 
-    /// <summary>Asks, and reads the whole answer.</summary>
+    /// <summary>Sends a request, and reads the whole response.</summary>
     /// <param name="channel">The channel.</param>
-    /// <param name="frames">What arrives on it.</param>
-    /// <param name="question">The question.</param>
-    /// <param name="patience">Is told of every piece that comes.</param>
-    /// <exception cref="IOException">The channel has ended.</exception>
-    /// <exception cref="InvalidDataException">The answer makes no sense.</exception>
+    /// <param name="frames">The channel's incoming frames.</param>
+    /// <param name="question">The request.</param>
+    /// <param name="patience">Called before each chunk, to restart the timeout.</param>
+    /// <exception cref="IOException">The channel has closed.</exception>
+    /// <exception cref="InvalidDataException">The response is too large.</exception>
     public static async Task<ReadOnlyMemory<byte>> AskAsync(
         IFrameChannel channel, IAsyncEnumerator<ReadOnlyMemory<byte>> frames, ReadOnlyMemory<byte> question, Action patience)
     {
@@ -50,7 +50,7 @@ internal static class StateFrames
             var frame = frames.Current;
             if (answer.WrittenCount + frame.Length > MostBytes)
             {
-                throw new InvalidDataException($"a state is longer than {MostBytes} bytes");
+                throw new InvalidDataException($"the state is larger than {MostBytes} bytes");
             }
 
             answer.Write(frame.Span[1..]);

@@ -5,12 +5,12 @@ using Failover.Transport;
 
 namespace Failover.Hosting.Following;
 
-/// <summary>Tells members without a vote what is committed, as soon as it is applied here.</summary>
-/// <param name="recent">The state, and what led to it.</param>
-/// <param name="feed">Says when something has changed, and who coordinates.</param>
-/// <param name="voters">The members that vote.</param>
-/// <param name="hasVote">Whether this member is one of them.</param>
-/// <param name="timeProvider">Measures how long a question may wait.</param>
+/// <summary>Sends committed entries to non-voting members as soon as they are applied locally.</summary>
+/// <param name="recent">The state and the recent entries.</param>
+/// <param name="feed">Signals changes, and names the coordinator.</param>
+/// <param name="voters">The voters.</param>
+/// <param name="hasVote">Whether this member is a voter.</param>
+/// <param name="timeProvider">Measures how long a request has waited.</param>
 internal sealed class StateServer(
     RecentEntries recent, ClusterFeed feed, VoterBook voters, Func<bool> hasVote, TimeProvider timeProvider)
 {
@@ -19,7 +19,7 @@ internal sealed class StateServer(
     private Dictionary<string, string> Voters =>
         voters.ToDictionary(voter => voter.Key, voter => ClusterPortOptions.Show(voter.Value), StringComparer.Ordinal);
 
-    /// <summary>Serves the channels that come, until the port closes them and takes no more.</summary>
+    /// <summary>Serves incoming channels until the port closes.</summary>
     public async Task RunAsync(ChannelReader<IFrameChannel> channels)
     {
         await foreach (var channel in channels.ReadAllAsync())
@@ -30,7 +30,7 @@ internal sealed class StateServer(
 
     private async Task ServeAsync(IFrameChannel channel)
     {
-        // Off the thread that accepts.
+        // Leave the accepting thread.
         await Task.CompletedTask.ConfigureAwait(ConfigureAwaitOptions.ForceYielding);
         ReadOnlyMemory<byte> rest = default;
         StateNews? told = null;
@@ -52,13 +52,13 @@ internal sealed class StateServer(
         }
         catch (InvalidDataException)
         {
-            // Who asks something that makes no sense has to connect again.
+            // After a malformed request the peer has to reconnect.
         }
 
         await channel.DisposeAsync();
     }
 
-    /// <summary>Returns what the other does not know yet; after its patience also nothing, so that it knows that this member lives.</summary>
+    /// <summary>Returns what the peer does not have yet. After the query's timeout it returns an empty response as a heartbeat.</summary>
     private async Task<StateNews> WaitForNewsAsync(StateQuery query, StateNews? told)
     {
         var began = timeProvider.GetTimestamp();

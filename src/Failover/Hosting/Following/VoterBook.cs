@@ -8,11 +8,11 @@ using Failover.Transport;
 namespace Failover.Hosting.Following;
 
 /// <summary>
-/// The members that vote, by name, with the addresses at which this process dials them. They may change while it runs, and each look sees what
-/// is known then. Safe to use from any thread.
+/// The voters by name, with the addresses at which this process connects to them. They may change at run time, and each read sees the
+/// latest values. Thread-safe.
 /// </summary>
-/// <param name="join">The configured addresses, at which some of them are; for a member that joins.</param>
-/// <param name="configured">The members whose names are in the settings, too.</param>
+/// <param name="join">The configured <c>Join</c> addresses.</param>
+/// <param name="configured">The voters that the settings list by name.</param>
 internal sealed class VoterBook(IReadOnlyList<EndPoint> join, IReadOnlyDictionary<string, EndPoint> configured) : IReadOnlyDictionary<string, EndPoint>
 {
     private readonly Lock _lock = new();
@@ -54,7 +54,7 @@ internal sealed class VoterBook(IReadOnlyList<EndPoint> join, IReadOnlyDictionar
 
     public EndPoint this[string key] => _known[key];
 
-    /// <summary>The address that the settings have for a member, or null.</summary>
+    /// <summary>Returns a member's configured address, or null.</summary>
     public EndPoint? FindConfigured(string member) => _configured.GetValueOrDefault(member);
 
     /// <summary>Sets the address of an initial voter, unless it has one.</summary>
@@ -79,21 +79,19 @@ internal sealed class VoterBook(IReadOnlyList<EndPoint> join, IReadOnlyDictionar
         }
     }
 
-    /// <summary>That member answered at that address. From here it may not be reached at the one that the others have for it.</summary>
+    /// <summary>Records where a member responded. Its published address may be unreachable from this host.</summary>
     public void Answered(string member, EndPoint address)
     {
         lock (_lock)
         {
-            // Whoever had been there is somewhere else now.
+            // Any member that previously responded at this address has moved.
             var others = _answered.Where(other => other.Value.Equals(address)).Select(other => other.Key);
             _answered = _answered.RemoveRange(others).SetItem(member, address);
             _known = _known.SetItem(member, address);
         }
     }
 
-    /// <summary>
-    /// These are the members that vote. The settings of this host say where it finds those that they name, unless an operator has moved them.
-    /// </summary>
+    /// <summary>Replaces the voter set. Locally configured addresses take precedence, unless an operator has moved the voter.</summary>
     public void Replace(VoterList voters)
     {
         lock (_lock)
@@ -118,7 +116,7 @@ internal sealed class VoterBook(IReadOnlyList<EndPoint> join, IReadOnlyDictionar
         }
     }
 
-    /// <summary>These are the members that vote, as one of them writes their addresses.</summary>
+    /// <summary>Replaces the voter set with the names and addresses that a voter reported.</summary>
     public void Replace(IReadOnlyDictionary<string, string> voters)
     {
         lock (_lock)

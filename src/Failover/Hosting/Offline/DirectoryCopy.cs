@@ -3,7 +3,7 @@ using Failover.Consensus;
 namespace Failover.Hosting.Offline;
 
 /// <summary>
-/// A temporary copy of what a member has stored. It can be opened as the member does, which writes: the directory itself stays as it is.
+/// A temporary copy of a member's data. Opening a log writes to it, so the copy is opened and the original stays unchanged.
 /// </summary>
 internal sealed class DirectoryCopy : IDisposable
 {
@@ -12,7 +12,7 @@ internal sealed class DirectoryCopy : IDisposable
     /// <summary>Where the copy is. Only this user can read it.</summary>
     public string Path { get; private set; } = "";
 
-    /// <summary>Copies the files and folders, with all that is in them.</summary>
+    /// <summary>Copies the files and directories recursively.</summary>
     /// <exception cref="IOException">One of them cannot be read.</exception>
     /// <exception cref="UnauthorizedAccessException">This user may not read one of them.</exception>
     /// <exception cref="ExaminationException">The temporary directory is missing, read-only or full, or has no file locks.</exception>

@@ -9,19 +9,16 @@ using Failover.Sessions;
 namespace Failover.Hosting.Offline;
 
 /// <summary>
-/// Finds out what a data directory holds, and whether its member would start with it, without changing it: a copy is opened as the member
-/// does (docs/design/storage.md).
+/// Determines what a data directory contains and whether its member would start. It opens a copy as the member would, so the directory is
+/// not changed (docs/design/storage.md).
 /// </summary>
 internal static class DirectoryExamination
 {
-    /// <summary>What may be in a directory that holds no member's data.</summary>
+    /// <summary>The files that a directory may contain and still count as empty.</summary>
     private static readonly string[] Harmless =
         ["lock", "lock.holder", "recover", "recover.rejected", "rejoin", "progress", "progress.new", "member.new", "lost+found"];
 
-    /// <summary>Examines a directory. While a process uses it, only its small records are read.</summary>
-    /// <param name="directory">The directory; it need not be one of a member.</param>
-    /// <param name="timeProvider">What limits run on.</param>
-    /// <param name="cancellationToken">Ends it early.</param>
+    /// <summary>Examines any directory. If a process is using it, only its metadata files are read.</summary>
     public static async Task<DirectoryReport> ReadAsync(string directory, TimeProvider timeProvider, CancellationToken cancellationToken)
     {
         var files = new DirectoryFiles(Path.GetFullPath(directory));
@@ -59,7 +56,7 @@ internal static class DirectoryExamination
         }
     }
 
-    /// <summary>The record of the member, and where its log is; null where the record is missing or damaged.</summary>
+    /// <summary>Reads the member record and locates the log. Returns null if the record is missing or damaged.</summary>
     public static MemberRecord? FindRecord(DirectoryFiles files, out DirectoryFiles present, out VoterList? voters)
     {
         voters = File.Exists(files.Voters) ? CheckedFile.Read(files.Voters, ConsensusJson.Default.VoterList) : null;
@@ -103,7 +100,7 @@ internal static class DirectoryExamination
         using var copy = DirectoryCopy.Of(stored, cancellationToken);
         if (DirectoryLock.FindHolder(files.Root) is { } holder)
         {
-            // It started while it was copied, and the copy may be of two moments.
+            // The member started during the copy, so the copy may be inconsistent.
             return report with { Condition = DirectoryCondition.InUse, UsedBy = holder };
         }
 
@@ -129,7 +126,7 @@ internal static class DirectoryExamination
         }
     }
 
-    /// <summary>What stands in the small records. Their member may be writing them.</summary>
+    /// <summary>Reads the metadata files, which the member may be writing concurrently.</summary>
     private static DirectoryReport ReadRecords(DirectoryReport report, DirectoryFiles files)
     {
         var record = FindRecord(files, out var present, out var voters);
@@ -153,7 +150,7 @@ internal static class DirectoryExamination
     private static async Task<DirectoryReport> OpenAsync(
         DirectoryReport report, string path, TimeProvider timeProvider, CancellationToken cancellationToken)
     {
-        // A damaged record is found when the log is opened, whatever its member is called.
+        // Any name will do, because opening the log detects a damaged record.
         var self = report.Member ?? ClusterSettings.LoneMember;
         using var store = new VoterStore(path, report.Cluster ?? "", self);
         var generation = store.Open()?.Generation ?? VoterList.First;

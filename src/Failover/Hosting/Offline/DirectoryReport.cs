@@ -4,7 +4,7 @@ using Failover.Transport;
 
 namespace Failover.Hosting.Offline;
 
-/// <summary>What a data directory holds. What could not be read has its default.</summary>
+/// <summary>The contents of a data directory. Properties that could not be read have their default values.</summary>
 internal sealed record DirectoryReport
 {
     /// <summary>The full path.</summary>
@@ -13,11 +13,11 @@ internal sealed record DirectoryReport
     /// <summary>Whether a member may use it.</summary>
     public required DirectoryCondition Condition { get; init; }
 
-    /// <summary>Whether a member uses it, or may.</summary>
+    /// <summary>Whether a member is using it or could use it.</summary>
     [JsonIgnore]
     public bool IsUsable => Condition is DirectoryCondition.Usable or DirectoryCondition.InUse or DirectoryCondition.Empty;
 
-    /// <summary>Why not, for people; null where it may.</summary>
+    /// <summary>A user-facing reason why it is unusable, or null.</summary>
     public string? Problem { get; init; }
 
     /// <summary>The file or folder that is at fault, or null.</summary>
@@ -32,10 +32,10 @@ internal sealed record DirectoryReport
     /// <summary>The member that it belongs to.</summary>
     public string? Member { get; init; }
 
-    /// <summary>Its format (docs/design/storage.md): 1, or 2 where operators have changed who votes; 0 where nothing is stored.</summary>
+    /// <summary>The storage format (docs/design/storage.md): 1, or 2 after a membership change; 0 if nothing is stored.</summary>
     public int Format { get; init; }
 
-    /// <summary>Which list of members that vote is the present one; 1 is that of the settings.</summary>
+    /// <summary>The generation of the current voter set; 1 is the configured one.</summary>
     public long List { get; init; }
 
     /// <summary>The voter set that the member starts with.</summary>
@@ -54,16 +54,16 @@ internal sealed record DirectoryReport
     /// <summary>The index of the last entry of its log.</summary>
     public long LastIndex { get; init; }
 
-    /// <summary>The Raft term of that entry; 0 where it is not known, as while a process uses the directory.</summary>
+    /// <summary>The Raft term of that entry; 0 if unknown, for example while a process is using the directory.</summary>
     public long LastRaftTerm { get; init; }
 
-    /// <summary>When the last audit record was written, by the wall clock of whoever coordinated.</summary>
+    /// <summary>When the last audit record was written, by the coordinator's wall clock.</summary>
     public DateTimeOffset? LastRecordAt { get; init; }
 
-    /// <summary>The elections after the last entry; null where the log could not be read, or is in use.</summary>
+    /// <summary>The elections after the last entry; null if the log could not be read or is in use.</summary>
     public IReadOnlyList<ElectionStatus>? Elections { get; init; }
 
-    /// <summary>Tells the history of this cluster from that of another of the same name, as there is after a recovery.</summary>
+    /// <summary>Distinguishes this cluster's history from another with the same name, such as the one before a recovery.</summary>
     public string? Origin { get; init; }
 
     /// <summary>The lowest term since the latest recovery; 0 if there was none.</summary>
@@ -72,19 +72,19 @@ internal sealed record DirectoryReport
     /// <summary>Whether the member has found that a recovery replaced its history, and so no longer serves.</summary>
     public bool IsAbandoned { get; init; }
 
-    /// <summary>The reason in the file <c>recover</c>: with it, the member goes on alone at its next start. Null without the file.</summary>
+    /// <summary>The reason in the <c>recover</c> file, which makes the member the only voter at its next start; otherwise null.</summary>
     public string? Recover { get; init; }
 
-    /// <summary>Whether there is a file <c>rejoin</c>: with it, the member comes back without all that it promised.</summary>
+    /// <summary>Whether there is a <c>rejoin</c> file, which lets the member rejoin despite lost Raft state.</summary>
     public bool IsRejoining { get; init; }
 
-    /// <summary>Whether a change of the members that vote is under way.</summary>
+    /// <summary>Whether a membership change is in progress.</summary>
     public bool IsChanging { get; init; }
 
-    /// <summary>How much is stored, in bytes.</summary>
+    /// <summary>The size of the stored data, in bytes.</summary>
     public long Bytes { get; init; }
 
-    /// <summary>The newest mark of the member (docs/design/storage.md). Each start makes one.</summary>
+    /// <summary>The member's latest storage epoch (docs/design/storage.md). Each start creates one.</summary>
     [JsonIgnore]
     public Mark? Newest { get; init; }
 }

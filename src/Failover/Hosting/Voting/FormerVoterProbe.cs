@@ -6,8 +6,8 @@ namespace Failover.Hosting.Voting;
 
 /// <summary>Exchanges handshakes with the voters that a recovery has left behind, in case they return.</summary>
 /// <remarks>
-/// Two members that were recovered separately have no other reason to connect, and would both lead for good. The handshake itself does the
-/// work: the side with the lower term floor abandons its history.
+/// Two members that were recovered separately have no other reason to connect, and would both lead forever. The handshake alone resolves
+/// this: the side with the lower term floor abandons its history.
 /// </remarks>
 /// <param name="store">Holds their addresses.</param>
 /// <param name="voters">The current voters, which Raft connects to anyway.</param>

@@ -5,17 +5,17 @@ using Failover.Hosting.Driver;
 namespace Failover.Hosting.Voting;
 
 /// <summary>
-/// Applies a log until another list of members takes over: what follows in that log counts for nothing, and is asked for again. Called by the
-/// log, one call at a time.
+/// Applies a log until another voter set takes over. Later entries in that log are ignored, and their commands are retried. Called by the
+/// log, never concurrently.
 /// </summary>
-/// <param name="machine">What the entries are applied to.</param>
-/// <param name="endsWith">Whether a list ends this log.</param>
-/// <param name="ended">Takes the state with which the next log begins, once. Must not block.</param>
+/// <param name="machine">Receives the entries.</param>
+/// <param name="endsWith">Whether a voter set ends this log.</param>
+/// <param name="ended">Called once with the initial state of the next log. Must not block.</param>
 internal sealed class ListedMachine(ClusterStateMachine machine, Func<VoterList, bool> endsWith, Action<TakenState> ended) : IReplicatedStateMachine
 {
     private volatile bool _isOver;
 
-    /// <summary>Whether the log has ended here.</summary>
+    /// <summary>Whether this member has applied the entry that ends the log.</summary>
     public bool IsOver => _isOver;
 
     public void Apply(LogPosition position, ReadOnlyMemory<byte> entry)
@@ -44,7 +44,8 @@ internal sealed class ListedMachine(ClusterStateMachine machine, Func<VoterList,
         {
             _isOver = true;
 
-            // An earlier release may label a snapshot of a finished log with an entry that it ignored. The next log must not skip that index.
+            // An earlier release may label a snapshot of a finished log with an entry that it ignored. The next log must not skip that
+            // index.
             ended(new TakenState(voters, position with { Index = machine.State.Index }, machine.CreateSnapshot()));
         }
     }

@@ -12,13 +12,13 @@ using Microsoft.Extensions.Logging;
 namespace Failover.Hosting.Voting;
 
 /// <summary>
-/// The replicated log of a member that keeps data, while the list of those that vote changes (docs/design/membership.md). Raft never changes its members:
-/// each list has a Raft group and a log of its own, which begins with the state in which the one before ended. A member that is not on the
-/// list follows one that is.
+/// The replicated log of a member with a data directory, across membership changes (docs/design/membership.md). A Raft group never changes
+/// its members: each voter set has its own group and log, which starts from the final state of the previous one. A member outside the voter
+/// set follows a voter.
 /// </summary>
 internal sealed class MemberLog : IReplicatedLog
 {
-    /// <summary>How long to wait before somebody is asked again for a later list.</summary>
+    /// <summary>The minimum interval between requests for a later voter set.</summary>
     private static readonly TimeSpan AskInterval = TimeSpan.FromMilliseconds(50);
 
     private readonly ClusterSettings _settings;
@@ -36,12 +36,6 @@ internal sealed class MemberLog : IReplicatedLog
     private volatile Present? _present;
     private int _isAsking;
 
-    /// <param name="settings">The cluster as this member sees it.</param>
-    /// <param name="machine">What entries are applied to.</param>
-    /// <param name="history">The history of this process.</param>
-    /// <param name="observer">Hears who coordinates, and of a failure.</param>
-    /// <param name="timeProvider">What all limits run on.</param>
-    /// <param name="logger">Says by which list this member goes.</param>
     public MemberLog(
         ClusterSettings settings,
         ClusterStateMachine machine,
@@ -64,10 +58,10 @@ internal sealed class MemberLog : IReplicatedLog
         history.Switched += ForgetGeneration;
     }
 
-    /// <summary>Makes the log of a member that votes.</summary>
+    /// <summary>Creates the log of a voter.</summary>
     public required Func<ConsensusSettings, IReplicatedStateMachine, RaftLog> CreateOwn { get; init; }
 
-    /// <summary>Makes the log of a member that follows another from that state on.</summary>
+    /// <summary>Creates the log of a non-voting member, starting from the given state.</summary>
     public required Func<IReplicatedStateMachine, ClusterState, FollowedLog> CreateFollowed { get; init; }
 
     /// <summary>Fetches a later voter set from another member.</summary>
@@ -82,16 +76,16 @@ internal sealed class MemberLog : IReplicatedLog
     /// <summary>Called when this voter has stopped serving because a recovery has replaced its history.</summary>
     public Action<Abandonment>? Abandoned { get; init; }
 
-    /// <summary>By which list this member goes now.</summary>
+    /// <summary>The voter set that this member currently uses.</summary>
     public Membership Membership => _present?.Membership ?? new Membership(HasVote: !_settings.IsJoined);
 
-    /// <summary>The log that is followed, while this member has no vote; else null.</summary>
+    /// <summary>The followed log while this member is not a voter; otherwise null.</summary>
     public FollowedLog? Followed => _present?.Log as FollowedLog;
 
     /// <inheritdoc />
     public long RaftTerm => _present?.Log.RaftTerm ?? 0;
 
-    /// <summary>Finds out by which list this member goes. The port may open afterwards, and the log start.</summary>
+    /// <summary>Loads this member's voter set. Call it before the port opens and the log starts.</summary>
     /// <exception cref="DataDirectoryException">The data directory is in use, or damaged.</exception>
     public void Open()
     {
@@ -147,14 +141,14 @@ internal sealed class MemberLog : IReplicatedLog
     public Task<long> ProposeAsync(ReadOnlyMemory<byte> entry, long raftTerm, CancellationToken cancellationToken) =>
         _present is { Machine.IsOver: false } present
             ? present.Log.ProposeAsync(entry, raftTerm, cancellationToken)
-            : Task.FromException<long>(new NotCoordinatorException("Other members vote now, and elect another coordinator."));
+            : Task.FromException<long>(new NotCoordinatorException("The voter set has changed, and is electing a new coordinator."));
 
     /// <inheritdoc />
     public async Task<bool> ConfirmLeadershipAsync(long raftTerm, bool isUrgent, CancellationToken cancellationToken) =>
         _present is { } present
         && await present.Log.ConfirmLeadershipAsync(raftTerm, isUrgent, cancellationToken)
 
-        // This member is asked last.
+        // Check this last, because the log may have ended during the round trip.
         && !present.Machine.IsOver;
 
     /// <inheritdoc />
@@ -164,7 +158,7 @@ internal sealed class MemberLog : IReplicatedLog
     public void ReplaceCoordinator(string coordinator, long? raftTerm, int rank) =>
         _present?.Log.ReplaceCoordinator(coordinator, raftTerm, rank);
 
-    /// <summary>A member at that address goes by a later list. Returns at once.</summary>
+    /// <summary>Called when the member at an address has a later voter set. Does not block.</summary>
     public void OnLaterListSeen(EndPoint address)
     {
         if (Membership.HasVote && _history.Abandonment is null && !_stopping.IsCancellationRequested
@@ -246,7 +240,7 @@ internal sealed class MemberLog : IReplicatedLog
         }
         catch (OperationCanceledException) when (_stopping.IsCancellationRequested)
         {
-            // The member stops.
+            // The member is stopping.
         }
         catch (Exception error)
         {
@@ -254,7 +248,7 @@ internal sealed class MemberLog : IReplicatedLog
         }
     }
 
-    /// <summary>Stops a voter for good, and leaves its data as it is. A non-voting member follows the successor instead.</summary>
+    /// <summary>Stops a voter permanently, and leaves its data as it is. A non-voting member follows the successor instead.</summary>
     private async Task AbandonAsync()
     {
         if (_present is { Membership.HasVote: true } present && _history.Abandonment is { } abandonment)
@@ -289,12 +283,12 @@ internal sealed class MemberLog : IReplicatedLog
         await before.Log.DisposeAsync();
         if (before.Log is RaftLog { HasClosed: false })
         {
-            throw new IOException("The log of the members that voted before does not close, and this member must not go on beside it.");
+            throw new IOException("The log of the previous voter set did not close, so this member cannot safely continue.");
         }
 
         Failpoints.Reach(Failpoint.ListClosed);
 
-        // Whoever coordinated did so for the members before.
+        // The coordinator belonged to the previous voter set.
         _observer.OnCoordinatorChanged(null);
         var hasVote = voters.Has(_settings.Self);
         if (hasVote)
@@ -310,7 +304,7 @@ internal sealed class MemberLog : IReplicatedLog
         await present.Log.StartAsync(_stopping.Token);
     }
 
-    /// <summary>This member was away while the list changed, and gets the state from one that was not.</summary>
+    /// <summary>Fetches the state from another member after this one has missed a membership change.</summary>
     private async Task AskAsync(EndPoint address)
     {
         try
@@ -325,7 +319,7 @@ internal sealed class MemberLog : IReplicatedLog
         }
         catch (Exception error) when (error is IOException or InvalidDataException or OperationCanceledException)
         {
-            // Whoever was seen there is seen again.
+            // The next handshake with that member triggers a retry.
         }
         finally
         {
@@ -333,7 +327,7 @@ internal sealed class MemberLog : IReplicatedLog
         }
     }
 
-    /// <summary>The log of the present list.</summary>
+    /// <summary>The log of the current voter set.</summary>
     private sealed record Present(IReplicatedLog Log, ListedMachine Machine, Membership Membership)
     {
         /// <summary>Whether this non-voting member has moved to another history since it last had a log.</summary>

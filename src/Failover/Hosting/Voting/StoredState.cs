@@ -5,9 +5,9 @@ using Microsoft.Extensions.Logging.Abstractions;
 
 namespace Failover.Hosting.Voting;
 
-/// <summary>All that a member has in its data directory, whether others had it or not.</summary>
-/// <param name="State">The state after the last entry that counts.</param>
-/// <param name="Last">The last entry of the log, or the one with which a later list of members ended it.</param>
+/// <summary>The state in a member's data directory, including uncommitted entries.</summary>
+/// <param name="State">The state after the last effective entry.</param>
+/// <param name="Last">The last entry of the log, or the membership change that ended it.</param>
 /// <param name="RaftTerm">The highest Raft term that the member knows.</param>
 internal sealed record StoredState(ClusterState State, LogPosition Last, long RaftTerm)
 {
@@ -17,13 +17,13 @@ internal sealed record StoredState(ClusterState State, LogPosition Last, long Ra
     /// </summary>
     public required ClusterState AtStart { get; init; }
 
-    /// <summary>Opens the log as its member does, and applies it to the end.</summary>
-    /// <param name="consensus">Where the log is, and who votes by it.</param>
-    /// <param name="generation">By which list of members that is; a later one ends the log.</param>
-    /// <param name="timeProvider">What limits run on.</param>
-    /// <param name="cancellationToken">Ends it early.</param>
-    /// <exception cref="DataDirectoryException">The directory is in use or damaged, or the operating system refuses it.</exception>
-    /// <exception cref="InvalidDataException">An entry is sound, and yet this version cannot apply it.</exception>
+    /// <summary>Opens the log as the member would, and applies all its entries.</summary>
+    /// <param name="consensus">The log's location and voters.</param>
+    /// <param name="generation">The number of the voter set; a later one ends the log.</param>
+    /// <param name="timeProvider">Measures the timeouts.</param>
+    /// <param name="cancellationToken">Cancels the read.</param>
+    /// <exception cref="DataDirectoryException">The directory is in use, damaged or inaccessible.</exception>
+    /// <exception cref="InvalidDataException">An entry is intact, but this version cannot apply it.</exception>
     public static async Task<StoredState> ReadAsync(
         ConsensusSettings consensus, long generation, TimeProvider timeProvider, CancellationToken cancellationToken)
     {
@@ -55,7 +55,7 @@ internal sealed record StoredState(ClusterState State, LogPosition Last, long Ra
     {
         var index = log.Storage.LastEntryIndex;
 
-        // Raft terms never fall along the log, and a snapshot may have replaced all entries.
+        // Raft terms never decrease along the log, and a snapshot may have replaced all entries.
         return new LogPosition(index, Math.Max(log.Machine.Snapshot?.Term ?? 0, await log.Storage.ReadTermAsync(index)));
     }
 }

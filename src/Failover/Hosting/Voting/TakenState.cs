@@ -3,10 +3,10 @@ using Failover.Elections;
 
 namespace Failover.Hosting.Voting;
 
-/// <summary>The state with which a list of members begins: whoever is on the list opens its log with it.</summary>
-/// <param name="Voters">The list, which is in the state, too.</param>
+/// <summary>The initial state of a voter set, with which each of its voters opens its log.</summary>
+/// <param name="Voters">The voter set, which the state also contains.</param>
 /// <param name="Position">The last entry in the state.</param>
-/// <param name="State">The state, as a snapshot has it.</param>
+/// <param name="State">The state, encoded as a snapshot.</param>
 internal sealed record TakenState(VoterList Voters, LogPosition Position, ReadOnlyMemory<byte> State)
 {
     /// <summary>Whether the state replaces a history that this member bootstrapped by mistake.</summary>

@@ -6,14 +6,14 @@ using Microsoft.Extensions.Hosting;
 namespace Failover.Hosting;
 
 /// <summary>
-/// Compiles the methods with which a leader service of the application begins. A <see cref="WarmUpCluster"/> cannot: only a leader may run
-/// them (docs/design/warm-up.md).
+/// JIT-compiles the entry points of the application's leader services. A <see cref="WarmUpCluster"/> cannot do that, because only a leader
+/// may run them (docs/design/warm-up.md).
 /// </summary>
 internal static class LeaderServiceCompiler
 {
     private const BindingFlags OfInstance = BindingFlags.Instance | BindingFlags.Public | BindingFlags.NonPublic;
 
-    /// <summary>Runs none of its code.</summary>
+    /// <summary>Compiles a service without running any of its code.</summary>
     /// <param name="service">A <see cref="LeaderService"/> or an <see cref="IHostedService"/>.</param>
     [UnconditionalSuppressMessage("Trimming", "IL2070", Justification = "What was trimmed is never called.")]
     public static void Compile(Type service)
@@ -55,7 +55,7 @@ internal static class LeaderServiceCompiler
         }
     }
 
-    /// <summary>Generic code is left to its first call.</summary>
+    /// <summary>Generic methods are skipped, and compiled at their first call.</summary>
     private static void Prepare(MethodBase? method)
     {
         if (method is { IsAbstract: false, IsGenericMethod: false, DeclaringType.IsGenericType: false })

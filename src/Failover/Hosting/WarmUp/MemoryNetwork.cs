@@ -8,14 +8,14 @@ using Microsoft.AspNetCore.Connections;
 
 namespace Failover.Hosting;
 
-/// <summary>Connects the members of a <see cref="WarmUpCluster"/>, without a port. Safe to use from any thread.</summary>
+/// <summary>An in-memory network for the members of a <see cref="WarmUpCluster"/>. Thread-safe.</summary>
 internal sealed class MemoryNetwork : IClusterNetwork
 {
     private readonly ConcurrentDictionary<EndPoint, Listener> _listeners = new();
 
     public bool ListsMayDiffer => false;
 
-    /// <summary>From now on that address refuses connections, as after a crash.</summary>
+    /// <summary>Makes an address refuse connections, as after a crash.</summary>
     public void Refuse(EndPoint endpoint) => _listeners.TryRemove(endpoint, out _);
 
     public ValueTask<ConnectionContext> ConnectAsync(EndPoint endpoint, CancellationToken cancellationToken = default)
@@ -54,7 +54,7 @@ internal sealed class MemoryNetwork : IClusterNetwork
         public ValueTask DisposeAsync() => UnbindAsync(CancellationToken.None);
     }
 
-    /// <summary>One end of a connection. It passes its bytes on as a socket's does, so that the same code is compiled.</summary>
+    /// <summary>One end of a connection. It pumps bytes as a socket connection does, so that the same code is JIT-compiled.</summary>
     private sealed class Connection : PumpedConnection
     {
         private const int MinReceiveBytes = 2_048;

@@ -10,17 +10,19 @@ using Microsoft.Extensions.Logging;
 namespace Failover.Hosting;
 
 /// <summary>
-/// A cluster within this process that goes through a crash and a planned stop, so that their code is compiled. It opens no port, and nobody
-/// outside hears of it: not in logs, metrics or traces.
+/// An in-process cluster that simulates a crash and a graceful shutdown, so that those code paths are JIT-compiled. It opens no port, and
+/// does not appear in the application's logs, metrics or traces.
 /// </summary>
 internal sealed class WarmUpCluster : IAsyncDisposable
 {
     public const string Election = "warm-up";
 
-    /// <summary>A crash is confirmed by connections that others keep for that. They have them after this time.</summary>
+    /// <summary>The time that members need to open the idle connections that confirm a crash.</summary>
     private static readonly TimeSpan UntilWatched = TimeSpan.FromMilliseconds(800);
 
-    /// <summary>A leader takes so long to end. Were it done before its host waits for it, the code that waits would not be compiled.</summary>
+    /// <summary>
+    /// How long a leader takes to stop. If it finished before its host awaited it, the waiting code would not be compiled.
+    /// </summary>
     private static readonly TimeSpan UntilAwaited = TimeSpan.FromMilliseconds(100);
 
     private static readonly IPEndPoint[] Voters = [AddressOf(1), AddressOf(2), AddressOf(3)];
@@ -32,7 +34,7 @@ internal sealed class WarmUpCluster : IAsyncDisposable
     private readonly Dictionary<IPEndPoint, ServiceProvider> _members = [];
     private readonly Channel<IPEndPoint> _leaders = Channel.CreateUnbounded<IPEndPoint>();
 
-    /// <summary>Goes through all of it: each time a leader is gone, another one leads.</summary>
+    /// <summary>Runs both scenarios, and waits for a successor after each.</summary>
     public async Task RunAsync(CancellationToken cancellationToken)
     {
         FailoverActivity.SilenceHere();
@@ -44,7 +46,7 @@ internal sealed class WarmUpCluster : IAsyncDisposable
         var crashing = await _leaders.Reader.ReadAsync(cancellationToken);
         await Task.Delay(UntilWatched, TimeProvider.System, cancellationToken);
 
-        // A leader may vote, too: then its streams of Raft end with it.
+        // Also crash a voter, because a real leader may be one, and its Raft streams then end with it.
         var voter = Voters.First(address => MemberAt(address).Coordinator is { } coordinator && coordinator != NameOf(address));
         await Task.WhenAll(CrashAsync(crashing), CrashAsync(voter));
 
@@ -55,7 +57,7 @@ internal sealed class WarmUpCluster : IAsyncDisposable
 
     public async ValueTask DisposeAsync()
     {
-        // Those that vote last: the others say goodbye to them.
+        // Stop the voters last, because the other members need them to close their sessions.
         foreach (var member in _members.OrderByDescending(member => member.Key.Port))
         {
             await member.Value.DisposeAsync();
@@ -123,13 +125,13 @@ internal sealed class WarmUpCluster : IAsyncDisposable
         }
     }
 
-    /// <summary>What runs a hosted service on the leader is the same code for all of them.</summary>
+    /// <summary>Compiles the code that runs a hosted service on the leader, which is the same for every service.</summary>
     private sealed class HostedLeader : BackgroundService
     {
         protected override Task ExecuteAsync(CancellationToken stoppingToken) => Task.Delay(Timeout.InfiniteTimeSpan, TimeProvider.System, stoppingToken);
     }
 
-    /// <summary>Whoever listens to the meter <c>Failover</c> hears nothing of these.</summary>
+    /// <summary>Keeps these metrics away from listeners of the <c>Failover</c> meter.</summary>
     private sealed class NobodysMeters : IMeterFactory
     {
         public Meter Create(MeterOptions options) => new($"{options.Name}.WarmUp");
@@ -139,7 +141,7 @@ internal sealed class WarmUpCluster : IAsyncDisposable
         }
     }
 
-    /// <summary>Nothing here is worth the end of a process.</summary>
+    /// <summary>A warm-up failure must never terminate the process.</summary>
     private sealed class NobodysEnd : IProcessTerminator
     {
         public void Terminate(string message, TimeSpan lastWords)
@@ -147,7 +149,7 @@ internal sealed class WarmUpCluster : IAsyncDisposable
         }
     }
 
-    /// <summary>Formats messages, since that is compiled at the first one, too, and forgets them.</summary>
+    /// <summary>Formats messages, so that the formatting code is also compiled, and discards them.</summary>
     private sealed class NobodysLog : ILoggerProvider, ILogger
     {
         public ILogger CreateLogger(string categoryName) => this;

@@ -1,14 +1,14 @@
 namespace Failover.Hosting;
 
 /// <summary>
-/// A temporary data directory. A process that is killed leaves its own behind, and one that crashes again and again would fill the disk: so
-/// the next one removes them.
+/// A temporary data directory. A killed process leaves its directory behind, and a crash loop would fill the disk, so each process removes
+/// the stale ones.
 /// </summary>
 internal sealed class WarmUpDirectory : IDisposable
 {
     public const string Prefix = "failover-warm-up-";
 
-    /// <summary>Several times as long as anybody uses one.</summary>
+    /// <summary>The age at which a directory is stale: several times the longest warm-up.</summary>
     private static readonly TimeSpan LongestUse = TimeSpan.FromMinutes(5);
 
     public WarmUpDirectory()
@@ -34,7 +34,7 @@ internal sealed class WarmUpDirectory : IDisposable
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException)
         {
-            // It is another user's, or another process removes it.
+            // It belongs to another user, or another process is removing it.
         }
     }
 }

@@ -5,12 +5,12 @@ using Microsoft.Extensions.Logging;
 namespace Failover.Hosting;
 
 /// <summary>
-/// Stops a member of a <see cref="WarmUpCluster"/> from within a host. A process runs .NET's code for that only once, so it would always be
-/// compiled on the way to a hand-over. This host reads no settings, and takes no signals away from the application's.
+/// Stops a member of a <see cref="WarmUpCluster"/> from within a host. A process runs .NET's shutdown code only once, so it would otherwise
+/// always be JIT-compiled during a handover. This host reads no configuration and handles no signals.
 /// </summary>
 internal sealed class WarmUpHost(FailoverHostedService member) : IHostedLifecycleService, IHostLifetime
 {
-    /// <summary>Starts a host, asks it to stop as a signal would, and returns when the member has left.</summary>
+    /// <summary>Starts a host, stops it as a signal would, and returns when the member has left.</summary>
     public async Task RunAsync(CancellationToken cancellationToken)
     {
         var builder = Host.CreateEmptyApplicationBuilder(new HostApplicationBuilderSettings { ApplicationName = "Failover.WarmUp" });
@@ -18,7 +18,7 @@ internal sealed class WarmUpHost(FailoverHostedService member) : IHostedLifecycl
         using var host = builder.Build();
         await host.StartAsync(cancellationToken);
         var stopped = host.WaitForShutdownAsync(cancellationToken);
-#pragma warning disable CA1848 // The console's lifetime logs in this way at a signal, perhaps as the first of its process.
+#pragma warning disable CA1848 // The console lifetime logs this way on a signal, which may be the first such call in the process.
         host.Services.GetRequiredService<ILogger<WarmUpHost>>().LogInformation("Stopping.");
 #pragma warning restore CA1848
         host.Services.GetRequiredService<IHostApplicationLifetime>().StopApplication();

@@ -8,8 +8,8 @@ using Microsoft.Extensions.Logging;
 namespace Failover.Hosting;
 
 /// <summary>
-/// Lets this process go through a failover once, soon after it has joined its cluster. Otherwise it would compile that code while nobody leads,
-/// which takes several times as long as the failover itself (docs/design/warm-up.md).
+/// Simulates a failover once, soon after this process joins its cluster. Otherwise the JIT would compile that code during a vacancy, which
+/// takes several times as long as the failover itself (docs/design/warm-up.md).
 /// </summary>
 internal sealed class WarmUpService(
     ClusterSettings settings,
@@ -20,15 +20,14 @@ internal sealed class WarmUpService(
     ILogger<WarmUpService> logger) : BackgroundService
 {
     /// <summary>
-    /// How long it waits, again and again, until this member has a session and nothing is written to the log: then the cluster has started,
-    /// and others need the processor less.
+    /// The polling interval while waiting for a session and an idle log. By then the cluster has started, and the CPU is less busy.
     /// </summary>
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(1);
 
-    /// <summary>It takes a second or two. Where it takes this long the processor has more important things to do.</summary>
+    /// <summary>The warm-up normally takes a second or two. If it takes this long, the CPU is needed for other work.</summary>
     private static readonly TimeSpan Limit = TimeSpan.FromSeconds(30);
 
-    /// <summary>What is compiled is so for all hosts of the process.</summary>
+    /// <summary>Static, because compiled code is shared by all hosts in the process.</summary>
     private static int IsDone;
 
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
@@ -58,7 +57,7 @@ internal sealed class WarmUpService(
                     await cluster.RunAsync(limit.Token);
                 }
 
-                // Afterwards, or that cluster would use them up.
+                // Prepare afterwards, or the warm-up cluster would use up the prepared methods.
                 TieredCompilationPause.Shared.Prepare();
             }
 
@@ -67,7 +66,7 @@ internal sealed class WarmUpService(
                 LeaderServiceCompiler.Compile(service);
             }
         }
-#pragma warning disable CA1031 // The next failover takes some more milliseconds, and nothing else comes of it.
+#pragma warning disable CA1031 // The only consequence is that the next failover takes a few milliseconds longer.
         catch (Exception error)
 #pragma warning restore CA1031
         {
