@@ -1,36 +1,35 @@
 namespace Failover;
 
-/// <summary>
-/// What this member knows of an election: immutable, and possibly already out of date.
-/// The truth is the replicated log, of which this is the state after the entries applied here so far.
-/// </summary>
-/// <remarks>To act as leader, ask <see cref="Leadership.IsHeld"/>; a snapshot proves nothing about now.</remarks>
+/// <summary>An immutable view of an election, as of the log entries that this member has applied. It may already be out of date.</summary>
+/// <remarks>
+/// Check <see cref="Leadership.IsHeld"/> before acting as leader. A snapshot does not prove that a leadership is still held.
+/// </remarks>
 public sealed record ElectionSnapshot
 {
     /// <summary>The name of the election.</summary>
     public required string Election { get; init; }
 
     /// <summary>
-    /// The term of the present leader, whoever that is, or of the last one when the seat is vacant; 0 before the first leader. Writes are
-    /// fenced with <see cref="Leadership.Term"/>.
+    /// The term of the current leader, which may be another member, or of the last leader during a vacancy; 0 before the first leader. To
+    /// fence writes, use <see cref="Leadership.Term"/> instead.
     /// </summary>
     public required long Term { get; init; }
 
-    /// <summary>The leader, or null while the seat is vacant.</summary>
+    /// <summary>The current leader, or null if the election has no leader.</summary>
     public LeaderInfo? Leader { get; init; }
 
-    /// <summary>Why the seat is vacant, or became vacant before the present leader was promoted.</summary>
+    /// <summary>The cause of the current vacancy, or of the vacancy that preceded the current leader.</summary>
     public VacancyCause Cause { get; init; }
 
-    /// <summary>Since when the seat is held or vacant, by the coordinator's wall clock. For display only.</summary>
+    /// <summary>When the current leadership or vacancy began, by the coordinator's wall clock. For display only.</summary>
     public DateTimeOffset Since { get; init; }
 
-    /// <summary>Whether the leader named here is a session of this member.</summary>
+    /// <summary>Whether the leader in this snapshot is a session of this member.</summary>
     public bool IsSelf { get; init; }
 
-    /// <summary>Whether promotion is frozen by an operator.</summary>
+    /// <summary>Whether an operator has paused promotions.</summary>
     public bool IsPaused { get; init; }
 
-    /// <summary>Whether nobody leads.</summary>
+    /// <summary>Whether the election has no leader.</summary>
     public bool IsVacant => Leader is null;
 }

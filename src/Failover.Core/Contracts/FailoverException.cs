@@ -1,11 +1,13 @@
 namespace Failover;
 
-/// <summary>An operation of the cluster was refused, or its outcome is not known. The message says which, and what to do.</summary>
+/// <summary>
+/// The exception that is thrown when a cluster operation is rejected or its outcome is unknown. The message gives the cause and the fix.
+/// </summary>
 public sealed class FailoverException : Exception
 {
     /// <summary>Creates the exception.</summary>
-    /// <param name="message">What happened and what to do.</param>
-    /// <param name="innerException">The cause, or null.</param>
+    /// <param name="message">A message that describes the error and how to fix it.</param>
+    /// <param name="innerException">The exception that caused this one, or null.</param>
     public FailoverException(string message, Exception? innerException = null)
         : base(message, innerException)
     {

@@ -1,12 +1,14 @@
 namespace Failover;
 
-/// <summary>The cluster, seen from this member. In dependency injection as a singleton; safe to use from any thread.</summary>
+/// <summary>This member's view of the cluster. Registered as a singleton service. Thread-safe.</summary>
 public interface IFailoverCluster
 {
     /// <summary>The name of this member.</summary>
     string Member { get; }
 
-    /// <summary>The member that coordinates, as far as this member knows, or null while none is known.</summary>
-    /// <remarks>Not the leader of anything: see <see cref="ILeaderElection.Current"/>.</remarks>
+    /// <summary>The name of the coordinator as last known to this member, or null if none is known.</summary>
+    /// <remarks>
+    /// The coordinator is not the same as an election's leader. For the leader, see <see cref="ILeaderElection.Current"/>.
+    /// </remarks>
     string? Coordinator { get; }
 }

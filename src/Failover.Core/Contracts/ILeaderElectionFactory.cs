@@ -1,13 +1,13 @@
 namespace Failover;
 
-/// <summary>Finds the elections of this host by name. Safe to use from any thread.</summary>
+/// <summary>Resolves this host's elections by name. Thread-safe.</summary>
 public interface ILeaderElectionFactory
 {
     /// <summary>The names of the elections that this host registered.</summary>
     IReadOnlyCollection<string> Names { get; }
 
-    /// <summary>Returns the election of that name.</summary>
-    /// <param name="name">A name given to <c>AddElection</c>.</param>
-    /// <exception cref="ArgumentException">No such election is registered; the message lists those that are.</exception>
+    /// <summary>Returns the election with the specified name.</summary>
+    /// <param name="name">A name that was passed to <c>AddElection</c>.</param>
+    /// <exception cref="ArgumentException">No such election is registered. The message lists the registered elections.</exception>
     ILeaderElection Get(string name);
 }

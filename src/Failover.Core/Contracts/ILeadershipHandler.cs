@@ -1,26 +1,26 @@
 namespace Failover;
 
 /// <summary>
-/// Is told of the changes of an election, in order, one at a time. A handler may be slow or throw: that delays only its own
-/// later calls, never the cluster or another handler.
+/// Receives an election's leadership events, in order and one at a time. A handler that is slow or throws affects only its own later calls,
+/// never the cluster or other handlers.
 /// </summary>
 /// <remarks>
-/// What a handler is told may have changed meanwhile; <see cref="Leadership.IsHeld"/> tells the present.
-/// A handler that does not return holds back its own later events, which queue up in memory.
+/// An event may be out of date when it is delivered; check <see cref="Leadership.IsHeld"/> for the current state. While a call has not
+/// returned, the handler's later events are queued in memory.
 /// </remarks>
 public interface ILeadershipHandler
 {
-    /// <summary>This member became the leader.</summary>
+    /// <summary>Called when this member becomes the leader.</summary>
     /// <param name="leadership">The leadership, with its term.</param>
     /// <param name="cancellationToken">Cancelled when the host stops.</param>
     Task OnElectedAsync(Leadership leadership, CancellationToken cancellationToken) => Task.CompletedTask;
 
-    /// <summary>A leadership of this member is over.</summary>
-    /// <param name="leadership">The leadership that is over.</param>
+    /// <summary>Called when a leadership of this member ends.</summary>
+    /// <param name="leadership">The leadership that ended.</param>
     /// <param name="cancellationToken">Cancelled when the host stops.</param>
     Task OnRevokedAsync(Leadership leadership, CancellationToken cancellationToken) => Task.CompletedTask;
 
-    /// <summary>The election has a new leader, or became vacant.</summary>
+    /// <summary>Called when the election gets a new leader or becomes vacant.</summary>
     /// <param name="snapshot">The state after the change.</param>
     /// <param name="cancellationToken">Cancelled when the host stops.</param>
     Task OnLeaderChangedAsync(ElectionSnapshot snapshot, CancellationToken cancellationToken) => Task.CompletedTask;

@@ -1,17 +1,17 @@
 namespace Failover;
 
 /// <summary>
-/// An application's own rules for promotions. Registered with <c>AddPromotionPolicy</c>, under a name, on every member; an election uses it
-/// when its policy has that name. The member that coordinates asks it, or lets a candidate ask it if it runs without the application.
+/// A custom promotion policy. Register it by name with <c>AddPromotionPolicy</c> on every member; an election uses it if its policy has
+/// that name. The coordinator invokes the policy, or delegates the call to a candidate if the coordinator runs without the application.
 /// </summary>
 /// <remarks>
-/// Asked again whenever what it was asked about changes. While it decides the seat stays vacant. When it throws, or takes longer than
-/// the policy timeout (5 s), the promotion waits for an operator, and the request says why.
+/// The policy is invoked again whenever its input changes. The election has no leader while the policy is deciding. If it throws or exceeds
+/// the policy timeout (5 s), the promotion waits for operator approval, and the promotion request gives the reason.
 /// </remarks>
 public interface IPromotionPolicy
 {
-    /// <summary>Decides on a vacancy. Called from the thread pool, one call at a time for each election.</summary>
+    /// <summary>Decides how to fill a vacancy. Called on the thread pool, one call at a time per election.</summary>
     /// <param name="context">The vacancy, the candidates, the evidence and the history.</param>
-    /// <param name="cancellationToken">Cancelled once nobody needs the answer.</param>
+    /// <param name="cancellationToken">Cancelled when the verdict is no longer needed.</param>
     ValueTask<PromotionVerdict> DecideAsync(PromotionContext context, CancellationToken cancellationToken);
 }

@@ -1,18 +1,18 @@
 namespace Failover;
 
 /// <summary>
-/// Work that runs on the leader, and only there. Register it with <c>AddLeaderService</c>; it is created again each time, in a scope of its
-/// own, for each leadership.
+/// The base class for work that runs only on the leader. Register it with <c>AddLeaderService</c>. A new instance is created in a new
+/// dependency injection scope for each leadership.
 /// </summary>
 /// <remarks>
-/// Started when the leadership begins. When it ends, <c>lost</c> is cancelled and the task is awaited; in a hand-over nobody
-/// else is promoted before it has ended. Two runs never overlap in one process. A run that ends by an exception resigns, and
-/// the member is not a candidate for a while; one that returns while the leadership is held keeps the leadership.
+/// The service starts when the leadership begins. When the leadership ends, <c>lost</c> is cancelled and the task is awaited; during a
+/// handover, no successor is promoted until the task completes. Two runs never overlap in one process. If the service throws, the member
+/// resigns and is quarantined. If it returns while the leadership is held, the member remains the leader.
 /// </remarks>
 public abstract class LeaderService
 {
     /// <summary>Does the leader's work until <paramref name="lost"/> is cancelled.</summary>
-    /// <param name="leadership">The leadership, whose <see cref="Leadership.Term"/> goes with every write.</param>
+    /// <param name="leadership">The leadership. Send its <see cref="Leadership.Term"/> with every write.</param>
     /// <param name="lost">Cancelled when the work must stop.</param>
     protected internal abstract Task ExecuteAsync(Leadership leadership, CancellationToken lost);
 }

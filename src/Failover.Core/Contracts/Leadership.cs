@@ -1,29 +1,31 @@
 namespace Failover;
 
-/// <summary>One leadership of this process: an election, a term, and the right to act while it is held.</summary>
+/// <summary>Represents this process's right to act as the leader of one election for one term.</summary>
 /// <remarks>
-/// Not guaranteed: that code between a check of <see cref="IsHeld"/> and its effect runs while the leadership is held.
-/// A paused process may act late. Send <see cref="Term"/> with every write, and let the resource refuse lower terms.
-/// All members are safe to use from any thread.
+/// The leadership can end between a check of <see cref="IsHeld"/> and the action that follows it, for example if the process is paused.
+/// Send <see cref="Term"/> with every write, and have the resource reject lower terms. This type is thread-safe.
 /// </remarks>
 public abstract class Leadership
 {
     /// <summary>The name of the election.</summary>
     public abstract string Election { get; }
 
-    /// <summary>The fencing token: 1 or more, greater than that of every earlier leadership of this election, never reused.</summary>
+    /// <summary>The fencing token. It is at least 1, greater than every earlier term of this election, and never reused.</summary>
     public abstract long Term { get; }
 
     /// <summary>Whether this process may act as leader at this instant. Reads a monotonic clock at each call.</summary>
     public abstract bool IsHeld { get; }
 
-    /// <summary>How much longer the leadership is held if the coordinator is not heard from again; zero when it is over.</summary>
+    /// <summary>The time until the leadership expires if the lease is not renewed; zero after it has ended.</summary>
     public abstract TimeSpan Remaining { get; }
 
-    /// <summary>Cancelled when the leadership ends or is asked to end; the prompt signal, not the proof.</summary>
+    /// <summary>
+    /// A token that is cancelled when the leadership ends or a release is requested. An uncancelled token does not prove that the
+    /// leadership is held; check <see cref="IsHeld"/>.
+    /// </summary>
     public abstract CancellationToken Token { get; }
 
-    /// <summary>Throws when the leadership is over.</summary>
+    /// <summary>Throws if the leadership is no longer held.</summary>
     /// <exception cref="LeadershipLostException">The leadership is no longer held.</exception>
     public void ThrowIfLost()
     {

@@ -1,28 +1,30 @@
 namespace Failover;
 
-/// <summary>What a promotion policy decides. Immutable.</summary>
+/// <summary>The decision of a promotion policy. Immutable.</summary>
 public sealed record PromotionVerdict
 {
     private PromotionVerdict(PromotionVerdictKind kind, string? member, string? reason) => (Kind, Member, Reason) = (kind, member, reason);
 
-    /// <summary>What is to be done.</summary>
+    /// <summary>The action to take.</summary>
     public PromotionVerdictKind Kind { get; }
 
     /// <summary>The member to promote, or null for the best candidate.</summary>
     public string? Member { get; }
 
-    /// <summary>Why; shown to operators.</summary>
+    /// <summary>The reason for the verdict, which is shown to operators.</summary>
     public string? Reason { get; }
 
-    /// <summary>Promotes a candidate at once. One that is not eligible is not promoted: then an operator is asked.</summary>
-    /// <param name="member">The candidate, or null for the best.</param>
+    /// <summary>
+    /// Promotes a candidate immediately. If that candidate is not eligible, the promotion waits for operator approval instead.
+    /// </summary>
+    /// <param name="member">The member to promote, or null for the best candidate.</param>
     public static PromotionVerdict Promote(string? member = null) => new(PromotionVerdictKind.Promote, member, null);
 
-    /// <summary>Opens a promotion request.</summary>
-    /// <param name="reason">Why approval is needed.</param>
+    /// <summary>Opens a promotion request for operators to approve.</summary>
+    /// <param name="reason">The reason that approval is required.</param>
     public static PromotionVerdict RequireApproval(string reason) => new(PromotionVerdictKind.RequireApproval, null, reason);
 
-    /// <summary>Leaves the seat vacant until something changes.</summary>
-    /// <param name="reason">Why; <c>explain</c> shows it.</param>
+    /// <summary>Leaves the election without a leader until the policy's input changes.</summary>
+    /// <param name="reason">The reason for waiting, which <c>failover explain</c> shows.</param>
     public static PromotionVerdict Wait(string reason) => new(PromotionVerdictKind.Wait, null, reason);
 }

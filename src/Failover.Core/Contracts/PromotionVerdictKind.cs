@@ -1,14 +1,14 @@
 namespace Failover;
 
-/// <summary>What a promotion policy wants done about a vacancy.</summary>
+/// <summary>The action that a promotion policy chooses for a vacancy.</summary>
 public enum PromotionVerdictKind
 {
-    /// <summary>Promote now.</summary>
+    /// <summary>Promotes a candidate immediately.</summary>
     Promote,
 
-    /// <summary>Ask an operator.</summary>
+    /// <summary>Opens a promotion request for operators to approve.</summary>
     RequireApproval,
 
-    /// <summary>Leave the seat vacant until something changes.</summary>
+    /// <summary>Leaves the election without a leader until the policy's input changes.</summary>
     Wait,
 }
