@@ -1,11 +1,11 @@
 namespace Failover.Operations;
 
-/// <summary>What came of the test alerts of one member. Immutable.</summary>
+/// <summary>The results of sending test alerts from one member. Immutable.</summary>
 public sealed record AlertTest
 {
-    /// <summary>The member that sent them.</summary>
+    /// <summary>The member that sent the alerts.</summary>
     public required string Member { get; init; }
 
-    /// <summary>One for each receiver that is configured there; empty where there is none.</summary>
+    /// <summary>One result for each receiver configured on that member; empty if there are none.</summary>
     public required IReadOnlyList<AlertTestResult> Receivers { get; init; }
 }

@@ -1,11 +1,11 @@
 namespace Failover.Operations;
 
-/// <summary>What one receiver made of a test alert. Immutable.</summary>
+/// <summary>The result of sending a test alert to one receiver. Immutable.</summary>
 public sealed record AlertTestResult
 {
-    /// <summary>The receiver, without secrets.</summary>
+    /// <summary>A description of the receiver, with secrets removed.</summary>
     public required string Receiver { get; init; }
 
-    /// <summary>Why it did not take the alert, and what to do; null when it took it.</summary>
+    /// <summary>Why delivery failed and how to fix it, or null if the receiver accepted the alert.</summary>
     public string? Problem { get; init; }
 }

@@ -1,6 +1,6 @@
 namespace Failover.Operations;
 
-/// <summary>Elections that are not moved to spread leaderships, for one reason.</summary>
-/// <param name="Reason">Why, for people.</param>
-/// <param name="Elections">Their names.</param>
+/// <summary>A group of elections that are excluded from balancing for the same reason.</summary>
+/// <param name="Reason">The human-readable reason.</param>
+/// <param name="Elections">The names of the elections.</param>
 public sealed record BalanceExclusion(string Reason, IReadOnlyList<string> Elections);

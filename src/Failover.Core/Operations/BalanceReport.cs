@@ -1,17 +1,17 @@
 namespace Failover.Operations;
 
-/// <summary>What was done, or would be, to spread the leaderships evenly. Immutable.</summary>
+/// <summary>The result of balancing leaderships, or the plan in a dry run. Immutable.</summary>
 public sealed record BalanceReport
 {
-    /// <summary>The hand-overs, in the order of the elections: those that were made, or all that would be.</summary>
+    /// <summary>The handovers that were attempted, or all planned handovers in a dry run, in election order.</summary>
     public required IReadOnlyList<BalanceMove> Moves { get; init; }
 
-    /// <summary>How many hand-overs are left for the next time: only so many are made at once.</summary>
+    /// <summary>The number of handovers left for a later call, because each call performs a limited number.</summary>
     public int Remaining { get; init; }
 
-    /// <summary>The elections that stay as they are, whoever leads them.</summary>
+    /// <summary>The elections that are excluded from balancing, regardless of their leader.</summary>
     public required IReadOnlyList<BalanceExclusion> LeftOut { get; init; }
 
-    /// <summary>Whether nothing was changed.</summary>
+    /// <summary>Whether this was a dry run, which changes nothing.</summary>
     public bool IsDryRun { get; init; }
 }

@@ -1,53 +1,57 @@
 namespace Failover.Operations;
 
-/// <summary>The cluster, as the answering member has it after the entries applied there so far. Immutable.</summary>
+/// <summary>The state of the cluster, as of the log entries that the responding member has applied. Immutable.</summary>
 public sealed record ClusterStatus
 {
     /// <summary>The cluster's name.</summary>
     public required string ClusterId { get; init; }
 
-    /// <summary>The answering member.</summary>
+    /// <summary>The name of the responding member.</summary>
     public required string Member { get; init; }
 
-    /// <summary>The member that it takes for the coordinator, or null.</summary>
+    /// <summary>The coordinator as last known to the responding member, or null.</summary>
     public string? Coordinator { get; init; }
 
-    /// <summary>Whether it has an open session whose lease runs; if not, what it says may be old.</summary>
+    /// <summary>Whether the responding member has an open session with a valid lease. If not, this status may be out of date.</summary>
     public required bool HasSession { get; init; }
 
     /// <summary>
-    /// Why nothing can be decided, with the way out, for people; null while a majority is there, and while this member does not know.
+    /// A human-readable explanation of why the cluster cannot make decisions, and how to recover. Null if a majority is available or this
+    /// member cannot determine that.
     /// </summary>
     public string? Outage { get; init; }
 
-    /// <summary>How many milliseconds its lease still runs; 0 without one.</summary>
+    /// <summary>The time left on the responding member's lease, in milliseconds; 0 if it has no lease.</summary>
     public double LeaseRemainingMs { get; init; }
 
-    /// <summary>The index of the last entry applied there.</summary>
+    /// <summary>The index of the last log entry that the responding member has applied.</summary>
     public required long Index { get; init; }
 
     /// <summary>
-    /// Which list of members that vote the answering member goes by: 1 for that of the settings, and one more with each change by operators.
-    /// One that says less than the others has not heard of the latest change yet; 0 from a member of an earlier release.
+    /// The revision of the voter set that the responding member uses: 1 for the configured set, incremented by each membership change. A
+    /// member that reports a lower revision than the others has not yet received the latest change. Members that run an earlier release
+    /// report 0.
     /// </summary>
     public long MembersRevision { get; init; }
 
-    /// <summary>The members that vote, by name; then those without a vote.</summary>
+    /// <summary>The voters, sorted by name, followed by the non-voting members.</summary>
     public required IReadOnlyList<MemberStatus> Members { get; init; }
 
-    /// <summary>The elections, by name.</summary>
+    /// <summary>The elections, sorted by name.</summary>
     public required IReadOnlyList<ElectionStatus> Elections { get; init; }
 
     /// <summary>The number of the newest record of the audit trail.</summary>
     public required long AuditCount { get; init; }
 
-    /// <summary>The hash of that record.</summary>
+    /// <summary>The hash of the newest audit record.</summary>
     public required string AuditHead { get; init; }
 
-    /// <summary>Since when the answering member's certificate is valid; null without one.</summary>
+    /// <summary>When the responding member's certificate becomes valid, or null if it has no certificate.</summary>
     public DateTimeOffset? CertificateBegins { get; init; }
 
-    /// <summary>When the answering member's certificate expires, after which the others refuse it; null without one.</summary>
+    /// <summary>
+    /// When the responding member's certificate expires, or null if it has no certificate. Other members reject an expired certificate.
+    /// </summary>
     public DateTimeOffset? CertificateExpires { get; init; }
 
     /// <summary>The lease duration, in milliseconds.</summary>

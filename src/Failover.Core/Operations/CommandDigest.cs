@@ -4,12 +4,12 @@ using Failover.Serialization;
 
 namespace Failover.Operations;
 
-/// <summary>Tells another command under the same key from a repetition. Thread-safe.</summary>
+/// <summary>Distinguishes a retry from a different command that reuses the same idempotency key. Thread-safe.</summary>
 public static class CommandDigest
 {
     /// <summary>
-    /// SHA-256, in hexadecimal, over what is asked, by whom and why. The key, and what may differ between two attempts at the same thing
-    /// (the address, the authentication method and the time of authorization), are left out.
+    /// Returns the hexadecimal SHA-256 hash of the command, including its actor and reason. The hash excludes the idempotency key and the
+    /// values that may differ between retries: the address, the authentication method and the time of authorization.
     /// </summary>
     /// <param name="command">The command; its digest is ignored.</param>
     public static string Of(OperatorCommand command)

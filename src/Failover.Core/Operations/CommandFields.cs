@@ -3,7 +3,7 @@ using Failover.Shared;
 namespace Failover.Operations;
 
 /// <summary>
-/// What is well-formed in the fields of an operator's command. Each check gives the field's name and what is wrong, or null.
+/// Validates the fields of operator commands. Each check returns the field's name and the error, or null if the field is valid.
 /// </summary>
 internal static class CommandFields
 {
@@ -39,7 +39,7 @@ internal static class CommandFields
                 $"the policy {PromotionPolicy.WithinLimitsName} needs a limit: mostPromotions, withinLabel, or both")
             : null);
 
-    /// <summary>A reason must be given, to do what <paramref name="why"/> says.</summary>
+    /// <summary>Requires a reason. <paramref name="why"/> completes the error message.</summary>
     public static (string Field, string Message)? Reason(OperatorNote by, string why) =>
         string.IsNullOrWhiteSpace(by.Reason) ? ("reason", $"a reason is required {why}") : null;
 
@@ -50,7 +50,7 @@ internal static class CommandFields
 
     public static (string Field, string Message)? OptionalName(string field, string? value) => value is null ? null : Name(field, value);
 
-    /// <summary>A text that may be an address. Whether it is one is for the member to say that reads it.</summary>
+    /// <summary>Checks only the length and characters. The member that parses the address validates its syntax.</summary>
     public static (string Field, string Message)? Address(string field, string? value) =>
         value is { Length: > 0 and <= CommandLimits.Address } && PlainText.IsPlain(value)
             ? null

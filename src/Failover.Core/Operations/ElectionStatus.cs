@@ -1,15 +1,15 @@
 namespace Failover.Operations;
 
-/// <summary>An election, as the replicated log has it. Immutable.</summary>
+/// <summary>The state of an election, as recorded in the replicated log. Immutable.</summary>
 public sealed record ElectionStatus
 {
-    /// <summary>Its name.</summary>
+    /// <summary>The name of the election.</summary>
     public required string Name { get; init; }
 
-    /// <summary>The term of the present leader or, in a vacancy, of the last; 0 before the first.</summary>
+    /// <summary>The term of the current leader, or of the last leader during a vacancy; 0 before the first leader.</summary>
     public required long Term { get; init; }
 
-    /// <summary>The leader, or null while the seat is vacant.</summary>
+    /// <summary>The current leader, or null if the election has no leader.</summary>
     public LeaderInfo? Leader { get; init; }
 
     /// <summary>
@@ -18,40 +18,41 @@ public sealed record ElectionStatus
     /// </summary>
     public string? Outage { get; init; }
 
-    /// <summary>Why the seat is vacant, or was before the present leader.</summary>
+    /// <summary>The cause of the current vacancy, or of the vacancy that preceded the current leader.</summary>
     public required VacancyCause Cause { get; init; }
 
-    /// <summary>Why nobody leads, and what keeps it so, for people; null while somebody leads.</summary>
+    /// <summary>A human-readable explanation of what caused the vacancy and why it persists; null if the election has a leader.</summary>
     public string? WhyVacant { get; init; }
 
     /// <summary>
-    /// What an operator can do about a vacancy: the arguments of the tool <c>failover</c>, for example <c>resume orders</c>. Null where
-    /// there is nothing to do.
+    /// The <c>failover</c> CLI arguments that an operator can run to address the vacancy, for example <c>resume orders</c>. Null if no
+    /// action is needed.
     /// </summary>
     public string? NextStep { get; init; }
 
-    /// <summary>Since when it is led or vacant, by the coordinator's wall clock. For display only.</summary>
+    /// <summary>When the current leadership or vacancy began, by the coordinator's wall clock. For display only.</summary>
     public required DateTimeOffset Since { get; init; }
 
-    /// <summary>The policy that decides on promotions.</summary>
+    /// <summary>The election's promotion policy.</summary>
     public required PromotionPolicy Policy { get; init; }
 
-    /// <summary>Rises with each change of the policy.</summary>
+    /// <summary>The revision of the policy, which increases with each change.</summary>
     public int PolicyRevision { get; init; }
 
-    /// <summary>Whether an operator has set the policy: then it does not follow the members' settings.</summary>
+    /// <summary>Whether an operator set the policy. If so, it overrides the members' settings.</summary>
     public bool IsPolicySetByOperator { get; init; }
 
     /// <summary>
-    /// The policy in the members' settings; while they differ, the one that would be new. Null where no member has said.
+    /// The policy in the members' settings. If the settings differ, this prefers one that is not yet in effect. Null if no member has
+    /// reported a policy.
     /// </summary>
     public PromotionPolicy? ConfiguredPolicy { get; init; }
 
-    /// <summary>The members whose settings have another policy than <see cref="ConfiguredPolicy"/>.</summary>
+    /// <summary>The members whose configured policy differs from <see cref="ConfiguredPolicy"/>.</summary>
     public IReadOnlyList<string> ConfiguredOtherwise { get; init => field = value ?? []; } = [];
 
     /// <summary>
-    /// The enrolled candidates, as the log has them. Ranks are known to the coordinator only; see <see cref="Explanation"/>.
+    /// The registered candidates, as recorded in the log. Only the coordinator knows their ranks; see <see cref="Explanation"/>.
     /// </summary>
     public required IReadOnlyList<CandidateReport> Candidates { get; init; }
 
@@ -61,15 +62,15 @@ public sealed record ElectionStatus
     /// <summary>The open promotion request, or null.</summary>
     public PromotionRequest? Request { get; init; }
 
-    /// <summary>The hand-over under way, or null.</summary>
+    /// <summary>The handover in progress, or null.</summary>
     public HandOver? HandOver { get; init; }
 
-    /// <summary>Set while promotion is frozen.</summary>
+    /// <summary>The active pause, or null if promotions are not paused.</summary>
     public Pause? Pause { get; init; }
 
-    /// <summary>Members that are not candidates for a while.</summary>
+    /// <summary>The members that are temporarily ineligible.</summary>
     public IReadOnlyList<Quarantine> Quarantined { get; init => field = value ?? []; } = [];
 
-    /// <summary>Candidates that were rejected, or not decided on in time, during this vacancy.</summary>
+    /// <summary>The candidates whose promotion request was rejected or timed out during this vacancy.</summary>
     public IReadOnlyList<PassedOver> PassedOver { get; init => field = value ?? []; } = [];
 }

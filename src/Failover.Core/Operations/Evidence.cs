@@ -2,46 +2,49 @@ using Failover.Sessions;
 
 namespace Failover.Operations;
 
-/// <summary>What speaks for and against a promotion, as the coordinator had it when it wrote this down. Immutable.</summary>
+/// <summary>The facts for and against a promotion, as known to the coordinator when it recorded them. Immutable.</summary>
 public sealed record Evidence
 {
-    /// <summary>Why the seat is vacant.</summary>
+    /// <summary>The cause of the vacancy.</summary>
     public required VacancyCause Cause { get; init; }
 
     /// <summary>The last leader's session, or null before the first leader.</summary>
     public SessionId? OldLeader { get; init; }
 
-    /// <summary>Whether the old leader can act no more: its session has ended, so its lease has run out or it has released.</summary>
+    /// <summary>
+    /// Whether the previous leader can no longer act: its session has ended, so it has released the leadership or its lease has expired.
+    /// </summary>
     public required bool LeaseHasRunOut { get; init; }
 
-    /// <summary>What the old leader's address answers, all sightings taken together: one that answers counts most.</summary>
+    /// <summary>The combined result of all probes of the previous leader's address. A probe that got a response takes precedence.</summary>
     public Reachability OldLeaderAddress { get; init; }
 
     /// <summary>
-    /// Whether another process answers at the old leader's address: the one that led is gone, and its member is about to join again.
+    /// Whether a different process responds at the previous leader's address, which means that the leader's process has exited and its
+    /// member is about to rejoin.
     /// </summary>
     [System.Text.Json.Serialization.JsonIgnore(Condition = System.Text.Json.Serialization.JsonIgnoreCondition.WhenWritingDefault)]
     public bool IsOldLeaderReplaced { get; init; }
 
-    /// <summary>What each member that was asked saw of the old leader.</summary>
+    /// <summary>What each queried member observed when it probed the previous leader.</summary>
     public IReadOnlyList<Sighting> Sightings { get; init => field = value ?? []; } = [];
 
-    /// <summary>Every candidate: the eligible ones by rank, then the others with the reason.</summary>
+    /// <summary>All candidates: the eligible ones in rank order, followed by the excluded ones with their reasons.</summary>
     public required IReadOnlyList<CandidateReport> Candidates { get; init; }
 
-    /// <summary>How many members are connected to the coordinator, itself included.</summary>
+    /// <summary>The number of voters connected to the coordinator, including the coordinator.</summary>
     public required int Connected { get; init; }
 
-    /// <summary>How many of them a quorum needs.</summary>
+    /// <summary>The number of voters required for a majority.</summary>
     public required int Quorum { get; init; }
 
-    /// <summary>How many members there are.</summary>
+    /// <summary>The total number of voters.</summary>
     public required int Members { get; init; }
 
     /// <summary>The latest leaderships of the election, oldest first; at most five.</summary>
     public IReadOnlyList<TermRecord> RecentPromotions { get; init => field = value ?? []; } = [];
 
-    /// <summary>How many more connected members may fail before the cluster can no longer decide anything.</summary>
+    /// <summary>The number of connected voters that can fail without the cluster losing its majority.</summary>
     [System.Text.Json.Serialization.JsonIgnore]
     public int QuorumMargin => Connected - Quorum;
 }

@@ -1,35 +1,35 @@
 namespace Failover.Operations;
 
-/// <summary>Why an election is as it is: the coordinator's view at one instant. Immutable.</summary>
+/// <summary>The coordinator's explanation of an election's state at one instant. Immutable.</summary>
 public sealed record Explanation
 {
-    /// <summary>The election.</summary>
+    /// <summary>The name of the election.</summary>
     public required string Election { get; init; }
 
-    /// <summary>The member that explains: it coordinates.</summary>
+    /// <summary>The coordinator that produced the explanation.</summary>
     public required string Coordinator { get; init; }
 
-    /// <summary>The present term or, in a vacancy, the last.</summary>
+    /// <summary>The current term, or the last term during a vacancy.</summary>
     public required long Term { get; init; }
 
-    /// <summary>In one sentence: why this leader, or why nobody leads, and what would change that.</summary>
+    /// <summary>One sentence that explains why this member leads, or why there is no leader, and what would change that.</summary>
     public required string Summary { get; init; }
 
-    /// <summary>What has to be known beyond that, one sentence each.</summary>
+    /// <summary>Additional details, one sentence each.</summary>
     public required IReadOnlyList<string> Details { get; init; }
 
     /// <summary>
-    /// What an operator can do about a vacancy: the arguments of the tool <c>failover</c>. Null while somebody leads, and where there is
-    /// nothing to do.
+    /// The <c>failover</c> CLI arguments that an operator can run to address the vacancy. Null if the election has a leader or no action is
+    /// needed.
     /// </summary>
     public string? NextStep { get; init; }
 
     /// <summary>
-    /// How many milliseconds went by between the last leader's release and the present one's word that it acts, as this coordinator heard
-    /// them; null if it missed either.
+    /// The milliseconds between the previous leader's release and the current leader's report that it is active, as observed by this
+    /// coordinator; null if it missed either event.
     /// </summary>
     public double? GapMs { get; init; }
 
-    /// <summary>Every candidate: the eligible ones by rank, then the others with the reason.</summary>
+    /// <summary>All candidates: the eligible ones in rank order, followed by the excluded ones with their reasons.</summary>
     public required IReadOnlyList<CandidateReport> Candidates { get; init; }
 }

@@ -2,24 +2,25 @@ using Failover.Sessions;
 
 namespace Failover.Operations;
 
-/// <summary>A member, with or without a vote, as the replicated log has it. Immutable.</summary>
+/// <summary>The state of a voter or non-voting member, as recorded in the replicated log. Immutable.</summary>
 public sealed record MemberStatus
 {
-    /// <summary>Its name.</summary>
+    /// <summary>The name of the member.</summary>
     public required string Name { get; init; }
 
     /// <summary>
-    /// Where the others dial it; for a member without a vote where it was found, or nothing where it cannot be dialled.
+    /// The address at which other members connect to this member. For a non-voting member, this is the discovered address, or empty if it
+    /// cannot be reached.
     /// </summary>
     public required string ClusterAddress { get; init; }
 
-    /// <summary>Whether it has no vote: it joined, and is not in the list of members.</summary>
+    /// <summary>Whether this is a non-voting member, which has joined the cluster but is not in the voter set.</summary>
     public bool IsJoined { get; init; }
 
-    /// <summary>Whether an operator could give it a vote: it has none, is connected, and keeps a data directory.</summary>
+    /// <summary>Whether an operator can make this member a voter: it is non-voting, is connected, and has a data directory.</summary>
     public bool CanGetVote { get; init; }
 
-    /// <summary>Its open session, or null.</summary>
+    /// <summary>The member's open session, or null.</summary>
     public SessionId? Session { get; init; }
 
     /// <summary>
@@ -28,25 +29,25 @@ public sealed record MemberStatus
     /// </summary>
     public string? Outage { get; init; }
 
-    /// <summary>The address it advertises to applications, or null.</summary>
+    /// <summary>The address that the member advertises to applications, or null.</summary>
     public string? Address { get; init; }
 
-    /// <summary>Its labels.</summary>
+    /// <summary>The member's labels, for example <c>zone</c>.</summary>
     public IReadOnlyDictionary<string, string> Labels
     {
         get;
         init => field = value ?? ReadOnlyDictionary<string, string>.Empty;
     } = ReadOnlyDictionary<string, string>.Empty;
 
-    /// <summary>Why it reports itself unfit to lead, or null.</summary>
+    /// <summary>The reason that the member reports itself unhealthy, or null.</summary>
     public string? Unfit { get; init; }
 
-    /// <summary>Who keeps it from leading, or null.</summary>
+    /// <summary>The operator that drained the member, or null if it is not drained.</summary>
     public OperatorNote? Drained { get; init; }
 
-    /// <summary>Whether the answering member takes it for the coordinator.</summary>
+    /// <summary>Whether this member is the coordinator, as last known to the responding member.</summary>
     public bool IsCoordinator { get; init; }
 
-    /// <summary>The elections it leads; at most 100 are listed.</summary>
+    /// <summary>The elections that the member leads; at most 100 are listed.</summary>
     public IReadOnlyList<string> Leads { get; init => field = value ?? []; } = [];
 }

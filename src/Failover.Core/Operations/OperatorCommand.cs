@@ -4,8 +4,8 @@ using static Failover.Operations.CommandFields;
 
 namespace Failover.Operations;
 
-/// <summary>What an operator, or an application on behalf of one, asks of the cluster. Immutable.</summary>
-/// <param name="By">Who asks, why, and the key by which a repetition is recognised.</param>
+/// <summary>A command that an operator, or an application acting for one, sends to the cluster. Immutable.</summary>
+/// <param name="By">The actor, reason and idempotency key.</param>
 [JsonPolymorphic(TypeDiscriminatorPropertyName = "ask")]
 [JsonDerivedType(typeof(Approve), "approve")]
 [JsonDerivedType(typeof(Reject), "reject")]
@@ -26,37 +26,37 @@ namespace Failover.Operations;
 [JsonDerivedType(typeof(NoteRefusal), "refused")]
 public abstract record OperatorCommand(OperatorNote By)
 {
-    /// <summary>Whether to say only what would happen, and change nothing.</summary>
+    /// <summary>Whether to report what would happen without changing anything.</summary>
     public bool DryRun { get; init; }
 
-    /// <summary>The command as operators call it.</summary>
+    /// <summary>The command's name as shown to operators.</summary>
     internal virtual string VerbName => "command";
 
     /// <summary>
-    /// The first thing that is wrong with the command, with the field's name; null where all is well-formed. Whether it fits is for the
-    /// coordinator to say.
+    /// Returns the first validation error with its field's name, or null if the command is well formed. The coordinator checks the command
+    /// against the cluster's state.
     /// </summary>
     internal (string Field, string Message)? FindProblem() => CommandFields.Check(By) ?? CheckFields();
 
     /// <summary>
-    /// The command for the log, where the state alone decides what comes of it; null where the coordinator must look first.
+    /// Returns the log command if its outcome depends only on the replicated state, or null if the coordinator must evaluate it first.
     /// </summary>
     internal virtual Command? ForLog() => null;
 
-    /// <summary>What is wrong with the fields of its own, or null.</summary>
+    /// <summary>Validates the fields of the derived command. Returns null if they are valid.</summary>
     private protected virtual (string Field, string Message)? CheckFields() => null;
 
-    /// <summary>The election that the command is about, or null.</summary>
+    /// <summary>The election that the command applies to, or null.</summary>
     [JsonIgnore]
     public virtual string? About => null;
 
-    /// <summary>Approves a promotion request in that revision. With enough approvals its candidate is promoted.</summary>
-    /// <param name="Election">The election.</param>
+    /// <summary>Approves one revision of a promotion request. The candidate is promoted once it has enough approvals.</summary>
+    /// <param name="Election">The name of the election.</param>
     /// <param name="Request">The request's number.</param>
-    /// <param name="Revision">The revision that the operator has seen.</param>
-    /// <param name="Candidate">Another candidate than the proposed one, or null.</param>
-    /// <param name="Force">Whether to override what keeps the candidate from leading; needs a reason.</param>
-    /// <param name="By">Who approves.</param>
+    /// <param name="Revision">The revision that the operator reviewed.</param>
+    /// <param name="Candidate">The candidate to approve instead of the proposed one, or null.</param>
+    /// <param name="Force">Whether to override the candidate's ineligibility. Requires a reason.</param>
+    /// <param name="By">The approving operator.</param>
     public sealed record Approve(string Election, long Request, int Revision, string? Candidate, bool Force, OperatorNote By)
         : OperatorCommand(By)
     {
@@ -70,11 +70,11 @@ public abstract record OperatorCommand(OperatorNote By)
             ?? OptionalName("candidate", Candidate) ?? (Force ? Reason(By, "to force a promotion") : null);
     }
 
-    /// <summary>Rejects a promotion request in that revision: its candidate is not proposed again during this vacancy.</summary>
-    /// <param name="Election">The election.</param>
+    /// <summary>Rejects one revision of a promotion request. Its candidate is not proposed again during this vacancy.</summary>
+    /// <param name="Election">The name of the election.</param>
     /// <param name="Request">The request's number.</param>
-    /// <param name="Revision">The revision that the operator has seen.</param>
-    /// <param name="By">Who rejects.</param>
+    /// <param name="Revision">The revision that the operator reviewed.</param>
+    /// <param name="By">The actor, reason and idempotency key.</param>
     public sealed record Reject(string Election, long Request, int Revision, OperatorNote By) : OperatorCommand(By)
     {
         internal override string VerbName => "reject";
@@ -88,12 +88,12 @@ public abstract record OperatorCommand(OperatorNote By)
             Name("election", Election) ?? Positive("request", Request) ?? Positive("revision", Revision) ?? Reason(By, "to reject");
     }
 
-    /// <summary>Promotes a member into a vacancy without a request. With force it first deposes a live leader (rule 7).</summary>
-    /// <param name="Election">The election.</param>
-    /// <param name="ExpectedTerm">The term that the operator has seen: that of the leader or, in a vacancy, of the last.</param>
+    /// <summary>Fills a vacancy without a promotion request. If forced, it first deposes a live leader (safety rule 7).</summary>
+    /// <param name="Election">The name of the election.</param>
+    /// <param name="ExpectedTerm">The term that the operator observed: the current term, or the last term during a vacancy.</param>
     /// <param name="Candidate">The member to promote.</param>
-    /// <param name="Force">Whether to override what keeps the candidate from leading, a live leader included; needs a reason.</param>
-    /// <param name="By">Who promotes.</param>
+    /// <param name="Force">Whether to override the candidate's ineligibility and depose a live leader. Requires a reason.</param>
+    /// <param name="By">The actor, reason and idempotency key.</param>
     public sealed record PromoteMember(string Election, long ExpectedTerm, string Candidate, bool Force, OperatorNote By)
         : OperatorCommand(By)
     {
@@ -118,10 +118,10 @@ public abstract record OperatorCommand(OperatorNote By)
             ?? Reason(By, "to promote");
     }
 
-    /// <summary>Moves a leadership to the target, or to the best other candidate.</summary>
-    /// <param name="Election">The election.</param>
-    /// <param name="Target">The member to promote, or null for the best other candidate.</param>
-    /// <param name="By">Who asks.</param>
+    /// <summary>Hands a leadership over to the target, or to the best other candidate.</summary>
+    /// <param name="Election">The name of the election.</param>
+    /// <param name="Target">The member to promote, or null for the best candidate other than the current leader.</param>
+    /// <param name="By">The actor, reason and idempotency key.</param>
     public sealed record HandOverLeadership(string Election, string? Target, OperatorNote By) : OperatorCommand(By)
     {
         internal override string VerbName => "hand-over";
@@ -130,14 +130,13 @@ public abstract record OperatorCommand(OperatorNote By)
         public override string? About => Election;
 
         /// <summary>
-        /// The term of the leadership that the operator has seen, and means: when another term has begun, the command is refused. Null for
-        /// any term.
+        /// The term that the operator observed. The command is rejected if another term has begun. Null matches any term.
         /// </summary>
         public long? ExpectedTerm { get; init; }
 
         /// <summary>
-        /// Whether nobody chose the next leader: a drill or a balance asks. Otherwise an operator did, and a balance leaves the leadership
-        /// there.
+        /// Whether a drill or balancing requested the handover. If false, the new leader counts as an operator's choice, and balancing does
+        /// not move it.
         /// </summary>
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
         public bool IsRoutine { get; init; }
@@ -146,9 +145,9 @@ public abstract record OperatorCommand(OperatorNote By)
             Name("election", Election) ?? OptionalName("target", Target) ?? NotNegative("expectedTerm", ExpectedTerm);
     }
 
-    /// <summary>Lets the leader release, without naming a successor: what follows is decided by the election's policy.</summary>
-    /// <param name="Election">The election.</param>
-    /// <param name="By">Who asks.</param>
+    /// <summary>Makes the leader resign without naming a successor. The election's policy decides what happens next.</summary>
+    /// <param name="Election">The name of the election.</param>
+    /// <param name="By">The actor, reason and idempotency key.</param>
     public sealed record ResignLeader(string Election, OperatorNote By) : OperatorCommand(By)
     {
         internal override string VerbName => "resign";
@@ -157,8 +156,7 @@ public abstract record OperatorCommand(OperatorNote By)
         public override string? About => Election;
 
         /// <summary>
-        /// The term of the leadership that the operator has seen, and means: when another term has begun, the command is refused. Null for
-        /// any term.
+        /// The term that the operator observed. The command is rejected if another term has begun. Null matches any term.
         /// </summary>
         public long? ExpectedTerm { get; init; }
 
@@ -167,12 +165,12 @@ public abstract record OperatorCommand(OperatorNote By)
     }
 
     /// <summary>
-    /// Ends the session of a leader that does not answer, after its lease has run out (rule 7). For code only: operators promote another
-    /// member by force, which does this too.
+    /// Ends the session of an unresponsive leader after its lease has expired (safety rule 7). Available only from code; operators force
+    /// the promotion of another member, which also deposes the leader.
     /// </summary>
-    /// <param name="Election">The election.</param>
+    /// <param name="Election">The name of the election.</param>
     /// <param name="Term">The term of the leadership to end.</param>
-    /// <param name="By">Who asks.</param>
+    /// <param name="By">The actor, reason and idempotency key.</param>
     public sealed record DeposeLeader(string Election, long Term, OperatorNote By) : OperatorCommand(By)
     {
         internal override string VerbName => "depose";
@@ -184,9 +182,9 @@ public abstract record OperatorCommand(OperatorNote By)
             Name("election", Election) ?? Positive("term", Term) ?? Reason(By, "to depose a leader");
     }
 
-    /// <summary>Keeps a member from leading: what it leads is handed over.</summary>
-    /// <param name="Member">The member.</param>
-    /// <param name="By">Who asks.</param>
+    /// <summary>Makes a member ineligible and hands over all of its leaderships.</summary>
+    /// <param name="Member">The name of the member.</param>
+    /// <param name="By">The actor, reason and idempotency key.</param>
     public sealed record DrainMember(string Member, OperatorNote By) : OperatorCommand(By)
     {
         internal override string VerbName => "drain";
@@ -195,9 +193,9 @@ public abstract record OperatorCommand(OperatorNote By)
             Name("member", Member) ?? Reason(By, "to drain a member");
     }
 
-    /// <summary>Lets a drained member lead again.</summary>
-    /// <param name="Member">The member.</param>
-    /// <param name="By">Who asks.</param>
+    /// <summary>Makes a drained member eligible again.</summary>
+    /// <param name="Member">The name of the member.</param>
+    /// <param name="By">The actor, reason and idempotency key.</param>
     public sealed record UndrainMember(string Member, OperatorNote By) : OperatorCommand(By)
     {
         internal override string VerbName => "undrain";
@@ -206,12 +204,12 @@ public abstract record OperatorCommand(OperatorNote By)
             Name("member", Member);
     }
 
-    /// <summary>Changes which members vote. The answer comes once a majority of the next list has taken over.</summary>
-    /// <param name="Member">The member that the command is about.</param>
-    /// <param name="By">Who asks.</param>
+    /// <summary>Changes the voter set. The command completes once a majority of the new voter set has taken over.</summary>
+    /// <param name="Member">The name of the member.</param>
+    /// <param name="By">The actor, reason and idempotency key.</param>
     public abstract record ChangeMember(string Member, OperatorNote By) : OperatorCommand(By)
     {
-        /// <summary>The address that the operator gives, or null.</summary>
+        /// <summary>The address that the operator specified, or null.</summary>
         internal virtual string? GivenAddress => null;
 
         private protected override (string Field, string Message)? CheckFields() =>
@@ -220,12 +218,12 @@ public abstract record OperatorCommand(OperatorNote By)
             ?? Reason(By, "to change who votes");
     }
 
-    /// <summary>Gives a member that has joined, and keeps a data directory, a vote.</summary>
-    /// <param name="Member">The member.</param>
-    /// <param name="By">Who asks.</param>
+    /// <summary>Makes a non-voting member a voter. The member must have joined the cluster and have a data directory.</summary>
+    /// <param name="Member">The name of the member.</param>
+    /// <param name="By">The actor, reason and idempotency key.</param>
     public sealed record AddMember(string Member, OperatorNote By) : ChangeMember(Member, By)
     {
-        /// <summary>Where the others are to dial it, as <c>host:port</c>; null for the address at which it answers now.</summary>
+        /// <summary>The <c>host:port</c> at which other members connect to the new voter, or null to use its current address.</summary>
         public string? Address { get; init; }
 
         internal override string? GivenAddress => Address;
@@ -233,18 +231,18 @@ public abstract record OperatorCommand(OperatorNote By)
         internal override string VerbName => "add-member";
     }
 
-    /// <summary>Takes a member's vote. Its process may go on, as a member without a vote.</summary>
-    /// <param name="Member">The member.</param>
-    /// <param name="By">Who asks.</param>
+    /// <summary>Removes a member from the voter set. Its process can continue as a non-voting member.</summary>
+    /// <param name="Member">The name of the member.</param>
+    /// <param name="By">The actor, reason and idempotency key.</param>
     public sealed record RemoveMember(string Member, OperatorNote By) : ChangeMember(Member, By)
     {
         internal override string VerbName => "remove-member";
     }
 
-    /// <summary>Gives the vote of a member that is gone to one that has joined, in one step.</summary>
-    /// <param name="Member">The member that is gone.</param>
-    /// <param name="Next">The member that votes in its place.</param>
-    /// <param name="By">Who asks.</param>
+    /// <summary>Replaces a lost voter with a non-voting member in one step.</summary>
+    /// <param name="Member">The voter to replace.</param>
+    /// <param name="Next">The member that becomes a voter in its place.</param>
+    /// <param name="By">The actor, reason and idempotency key.</param>
     public sealed record ReplaceMember(string Member, string Next, OperatorNote By) : ChangeMember(Member, By)
     {
         /// <inheritdoc cref="AddMember.Address"/>
@@ -257,22 +255,22 @@ public abstract record OperatorCommand(OperatorNote By)
         private protected override (string Field, string Message)? CheckFields() => base.CheckFields() ?? Name("next", Next);
     }
 
-    /// <summary>Tells all members that one that votes is at another address.</summary>
-    /// <param name="Member">The member.</param>
-    /// <param name="Address">Where the others are to dial it, as <c>host:port</c>.</param>
-    /// <param name="By">Who asks.</param>
+    /// <summary>Changes a voter's address on all members.</summary>
+    /// <param name="Member">The name of the member.</param>
+    /// <param name="Address">The new <c>host:port</c> at which other members connect to the voter.</param>
+    /// <param name="By">The actor, reason and idempotency key.</param>
     public sealed record MoveMember(string Member, string Address, OperatorNote By) : ChangeMember(Member, By)
     {
-        // A caller without nullable reference types may leave it out.
+        // Callers that do not use nullable reference types may pass null.
         internal override string? GivenAddress => Address ?? "";
 
         internal override string VerbName => "move-member";
     }
 
-    /// <summary>Freezes an election: no promotion and no request until it is resumed, or the time is over.</summary>
-    /// <param name="Election">The election.</param>
-    /// <param name="DurationMs">For how long, in milliseconds; null until resumed.</param>
-    /// <param name="By">Who asks.</param>
+    /// <summary>Pauses an election. No promotions or promotion requests occur until it is resumed or the pause expires.</summary>
+    /// <param name="Election">The name of the election.</param>
+    /// <param name="DurationMs">The duration in milliseconds, or null to pause until resumed.</param>
+    /// <param name="By">The actor, reason and idempotency key.</param>
     public sealed record PauseElection(string Election, long? DurationMs, OperatorNote By) : OperatorCommand(By)
     {
         internal override string VerbName => "pause";
@@ -286,9 +284,9 @@ public abstract record OperatorCommand(OperatorNote By)
             Name("election", Election) ?? PauseDuration("durationMs", DurationMs) ?? Reason(By, "to pause an election");
     }
 
-    /// <summary>Ends a pause.</summary>
-    /// <param name="Election">The election.</param>
-    /// <param name="By">Who asks.</param>
+    /// <summary>Resumes a paused election.</summary>
+    /// <param name="Election">The name of the election.</param>
+    /// <param name="By">The actor, reason and idempotency key.</param>
     public sealed record ResumeElection(string Election, OperatorNote By) : OperatorCommand(By)
     {
         internal override string VerbName => "resume";
@@ -302,10 +300,10 @@ public abstract record OperatorCommand(OperatorNote By)
             Name("election", Election);
     }
 
-    /// <summary>Gives an election another policy.</summary>
-    /// <param name="Election">The election.</param>
-    /// <param name="Policy">The new policy, as a whole.</param>
-    /// <param name="By">Who asks.</param>
+    /// <summary>Changes an election's promotion policy.</summary>
+    /// <param name="Election">The name of the election.</param>
+    /// <param name="Policy">The new policy, which replaces all settings of the current one.</param>
+    /// <param name="By">The actor, reason and idempotency key.</param>
     public sealed record SetPolicy(string Election, PromotionPolicy Policy, OperatorNote By) : OperatorCommand(By)
     {
         internal override string VerbName => "policy";
@@ -314,13 +312,14 @@ public abstract record OperatorCommand(OperatorNote By)
         public override string? About => Election;
 
         /// <summary>
-        /// The revision of the policy that the operator has seen: a change of any other is refused. Null for any revision.
+        /// The policy revision that the operator observed. The command is rejected if the current revision differs. Null matches any
+        /// revision.
         /// </summary>
         public int? ExpectedRevision { get; init; }
 
         /// <summary>
-        /// Whether the policy follows the members' settings from now on: <see cref="Policy"/> counts until all of them say the same.
-        /// Default: false, and the policy stays until an operator changes it.
+        /// Whether the policy follows the members' settings from now on. If true, <see cref="Policy"/> applies until all members have the
+        /// same configured policy. Default: false, which keeps the policy until an operator changes it.
         /// </summary>
         public bool FollowsSettings { get; init; }
 
@@ -335,12 +334,12 @@ public abstract record OperatorCommand(OperatorNote By)
             ?? Reason(By, "to change a policy");
     }
 
-    /// <summary>Records a rehearsed hand-over there and back, with what was measured.</summary>
-    /// <param name="Election">The election.</param>
-    /// <param name="From">The member that led before and after.</param>
-    /// <param name="To">The member that led meanwhile.</param>
-    /// <param name="GapsMs">The milliseconds without a leader: there, and back.</param>
-    /// <param name="By">Who asked for the drill.</param>
+    /// <summary>Records a completed failover drill and its measurements.</summary>
+    /// <param name="Election">The name of the election.</param>
+    /// <param name="From">The leader before and after the drill.</param>
+    /// <param name="To">The temporary leader during the drill.</param>
+    /// <param name="GapsMs">The time without a leader during each of the two handovers, in milliseconds.</param>
+    /// <param name="By">The actor, reason and idempotency key.</param>
     public sealed record RecordDrill(string Election, string From, string To, IReadOnlyList<double> GapsMs, OperatorNote By)
         : OperatorCommand(By)
     {
@@ -352,12 +351,12 @@ public abstract record OperatorCommand(OperatorNote By)
         internal override Command ForLog() => new Command.NoteDrill(Election, From, To, [.. GapsMs], By);
     }
 
-    /// <summary>Records that a command was refused before it reached the coordinator: it was not well-formed.</summary>
-    /// <param name="Verb">The command.</param>
-    /// <param name="Election">The election it was about, or null.</param>
-    /// <param name="Field">The field that is wrong, or null.</param>
-    /// <param name="Message">Why it was refused.</param>
-    /// <param name="By">Who asked.</param>
+    /// <summary>Records that a command failed validation before it reached the coordinator.</summary>
+    /// <param name="Verb">The name of the rejected command.</param>
+    /// <param name="Election">The election that the command applies to, or null.</param>
+    /// <param name="Field">The name of the invalid field, or null.</param>
+    /// <param name="Message">The reason for the rejection.</param>
+    /// <param name="By">The actor, reason and idempotency key.</param>
     public sealed record NoteRefusal(string Verb, string? Election, string? Field, string Message, OperatorNote By) : OperatorCommand(By)
     {
         internal override string VerbName => Verb;

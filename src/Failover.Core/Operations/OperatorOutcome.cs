@@ -1,29 +1,31 @@
 namespace Failover.Operations;
 
-/// <summary>How an operator command ended.</summary>
+/// <summary>The outcome of an operator command.</summary>
 public enum OperatorOutcome
 {
-    /// <summary>It did what it was asked.</summary>
+    /// <summary>The command succeeded.</summary>
     Done,
 
-    /// <summary>Something is missing or not well-formed; <see cref="OperatorResult.Field"/> names it.</summary>
+    /// <summary>A field is missing or invalid. <see cref="OperatorResult.Field"/> identifies it.</summary>
     Invalid,
 
-    /// <summary>There is no election, member or request of that name.</summary>
+    /// <summary>The specified election, member or request does not exist.</summary>
     NotFound,
 
-    /// <summary>It does not fit the present state, or lost a race; the message says what it found.</summary>
+    /// <summary>The command conflicts with the current state or lost a race. The message describes the conflict.</summary>
     Conflict,
 
-    /// <summary>The term or revision that it names has moved on; the message says to what.</summary>
+    /// <summary>The specified term or revision is out of date. The message gives the current one.</summary>
     Stale,
 
-    /// <summary>The member cannot be promoted; the message says why, and whether force would override that.</summary>
+    /// <summary>The member cannot be promoted. The message gives the reason, and whether a forced promotion would override it.</summary>
     NotEligible,
 
-    /// <summary>No coordinator with a quorum could be reached, and nothing was done.</summary>
+    /// <summary>No coordinator with a majority was reachable. The command was not executed.</summary>
     Unavailable,
 
-    /// <summary>No answer came in time. It may have been done, or may yet be: repeat it with the same key to know.</summary>
+    /// <summary>
+    /// No response arrived in time. The command may have taken effect or may still do so; retry with the same idempotency key to find out.
+    /// </summary>
     Unknown,
 }

@@ -1,21 +1,25 @@
 namespace Failover.Operations;
 
-/// <summary>Which policy decides on promotions in an election, and its settings. Replicated; immutable.</summary>
-/// <param name="Name">One of the names below, or that of a policy that the application registered. Default: automatic.</param>
+/// <summary>An election's promotion policy and its settings. Replicated and immutable.</summary>
+/// <param name="Name">
+/// The name of a built-in policy, or of a custom policy that the application registered. Default: <c>automatic</c>.
+/// </param>
 /// <param name="Approvals">How many distinct operators must approve. From 1 to 5. Default: 1.</param>
 /// <param name="RequestTimeoutMs">
-/// After how many milliseconds without a decision a request times out; null for never, the default. From 1,000.
+/// How long a request waits for a decision before it times out, in milliseconds; at least 1,000. Default: null, for no timeout.
 /// </param>
 /// <param name="OnRequestTimeout">What happens when a request times out. Default: <see cref="RequestTimeoutAction.Escalate"/>.</param>
-/// <param name="ApproveFirstLeader">Whether the very first leader of a new election needs approval. Default: false.</param>
-/// <param name="ApproveReturn">Whether the last leader needs approval when it comes back before anybody decided. Default: false.</param>
+/// <param name="ApproveFirstLeader">Whether the first leader of a new election needs approval. Default: false.</param>
+/// <param name="ApproveReturn">Whether the last leader needs approval if it returns before an operator has decided. Default: false.</param>
 /// <param name="MostPromotions">
-/// Within limits: at most this many automatic promotions in the window; null for no such limit. From 1 to 30.
+/// For <c>automatic-within-limits</c>, the maximum number of automatic promotions in the window, from 1 to 30; null for no limit.
 /// </param>
-/// <param name="WindowMs">Within limits: the length of the window in milliseconds. From 1,000 to 7 days. Default: 10 minutes.</param>
+/// <param name="WindowMs">
+/// For <c>automatic-within-limits</c>, the length of the window in milliseconds, from 1 second to 7 days. Default: 10 minutes.
+/// </param>
 /// <param name="WithinLabel">
-/// Within limits: the label (for example <c>zone</c>) that an automatically promoted member must share with the last leader; null for no
-/// such limit.
+/// For <c>automatic-within-limits</c>, the label (for example <c>zone</c>) whose value an automatically promoted member must share with the
+/// last leader; null for no restriction.
 /// </param>
 public sealed record PromotionPolicy(
     string Name = PromotionPolicy.AutomaticName,
@@ -28,15 +32,15 @@ public sealed record PromotionPolicy(
     long WindowMs = 600_000,
     string? WithinLabel = null)
 {
-    /// <summary>Promotes the best candidate at once.</summary>
+    /// <summary>The name of the policy that promotes the best candidate immediately.</summary>
     public const string AutomaticName = "automatic";
 
-    /// <summary>Opens a promotion request, and waits for operators.</summary>
+    /// <summary>The name of the policy that opens a promotion request and waits for operator approval.</summary>
     public const string OperatorApprovedName = "operator-approved";
 
-    /// <summary>Automatic within limits; beyond them, operator-approved.</summary>
+    /// <summary>The name of the policy that promotes automatically within limits, and requires operator approval beyond them.</summary>
     public const string WithinLimitsName = "automatic-within-limits";
 
-    /// <summary>The policy that promotes the best candidate at once.</summary>
+    /// <summary>The policy that promotes the best candidate immediately.</summary>
     public static readonly PromotionPolicy Automatic = new();
 }

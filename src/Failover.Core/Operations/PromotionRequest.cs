@@ -2,31 +2,34 @@ using Failover.Sessions;
 
 namespace Failover.Operations;
 
-/// <summary>A proposed promotion that waits for an operator. Immutable and replicated.</summary>
+/// <summary>A proposed promotion that is waiting for operator approval. Immutable and replicated.</summary>
 public sealed record PromotionRequest
 {
-    /// <summary>Its number: unique in the cluster, and rising.</summary>
+    /// <summary>The request's number, which is unique in the cluster and increases with each request.</summary>
     public required long Number { get; init; }
 
-    /// <summary>Rises from 1 with each material change of the evidence. A decision names the revision it was made on.</summary>
+    /// <summary>
+    /// The revision, which starts at 1 and increases with each material change to the evidence. Every decision specifies the revision that
+    /// it applies to.
+    /// </summary>
     public required int Revision { get; init; }
 
-    /// <summary>The election.</summary>
+    /// <summary>The name of the election.</summary>
     public required string Election { get; init; }
 
-    /// <summary>The term of the last leadership; a promotion would begin the next.</summary>
+    /// <summary>The term of the last leadership. A promotion starts a higher term.</summary>
     public required long Term { get; init; }
 
-    /// <summary>Why approval is needed.</summary>
+    /// <summary>The reason that approval is required.</summary>
     public required string Why { get; init; }
 
     /// <summary>The proposed candidate's session, or null while no candidate is eligible.</summary>
     public SessionId? Candidate { get; init; }
 
-    /// <summary>What speaks for and against it.</summary>
+    /// <summary>The facts for and against the promotion.</summary>
     public required Evidence Evidence { get; init; }
 
-    /// <summary>SHA-256 of the evidence, in hexadecimal, as the audit trail has it.</summary>
+    /// <summary>The hexadecimal SHA-256 hash of the evidence, as recorded in the audit trail.</summary>
     public required string EvidenceDigest { get; init; }
 
     /// <summary>How many distinct operators must approve the same candidate.</summary>
@@ -35,15 +38,15 @@ public sealed record PromotionRequest
     /// <summary>The approvals of this revision.</summary>
     public IReadOnlyList<Approval> Approvals { get; init => field = value ?? []; } = [];
 
-    /// <summary>When it was opened, by the coordinator's wall clock. For display only.</summary>
+    /// <summary>When the request was opened, by the coordinator's wall clock. For display only.</summary>
     public required DateTimeOffset OpenedAt { get; init; }
 
     /// <summary>When this revision was made, by the coordinator's wall clock. For display only.</summary>
     public required DateTimeOffset RevisedAt { get; init; }
 
-    /// <summary>Whether nobody decided in time, and an alert was raised.</summary>
+    /// <summary>Whether the request timed out and an alert was raised.</summary>
     public bool IsEscalated { get; init; }
 
-    /// <summary>Whether its time ran out under a policy that then promotes.</summary>
+    /// <summary>Whether the request timed out under a policy that promotes on timeout.</summary>
     public bool IsTimedOut { get; init; }
 }

@@ -1,17 +1,17 @@
 namespace Failover.Operations;
 
-/// <summary>What the cluster address of a member answers.</summary>
+/// <summary>The result of probing a member's cluster address.</summary>
 public enum Reachability
 {
-    /// <summary>Nobody has dialled it.</summary>
+    /// <summary>The address has not been probed.</summary>
     Unknown,
 
-    /// <summary>The member answers.</summary>
+    /// <summary>The member responded.</summary>
     Answers,
 
-    /// <summary>Its host refuses connections: no process listens there.</summary>
+    /// <summary>The host refused the connection because no process is listening at the address.</summary>
     Refuses,
 
-    /// <summary>Nothing answers.</summary>
+    /// <summary>There was no response.</summary>
     Silent,
 }

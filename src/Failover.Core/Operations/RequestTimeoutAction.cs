@@ -1,14 +1,16 @@
 namespace Failover.Operations;
 
-/// <summary>What happens when nobody decides on a promotion request in time.</summary>
+/// <summary>What happens when a promotion request times out.</summary>
 public enum RequestTimeoutAction
 {
-    /// <summary>It stays open, and an alert is raised: in the log, a metric and an event.</summary>
+    /// <summary>The request stays open, and an alert is raised through the log, a metric and an event.</summary>
     Escalate,
 
-    /// <summary>It is withdrawn. The seat stays vacant until an operator promotes or another candidate turns up.</summary>
+    /// <summary>
+    /// The request is withdrawn. The election has no leader until an operator promotes a member or another candidate becomes available.
+    /// </summary>
     Withdraw,
 
-    /// <summary>Its candidate is promoted.</summary>
+    /// <summary>The proposed candidate is promoted.</summary>
     Promote,
 }

@@ -1,10 +1,10 @@
 namespace Failover.Operations;
 
-/// <summary>What one member saw of the old leader when it looked.</summary>
-/// <param name="By">The member that looked.</param>
-/// <param name="Address">What the old leader's cluster address answered it.</param>
+/// <summary>One member's observation of the previous leader.</summary>
+/// <param name="By">The member that made the observation.</param>
+/// <param name="Address">The result of probing the previous leader's cluster address.</param>
 /// <param name="HeardMsAgo">
-/// How many milliseconds before the coordinator had last heard from the old leader. Null for every other member, as leaders speak to the
-/// coordinator only, and for a coordinator that took over since.
+/// The milliseconds since the coordinator last received a message from the previous leader. Null for other members, because leaders report
+/// only to the coordinator, and for a coordinator that took over after that message.
 /// </param>
 public sealed record Sighting(string By, Reachability Address, double? HeardMsAgo);
