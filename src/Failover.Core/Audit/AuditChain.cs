@@ -1,10 +1,10 @@
 namespace Failover.Audit;
 
-/// <summary>Checks records of the audit trail, wherever they were kept. Thread-safe.</summary>
+/// <summary>Verifies the hash chain of audit records from any source. Thread-safe.</summary>
 public static class AuditChain
 {
-    /// <summary>Returns the number of the first record that does not follow from the one before it, or null if all do.</summary>
-    /// <param name="records">Records in order. The first one is taken as it is, unless it is number 1.</param>
+    /// <summary>Returns the number of the first record that breaks the chain, or null if the chain is intact.</summary>
+    /// <param name="records">The records, in order. The first record is trusted without verification unless it is number 1.</param>
     public static long? FirstBroken(IReadOnlyList<AuditRecord> records)
     {
         ArgumentNullException.ThrowIfNull(records);

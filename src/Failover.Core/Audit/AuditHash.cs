@@ -6,7 +6,9 @@ using System.Text;
 
 namespace Failover.Audit;
 
-/// <summary>Binds a record to its predecessor: SHA-256 over length-prefixed fields, so that no two records share a text.</summary>
+/// <summary>
+/// Chains a record to its predecessor with SHA-256. Fields are length-prefixed so that different records never produce the same input.
+/// </summary>
 internal static class AuditHash
 {
     public static string Of(string before, AuditRecord record) => Of(
@@ -33,7 +35,9 @@ internal static class AuditHash
         record.Refused ? "refused" : "done",
         record.VacantMs?.ToString("R", CultureInfo.InvariantCulture));
 
-    /// <summary>At once, and in borrowed memory: thousands of elections may begin or change their leader together, each with a record.</summary>
+    /// <summary>
+    /// Hashes in one call from a pooled buffer, because thousands of elections may start or change leader together, each with a record.
+    /// </summary>
     private static string Of(params string?[] fields)
     {
         var room = 0;

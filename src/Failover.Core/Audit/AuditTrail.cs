@@ -3,20 +3,20 @@ using System.Collections.Immutable;
 namespace Failover.Audit;
 
 /// <summary>
-/// The latest records of the audit trail, each bound to all before it by its hash. The same on every member. Immutable, and cheap to append
-/// to: one entry may add thousands of records, and the list is made only for whoever reads it.
+/// The latest audit records, hash-chained and identical on every member. Immutable. One entry may add thousands of records, so appending is
+/// cheap and the list is built only when it is read.
 /// </summary>
 /// <param name="older">Records, oldest first.</param>
 /// <param name="head">The hash of the newest record.</param>
-/// <param name="count">How many records there ever were.</param>
+/// <param name="count">The total number of records ever appended.</param>
 internal sealed class AuditTrail(IReadOnlyList<AuditRecord> older, string head, long count)
 {
-    /// <summary>How many records the replicated state keeps.</summary>
+    /// <summary>The number of records that the replicated state retains.</summary>
     public const int Length = 1_000;
 
     public static readonly AuditTrail Empty = new([], "", 0);
 
-    /// <summary>The kept records, oldest first.</summary>
+    /// <summary>The retained records, oldest first.</summary>
     public IReadOnlyList<AuditRecord> Records => field ??= older.Concat(Newer.Reverse()).TakeLast(Length).ToArray();
 
     /// <summary>The latest records that operators caused, including those that are no longer among <see cref="Records"/>.</summary>
@@ -28,13 +28,13 @@ internal sealed class AuditTrail(IReadOnlyList<AuditRecord> older, string head, 
     /// <summary>The hash of the newest record.</summary>
     public string Head => head;
 
-    /// <summary>How many records there ever were.</summary>
+    /// <summary>The total number of records ever appended.</summary>
     public long Count => count;
 
-    /// <summary>The newest record, of a trail that has any.</summary>
+    /// <summary>The newest record. The trail must not be empty.</summary>
     public AuditRecord Newest => Newer.IsEmpty ? older[^1] : Newer.Peek();
 
-    /// <summary>What follows the older records, newest first.</summary>
+    /// <summary>The records appended after the older ones, newest first.</summary>
     private ImmutableStack<AuditRecord> Newer { get; init; } = [];
 
     /// <summary>Rebuilds a trail from a snapshot.</summary>
@@ -44,14 +44,14 @@ internal sealed class AuditTrail(IReadOnlyList<AuditRecord> older, string head, 
             Decisions = earlierDecisions.Concat(records).Aggregate(OperatorDecisions.Empty, (decisions, record) => decisions.With(record)),
         };
 
-    /// <summary>The kept records after that number, oldest first.</summary>
+    /// <summary>Returns the retained records after the specified number, oldest first.</summary>
     public IReadOnlyList<AuditRecord> After(long number, int most)
     {
         var skipped = Records.Count == 0 ? 0 : (int)Math.Clamp(number + 1 - Records[0].Number, 0, Records.Count);
         return [.. Records.Skip(skipped).Take(most)];
     }
 
-    /// <summary>Appends a record, with the hash that binds it to <see cref="Head"/>.</summary>
+    /// <summary>Appends a record and chains its hash to <see cref="Head"/>.</summary>
     public AuditTrail Append(AuditRecord record)
     {
         var hashed = record with { Hash = AuditHash.Of(Head, record) };

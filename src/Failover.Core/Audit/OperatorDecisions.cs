@@ -15,7 +15,7 @@ internal sealed class OperatorDecisions(ImmutableList<AuditRecord> records)
 {
     public const int Capacity = 1_000;
 
-    /// <summary>The start of the reason of every handover that a balance makes.</summary>
+    /// <summary>The prefix of the reason of every handover that balancing starts.</summary>
     public const string BalanceReason = "balance: ";
 
     public static readonly OperatorDecisions Empty = new([]);
@@ -45,7 +45,7 @@ internal sealed class OperatorDecisions(ImmutableList<AuditRecord> records)
     /// <summary>The record of the operator who deposed a session, or null.</summary>
     public AuditRecord? FindDeposal(SessionId session) => Deposals[session.ToString()].FirstOrDefault();
 
-    /// <summary>Rejections and the handovers of a balance can also come in thousands, so they are evicted first.</summary>
+    /// <summary>Rejections and balancing handovers can also number in the thousands, so they are evicted first.</summary>
     private static bool IsBulk(AuditRecord record) =>
         record.Refused
         || (record.Verb is "hand-over-began" or "hand-over-aborted" or "promoted"
