@@ -4,19 +4,19 @@ using Failover.Sessions;
 namespace Failover.Elections;
 
 /// <summary>
-/// Which promotions need an operator's approval (invariant <em>approval</em>). The coordinator asks before it proposes; the state
-/// machine asks again when it applies, so that a late proposal promotes nobody without the approvals of the policy that counts by then.
+/// Determines which promotions need operator approval (the <em>approval</em> invariant). The coordinator checks before it proposes, and the
+/// state machine checks again on apply, so that a late proposal cannot bypass the policy in effect by then.
 /// </summary>
 internal static class ApprovalRules
 {
-    /// <summary>Why this session cannot be promoted without more approval than there is, or null.</summary>
+    /// <summary>Returns why the session needs more approval before it can be promoted, or null.</summary>
     public static string? WhyNotApproved(ElectionState election, SessionState session, int allowedBy = 0) =>
         WhyNeeded(election, session, allowedBy) is { } why && !IsApproved(election, session.Id) ? why : null;
 
-    /// <summary>Whether a single operator's word is enough in that election.</summary>
+    /// <summary>Whether one operator's decision is sufficient in the election.</summary>
     public static bool OneOperatorDecides(ElectionState election) => !AsksOperators(election.Policy) || election.Policy.Approvals <= 1;
 
-    /// <summary>Whether promotions may need an operator there.</summary>
+    /// <summary>Whether the policy can require operator approval.</summary>
     public static bool AsksOperators(PromotionPolicy policy) => policy.Name != PromotionPolicy.AutomaticName;
 
     private static string? WhyNeeded(ElectionState election, SessionState session, int allowedBy)
@@ -59,7 +59,8 @@ internal static class ApprovalRules
     }
 
     /// <summary>
-    /// A length of time in its largest unit that fits. Stands in recorded texts: it changes only as a format does (docs/design/storage.md).
+    /// Formats a duration in the largest unit that fits. The result appears in recorded texts, so changing it is a format change
+    /// (docs/design/storage.md).
     /// </summary>
     public static string Describe(TimeSpan time) => time switch
     {
@@ -81,7 +82,7 @@ internal static class ApprovalRules
             : $"{session.Id.Member} is in {label} '{after ?? "(none)"}', the last leader was in '{before ?? "(none)"}'";
     }
 
-    /// <summary>The last leader is back after an end that nobody wanted, and nobody has decided against it.</summary>
+    /// <summary>Whether the last leader has returned after a failure or shutdown, and has not been passed over.</summary>
     private static bool IsReturn(ElectionState election, SessionId session) =>
         election.Last is { } last
         && last.Leader.Member == session.Member
@@ -92,7 +93,7 @@ internal static class ApprovalRules
     private static bool IsApproved(ElectionState election, SessionId session) =>
         IsHandOverTo(election, session) || IsRequestFor(election, session);
 
-    /// <summary>An operator's hand-over is that operator's approval of the successor.</summary>
+    /// <summary>An operator's handover counts as that operator's approval of the successor.</summary>
     private static bool IsHandOverTo(ElectionState election, SessionId session) =>
         election.HandOver is { IsResignation: false, By.IsOperator: true } handOver
         && OneOperatorDecides(election)
@@ -104,7 +105,7 @@ internal static class ApprovalRules
         && ((request.IsTimedOut && request.Candidate == session)
             || (IsShown(request, session) && ApprovalsOf(request, session.Member) >= election.Policy.Approvals));
 
-    /// <summary>How many distinct operators approved that member; where something speaks against it, those with force.</summary>
+    /// <summary>Counts the distinct operators that approved the member. If it is ineligible, only forced approvals count.</summary>
     public static int ApprovalsOf(PromotionRequest request, string member, bool needsForce = false) =>
         request.Approvals.Where(approval => approval.Candidate == member && (approval.Force || !needsForce))
             .Select(approval => approval.By.Actor)
@@ -112,7 +113,7 @@ internal static class ApprovalRules
             .Count();
 
     /// <summary>
-    /// Whether this session is the one of its member that the request's evidence showed; of one that was excluded any is.
+    /// Whether this is the session that the request's evidence listed for its member. If the member was excluded, any session matches.
     /// </summary>
     public static bool IsShown(PromotionRequest request, SessionId session) =>
         request.Evidence.Candidates.FirstOrDefault(candidate => candidate.Member == session.Member)

@@ -2,7 +2,7 @@ using Failover.Sessions;
 
 namespace Failover.Elections;
 
-/// <summary>What an applied entry changed. The same on every member.</summary>
+/// <summary>A change caused by an applied entry. Identical on every member.</summary>
 internal abstract record ClusterEvent
 {
     private ClusterEvent()
@@ -13,14 +13,14 @@ internal abstract record ClusterEvent
 
     public sealed record SessionClosed(SessionState Session, VacancyCause Cause, string Reason) : ClusterEvent;
 
-    /// <summary>An election has a new leader; the vacancy before had lasted that long by the coordinators' wall clocks.</summary>
+    /// <summary>An election has a new leader. The preceding vacancy is measured by the coordinators' wall clocks.</summary>
     public sealed record Promoted(string Election, long Term, SessionId Leader, VacancyCause Cause, DateTimeOffset At, TimeSpan Vacancy)
         : ClusterEvent;
 
     public sealed record Vacated(string Election, long Term, SessionId Leader, VacancyCause Cause, DateTimeOffset At, string? Reason)
         : ClusterEvent;
 
-    /// <summary>A promotion request was opened, or has a new revision, approval or urgency.</summary>
+    /// <summary>A promotion request was opened, revised, approved, escalated or timed out.</summary>
     public sealed record RequestChanged(PromotionRequest Request, string What) : ClusterEvent;
 
     /// <summary>A promotion request was decided or withdrawn.</summary>
@@ -32,15 +32,15 @@ internal abstract record ClusterEvent
 
     public sealed record HandOverAborted(string Election, long Term, string Reason) : ClusterEvent;
 
-    /// <summary>Other members vote from now on, as soon as enough of them know it.</summary>
+    /// <summary>The voter set changed. The new set takes over once a majority of it has the change.</summary>
     public sealed record VotersChanged(VoterList Voters) : ClusterEvent;
 
-    /// <summary>Enough of them know it.</summary>
+    /// <summary>A majority of the new voter set has taken over.</summary>
     public sealed record VotersSettled(VoterList Voters) : ClusterEvent;
 
-    /// <summary>An operator command was answered; those who wait for its key can have the answer.</summary>
+    /// <summary>An operator command has a result, which can be returned to callers waiting on its key.</summary>
     public sealed record OperatorAnswered(OperatorResult Result) : ClusterEvent;
 
-    /// <summary>A command no longer fitted the state and changed nothing.</summary>
+    /// <summary>A command no longer matched the state and had no effect.</summary>
     public sealed record CommandIgnored(Command Command, string Reason) : ClusterEvent;
 }

@@ -4,10 +4,10 @@ using Failover.Sessions;
 
 namespace Failover.Elections;
 
-/// <summary>The replicated state: what every member knows after the same log entries. Immutable.</summary>
+/// <summary>The replicated state, which is identical on all members that have applied the same log entries. Immutable.</summary>
 internal sealed record ClusterState
 {
-    /// <summary>How many results of operator commands are kept to answer repetitions.</summary>
+    /// <summary>The number of operator command results that are retained for retries.</summary>
     public const int ResultsLength = 1_000;
 
     public static readonly ClusterState Initial = new();
@@ -25,44 +25,46 @@ internal sealed record ClusterState
     /// <summary>The keys of <see cref="Results"/>, oldest first.</summary>
     public ImmutableQueue<string> ResultOrder { get; init; } = [];
 
-    /// <summary>The number of the newest promotion request there ever was.</summary>
+    /// <summary>The number of the most recently opened promotion request.</summary>
     public long LastRequest { get; init; }
 
-    /// <summary>The members that vote, if operators have changed the list; null while the settings say who does.</summary>
+    /// <summary>The voter set after a membership change, or null while the configured set applies.</summary>
     public VoterList? Voters { get; init; }
 
     /// <summary>
-    /// No leadership gets a lower term than this: what a recovered cluster knows of its terms may not be all (rule 9). 0 while it never was.
+    /// The minimum term for new leaderships, because a recovered cluster may not know every term that was used (rule 9). 0 if the cluster
+    /// has never been recovered.
     /// </summary>
     public long LowestTerm { get; init; }
 
-    /// <summary>Which list of members that vote is the present one.</summary>
+    /// <summary>The generation of the current voter set.</summary>
     public long Generation => Voters?.Generation ?? VoterList.First;
 
     public AuditTrail Audit { get; init; } = AuditTrail.Empty;
 
     /// <summary>
-    /// Tells this history from that of another cluster of the same name, as there is when all data directories were deleted. The first entry
-    /// that has one decides; an earlier release wrote none. A recovery extends it: see <see cref="ClusterHistory"/>.
+    /// Distinguishes this history from that of another cluster with the same name, such as one bootstrapped after all data directories were
+    /// deleted. Set by the first entry that carries an origin; an earlier release wrote none. A recovery extends it: see
+    /// <see cref="ClusterHistory"/>.
     /// </summary>
     public string? Origin { get; init; }
 
     /// <summary>
-    /// The greatest incarnation of a member that is forgotten. Later sessions of whoever is not remembered get greater ones, so that no
-    /// session id is used twice.
+    /// The highest incarnation of any forgotten member. New sessions of unknown members get higher incarnations, so that no session id is
+    /// reused.
     /// </summary>
     public long LastForgotten { get; init; }
 
     /// <summary>The incarnation that a new session of this member must exceed.</summary>
     public long LastIncarnationOf(string member) => Members.TryGetValue(member, out var known) ? known.LastIncarnation : LastForgotten;
 
-    /// <summary>The names of the members that vote.</summary>
-    /// <param name="configured">Those of the settings, which count until operators change the list.</param>
+    /// <summary>Returns the names of the voters.</summary>
+    /// <param name="configured">The configured voters, which apply until the first membership change.</param>
     public IReadOnlyCollection<string> VotersOr(IReadOnlyCollection<string> configured) => Voters?.Names ?? configured;
 
     public SessionState? SessionOf(string member) => Members.TryGetValue(member, out var found) ? found.Session : null;
 
-    /// <summary>The open session of that very id, or null.</summary>
+    /// <summary>Returns the open session with exactly this id, or null.</summary>
     public SessionState? Find(SessionId id) => SessionOf(id.Member) is { } session && session.Id == id ? session : null;
 
     public bool IsOpen(SessionId id) => Find(id) is not null;

@@ -5,12 +5,12 @@ using Failover.Sessions;
 namespace Failover.Elections;
 
 /// <summary>
-/// One change that a coordinator proposes. It says what it expects to find; where that has moved on, it changes nothing,
-/// so that a late command of a deposed coordinator does no harm.
+/// A change that a coordinator proposes. It carries the state that it expects and has no effect if that state has changed, so a late
+/// command from a former coordinator is harmless.
 /// </summary>
 /// <remarks>
-/// What operators may ask has three places: a record of <see cref="OperatorCommand"/> with its verb, its checks and what the log gets; a
-/// record here; and the rule that this one calls. Only what depends on more than the log passes through <c>CommandTranslator</c> too.
+/// An operator command is defined in three places: an <see cref="OperatorCommand"/> record with its name, validation and log command; a
+/// record here; and the rule that this record calls. Commands that depend on more than the log also pass through <c>CommandTranslator</c>.
 /// </remarks>
 [JsonPolymorphic(TypeDiscriminatorPropertyName = "do")]
 [JsonDerivedType(typeof(OpenSession), "open")]
@@ -46,40 +46,40 @@ internal abstract record Command
     {
     }
 
-    /// <summary>Changes the state while an entry is applied to it; returns why it changes nothing, or null.</summary>
+    /// <summary>Applies the command as part of an entry. Returns why it had no effect, or null.</summary>
     public abstract string? Apply(Transition transition);
 
-    /// <summary>Opens a session, and closes the member's older one (rule 4). Needs a greater incarnation than any before.</summary>
+    /// <summary>Opens a session and closes the member's previous one (rule 4). The incarnation must exceed all earlier ones.</summary>
     public sealed record OpenSession(SessionState Session) : Command
     {
         public override string? Apply(Transition transition) => SessionRules.Open(transition, this);
     }
 
-    /// <summary>Closes a session whose end is certain or whose lease has run out; its elections become vacant.</summary>
+    /// <summary>Closes a session that is known to have ended or whose lease has expired, and vacates its elections.</summary>
     public sealed record CloseSession(SessionId Id, VacancyCause Cause, string Reason) : Command
     {
         public override string? Apply(Transition transition) => SessionRules.Close(transition, this);
     }
 
-    /// <summary>Enrols a session's member in elections, or notes what was learned of the session since it was opened.</summary>
+    /// <summary>Registers a session's member for elections, or records details discovered since the session opened.</summary>
     public sealed record Enrol(SessionId Id, ImmutableArray<Enrolment> Enrolments) : Command
     {
-        /// <summary>See <see cref="SessionState.EndPoint"/>; null where nothing was learned of it.</summary>
+        /// <summary>See <see cref="SessionState.EndPoint"/>. Null leaves it unchanged.</summary>
         public string? EndPoint { get; init; }
 
-        /// <summary>See <see cref="SessionState.Lease"/>; null where nothing was learned of it.</summary>
+        /// <summary>See <see cref="SessionState.Lease"/>. Null leaves it unchanged.</summary>
         public LeaseRules? Lease { get; init; }
 
         public override string? Apply(Transition transition) => SessionRules.Enrol(transition, this);
     }
 
-    /// <summary>Records why a member is unfit to lead, or with null that it is fit.</summary>
+    /// <summary>Records why a member is unhealthy. A null reason marks it healthy.</summary>
     public sealed record SetFitness(SessionId Id, string? Unfit) : Command
     {
         public override string? Apply(Transition transition) => SessionRules.SetFitness(transition, this);
     }
 
-    /// <summary>From now on no coordinator confirms renewals of this session (rule 7).</summary>
+    /// <summary>Stops all coordinators from confirming further renewals of this session (rule 7).</summary>
     public sealed record Depose(SessionId Id, string? Election, OperatorNote By) : Command, IAnsweredCommand
     {
         public override string? Apply(Transition transition) => SessionRules.Depose(transition, this);
@@ -91,11 +91,11 @@ internal abstract record Command
         public override string? Apply(Transition transition) => ElectionRules.Vacate(transition, this);
     }
 
-    /// <summary>Makes a session the leader in the term after the expected one (rule 9), if no approval is missing.</summary>
+    /// <summary>Promotes a session into the term after the expected one (rule 9), if it has all required approvals.</summary>
     /// <param name="Election">The election.</param>
     /// <param name="ExpectedTerm">The term of the last leadership.</param>
     /// <param name="Leader">The session to promote.</param>
-    /// <param name="AllowedBy">The revision of the application's own policy that allowed it, or 0 for a policy of ours.</param>
+    /// <param name="AllowedBy">The revision of the custom policy that allowed the promotion, or 0 for a built-in policy.</param>
     public sealed record Promote(string Election, long ExpectedTerm, SessionId Leader, int AllowedBy = 0) : Command
     {
         public override string? Apply(Transition transition) => ElectionRules.Promote(transition, this);
@@ -113,26 +113,26 @@ internal abstract record Command
         public override string? Apply(Transition transition) => RequestRules.Open(transition, this);
     }
 
-    /// <summary>Gives an open request its next revision: earlier approvals no longer count.</summary>
+    /// <summary>Advances an open request to its next revision, which discards earlier approvals.</summary>
     public sealed record ReviseRequest(string Election, long Request, int Revision, SessionId? Candidate, string Why, Evidence Evidence)
         : Command
     {
         public override string? Apply(Transition transition) => RequestRules.Revise(transition, this);
     }
 
-    /// <summary>Withdraws a request: nobody needs to decide now.</summary>
+    /// <summary>Withdraws a request that no longer needs a decision.</summary>
     public sealed record CloseRequest(string Election, long Request, string Reason) : Command
     {
         public override string? Apply(Transition transition) => RequestRules.Withdraw(transition, this);
     }
 
-    /// <summary>A request's time is over; the policy says what follows.</summary>
+    /// <summary>Times out a request. The policy determines the action.</summary>
     public sealed record TimeOutRequest(string Election, long Request, int PolicyRevision) : Command
     {
         public override string? Apply(Transition transition) => RequestRules.TimeOut(transition, this);
     }
 
-    /// <summary>An operator's approval of that revision; the last one that is needed promotes.</summary>
+    /// <summary>Records an operator's approval of one revision. The last required approval promotes the candidate.</summary>
     public sealed record ApproveRequest(string Election, long Request, int Revision, SessionId Candidate, bool Force, OperatorNote By)
         : Command, IAnsweredCommand
     {
@@ -144,7 +144,7 @@ internal abstract record Command
         public override string? Apply(Transition transition) => DecisionRules.Reject(transition, this);
     }
 
-    /// <summary>Promotes into a vacancy because an operator says so.</summary>
+    /// <summary>Fills a vacancy on an operator's command.</summary>
     public sealed record PromoteByOperator(string Election, long ExpectedTerm, SessionId Candidate, bool Force, OperatorNote By)
         : Command, IAnsweredCommand
     {
@@ -153,38 +153,38 @@ internal abstract record Command
 
     public sealed record ChangePolicy(string Election, PromotionPolicy Policy, OperatorNote By) : Command, IAnsweredCommand
     {
-        /// <summary>The revision that the operator has seen, or null for any.</summary>
+        /// <summary>The revision that the operator observed, or null to match any.</summary>
         public int? ExpectedRevision { get; init; }
 
-        /// <summary>Whether the policy follows the members' settings from now on, and is not an operator's own.</summary>
+        /// <summary>Whether the policy follows the members' settings from now on, instead of overriding them.</summary>
         public bool FollowsSettings { get; init; }
 
         public override string? Apply(Transition transition) => OperatorRules.SetPolicy(transition, this);
     }
 
-    /// <summary>An automatic promotion has left the policy's window.</summary>
+    /// <summary>Removes an automatic promotion that has aged out of the policy's window.</summary>
     public sealed record ForgetPromotion(string Election, long Term) : Command
     {
         public override string? Apply(Transition transition) => ElectionRules.ForgetPromotion(transition, this);
     }
 
-    /// <summary>Records what a rehearsed hand-over measured.</summary>
+    /// <summary>Records the measurements of a failover drill.</summary>
     public sealed record NoteDrill(string Election, string From, string To, ImmutableArray<double> GapsMs, OperatorNote By)
         : Command, IAnsweredCommand
     {
         public override string? Apply(Transition transition) => OperatorRules.RecordDrill(transition, this);
     }
 
-    /// <summary>Ends a member's quarantine, if it is still that of the leadership in that term.</summary>
+    /// <summary>Ends a member's quarantine, if it is still the one caused by the specified term.</summary>
     public sealed record LiftQuarantine(string Election, string Member, long Term) : Command
     {
         public override string? Apply(Transition transition) => ElectionRules.LiftQuarantine(transition, this);
     }
 
-    /// <summary>Notes that the leader of that term is being asked to release.</summary>
+    /// <summary>Records that the leader of the specified term is being requested to release.</summary>
     public sealed record BeginHandOver(string Election, long Term, string? Target, OperatorNote By) : Command, IAnsweredCommand
     {
-        /// <summary>Whether the leader only resigns, and for how long it is not a candidate then.</summary>
+        /// <summary>For a resignation, how long the leader is quarantined; null for a handover.</summary>
         public int? ResignationMs { get; init; }
 
         /// <summary>See <see cref="HandOver.Force"/>.</summary>
@@ -217,15 +217,15 @@ internal abstract record Command
         public override string? Apply(Transition transition) => OperatorRules.Pause(transition, this);
     }
 
-    /// <summary>Ends a pause; without an operator, because its time is over.</summary>
+    /// <summary>Ends a pause. The operator is null if the pause expired.</summary>
     public sealed record ClearPause(string Election, OperatorNote? By) : Command, IAnsweredCommand
     {
         public override string? Apply(Transition transition) => OperatorRules.Resume(transition, this);
     }
 
-    /// <summary>Other members vote from now on.</summary>
-    /// <param name="Before">The names of those who voted before.</param>
-    /// <param name="Next">The next list.</param>
+    /// <summary>Changes the voter set.</summary>
+    /// <param name="Before">The names of the previous voters.</param>
+    /// <param name="Next">The new voter set.</param>
     public sealed record ChangeVoters(ImmutableArray<string> Before, VoterList Next) : Command, IAnsweredCommand
     {
         [JsonIgnore]
@@ -234,18 +234,18 @@ internal abstract record Command
         public override string? Apply(Transition transition) => VoterRules.Change(transition, this);
     }
 
-    /// <summary>The coordinator that the members of a list have elected says so.</summary>
+    /// <summary>Proposed by the coordinator that a new voter set has elected, to complete the membership change.</summary>
     public sealed record SettleVoters(long Generation) : Command
     {
         public override string? Apply(Transition transition) => VoterRules.Settle(transition, this);
     }
 
-    /// <summary>Records that an operator command was refused, for the audit trail and for its repetition.</summary>
+    /// <summary>Records the rejection of an operator command, for the audit trail and for retries.</summary>
     public sealed record Refuse(string? Election, OperatorNote By, string Message) : Command, IAnsweredCommand
     {
         public OperatorOutcome Outcome { get; init; } = OperatorOutcome.Conflict;
 
-        /// <summary>What was refused: the operator's verb.</summary>
+        /// <summary>The name of the rejected command.</summary>
         public string? Verb { get; init; }
 
         public string? Field { get; init; }

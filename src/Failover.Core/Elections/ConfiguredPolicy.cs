@@ -2,17 +2,17 @@ using System.Collections.Immutable;
 
 namespace Failover.Elections;
 
-/// <summary>What the settings of an election's candidates say of its policy.</summary>
-/// <param name="Policy">The policy that they ask for; while they differ, the one that would be new.</param>
-/// <param name="ConfiguredOtherwise">The members whose settings ask for another.</param>
+/// <summary>The policy that an election's candidates have in their settings.</summary>
+/// <param name="Policy">The configured policy. If the settings differ, this prefers one that is not yet in effect.</param>
+/// <param name="ConfiguredOtherwise">The members that are configured with a different policy.</param>
 internal sealed record ConfiguredPolicy(PromotionPolicy Policy, ImmutableArray<string> ConfiguredOtherwise)
 {
-    /// <summary>What the members have announced; null where none has.</summary>
+    /// <summary>Returns the policy that the members have reported, or null if none has.</summary>
     public static ConfiguredPolicy? Of(ClusterState state, ElectionState election)
     {
         if (election.Candidates.Values.All(candidate => candidate.Policy == election.Policy))
         {
-            // The usual case, of thousands of elections.
+            // Fast path for the common case, because there may be thousands of elections.
             return new(election.Policy, []);
         }
 
@@ -33,7 +33,7 @@ internal sealed record ConfiguredPolicy(PromotionPolicy Policy, ImmutableArray<s
         return new(policy, [.. announced.Where(candidate => candidate.Policy != policy).Select(candidate => candidate.Member)]);
     }
 
-    /// <summary>Not while the member runs without this election in its settings, though an earlier process was a candidate.</summary>
+    /// <summary>False if an earlier process registered the candidate and the member now runs without this election.</summary>
     private static bool IsPresent(ClusterState state, Candidate candidate) =>
         state.SessionOf(candidate.Member) is not { } session || session.Process == candidate.Process;
 }

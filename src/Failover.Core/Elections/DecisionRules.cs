@@ -1,6 +1,6 @@
 namespace Failover.Elections;
 
-/// <summary>Operators' decisions on promotions. The order of the log decides races; the loser learns who won.</summary>
+/// <summary>Applies operators' decisions on promotions. Log order resolves races, and the loser's result names the winner.</summary>
 internal static class DecisionRules
 {
     public static string? Approve(Transition transition, Command.ApproveRequest command)
@@ -124,7 +124,10 @@ internal static class DecisionRules
         return null;
     }
 
-    /// <summary>Where an election is now, for those who come late. Stands in recorded texts, too (docs/design/storage.md).</summary>
+    /// <summary>
+    /// Describes an election's current state for a command that arrived late. The text is also recorded, so it must not change
+    /// (docs/design/storage.md).
+    /// </summary>
     public static string Describe(ElectionState election) => election.Leader is { } leader
         ? $"{leader.Member} leads in term {election.Term}"
         : election.Request is { } request
@@ -177,7 +180,7 @@ internal static class DecisionRules
     public static string WhyStale(PromotionRequest request, int revision) =>
         $"request {request.Number} is in revision {request.Revision} by now, not {revision}: look at its evidence again";
 
-    /// <summary>What became of a request that is no longer open, if it ever was.</summary>
+    /// <summary>Describes what happened to a request that is no longer open or never existed.</summary>
     public static string WhyClosed(ClusterState state, string name, long number)
     {
         if (!state.Elections.TryGetValue(name, out var election))

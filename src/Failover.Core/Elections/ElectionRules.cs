@@ -3,7 +3,7 @@ using Failover.Sessions;
 
 namespace Failover.Elections;
 
-/// <summary>How leaderships begin and end. Each rule returns why it changes nothing, or null.</summary>
+/// <summary>Rules that begin and end leaderships. Each returns why it had no effect, or null.</summary>
 internal static class ElectionRules
 {
     public static string? Vacate(Transition transition, Command.Vacate command)
@@ -28,7 +28,7 @@ internal static class ElectionRules
         var resignation = election.HandOver is { IsResignation: true } asked ? asked : null;
         if (resignation is not null)
         {
-            // Also where the leader crashed before it could: its end was wanted.
+            // This applies even if the leader crashed before it could release, because the resignation was requested.
             cause = VacancyCause.Operator;
             election = Quarantine(election, leader.Member, cause, resignation.QuarantineMs) with { HandOver = null };
         }
@@ -47,7 +47,7 @@ internal static class ElectionRules
         }
     }
 
-    /// <summary>Rule 9: the next term, for a session that may lead, with the approvals that the policy asks for.</summary>
+    /// <summary>Rule 9: starts the next term for an eligible session that has the approvals that the policy requires.</summary>
     public static string? Promote(Transition transition, Command.Promote command)
     {
         if (transition.Election(command.Election) is not { IsVacant: true } election || election.Term != command.ExpectedTerm)
@@ -71,7 +71,7 @@ internal static class ElectionRules
         return null;
     }
 
-    /// <summary>Begins the next term for a session about which everything has been asked.</summary>
+    /// <summary>Starts the next term. The caller must have checked eligibility and approval.</summary>
     public static void Begin(Transition transition, ElectionState election, SessionState session, OperatorNote? by, bool force)
     {
         var term = Math.Max(election.Term + 1, transition.State.LowestTerm);
@@ -144,8 +144,10 @@ internal static class ElectionRules
         return null;
     }
 
-    /// <summary>What the log has against a session as leader, or null. Force overrides what is a matter of judgement.</summary>
-    /// <remarks>These texts are recorded. Members of every version apply the same log, and must write the same.</remarks>
+    /// <summary>Returns why the replicated state makes a session ineligible, or null. Force overrides the discretionary reasons.</summary>
+    /// <remarks>
+    /// These texts are recorded and must not change: members of every version must produce the same text from the same log.
+    /// </remarks>
     public static string? FindObstacle(Transition transition, ElectionState election, SessionId session, bool force)
     {
         var name = session.Member;

@@ -3,10 +3,10 @@ using Failover.Sessions;
 
 namespace Failover.Elections;
 
-/// <summary>An election, as the log has it.</summary>
+/// <summary>The replicated state of an election.</summary>
 internal sealed record ElectionState
 {
-    /// <summary>How many past leaderships are kept: for policies that count them, and for members that missed some.</summary>
+    /// <summary>The number of past leaderships retained for policies that count them and for members that missed some.</summary>
     public const int HistoryLength = 32;
 
     public required string Name { get; init; }
@@ -17,43 +17,45 @@ internal sealed record ElectionState
 
     public ImmutableSortedDictionary<string, Quarantine> Quarantined { get; init; } = Ordinal.Empty<Quarantine>();
 
-    /// <summary>The present leader, or null while the seat is vacant.</summary>
+    /// <summary>The current leader, or null if the election has no leader.</summary>
     public SessionId? Leader { get; init; }
 
-    /// <summary>The term of the present leader or, in a vacancy, of the last (rule 9).</summary>
+    /// <summary>The term of the current leader, or of the last leader during a vacancy (rule 9).</summary>
     public long Term { get; init; }
 
-    /// <summary>Why the seat is vacant, or was before the present leader.</summary>
+    /// <summary>The cause of the current vacancy, or of the vacancy that preceded the current leader.</summary>
     public VacancyCause Cause { get; init; } = VacancyCause.FirstElection;
 
-    /// <summary>What was said when the seat became vacant, for people; null where nothing was, and while somebody leads.</summary>
+    /// <summary>The human-readable reason for the vacancy; null if none was given or the election has a leader.</summary>
     public string? Reason { get; init; }
 
-    /// <summary>Since when, by the coordinator's wall clock. For display only.</summary>
+    /// <summary>When the current leadership or vacancy began, by the coordinator's wall clock. For display only.</summary>
     public DateTimeOffset Since { get; init; }
 
     /// <summary>The latest leaderships, oldest first.</summary>
     public ImmutableArray<TermRecord> History { get; init; } = [];
 
-    /// <summary>Rises with each change of the policy, so that what was decided under an earlier one does not count.</summary>
+    /// <summary>Increases with each policy change, which invalidates decisions made under an earlier policy.</summary>
     public int PolicyRevision { get; init; } = 1;
 
-    /// <summary>Whether an operator has set the policy: then it stays, whatever the members' settings say, until one resets it.</summary>
+    /// <summary>Whether an operator set the policy. If so, it overrides the members' settings until an operator resets it.</summary>
     public bool IsPolicySetByOperator { get; init; }
 
     /// <summary>The open promotion request, or null.</summary>
     public PromotionRequest? Request { get; init; }
 
-    /// <summary>Who is not proposed again during this vacancy.</summary>
+    /// <summary>The sessions that are not proposed again during this vacancy.</summary>
     public ImmutableArray<PassedOver> PassedOver { get; init; } = [];
 
     /// <summary>The terms of the automatic promotions in the policy's window, oldest first.</summary>
     public ImmutableArray<long> RecentTerms { get; init; } = [];
 
-    /// <summary>Whether the present leader was promoted by force, so that what spoke against it does not end its leadership.</summary>
+    /// <summary>
+    /// Whether the current leader was promoted by force, in which case the overridden exclusion does not end its leadership.
+    /// </summary>
     public bool IsForced { get; init; }
 
-    /// <summary>The operator who chose the present leader, or null: a balance leaves it there.</summary>
+    /// <summary>The operator that chose the current leader, or null. Balancing does not move a chosen leader.</summary>
     public string? ChosenBy { get; init; }
 
     public HandOver? HandOver { get; init; }
@@ -62,6 +64,6 @@ internal sealed record ElectionState
 
     public bool IsVacant => Leader is null;
 
-    /// <summary>The last leadership, which may go on; null before the first.</summary>
+    /// <summary>The latest leadership, which may still be active; null before the first.</summary>
     public TermRecord? Last => History.Length > 0 ? History[^1] : null;
 }

@@ -5,14 +5,14 @@ using System.Diagnostics.CodeAnalysis;
 namespace Failover.Elections;
 
 /// <summary>
-/// The elections of a cluster, in the order of their names. Immutable. It remembers which were changed last, so that whoever follows the
-/// state need not look at thousands of them after each entry.
+/// The elections of a cluster, sorted by name. Immutable. A journal of recent changes lets readers avoid scanning thousands of elections
+/// after each entry.
 /// </summary>
 internal sealed class ElectionTable : IReadOnlyDictionary<string, ElectionState>
 {
     public static readonly ElectionTable Empty = Of([]);
 
-    /// <summary>A journal begins anew when it is so many times as long as the table: by then a look at all elections costs less.</summary>
+    /// <summary>The journal is reset when it exceeds this multiple of the table's size, because a full scan is cheaper by then.</summary>
     private const int ChangesPerElection = 4;
 
     private readonly ImmutableSortedDictionary<string, ElectionState> _elections;
@@ -38,7 +38,7 @@ internal sealed class ElectionTable : IReadOnlyDictionary<string, ElectionState>
 
     public static ElectionTable Of(IEnumerable<ElectionState> elections) => new(Ordinal.Map(elections, election => election.Name), last: null);
 
-    /// <summary>The table in which these replace the elections of their names.</summary>
+    /// <summary>Returns a table with the specified elections added or replaced.</summary>
     public ElectionTable With(params ReadOnlySpan<ElectionState> changed)
     {
         var (elections, last) = (_elections.ToBuilder(), _last);
@@ -51,9 +51,7 @@ internal sealed class ElectionTable : IReadOnlyDictionary<string, ElectionState>
         return new ElectionTable(elections.ToImmutable(), last);
     }
 
-    /// <summary>
-    /// The names of all elections that may differ in another table: an earlier one, a later one, or one that was only planned.
-    /// </summary>
+    /// <summary>Returns the names of all elections that may differ in another table, which can be earlier, later or only planned.</summary>
     public HashSet<string> FindChanged(ElectionTable other)
     {
         HashSet<string> names = [];
@@ -66,7 +64,7 @@ internal sealed class ElectionTable : IReadOnlyDictionary<string, ElectionState>
 
             if (later.Before is null)
             {
-                // Their journals have nothing in common.
+                // The journals have no common ancestor, so compare every election.
                 var differing = Values.ToHashSet<ElectionState>(ReferenceEqualityComparer.Instance);
                 differing.SymmetricExceptWith(other.Values);
                 return [.. differing.Select(election => election.Name)];
@@ -89,7 +87,7 @@ internal sealed class ElectionTable : IReadOnlyDictionary<string, ElectionState>
 
     IEnumerator IEnumerable.GetEnumerator() => GetEnumerator();
 
-    /// <summary>A line of the journal. Tables share those up to their common ancestor; the first names no election.</summary>
+    /// <summary>A journal entry. Tables share the entries up to their common ancestor. The first entry names no election.</summary>
     private sealed class Change(string election, Change? before)
     {
         public string Election { get; } = election;

@@ -3,7 +3,7 @@ using Failover.Serialization;
 
 namespace Failover.Elections;
 
-/// <summary>What a member asks for when it enrols in an election.</summary>
+/// <summary>A member's registration for an election.</summary>
 /// <param name="Election">The name of the election, which is created if it is new.</param>
 /// <param name="Priority">Higher is preferred.</param>
 /// <param name="Policy">The policy in the member's settings; see <see cref="ConfiguredPolicy"/>.</param>

@@ -1,8 +1,8 @@
 namespace Failover.Elections;
 
-/// <summary>A command that somebody waits for. It is answered once: a repetition under the same key has no second effect.</summary>
+/// <summary>A command whose caller waits for a result. A retry with the same idempotency key does not take effect again.</summary>
 internal interface IAnsweredCommand
 {
-    /// <summary>Who asked, and under which key; null where nobody did.</summary>
+    /// <summary>The actor and idempotency key, or null for an automatic command.</summary>
     OperatorNote? By { get; }
 }

@@ -3,14 +3,16 @@ using Failover.Shared;
 
 namespace Failover.Elections;
 
-/// <summary>What operators command. Each rule returns why it changes nothing, or null; a repeated key has no second effect.</summary>
+/// <summary>
+/// Rules for operator commands. Each returns why it had no effect, or null. A retry with the same key does not take effect again.
+/// </summary>
 internal static class OperatorRules
 {
     public static string? BeginHandOver(Transition transition, Command.BeginHandOver command)
     {
         if (transition.Election(command.Election)?.HandOver is { } other && other.By.Key == command.By.Key)
         {
-            // Proposed again because nobody knew whether the first proposal would be committed.
+            // A duplicate, proposed because the outcome of the first proposal was unknown.
             return $"hand-over {command.By.Key} is under way already";
         }
 
@@ -71,7 +73,8 @@ internal static class OperatorRules
     }
 
     /// <summary>
-    /// The elections that a member leads and that, once it has released them, wait for an operator: no other candidate needs no approval.
+    /// Returns the elections that the member leads and that would wait for an operator after it releases them, because every other
+    /// candidate needs approval.
     /// </summary>
     public static IReadOnlyList<string> LeftVacantBy(ClusterState state, string member) =>
     [
@@ -80,7 +83,7 @@ internal static class OperatorRules
             .Select(election => election.Name),
     ];
 
-    /// <summary>The first ten names, for a message.</summary>
+    /// <summary>Formats the first ten names for a message.</summary>
     public static string List(IReadOnlyList<string> names) => $"{string.Join(", ", names.Take(10))}{(names.Count > 10 ? " …" : "")}";
 
     private static bool NeedsApproval(ClusterState state, ElectionState election)
@@ -221,7 +224,7 @@ internal static class OperatorRules
             command.Request,
             command.Field);
 
-    /// <summary>Refuses a command about an election that there is not.</summary>
+    /// <summary>Rejects a command for an election that does not exist.</summary>
     public static string RejectUnknown(Transition transition, OperatorNote by, string verb, string election) =>
         Reject(transition, by, verb, election, $"there is no election '{election}'", OperatorOutcome.NotFound);
 

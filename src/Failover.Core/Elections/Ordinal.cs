@@ -2,7 +2,7 @@ using System.Collections.Immutable;
 
 namespace Failover.Elections;
 
-/// <summary>Sorted maps by name, in the same order on every machine and in every run.</summary>
+/// <summary>Creates maps sorted by ordinal name, so that the order is the same on every machine and in every run.</summary>
 internal static class Ordinal
 {
     public static ImmutableSortedDictionary<string, T> Empty<T>() => Maps<T>.Empty;

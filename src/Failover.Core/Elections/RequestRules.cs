@@ -3,7 +3,9 @@ using Failover.Sessions;
 
 namespace Failover.Elections;
 
-/// <summary>The life of a promotion request, but for operators' decisions. Each rule returns why it changes nothing, or null.</summary>
+/// <summary>
+/// Rules for the lifecycle of a promotion request, except operators' decisions. Each returns why it had no effect, or null.
+/// </summary>
 internal static class RequestRules
 {
     public static string? Open(Transition transition, Command.OpenRequest command)
@@ -112,7 +114,10 @@ internal static class RequestRules
         return null;
     }
 
-    /// <summary>Closes a request, and does not propose those that could have been chosen again during this vacancy.</summary>
+    /// <summary>
+    /// Closes a request and stops proposing its candidates during this vacancy: the proposed one after a rejection, or all ranked ones
+    /// after a timeout.
+    /// </summary>
     public static void PassOver(
         Transition transition,
         ElectionState election,

@@ -2,7 +2,7 @@ using Failover.Sessions;
 
 namespace Failover.Elections;
 
-/// <summary>How sessions and enrolments change. Each rule returns why it changes nothing, or null.</summary>
+/// <summary>Rules for sessions and election registrations. Each returns why it had no effect, or null.</summary>
 internal static class SessionRules
 {
     public static string? Open(Transition transition, Command.OpenSession command)
@@ -82,7 +82,7 @@ internal static class SessionRules
         transition.Audit("deposed", command.Election, command.Id.ToString(), by: command.By);
         if (command.Election is null || transition.Election(command.Election)?.HandOver?.By.Key != command.By.Key)
         {
-            // In a hand-over by force the answer comes with the successor.
+            // A forced handover is excluded because it gets its result when the successor is promoted.
             transition.Answer(command.By, OperatorOutcome.Done, $"session {command.Id} is deposed", command.Election);
         }
 
@@ -100,7 +100,7 @@ internal static class SessionRules
                 ?? transition.Election(enrolment.Election)
                 ?? new ElectionState { Name = enrolment.Election, Policy = enrolment.Policy, Since = transition.At };
 
-            // Elections that are configured alike share their candidates, which would otherwise be most of a large state.
+            // Identically configured elections share one candidate map. Otherwise these maps would dominate a large state.
             if (election.Candidates != before || enrolment.Priority != last?.Priority || enrolment.Policy != last.Policy)
             {
                 var candidate = new Candidate(session.Id.Member, enrolment.Priority, session.Process) { Policy = enrolment.Policy };
@@ -114,7 +114,8 @@ internal static class SessionRules
     }
 
     /// <summary>
-    /// Closes a session and vacates what it led: no ghost is left behind. That of a deposed one is vacant because an operator wanted it.
+    /// Closes a session and vacates its elections, so that no closed session remains a leader. If the session was deposed, the vacancies
+    /// are attributed to the operator.
     /// </summary>
     private static void End(Transition transition, SessionState session, VacancyCause cause, string reason)
     {

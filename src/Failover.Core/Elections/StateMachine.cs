@@ -1,12 +1,12 @@
 namespace Failover.Elections;
 
 /// <summary>
-/// The replicated state machine: the same entries give the same state on every member. Never throws for what the log holds.
+/// The replicated state machine: the same entries produce the same state on every member. Log contents never make it throw.
 /// </summary>
 internal static class StateMachine
 {
     /// <summary>Applies an entry.</summary>
-    /// <param name="state">The state after the entry before.</param>
+    /// <param name="state">The state after the previous entry.</param>
     /// <param name="index">The entry's index in the log.</param>
     /// <param name="raftTerm">The Raft term in which it was appended.</param>
     /// <param name="entry">The entry.</param>

@@ -3,16 +3,16 @@ namespace Failover.Elections;
 /// <summary>Chooses the lowest term of a recovered cluster, above every term that another history may have used.</summary>
 internal static class TermFloor
 {
-    /// <summary>More leaderships than the lost members can have started on their own.</summary>
+    /// <summary>Exceeds the number of leaderships that the lost members could have started on their own.</summary>
     public const long Leap = 1_000_000;
 
-    /// <summary>The highest floor. It leaves a trillion terms below 2^53, the limit of exact integers in JavaScript and many JSON readers.</summary>
+    /// <summary>
+    /// The highest floor. It leaves a trillion terms below 2^53, the limit of exact integers in JavaScript and many JSON readers.
+    /// </summary>
     public const long Max = (1L << 53) - 1_000_000_000_000;
 
     /// <summary>Returns the floor, which the caller must check against <see cref="Max"/>.</summary>
-    /// <remarks>
-    /// The time orders recoveries that know nothing of each other, because no cluster uses more than one term per microsecond.
-    /// </remarks>
+    /// <remarks>The time orders independent recoveries, because no cluster uses more than one term per microsecond.</remarks>
     /// <param name="state">The state to recover.</param>
     /// <param name="now">The wall clock.</param>
     /// <param name="minimum">A lower bound from the operator, or from a history that is known to have replaced this one.</param>

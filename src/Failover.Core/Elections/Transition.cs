@@ -3,7 +3,7 @@ using Failover.Sessions;
 
 namespace Failover.Elections;
 
-/// <summary>The state while one entry is applied to it, with what it changes.</summary>
+/// <summary>Accumulates the state, events and audit records while one entry is applied.</summary>
 internal sealed class Transition(ClusterState state, long index, long raftTerm, LogEntry entry)
 {
     private readonly List<ClusterEvent> _events = [];
@@ -21,8 +21,7 @@ internal sealed class Transition(ClusterState state, long index, long raftTerm, 
     public void Set(MemberState member) => State = State with { Members = State.Members.SetItem(member.Name, member) };
 
     /// <summary>
-    /// Forgets a member without a vote that has left, or the state would grow with every name there ever was. What an operator has decided
-    /// about it stays.
+    /// Forgets a non-voting member that has left, so that the state does not grow with every name ever used. A drain is retained.
     /// </summary>
     public void Forget(MemberState member)
     {
@@ -95,10 +94,12 @@ internal sealed class Transition(ClusterState state, long index, long raftTerm, 
         _records.Add(State.Audit.Newest);
     }
 
-    /// <summary>Whether a command with that key was answered before: then it has no second effect.</summary>
+    /// <summary>Whether a command with this key already has a result, in which case it must not take effect again.</summary>
     public bool IsRepetition(OperatorNote by) => State.Results.ContainsKey(by.Key);
 
-    /// <summary>Keeps how an operator command ended. The first answer stands, also where a key was used for two commands.</summary>
+    /// <summary>
+    /// Stores the result of an operator command. The first result wins, even if the key was reused for a different command.
+    /// </summary>
     public void Answer(
         OperatorNote by,
         OperatorOutcome outcome,

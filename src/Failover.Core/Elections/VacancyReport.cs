@@ -3,14 +3,14 @@ using Failover.Shared;
 
 namespace Failover.Elections;
 
-/// <summary>Why nobody leads an election, and what an operator can do about it.</summary>
-/// <param name="Why">For people: without a capital letter and a full stop.</param>
-/// <param name="NextStep">The arguments of the tool that help, or null where it goes on by itself.</param>
+/// <summary>Explains why an election has no leader and what an operator can do about it.</summary>
+/// <param name="Why">A human-readable explanation, without an initial capital or a final period.</param>
+/// <param name="NextStep">The CLI arguments to run, or null if no action is needed.</param>
 internal sealed record VacancyReport(string Why, string? NextStep)
 {
     private const int MostNamed = 5;
 
-    /// <summary>The report on an empty seat; null where somebody leads.</summary>
+    /// <summary>Returns the report for a vacant election, or null if it has a leader.</summary>
     public static VacancyReport? Of(ClusterState state, ElectionState election)
     {
         if (!election.IsVacant)
@@ -65,7 +65,7 @@ internal sealed record VacancyReport(string Why, string? NextStep)
             : $" ({string.Join("; ", reasons.Take(MostNamed))}{(reasons.Length > MostNamed ? " …" : "")})";
     }
 
-    /// <summary>A service that failed on one member after the other has a cause that they share.</summary>
+    /// <summary>A service that failed on several members probably has a common cause.</summary>
     private static string Forecast(ElectionState election) =>
         election.Quarantined.Values.Count(quarantine => quarantine.Cause == VacancyCause.ServiceFailed) > 1
             ? "; the service failed on several members, so the next one will probably fail, too"

@@ -2,21 +2,22 @@ using Failover.Sessions;
 
 namespace Failover.Elections;
 
-/// <summary>How the list of members that vote changes. Each rule returns why it changes nothing, or null.</summary>
+/// <summary>Rules for membership changes. Each returns why it had no effect, or null.</summary>
 internal static class VoterRules
 {
     /// <summary>The verb of the audit record with which a recovered history starts.</summary>
     public const string RecoveredVerb = "recovered";
 
     /// <summary>
-    /// Ends the present list. Whoever applies this leaves the Raft group of that list, so nothing that follows it there counts (docs/design/membership.md).
+    /// Ends the current voter set. A member that applies this command leaves that set's Raft group, so later entries in that group's log
+    /// are ignored (docs/design/membership.md).
     /// </summary>
     public static string? Change(Transition transition, Command.ChangeVoters command)
     {
         var next = command.Next;
         if (transition.State.Voters?.By.Key == next.By.Key)
         {
-            // Proposed again because nobody knew whether the first proposal would be committed.
+            // A duplicate, proposed because the outcome of the first proposal was unknown.
             return $"change {next.By.Key} is under way already";
         }
 
@@ -39,7 +40,7 @@ internal static class VoterRules
         return null;
     }
 
-    /// <summary>A majority of the list has elected a coordinator, which says so: the change is done.</summary>
+    /// <summary>Completes a membership change after a majority of the new voter set has elected a coordinator.</summary>
     public static string? Settle(Transition transition, Command.SettleVoters command)
     {
         if (transition.State.Voters is not { IsSettled: false } voters || voters.Generation != command.Generation)
@@ -75,7 +76,7 @@ internal static class VoterRules
         return transition.Finish().State with { Origin = ClusterHistory.Branch(state.Origin, floor, entry.Origin!) };
     }
 
-    /// <summary>Who votes, and how many of them may fail, in words.</summary>
+    /// <summary>Describes the voters and how many of them may fail.</summary>
     public static string Describe(IReadOnlyCollection<string> voters) => voters.Count switch
     {
         1 => $"{List(voters)} alone votes, and must not fail",
@@ -83,10 +84,10 @@ internal static class VoterRules
         var count => $"{List(voters)} vote, and {count - Roster.QuorumOf(count)} of {count} may fail",
     };
 
-    /// <summary>The member that a change is about, and what becomes of it, in words.</summary>
-    /// <param name="present">The present list, if it is not that of the settings.</param>
-    /// <param name="before">The names of those who vote by now.</param>
-    /// <param name="next">The next list.</param>
+    /// <summary>Returns the member that a change affects and a description of the change.</summary>
+    /// <param name="present">The current voter set, or null if it is the configured one.</param>
+    /// <param name="before">The names of the current voters.</param>
+    /// <param name="next">The new voter set.</param>
     private static (string? Member, string Text) Compare(VoterList? present, IReadOnlyCollection<string> before, VoterList next)
     {
         var came = next.Names.Except(before).ToArray();
