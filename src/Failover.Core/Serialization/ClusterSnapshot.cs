@@ -6,7 +6,7 @@ using Failover.Sessions;
 
 namespace Failover.Serialization;
 
-/// <summary>The replicated state as it is written: maps become lists, whose order does not depend on a comparer.</summary>
+/// <summary>The serialized form of the replicated state. Maps are stored as lists, whose order does not depend on a comparer.</summary>
 internal sealed record ClusterSnapshot
 {
     public required int Format { get; init; }

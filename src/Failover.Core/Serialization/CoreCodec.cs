@@ -8,16 +8,16 @@ using Failover.Sessions;
 namespace Failover.Serialization;
 
 /// <summary>
-/// Writes and reads what crosses the log and the network. Reading throws <see cref="InvalidDataException"/> for anything else.
+/// Encodes and decodes log entries, snapshots and network messages. Decoding throws <see cref="InvalidDataException"/> for invalid input.
 /// </summary>
 internal static class CoreCodec
 {
     private const int SnapshotFormat = 1;
 
-    /// <summary>That of a cluster whose operators have changed who votes: earlier releases would overlook it.</summary>
+    /// <summary>Used after a membership change, because earlier releases would silently ignore the voter set.</summary>
     private const int SnapshotFormatWithVoters = 2;
 
-    /// <summary>Does what the first message and the first entry would: a quarter of a second where code is compiled while it runs.</summary>
+    /// <summary>Initializes the serializers before the first message and entry, which takes about 250 ms under the JIT.</summary>
     public static void Prepare() => _ = (CoreJson.Default.SessionMessage, CoreJson.Default.LogEntry);
 
     public static byte[] Encode(LogEntry entry) => JsonSerializer.SerializeToUtf8Bytes(entry, CoreJson.Default.LogEntry);
@@ -56,7 +56,7 @@ internal static class CoreCodec
 
         return MessageRules.IsSound(message)
             ? message
-            : throw new InvalidDataException($"A {message.GetType().Name} has a number that cannot be a time.");
+            : throw new InvalidDataException($"A {message.GetType().Name} contains an invalid time value.");
     }
 
     public static ClusterState DecodeState(ReadOnlySpan<byte> bytes)
@@ -67,7 +67,7 @@ internal static class CoreCodec
             ? FromSnapshot(snapshot)
             : throw new InvalidDataException(
                 $"The snapshot has format {snapshot.Format}; this version reads formats {SnapshotFormat} and {SnapshotFormatWithVoters}. " +
-                "Update this member first.");
+                "Upgrade this member first.");
     }
 
     private static T Read<T>(ReadOnlySpan<byte> bytes, System.Text.Json.Serialization.Metadata.JsonTypeInfo<T> type)
@@ -80,14 +80,14 @@ internal static class CoreCodec
         catch (Exception error) when (error is JsonException or NotSupportedException)
         {
             throw new InvalidDataException(
-                $"These {bytes.Length} bytes are not a {typeof(T).Name} that this version knows: {error.Message}", error);
+                $"These {bytes.Length} bytes are not a {typeof(T).Name} that this version can read: {error.Message}", error);
         }
     }
 
-    /// <summary>The serializer looks at annotations, but not inside lists.</summary>
+    /// <summary>The serializer enforces nullable annotations on properties, but not on list items.</summary>
     private static T Complete<T, TItem>(T read, ImmutableArray<TItem> items)
         where TItem : class? =>
-        items.Contains(null!) ? throw new InvalidDataException($"A {typeof(T).Name} holds null where something must be.") : read;
+        items.Contains(null!) ? throw new InvalidDataException($"A {typeof(T).Name} contains a null list item.") : read;
 
     private static ClusterSnapshot ToSnapshot(ClusterState state) => new()
     {

@@ -6,8 +6,8 @@ using Failover.Sessions;
 namespace Failover.Serialization;
 
 /// <summary>
-/// How entries, snapshots and messages are written: JSON, so that versions may add fields and people may read it. What lacks a
-/// part, or has nothing where something must be, is refused when it is read: a later version gives a new part a default.
+/// The serializer context for entries, snapshots and messages. JSON lets later versions add fields and is human-readable. Missing required
+/// properties and unexpected nulls are rejected on read, so every new property needs a default.
 /// </summary>
 [JsonSourceGenerationOptions(
     PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase,

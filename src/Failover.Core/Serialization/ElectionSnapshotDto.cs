@@ -5,7 +5,7 @@ using Failover.Sessions;
 
 namespace Failover.Serialization;
 
-/// <summary>An election as a snapshot holds it.</summary>
+/// <summary>The serialized form of an election in a snapshot.</summary>
 internal sealed record ElectionSnapshotDto
 {
     public required string Name { get; init; }
@@ -32,7 +32,7 @@ internal sealed record ElectionSnapshotDto
 
     public required int PolicyRevision { get; init; }
 
-    /// <summary>Null from an earlier release: there only operators changed a policy.</summary>
+    /// <summary>Null in snapshots from an earlier release, in which only operators could change a policy.</summary>
     public bool? IsPolicySetByOperator { get; init; }
 
     public PromotionRequest? Request { get; init; }

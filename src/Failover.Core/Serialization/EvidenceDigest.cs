@@ -3,9 +3,10 @@ using System.Text.Json;
 
 namespace Failover.Serialization;
 
-/// <summary>SHA-256 of evidence as the log has it, by which the audit trail says what was decided on.</summary>
+/// <summary>Computes the SHA-256 hash by which the audit trail identifies the evidence for a decision.</summary>
 /// <remarks>
-/// Only what every version that reads the log knows is part of it, or members of two versions would come to different trails.
+/// The hash covers only fields known to every version that reads the log. Otherwise members of different versions would produce different
+/// audit trails.
 /// </remarks>
 internal static class EvidenceDigest
 {

@@ -4,8 +4,8 @@ using Failover.Audit;
 namespace Failover.Serialization;
 
 /// <summary>
-/// How the operator interface writes its values as JSON: names in camel case, enumerations as words. What is left out has its default when
-/// it is read; generated readers set it to null, which the contract's lists and dictionaries take for that.
+/// The JSON serializer context of the management API, with camel-case property names and enums as strings. Omitted properties get their
+/// defaults on read: the generated code sets omitted lists and dictionaries to null, which the contract types convert to empty collections.
 /// </summary>
 [JsonSourceGenerationOptions(
     PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase,

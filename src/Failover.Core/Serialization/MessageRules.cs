@@ -2,14 +2,14 @@ using Failover.Sessions;
 
 namespace Failover.Serialization;
 
-/// <summary>Numbers in messages that have to be times, or have to be written again.</summary>
+/// <summary>Validates numbers in messages that must be usable as durations or be serialized again.</summary>
 /// <remarks>
-/// A member refuses such numbers when people give them. Another member may send them all the same, and once they were in the log, each
-/// coordinator in turn would fail over them.
+/// Members validate these numbers in user input, but a peer could still send invalid ones. Once in the log, they would crash each
+/// successive coordinator.
 /// </remarks>
 internal static class MessageRules
 {
-    /// <summary>A thousand days: longer than any time that people may give.</summary>
+    /// <summary>1,000 days, which exceeds any duration that users can specify.</summary>
     private const long MaxMilliseconds = 1_000L * 60 * 60 * 24 * 1_000;
 
     public static bool IsSound(SessionMessage message) => message switch

@@ -5,12 +5,12 @@ using System.Text.Json.Serialization;
 namespace Failover.Serialization;
 
 /// <summary>
-/// Writes only those settings of a policy that differ from their defaults: the one that promotes at once is <c>{}</c>. Each member says its
-/// policy of each election, and there may be thousands of both.
+/// Writes only the policy settings that differ from their defaults, so the automatic policy is <c>{}</c>. Every member reports a policy for
+/// every election, and there may be thousands of both.
 /// </summary>
 internal sealed class PolicyConverter : JsonConverter<PromotionPolicy>
 {
-    /// <summary>Many elections have few policies. Those beyond this number are shortened each time.</summary>
+    /// <summary>The cache size. Elections usually share a few policies; any beyond this number are serialized each time.</summary>
     private const int MostKept = 100;
 
     private static readonly ConcurrentDictionary<PromotionPolicy, string> Texts = new();
@@ -41,7 +41,7 @@ internal sealed class PolicyConverter : JsonConverter<PromotionPolicy>
     private static string Shorten(PromotionPolicy policy) =>
         $"{{{string.Join(',', SettingsOf(policy).Except(SettingsOf(PromotionPolicy.Automatic)))}}}";
 
-    /// <summary>Each as JSON has it, with its name.</summary>
+    /// <summary>Returns each setting as a JSON name-value pair.</summary>
     private static IEnumerable<string> SettingsOf(PromotionPolicy policy) =>
         JsonSerializer.SerializeToElement(policy, FailoverJson.Default.PromotionPolicy).EnumerateObject().Select(setting => setting.ToString());
 }

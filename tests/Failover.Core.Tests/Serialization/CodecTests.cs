@@ -245,7 +245,7 @@ public sealed class CodecTests
         var text = Encoding.UTF8.GetString(CoreCodec.Encode(ClusterState.Initial)).Replace("\"format\":1", "\"format\":3", StringComparison.Ordinal);
 
         var error = Assert.Throws<InvalidDataException>(() => CoreCodec.DecodeState(Encoding.UTF8.GetBytes(text)));
-        Assert.Contains("Update this member first", error.Message, StringComparison.Ordinal);
+        Assert.Contains("Upgrade this member first", error.Message, StringComparison.Ordinal);
     }
 
     [Fact]
