@@ -4,10 +4,10 @@ using Failover.Serialization;
 namespace Failover.Following;
 
 /// <summary>
-/// The state of a member that votes, and the last entries that led to it, for members without a vote that follow. Only what is committed is
-/// here, so that all who follow come to the same state, whomever they ask. Safe to use from any thread.
+/// A voter's state and the latest entries that produced it, served to non-voting members. It holds only committed data, so all followers
+/// reach the same state regardless of which voter they query. Thread-safe.
 /// </summary>
-/// <param name="mostBytes">How much to keep; who has missed more gets the whole state.</param>
+/// <param name="mostBytes">The maximum total size of the retained entries. A follower that is further behind gets a snapshot.</param>
 internal sealed class RecentEntries(int mostBytes = 1024 * 1024)
 {
     private readonly Lock _lock = new();
@@ -18,7 +18,7 @@ internal sealed class RecentEntries(int mostBytes = 1024 * 1024)
     private long _raftTerm;
     private long _bytes;
 
-    /// <summary>An entry was applied.</summary>
+    /// <summary>Records an applied entry and the resulting state.</summary>
     public void Applied(CommittedEntry entry, ClusterState state)
     {
         lock (_lock)
@@ -36,7 +36,7 @@ internal sealed class RecentEntries(int mostBytes = 1024 * 1024)
         }
     }
 
-    /// <summary>A snapshot has replaced the state.</summary>
+    /// <summary>Records that a snapshot has replaced the state.</summary>
     public void Restored(ClusterState state, long raftTerm)
     {
         lock (_lock)
@@ -47,8 +47,8 @@ internal sealed class RecentEntries(int mostBytes = 1024 * 1024)
     }
 
     /// <summary>
-    /// What leads from the state that somebody has to the present one. Nothing where this member has not got so far itself: nobody who
-    /// follows ever goes back, or it would believe again in a leadership that has ended.
+    /// Returns the entries or snapshot that bring a follower up to date. The result is empty if this member is not ahead, because a
+    /// follower that moved backward could see an ended leadership as current.
     /// </summary>
     public StateNews FindNews(StateQuery query)
     {
@@ -74,7 +74,7 @@ internal sealed class RecentEntries(int mostBytes = 1024 * 1024)
             }
         }
 
-        // Not under the lock: the log would wait for it.
+        // Encode outside the lock, so that applying log entries is not blocked.
         var snapshot = CoreCodec.Encode(state);
         lock (_lock)
         {
@@ -84,7 +84,10 @@ internal sealed class RecentEntries(int mostBytes = 1024 * 1024)
         return new StateNews { Origin = state.Origin, Index = state.Index, RaftTerm = raftTerm, Snapshot = snapshot };
     }
 
-    /// <summary>A follower of f416d8c takes any snapshot, so it must not be offered one of a history that a recovery has replaced.</summary>
+    /// <summary>
+    /// A follower built from commit f416d8c accepts any snapshot, so it must not be offered one from a history that a recovery has
+    /// replaced.
+    /// </summary>
     private static bool IsLaterHistory(string? origin, string other) =>
         (ClusterHistory.Of(origin), ClusterHistory.Of(other)) is ({ } history, { } replaced) && history.Supersedes(replaced);
 }

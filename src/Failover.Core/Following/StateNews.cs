@@ -3,43 +3,43 @@ using System.Text.Json.Serialization;
 
 namespace Failover.Following;
 
-/// <summary>What a member that votes tells one without a vote: the way from the state that it has to the present one.</summary>
+/// <summary>A voter's response to a non-voting member, which brings that member's state up to date.</summary>
 internal sealed record StateNews
 {
-    /// <summary>The <see cref="Elections.ClusterState.Origin"/> of the present state.</summary>
+    /// <summary>The <see cref="Elections.ClusterState.Origin"/> of the current state.</summary>
     public string? Origin { get; init; }
 
-    /// <summary>The index of the last entry that the answering member has applied.</summary>
+    /// <summary>The index of the last log entry that the responding member has applied.</summary>
     public long Index { get; init; }
 
-    /// <summary>The Raft term in which that entry was appended; 0 from a member that does not say.</summary>
+    /// <summary>The Raft term in which that entry was appended, or 0 if the member does not report it.</summary>
     public long RaftTerm { get; init; }
 
-    /// <summary>The whole state, which replaces that of the other; null where <see cref="Entries"/> are enough.</summary>
+    /// <summary>A snapshot that replaces the follower's state, or null if <see cref="Entries"/> are sufficient.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public ReadOnlyMemory<byte>? Snapshot { get; init; }
 
-    /// <summary>The entries that the other lacks, in order, without gaps.</summary>
+    /// <summary>The entries that the follower is missing, in order and without gaps.</summary>
     public ImmutableArray<CommittedEntry> Entries
     {
         get;
         init => field = value.IsDefault ? [] : value;
     } = [];
 
-    /// <summary>The member that coordinates, as far as the answering one knows; or null.</summary>
+    /// <summary>The coordinator as last known to the responding member, or null.</summary>
     public string? Coordinator { get; init; }
 
-    /// <summary>Why nothing can be decided, for people; or null.</summary>
+    /// <summary>A human-readable explanation of why the cluster cannot make decisions, or null.</summary>
     public string? Outage { get; init; }
 
     /// <summary>
-    /// Whether the answering member has no vote itself. It may be the last that knows something, but it is not to be followed: two such members
-    /// could follow each other.
+    /// Whether the responding member is itself non-voting. It may be the only remaining source of information, but it must not be followed,
+    /// because two non-voting members could end up following each other.
     /// </summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool IsJoined { get; init; }
 
-    /// <summary>The members that vote, with the addresses at which they are dialled.</summary>
+    /// <summary>The cluster addresses of the voters, by name.</summary>
     public IReadOnlyDictionary<string, string> Voters
     {
         get;
@@ -50,7 +50,7 @@ internal sealed record StateNews
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public IReadOnlyDictionary<string, string>? FormerVoters { get; init; }
 
-    /// <summary>Whether the other has the state already.</summary>
+    /// <summary>Whether the response contains no entries and no snapshot.</summary>
     [JsonIgnore]
     public bool IsEmpty => Snapshot is null && Entries.IsEmpty;
 }
