@@ -14,9 +14,9 @@ public sealed class AlertCommandTests : IDisposable
     public void Dispose() => _folder.Delete(recursive: true);
 
     [Theory]
-    [InlineData("#!/bin/sh\r\nexit 0\r\n", true, "Windows line ends")]
-    [InlineData("#!/bin/sh\nexit 0\n", false, "may not run it")]
-    [InlineData("#!/usr/bin/there-is-none\n", true, "'/usr/bin/there-is-none', which is not there")]
+    [InlineData("#!/bin/sh\r\nexit 0\r\n", true, "Windows line endings")]
+    [InlineData("#!/bin/sh\nexit 0\n", false, "no execute permission")]
+    [InlineData("#!/usr/bin/there-is-none\n", true, "'/usr/bin/there-is-none' does not exist")]
     [InlineData("exit 0\n", true, "such as #!/bin/sh")]
     [InlineData("\ufeff#!/bin/sh\nexit 0\n", true, "byte order mark")]
     public async Task A_script_that_cannot_be_started_says_why(string text, bool isExecutable, string reason)
@@ -31,9 +31,9 @@ public sealed class AlertCommandTests : IDisposable
     }
 
     [Theory]
-    [InlineData("/usr/local/bin/there-is-none", "there is no such file")]
+    [InlineData("/usr/local/bin/there-is-none", "the file does not exist")]
     [InlineData("~/page.sh", "'~'")]
-    [InlineData("/bin/sh -c true", "Arguments do not belong to it")]
+    [InlineData("/bin/sh -c true", "Arguments are not supported")]
     [InlineData("/", "directory")]
     public async Task A_path_that_leads_nowhere_says_why(string command, string reason)
     {
@@ -48,7 +48,7 @@ public sealed class AlertCommandTests : IDisposable
         var command = new AlertCommand(Write("#!/bin/sh\necho 'no key' >&2\nexit 3\n", isExecutable: true));
 
         Assert.Null(await command.CheckAsync(Cancelled));
-        Assert.Equal("it ended with exit code 3: no key", (await command.TellAsync(Alert, Cancelled))!.Text);
+        Assert.Equal("it exited with code 3: no key", (await command.TellAsync(Alert, Cancelled))!.Text);
     }
 
     [Fact]

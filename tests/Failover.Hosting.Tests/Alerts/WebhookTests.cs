@@ -34,11 +34,11 @@ public sealed class WebhookTests
     }
 
     [Theory]
-    [InlineData("400 Bad Request\r\nContent-Length: 15\r\n\r\ninvalid_payload", false, null, "it answered 400 (invalid_payload)")]
+    [InlineData("400 Bad Request\r\nContent-Length: 15\r\n\r\ninvalid_payload", false, null, "it returned HTTP 400 (invalid_payload)")]
     [InlineData("401 Unauthorized\r\nContent-Length: 0\r\n\r\n", false, null, "https://NAME:PASSWORD@")]
-    [InlineData("308 Moved\r\nLocation: http://other.test/secret\r\nContent-Length: 0\r\n\r\n", false, null, "at other.test. An alert")]
-    [InlineData("429 Busy\r\nRetry-After: 3\r\nContent-Length: 0\r\n\r\n", true, 3, "it answered 429")]
-    [InlineData("503 Down\r\nContent-Type: text/html\r\nContent-Length: 6\r\n\r\n<html>", true, null, "it answered 503")]
+    [InlineData("308 Moved\r\nLocation: http://other.test/secret\r\nContent-Length: 0\r\n\r\n", false, null, "at other.test. Redirects")]
+    [InlineData("429 Busy\r\nRetry-After: 3\r\nContent-Length: 0\r\n\r\n", true, 3, "it returned HTTP 429")]
+    [InlineData("503 Down\r\nContent-Type: text/html\r\nContent-Length: 6\r\n\r\n<html>", true, null, "it returned HTTP 503")]
     public async Task What_the_receiver_says_decides_whether_and_when_it_is_tried_again(
         string answer, bool mayPass, int? seconds, string reason)
     {
@@ -71,7 +71,7 @@ public sealed class WebhookTests
         using var certificate = X509CertificateLoader.LoadPkcs12(own.Export(X509ContentType.Pfx), null);
         await using var server = new CannedServer(certificate);
         using var webhook = new Webhook(new Uri($"https://{server.Authority}/hook"));
-        Assert.Contains("its certificate is refused", (await webhook.CheckAsync(Cancelled))!.Text, StringComparison.Ordinal);
+        Assert.Contains("its certificate was rejected", (await webhook.CheckAsync(Cancelled))!.Text, StringComparison.Ordinal);
 
         // A port that is taken, and on which nobody listens.
         using var silent = new Socket(SocketType.Stream, ProtocolType.Tcp);

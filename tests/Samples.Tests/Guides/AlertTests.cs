@@ -65,7 +65,7 @@ public sealed partial class AlertTests
         }
         while (alert.Event != "nobody-leads" || alert.Id.Contains("-after-term-0-", StringComparison.Ordinal));
 
-        Assert.Equal(("nobody-leads", "Nobody has led dispatcher for 1 s (resigned)."), (alert.Event, alert.Text));
+        Assert.Equal(("nobody-leads", "dispatcher has had no leader for 1 s (resigned)."), (alert.Event, alert.Text));
     }
 
     [Fact]
@@ -103,7 +103,7 @@ public sealed partial class AlertTests
                     is not null,
                 () => "n3 has not called the program");
 
-            Assert.StartsWith("n3 has reached no majority", Read(told!).Text, StringComparison.Ordinal);
+            Assert.StartsWith("n3 has been unable to reach a majority", Read(told!).Text, StringComparison.Ordinal);
             Assert.Equal(Read(told!).Text, (await File.ReadAllTextAsync(Path.ChangeExtension(told!, "text"), Cancelled)).TrimEnd());
         }
         finally

@@ -2,15 +2,13 @@ using System.Text.Json.Serialization;
 
 namespace Failover.Hosting.Alerts;
 
-/// <summary>One event that a person should know of, as receivers get it.</summary>
-/// <param name="Id">
-/// Stays the same when the event is told again, by whichever member: receivers can tell that they know it. No other event ever has it.
-/// </param>
-/// <param name="Event">What happened, for programs.</param>
-/// <param name="Cluster">The cluster.</param>
-/// <param name="Election">The election, or null when it is about the cluster.</param>
-/// <param name="Member">Who tells it.</param>
-/// <param name="Text">What happened, for people: one line.</param>
+/// <summary>An event that needs an operator's attention, in the form sent to receivers.</summary>
+/// <param name="Id">Unique to the event, and the same whichever member sends it, so receivers can deduplicate.</param>
+/// <param name="Event">The machine-readable event type.</param>
+/// <param name="Cluster">The cluster id.</param>
+/// <param name="Election">The election, or null for a cluster-wide event.</param>
+/// <param name="Member">The member that sends the alert.</param>
+/// <param name="Text">A one-line, human-readable description.</param>
 internal sealed record Alert(string Id, string Event, string Cluster, string? Election, string Member, string Text)
 {
     public const string RequestOpened = "request-opened";
@@ -22,7 +20,7 @@ internal sealed record Alert(string Id, string Event, string Cluster, string? El
     public const string MajorityAgain = "majority-again";
     public const string Test = "test";
 
-    /// <summary>The ids of the alerts that are over with this event, so that a pager can close them; null where it ends none.</summary>
+    /// <summary>The ids of the alerts that this event resolves, so that a pager can close them; null if there are none.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
     public IReadOnlyList<string>? Ends { get; init; }
 }

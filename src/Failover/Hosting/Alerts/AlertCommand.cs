@@ -4,10 +4,10 @@ using System.Text.Json;
 
 namespace Failover.Hosting.Alerts;
 
-/// <summary>Starts a program for each alert. No shell reads the text.</summary>
+/// <summary>Runs a program for each alert. No shell is involved, so the alert text is never interpreted.</summary>
 internal sealed class AlertCommand(string program) : IAlertReceiver
 {
-    /// <summary>What a program has started may keep its error stream open after it has ended.</summary>
+    /// <summary>Limits the wait for stderr, which a child process may keep open after the program has exited.</summary>
     private static readonly TimeSpan ComplaintPatience = TimeSpan.FromSeconds(1);
 
     public string Name => $"The command '{program}'";
@@ -30,7 +30,7 @@ internal sealed class AlertCommand(string program) : IAlertReceiver
                 await process.WaitForExitAsync(cancellationToken);
                 return process.ExitCode == 0
                     ? null
-                    : new AlertProblem($"it ended with exit code {process.ExitCode}{await DescribeAsync(complaint)}");
+                    : new AlertProblem($"it exited with code {process.ExitCode}{await DescribeAsync(complaint)}");
             }
             catch (OperationCanceledException)
             {
@@ -53,11 +53,11 @@ internal sealed class AlertCommand(string program) : IAlertReceiver
         }
         catch (IOException)
         {
-            // It does not read its input, and need not.
+            // The program is not required to read its standard input.
         }
     }
 
-    /// <summary>Passes on what the program complains about, to the end, and keeps the last line that says something.</summary>
+    /// <summary>Forwards the program's stderr until it closes, and returns the last non-blank line.</summary>
     private static async Task<string?> ReadComplaintAsync(StreamReader errors)
     {
         string? last = null;

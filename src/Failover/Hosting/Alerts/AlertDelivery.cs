@@ -3,24 +3,24 @@ using Microsoft.Extensions.Logging;
 
 namespace Failover.Hosting.Alerts;
 
-/// <summary>Takes alerts to one receiver, in order: what ends an event must never arrive before it.</summary>
+/// <summary>Delivers alerts to one receiver in order, so that a resolution never arrives before its alert.</summary>
 internal sealed class AlertDelivery(AlertReceivers receivers, IAlertReceiver receiver, TimeProvider time, ILogger logger)
 {
-    /// <summary>For how long an alert is tried again: a network that failed with the leader may be back by then.</summary>
+    /// <summary>How long an alert is retried. A network that failed along with the leader may have recovered by then.</summary>
     public static readonly TimeSpan Limit = TimeSpan.FromMinutes(10);
 
-    /// <summary>The pauses between the tries; the last one again and again.</summary>
+    /// <summary>The delays between attempts. The last one repeats.</summary>
     private static readonly TimeSpan[] Pauses = [.. new[] { 1, 2, 4, 8, 16, 30, 60 }.Select(seconds => TimeSpan.FromSeconds(seconds))];
 
-    /// <summary>For how long a receiver may ask to be left alone.</summary>
+    /// <summary>The maximum Retry-After delay that is honored.</summary>
     private static readonly TimeSpan LongestAsked = TimeSpan.FromHours(1);
 
     private readonly Channel<(Alert Alert, long Since)> _waiting = Channel.CreateUnbounded<(Alert, long)>();
 
-    /// <summary>Adds an alert to those that wait.</summary>
+    /// <summary>Queues an alert.</summary>
     public void Post(Alert alert) => _waiting.Writer.TryWrite((alert, time.GetTimestamp()));
 
-    /// <summary>Delivers until it is cancelled.</summary>
+    /// <summary>Delivers queued alerts until cancelled.</summary>
     public async Task RunAsync(CancellationToken stoppingToken)
     {
         await foreach (var (alert, since) in _waiting.Reader.ReadAllAsync(stoppingToken))
@@ -30,7 +30,7 @@ internal sealed class AlertDelivery(AlertReceivers receivers, IAlertReceiver rec
     }
 
     /// <summary>
-    /// Warns if alerts would not get there. What may pass, such as a network that is not up yet, gets half a minute for it.
+    /// Logs a warning if the receiver is unusable. Transient problems, such as a network that is not up yet, are retried for about 30 s.
     /// </summary>
     public async Task CheckAsync(CancellationToken stoppingToken)
     {

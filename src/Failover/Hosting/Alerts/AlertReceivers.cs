@@ -5,10 +5,10 @@ using Microsoft.Extensions.Options;
 
 namespace Failover.Hosting.Alerts;
 
-/// <summary>The receivers that are configured. Safe to use from any thread.</summary>
+/// <summary>The configured alert receivers. Thread-safe.</summary>
 internal sealed class AlertReceivers : IDisposable
 {
-    /// <summary>How long a receiver may take for one alert.</summary>
+    /// <summary>The timeout for one delivery attempt or check.</summary>
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(10);
 
     private readonly FailoverMetrics _metrics;
@@ -34,12 +34,12 @@ internal sealed class AlertReceivers : IDisposable
 
     public IReadOnlyList<IAlertReceiver> All { get; }
 
-    /// <summary>Finds out, without telling anything, whether alerts would get there.</summary>
+    /// <summary>Checks whether the receiver is usable, without sending an alert.</summary>
     public Task<AlertProblem?> CheckAsync(IAlertReceiver receiver, CancellationToken cancellationToken) =>
         AskAsync(receiver.CheckAsync, cancellationToken);
 
-    /// <summary>Tells an alert once.</summary>
-    /// <returns>Null when it was taken.</returns>
+    /// <summary>Makes one delivery attempt.</summary>
+    /// <returns>Null if the receiver accepted the alert.</returns>
     public async Task<AlertProblem?> TellAsync(IAlertReceiver receiver, Alert alert, CancellationToken cancellationToken)
     {
         var problem = await AskAsync(token => receiver.TellAsync(alert, token), cancellationToken);
@@ -47,7 +47,7 @@ internal sealed class AlertReceivers : IDisposable
         return problem;
     }
 
-    /// <summary>Sends a test to each receiver, once.</summary>
+    /// <summary>Sends a test alert to each receiver, without retries.</summary>
     public async Task<AlertTest> TestAsync(string cluster, string member, CancellationToken cancellationToken)
     {
         var alert = new Alert(
@@ -56,7 +56,7 @@ internal sealed class AlertReceivers : IDisposable
             cluster,
             Election: null,
             member,
-            $"This is a test. When nobody leads, {member} of the cluster {cluster} would tell you here.");
+            $"This is a test alert from member {member} of cluster {cluster}. Alerts about elections without a leader will arrive here.");
         return new AlertTest
         {
             Member = member,
@@ -81,7 +81,7 @@ internal sealed class AlertReceivers : IDisposable
         }
         catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
         {
-            return new AlertProblem($"no answer within {Patience.TotalSeconds} s");
+            return new AlertProblem($"no response within {Patience.TotalSeconds} s");
         }
     }
 }

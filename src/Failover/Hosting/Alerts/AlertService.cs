@@ -6,7 +6,7 @@ using Microsoft.Extensions.Options;
 
 namespace Failover.Hosting.Alerts;
 
-/// <summary>Watches the cluster, and calls the receivers that are configured. Without any it does nothing.</summary>
+/// <summary>Monitors the cluster and sends alerts to the configured receivers. Does nothing if there are none.</summary>
 internal sealed class AlertService(
     IFailoverOperations operations,
     ClusterFeed feed,

@@ -6,23 +6,24 @@ using Failover.Shared;
 namespace Failover.Hosting.Alerts;
 
 /// <summary>
-/// Decides what this member tells, and when. Every member watches, and the coordinator tells: one that becomes coordinator later leaves
-/// alone what its predecessor had the time to tell. Without a majority there is no coordinator, and each member speaks for itself.
+/// Decides which alerts this member sends, and when. Every member tracks the conditions, but only the coordinator sends. A new coordinator
+/// skips alerts that its predecessor had time to send. Without a majority there is no coordinator, so each member reports the outage
+/// itself.
 /// </summary>
-/// <param name="patience">How long nobody may lead.</param>
+/// <param name="patience">How long a vacancy or loss of majority must last before it raises an alert.</param>
 internal sealed class AlertWatch(TimeSpan patience)
 {
-    /// <summary>How long the coordinator of the moment has for telling an event.</summary>
+    /// <summary>How long the current coordinator has to send a due alert before other members assume that it was sent.</summary>
     public static readonly TimeSpan Window = TimeSpan.FromMinutes(1);
 
-    /// <summary>What was found wrong, by its id, until its election is led again.</summary>
+    /// <summary>Active alerts by id, kept until their condition is resolved.</summary>
     private readonly Dictionary<string, Standing> _standing = new(StringComparer.Ordinal);
 
-    /// <summary>The log's index where this member lost the majority: it goes on only when there is one again.</summary>
+    /// <summary>The log index at which this member lost the majority. The log cannot advance until a majority is back.</summary>
     private long? _lostAfter;
 
-    /// <summary>Looks at the cluster, and returns what is to be told now.</summary>
-    /// <param name="status">What this member knows.</param>
+    /// <summary>Evaluates the cluster status and returns the alerts to send now.</summary>
+    /// <param name="status">This member's view of the cluster.</param>
     /// <param name="now">A monotonic time.</param>
     /// <param name="abandonment">See <see cref="ClusterFeed.Abandonment"/>.</param>
     public IReadOnlyList<Alert> Look(ClusterStatus status, TimeSpan now, string? abandonment = null)
@@ -35,7 +36,7 @@ internal sealed class AlertWatch(TimeSpan patience)
             return Note([new Alert(id, Alert.HistoryAbandoned, status.ClusterId, null, status.Member, abandonment)], isMine: true, now);
         }
 
-        // What a member knows without a majority is old: it neither begins nor ends anything else.
+        // Without a majority the local state is stale, so it must not raise or resolve any other alert.
         if (!status.HasSession)
         {
             _lostAfter ??= status.Index;
@@ -51,7 +52,7 @@ internal sealed class AlertWatch(TimeSpan patience)
         ];
     }
 
-    /// <summary>Remembers what was found, and returns what of it is to be told now.</summary>
+    /// <summary>Records active alerts and returns those to send now.</summary>
     private List<Alert> Note(IEnumerable<Alert> found, bool isMine, TimeSpan now)
     {
         List<Alert> due = [];
@@ -78,7 +79,7 @@ internal sealed class AlertWatch(TimeSpan patience)
         return due;
     }
 
-    /// <summary>Forgets what is over, and returns what ends the alerts that were told of it.</summary>
+    /// <summary>Removes resolved alerts and returns a resolution for those that had become due.</summary>
     private IEnumerable<Alert> End(ClusterStatus status, bool isMine, TimeSpan now)
     {
         var elections = status.Elections.ToDictionary(election => election.Name);
@@ -93,7 +94,7 @@ internal sealed class AlertWatch(TimeSpan patience)
                 _standing.Remove(standing.Alert.Id);
             }
 
-            // That there was no majority each member has told for itself.
+            // Each member sent its own no-majority alert, so each resolves its own.
             if (told.Length > 0 && (isMine || ended.Key is null))
             {
                 yield return CreateEnd(status, ended.Key is null ? null : elections.GetValueOrDefault(ended.Key), ended.Key, told);
@@ -112,21 +113,21 @@ internal sealed class AlertWatch(TimeSpan patience)
                 ? Create(
                     $"{id}-escalated",
                     Alert.RequestEscalated,
-                    $"Nobody leads {election.Name} ({cause}), and nobody has decided on promotion request {request.Number}: {candidate}.")
+                    $"{election.Name} has no leader ({cause}), and promotion request {request.Number} is still undecided: {candidate}.")
                 : Create(
                     id,
                     Alert.RequestOpened,
-                    $"Nobody leads {election.Name} ({cause}). Promotion request {request.Number} waits for approval: {candidate}.");
+                    $"{election.Name} has no leader ({cause}). Promotion request {request.Number} is awaiting approval: {candidate}.");
         }
         else if (election.Leader is null)
         {
             yield return Create(
                 $"{election.Name}-after-term-{election.Term}-{election.Since.ToUnixTimeSeconds()}",
                 Alert.NobodyLeads,
-                $"Nobody has led {election.Name} for {ConfigurationProblems.Show(patience)} ({cause}).");
+                $"{election.Name} has had no leader for {ConfigurationProblems.Show(patience)} ({cause}).");
         }
 
-        // With the time, by the replicated clock, an id is not that of an event before all data directories were replaced.
+        // Ids include a replicated timestamp, so they stay unique even after all data directories have been replaced.
         Alert Create(string id, string what, string text) =>
             new($"{status.ClusterId}/{id}", what, status.ClusterId, election.Name, status.Member, text);
     }
@@ -137,15 +138,15 @@ internal sealed class AlertWatch(TimeSpan patience)
         status.ClusterId,
         null,
         status.Member,
-        $"{status.Member} has reached no majority of the cluster {status.ClusterId} for {ConfigurationProblems.Show(patience)}. " +
-        "Without one nobody leads.");
+        $"{status.Member} has been unable to reach a majority of cluster {status.ClusterId} for {ConfigurationProblems.Show(patience)}. " +
+        "Elections have no leader without a majority.");
 
     private static Alert CreateEnd(ClusterStatus status, ElectionStatus? election, string? name, string[] told)
     {
         var (what, text) = (name, election?.Leader) switch
         {
-            (null, _) => (Alert.MajorityAgain, $"{status.Member} is connected to a majority of the cluster {status.ClusterId} again."),
-            (_, null) => (Alert.LeadsAgain, $"The election {name} is gone."),
+            (null, _) => (Alert.MajorityAgain, $"{status.Member} is connected to a majority of cluster {status.ClusterId} again."),
+            (_, null) => (Alert.LeadsAgain, $"Election {name} no longer exists."),
             (_, { } leader) => (Alert.LeadsAgain, $"{leader.Member} leads {name} again, in term {election!.Term}."),
         };
         return new Alert($"{told[0]}-over", what, status.ClusterId, name, status.Member, text) { Ends = told };

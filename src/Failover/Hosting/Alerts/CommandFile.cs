@@ -3,7 +3,7 @@ using System.Text;
 
 namespace Failover.Hosting.Alerts;
 
-/// <summary>Says why a program cannot be started, where the operating system only says that something was not found.</summary>
+/// <summary>Diagnoses why a program cannot be started, because the operating system often reports only "not found".</summary>
 internal static partial class CommandFile
 {
     private const int ExecuteAccess = 1;
@@ -11,7 +11,7 @@ internal static partial class CommandFile
 
     private static ReadOnlySpan<byte> ByteOrderMark => [0xEF, 0xBB, 0xBF];
 
-    /// <summary>Looks at the file that a command names. Null when nothing speaks against it.</summary>
+    /// <summary>Inspects the command's file. Returns null if no problem is found.</summary>
     public static string? FindProblem(string command)
     {
         if (Find(command) is not { } path)
@@ -22,7 +22,9 @@ internal static partial class CommandFile
         return OperatingSystem.IsWindows() ? FindProblemOnWindows(path) : FindProblemOnUnix(path);
     }
 
-    /// <summary>Finds the file as the start of a process does: what is no full path, beside the application, here, and in PATH.</summary>
+    /// <summary>
+    /// Resolves the file as Process.Start does: a relative path is tried in the executable's directory, the working directory, then PATH.
+    /// </summary>
     private static string? Find(string command)
     {
         if (Path.IsPathRooted(command))
@@ -42,7 +44,7 @@ internal static partial class CommandFile
     {
         if (command.StartsWith('~'))
         {
-            return "no shell reads it, so '~' is no home directory: write the whole path";
+            return "'~' is not expanded, because the command does not run in a shell. Use the full path";
         }
 
         if (Directory.Exists(command))
@@ -52,20 +54,20 @@ internal static partial class CommandFile
 
         var program = command.Split(' ')[0];
         return program != command && Find(program) is not null
-            ? $"there is no such file. Arguments do not belong to it: put '{program}' with its arguments into a script"
-            : "there is no such file";
+            ? $"the file does not exist. Arguments are not supported: call '{program}' with its arguments from a script"
+            : "the file does not exist";
     }
 
     private static string? FindProblemOnWindows(string path) =>
         Path.GetExtension(path).ToUpperInvariant() is ".EXE" or ".COM" or ".CMD" or ".BAT"
             ? null
-            : "Windows starts only .exe, .com, .cmd and .bat files: call this one from a .cmd file";
+            : "Windows can run only .exe, .com, .cmd and .bat files. Call this file from a .cmd file";
 
     private static string? FindProblemOnUnix(string path)
     {
         if (Access(path, ExecuteAccess) != 0)
         {
-            return $"this user may not run it: chmod +x {path}";
+            return $"the current user has no execute permission. Run: chmod +x {path}";
         }
 
         try
@@ -76,7 +78,7 @@ internal static partial class CommandFile
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException)
         {
-            // A program that may be run, and not read.
+            // The file may be executable without being readable.
             return null;
         }
     }
@@ -85,7 +87,7 @@ internal static partial class CommandFile
     {
         if (start.StartsWith(ByteOrderMark))
         {
-            return "it begins with a byte order mark, which the system does not take for a script: save it as UTF-8 without one";
+            return "it starts with a byte order mark (BOM), so it is not recognized as a script. Save it as UTF-8 without a BOM";
         }
 
         var end = start.IndexOf((byte)'\n');
@@ -94,16 +96,16 @@ internal static partial class CommandFile
         {
             return line.Any(character => char.IsControl(character) && character is not ('\r' or '\t'))
                 ? null
-                : "it is a text without a first line that names its interpreter, such as #!/bin/sh";
+                : "it is a text file without a shebang line, such as #!/bin/sh";
         }
 
         if (line.EndsWith('\r'))
         {
-            return $"it has Windows line ends, so that its interpreter is not found: sed -i 's/\\r$//' {path}";
+            return $"it has Windows line endings, so its interpreter cannot be found. Run: sed -i 's/\\r$//' {path}";
         }
 
         var interpreter = line[2..].TrimStart().Split(' ', '\t')[0];
-        return File.Exists(interpreter) ? null : $"its first line names the interpreter '{interpreter}', which is not there";
+        return File.Exists(interpreter) ? null : $"its interpreter '{interpreter}' does not exist";
     }
 
     [LibraryImport("libc", EntryPoint = "access", StringMarshalling = StringMarshalling.Utf8)]

@@ -1,19 +1,19 @@
 namespace Failover.Hosting.Alerts;
 
-/// <summary>Takes alerts to where a person sees them.</summary>
+/// <summary>A destination for alerts.</summary>
 internal interface IAlertReceiver
 {
-    /// <summary>What the log calls it. Without secrets.</summary>
+    /// <summary>The name used in logs. Must not contain secrets.</summary>
     string Name { get; }
 
-    /// <summary>What metrics call it.</summary>
+    /// <summary>The name used in metrics.</summary>
     string Kind { get; }
 
-    /// <summary>Finds out, as far as that is possible without telling anything, whether alerts would get there.</summary>
-    /// <returns>Null when nothing speaks against it.</returns>
+    /// <summary>Checks whether the receiver is usable, as far as that is possible without sending an alert.</summary>
+    /// <returns>Null if no problem is found.</returns>
     Task<AlertProblem?> CheckAsync(CancellationToken cancellationToken);
 
-    /// <summary>Tells an alert once.</summary>
-    /// <returns>Null when it was taken.</returns>
+    /// <summary>Makes one delivery attempt.</summary>
+    /// <returns>Null if the receiver accepted the alert.</returns>
     Task<AlertProblem?> TellAsync(Alert alert, CancellationToken cancellationToken);
 }

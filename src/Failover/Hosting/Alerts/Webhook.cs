@@ -6,7 +6,7 @@ using Failover.Shared;
 
 namespace Failover.Hosting.Alerts;
 
-/// <summary>Posts alerts to an address as JSON.</summary>
+/// <summary>Posts alerts to a URL as JSON.</summary>
 internal sealed class Webhook : IAlertReceiver, IDisposable
 {
     private static readonly HttpRequestOptionsKey<bool> OnlyConnects = new("Failover.OnlyConnects");
@@ -19,7 +19,7 @@ internal sealed class Webhook : IAlertReceiver, IDisposable
     {
         _address = address;
 
-        // No proxy leads back to this machine.
+        // A proxy cannot reach this machine's loopback interface.
         _proxy = address.IsLoopback || HttpClient.DefaultProxy.IsBypassed(address) ? null : HttpClient.DefaultProxy.GetProxy(address);
         _client = new HttpClient(new SocketsHttpHandler
         {
@@ -32,12 +32,12 @@ internal sealed class Webhook : IAlertReceiver, IDisposable
         });
     }
 
-    /// <summary>The path of a webhook is often its password.</summary>
+    /// <summary>Omits the URL path, which often contains a secret.</summary>
     public string Name => $"The webhook at {_address.Authority}";
 
     public string Kind => "webhook";
 
-    /// <summary>Connects, checks the certificate, and hangs up before anything is sent.</summary>
+    /// <summary>Connects and validates the certificate, then disconnects without sending a request.</summary>
     public async Task<AlertProblem?> CheckAsync(CancellationToken cancellationToken)
     {
         using var request = new HttpRequestMessage(HttpMethod.Head, _address);
@@ -83,14 +83,14 @@ internal sealed class Webhook : IAlertReceiver, IDisposable
         var advice = status switch
         {
             HttpStatusCode.Unauthorized or HttpStatusCode.ProxyAuthenticationRequired =>
-                ". It wants a name and a password: write https://NAME:PASSWORD@… in Alerts:Webhook",
+                ". It requires a user name and password: use https://NAME:PASSWORD@… in Alerts:Webhook",
             >= HttpStatusCode.MultipleChoices and < HttpStatusCode.BadRequest =>
-                $" and sends callers to another address{DescribeLocation(answer)}. " +
-                "An alert is not sent on: set Alerts:Webhook to that address",
+                $" and redirects to another URL{DescribeLocation(answer)}. " +
+                "Redirects are not followed: set Alerts:Webhook to that URL",
             _ => "",
         };
         return new AlertProblem(
-            $"it answered {(int)status}{await ReadAsync(answer, cancellationToken)}{advice}",
+            $"it returned HTTP {(int)status}{await ReadAsync(answer, cancellationToken)}{advice}",
             status is >= HttpStatusCode.InternalServerError or HttpStatusCode.RequestTimeout or HttpStatusCode.TooManyRequests,
             answer.Headers.RetryAfter switch
             {
@@ -101,7 +101,7 @@ internal sealed class Webhook : IAlertReceiver, IDisposable
     }
 
     private static string DescribeLocation(HttpResponseMessage answer) =>
-        answer.Headers.Location is { IsAbsoluteUri: true } other ? $", at {other.Authority}" : "";
+        answer.Headers.Location is { IsAbsoluteUri: true } other ? $" at {other.Authority}" : "";
 
     private static async Task<string> ReadAsync(HttpResponseMessage answer, CancellationToken cancellationToken)
     {
@@ -110,7 +110,7 @@ internal sealed class Webhook : IAlertReceiver, IDisposable
             return "";
         }
 
-        // Services say in it what they did not like.
+        // The response body usually explains the rejection.
         var start = new byte[AlertProblem.MaxQuote];
         try
         {
@@ -128,18 +128,18 @@ internal sealed class Webhook : IAlertReceiver, IDisposable
     private string Describe(HttpRequestException error)
     {
         var cause = error.GetBaseException();
-        var where = _proxy is null ? "" : $"through the proxy {_proxy.Authority}, which the environment or the system names: ";
+        var where = _proxy is null ? "" : $"via proxy {_proxy.Authority} (from the environment or system settings): ";
         return where + error.HttpRequestError switch
         {
-            HttpRequestError.NameResolutionError => $"its name is not found ({cause.Message})",
+            HttpRequestError.NameResolutionError => $"its host name could not be resolved ({cause.Message})",
             HttpRequestError.SecureConnectionError when cause is AuthenticationException =>
-                $"its certificate is refused ({cause.Message.TrimEnd('.')}). If an authority of your own signed it, add that to the " +
-                "trusted certificates of this machine",
-            HttpRequestError.SecureConnectionError => $"no encrypted connection comes about ({cause.Message}). Should it be http://?",
+                $"its certificate was rejected ({cause.Message.TrimEnd('.')}). If a private CA issued it, add that CA to " +
+                "this machine's trust store",
+            HttpRequestError.SecureConnectionError => $"the TLS handshake failed ({cause.Message}). Check whether the URL needs http://",
             _ => cause.Message,
         };
     }
 
-    /// <summary>The connection stands, and nothing was sent.</summary>
+    /// <summary>Aborts a check after the connection is established and before the request is sent.</summary>
     private sealed class ConnectedException : Exception;
 }

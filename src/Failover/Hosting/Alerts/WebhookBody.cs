@@ -5,7 +5,7 @@ using System.Text.Json.Nodes;
 namespace Failover.Hosting.Alerts;
 
 /// <summary>
-/// Writes an alert for its receiver. Most take what they know of the object, and show its text. Others are recognised by their host.
+/// Builds the request body. Most services display the text field and ignore unknown fields; the others are detected by host name.
 /// </summary>
 internal static class WebhookBody
 {
@@ -15,7 +15,7 @@ internal static class WebhookBody
         var host = address.Host;
         if (host == "chat.googleapis.com")
         {
-            // Google Chat refuses a message with a field that it does not know.
+            // Google Chat rejects messages with unknown fields.
             body = new JsonObject { ["text"] = alert.Text };
         }
         else if (host is "discord.com" or "discordapp.com")
@@ -25,7 +25,7 @@ internal static class WebhookBody
         else if (host.EndsWith(".logic.azure.com", StringComparison.Ordinal)
             || host.EndsWith(".api.powerplatform.com", StringComparison.Ordinal))
         {
-            // A workflow of Microsoft Teams posts the cards that are attached. Other workflows have the same hosts, and read the rest.
+            // A Microsoft Teams workflow posts the attached cards. Other workflows share these hosts and read the remaining fields.
             body["type"] = "message";
             body["attachments"] = new JsonArray(CreateCard(alert.Text));
         }
