@@ -3,12 +3,14 @@ using Failover.Audit;
 namespace Failover.Hosting.Audit;
 
 /// <summary>
-/// The records that one sink has yet to get. The replicated state keeps too few for that: one crash may vacate thousands of seats at once.
-/// Safe to use from any thread.
+/// Buffers the records that one sink has not received yet. The replicated state retains too few, because one crash can vacate thousands of
+/// elections at once. Thread-safe.
 /// </summary>
 internal sealed class AuditBacklog
 {
-    /// <summary>Enough for a vacancy and a promotion in each election of the largest cluster. Beyond it the oldest are dropped.</summary>
+    /// <summary>
+    /// Enough for a vacancy and a promotion in every election of the largest cluster. On overflow, the oldest records are dropped.
+    /// </summary>
     public const int Length = 120_000;
 
     private readonly Lock _gate = new();
@@ -37,10 +39,10 @@ internal sealed class AuditBacklog
         }
     }
 
-    /// <summary>Forgets what the sink has, and returns the oldest of the others, with no gap among them.</summary>
-    /// <param name="number">The last record that the sink has.</param>
-    /// <param name="most">How many it takes at once.</param>
-    /// <param name="trail">What the state keeps. Records that came in a snapshot are only there.</param>
+    /// <summary>Discards the records that the sink already has, and returns the next contiguous batch.</summary>
+    /// <param name="number">The number of the sink's last record.</param>
+    /// <param name="most">The maximum batch size.</param>
+    /// <param name="trail">The trail in the replicated state, which is the only source of records that arrived in a snapshot.</param>
     public IReadOnlyList<AuditRecord> After(long number, int most, AuditTrail trail)
     {
         var kept = trail.After(number, most);

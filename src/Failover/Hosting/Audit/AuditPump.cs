@@ -7,7 +7,7 @@ using Microsoft.Extensions.Logging;
 
 namespace Failover.Hosting.Audit;
 
-/// <summary>Hands the audit trail to the application's sinks, each at its own pace.</summary>
+/// <summary>Delivers the audit trail to the application's sinks, each at its own pace.</summary>
 internal sealed class AuditPump(
     IEnumerable<IAuditSink> sinks,
     ClusterFeed feed,
@@ -19,7 +19,7 @@ internal sealed class AuditPump(
 
     private readonly (IAuditSink Sink, AuditBacklog Backlog)[] _sinks = [.. sinks.Select(sink => (sink, new AuditBacklog()))];
 
-    /// <summary>Listens from before the member joins: <see cref="ExecuteAsync"/> may begin later.</summary>
+    /// <summary>Subscribes before the member joins, because <see cref="ExecuteAsync"/> may start later.</summary>
     public override Task StartAsync(CancellationToken cancellationToken)
     {
         foreach (var (_, backlog) in _sinks)
@@ -33,7 +33,7 @@ internal sealed class AuditPump(
     protected override Task ExecuteAsync(CancellationToken stoppingToken) =>
         Task.WhenAll(_sinks.Select(each => FeedAsync(each.Sink, each.Backlog, stoppingToken)));
 
-    /// <summary>How many records a history has taken over from the one that it was recovered from.</summary>
+    /// <summary>The number of records that a recovered history inherited from its predecessor.</summary>
     private static long CountInherited(ClusterState state) =>
         state.Audit.Records.LastOrDefault(record => record.Verb == VoterRules.RecoveredVerb)?.Number - 1 ?? 0;
 
@@ -50,7 +50,7 @@ internal sealed class AuditPump(
                 var state = feed.State;
                 if (origin is not null && origin != state.Origin)
                 {
-                    // Another history uses record numbers again, and the sink would miss its first records.
+                    // The new history reuses record numbers. Rewind, or the sink would miss its first records.
                     backlog.Clear();
                     last = Math.Min(last.Value, CountInherited(state));
                 }
@@ -75,7 +75,7 @@ internal sealed class AuditPump(
             {
                 return;
             }
-#pragma warning disable CA1031 // The application's code may throw anything; the records are kept and tried again.
+#pragma warning disable CA1031 // Application code may throw anything; the records are kept and retried.
             catch (Exception error)
 #pragma warning restore CA1031
             {

@@ -7,8 +7,8 @@ using Failover.Serialization;
 
 namespace Failover.Hosting.Audit;
 
-/// <summary>Appends the audit trail to a file, one JSON object a line, flushed to disk.</summary>
-/// <remarks>A line that a crash cut short is removed at the next start; the record is written again.</remarks>
+/// <summary>Appends the audit trail to a file, one JSON object per line, and flushes it to disk.</summary>
+/// <remarks>A line truncated by a crash is removed at the next start, and its record is written again.</remarks>
 internal sealed class JsonLinesAuditSink(string path) : IAuditSink
 {
     /// <summary>Flushes the file to the disk. Tests replace it.</summary>
@@ -60,7 +60,7 @@ internal sealed class JsonLinesAuditSink(string path) : IAuditSink
         }
     }
 
-    /// <summary>The numbers of the complete lines, each with the position after it.</summary>
+    /// <summary>Returns the record number and end offset of each complete line.</summary>
     private async IAsyncEnumerable<(long Number, long End)> ReadLinesAsync(
         Stream file,
         [EnumeratorCancellation] CancellationToken cancellationToken)
@@ -87,8 +87,8 @@ internal sealed class JsonLinesAuditSink(string path) : IAuditSink
         catch (JsonException error)
         {
             throw new InvalidDataException(
-                $"Line {number} of the audit file '{path}' is not an audit record. Move the file away: " +
-                "a new one continues with the records that the cluster still has.",
+                $"Line {number} of the audit file '{path}' is not an audit record. Move the file elsewhere. " +
+                "A new file will be created with the records that the cluster still retains.",
                 error);
         }
     }
