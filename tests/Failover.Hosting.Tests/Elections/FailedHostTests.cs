@@ -49,7 +49,7 @@ public sealed class FailedHostTests : IDisposable
 
         _lifetime.End();
 
-        Assert.StartsWith("The disk is gone. The process ends before Windows hears", await _terminator.Terminated.Soon(), StringComparison.Ordinal);
+        Assert.StartsWith("The disk is gone. Terminating the process without", await _terminator.Terminated.Soon(), StringComparison.Ordinal);
     }
 
     private class ConsoleLifetime : IHostLifetime

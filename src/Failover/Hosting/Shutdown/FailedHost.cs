@@ -3,20 +3,20 @@ using Microsoft.Extensions.Hosting;
 namespace Failover.Hosting;
 
 /// <summary>
-/// Stops a host that cannot go on so that whatever watches over its process starts it again. systemd, Docker and Kubernetes look at the exit
-/// code. Windows does not: there a service has failed when its process ends without having reported that the service stopped.
+/// Stops a failed host in a way that makes its supervisor restart it. systemd, Docker and Kubernetes check the exit code. Windows instead
+/// treats a service as failed if its process exits without reporting that the service stopped.
 /// </summary>
 internal sealed class FailedHost(IProcessTerminator terminator, IHostLifetime? platform = null, IHostApplicationLifetime? lifetime = null)
 {
     private const int ExitCode = 1;
 
-    /// <summary>How long logs have to write what they still hold.</summary>
+    /// <summary>How long loggers get to flush before the process is terminated.</summary>
     private static readonly TimeSpan LastWords = TimeSpan.FromSeconds(1);
 
     /// <summary>Whether there is a host to stop.</summary>
     public bool CanStop => lifetime is not null;
 
-    // Of a package that this one does not need: Microsoft.Extensions.Hosting.WindowsServices.
+    // Matched by name to avoid a dependency on Microsoft.Extensions.Hosting.WindowsServices.
     private bool IsWindowsService
     {
         get
@@ -31,13 +31,13 @@ internal sealed class FailedHost(IProcessTerminator terminator, IHostLifetime? p
         }
     }
 
-    /// <summary>Stops the host in its usual order.</summary>
-    /// <param name="reason">Why, for the log of a Windows service.</param>
+    /// <summary>Stops the host gracefully.</summary>
+    /// <param name="reason">The reason, which is logged if the process is a Windows service.</param>
     public void Stop(string reason)
     {
         if (lifetime is null)
         {
-            // Such as a member that only warms up: the exit code is the application's.
+            // There is no host (for example, during warm-up), so leave the exit code to the application.
             return;
         }
 
@@ -48,9 +48,10 @@ internal sealed class FailedHost(IProcessTerminator terminator, IHostLifetime? p
 
         if (IsWindowsService)
         {
-            // Every service of the host has stopped by then, and the platform is told next.
+            // At this point every hosted service has stopped, but Windows has not been notified yet.
             lifetime.ApplicationStopped.Register(() => terminator.Terminate(
-                $"{reason} The process ends before Windows hears that the service stopped, so that its recovery actions apply.", LastWords));
+                $"{reason} Terminating the process without reporting a clean stop, so that Windows runs the service's recovery actions.",
+                LastWords));
         }
 
         lifetime.StopApplication();

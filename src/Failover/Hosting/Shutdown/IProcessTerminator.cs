@@ -1,10 +1,10 @@
 namespace Failover.Hosting;
 
-/// <summary>Ends this process at once.</summary>
+/// <summary>Terminates this process immediately.</summary>
 internal interface IProcessTerminator
 {
-    /// <summary>Ends the process, without running anything else of it.</summary>
-    /// <param name="message">Why, for the log and the standard error.</param>
-    /// <param name="lastWords">How long logs have to take it over. The process does not wait longer for them.</param>
+    /// <summary>Terminates the process without running exit handlers.</summary>
+    /// <param name="message">The reason, which is written to the log and to stderr.</param>
+    /// <param name="lastWords">How long loggers get to write the message. The process does not wait any longer.</param>
     void Terminate(string message, TimeSpan lastWords);
 }

@@ -1,9 +1,9 @@
 namespace Failover.Hosting;
 
-/// <summary>How long a platform waits, by default, before it kills a process that stops, and what changes that.</summary>
-/// <param name="Platform">Its name.</param>
-/// <param name="Default">How long it waits when it is told nothing.</param>
-/// <param name="Setting">What to tell it.</param>
+/// <summary>A platform's default stop timeout, after which it kills the process, and the setting that changes it.</summary>
+/// <param name="Platform">The platform's name.</param>
+/// <param name="Default">The default stop timeout.</param>
+/// <param name="Setting">The name of the setting that changes the timeout.</param>
 internal sealed record PlatformPatience(string Platform, TimeSpan Default, string Setting)
 {
     private static readonly PlatformPatience Kubernetes = new("Kubernetes", TimeSpan.FromSeconds(30), "terminationGracePeriodSeconds");
@@ -11,9 +11,10 @@ internal sealed record PlatformPatience(string Platform, TimeSpan Default, strin
     private static readonly PlatformPatience Systemd = new("systemd", TimeSpan.FromSeconds(90), "TimeoutStopSec");
 
     /// <summary>
-    /// The platform that runs this process, if it may be too impatient for the host; a process cannot see what the platform was told.
+    /// Returns the platform that runs this process, if its default timeout may be too short for the host. A process cannot read the timeout
+    /// that is actually configured.
     /// </summary>
-    /// <param name="hostTimeout">What <c>HostOptions.ShutdownTimeout</c> says; it may be infinite.</param>
+    /// <param name="hostTimeout">The value of <c>HostOptions.ShutdownTimeout</c>, which may be infinite.</param>
     /// <param name="environment">Reads an environment variable.</param>
     public static PlatformPatience? FindShort(TimeSpan hostTimeout, Func<string, string?> environment)
     {

@@ -5,13 +5,12 @@ using Microsoft.Extensions.Logging;
 namespace Failover.Hosting;
 
 /// <summary>
-/// Ends the process by the operating system's own call. An ordinary exit would first run handlers of the application, which may hang like
-/// the service that is stuck, and <see cref="Environment.FailFast(string)"/> first writes to the standard error, which may be a full pipe
-/// (docs/design/leases.md).
+/// Terminates the process with a direct system call. A normal exit would run application handlers, which may hang like the stuck service.
+/// <see cref="Environment.FailFast(string)"/> first writes to stderr, which may be a full pipe (docs/design/leases.md).
 /// </summary>
 internal sealed partial class ProcessTerminator(ILogger<ProcessTerminator> logger) : IProcessTerminator
 {
-    // As after Environment.FailFast: what a shell makes of SIGABRT, and on Windows COR_E_FAILFAST.
+    // The same exit codes as Environment.FailFast: 128 + SIGABRT on Unix, and COR_E_FAILFAST on Windows.
     private const int UnixExitCode = 134;
     private const uint WindowsExitCode = 0x80131623;
     private const nint ThisProcess = -1;
@@ -19,7 +18,7 @@ internal sealed partial class ProcessTerminator(ILogger<ProcessTerminator> logge
     /// <inheritdoc />
     public void Terminate(string message, TimeSpan lastWords)
     {
-        // Both may block, and a logger may only queue: they get their time, whatever they do with it.
+        // Both writes may block, and a logger may only enqueue the message, so run them in the background and wait a fixed time.
         InBackground(() => logger.Terminating(message));
         InBackground(() => Console.Error.WriteLine(message));
         using var never = new ManualResetEvent(initialState: false);
@@ -43,7 +42,7 @@ internal sealed partial class ProcessTerminator(ILogger<ProcessTerminator> logge
         {
             tell();
         }
-#pragma warning disable CA1031 // The process ends now in any case.
+#pragma warning disable CA1031 // The process is about to terminate anyway.
         catch (Exception)
 #pragma warning restore CA1031
         {
@@ -58,7 +57,7 @@ internal sealed partial class ProcessTerminator(ILogger<ProcessTerminator> logge
         }
         else
         {
-            // Not a signal: the first process of a container is immune to those that it sends to itself.
+            // Not a signal, because PID 1 in a container ignores signals that it sends to itself.
             ExitProcess(UnixExitCode);
         }
     }

@@ -4,28 +4,28 @@ using Microsoft.Extensions.Logging;
 namespace Failover.Hosting;
 
 /// <summary>
-/// The order in which a stopping host lets go: 1. leader services stop and are awaited, and their leaderships are released;
-/// 2. the driver stops; 3. streams end and handlers get their last events.
+/// Shuts down in this order: (1) stop and await the leader services, and release their leaderships; (2) stop the driver; (3) complete the
+/// streams and deliver the final events to handlers.
 /// </summary>
 internal sealed class ShutdownSequence(
     ElectionRegistry elections, ShutdownBudget budget, TimeProvider timeProvider, ILogger<ShutdownSequence> logger)
 {
-    /// <summary>Says at the start, when there is time to change it, that the platform may not wait for the end.</summary>
+    /// <summary>Logs at startup, while it can still be fixed, that the platform may kill the process before shutdown completes.</summary>
     public void Announce()
     {
         if (PlatformPatience.FindShort(budget.Host, Environment.GetEnvironmentVariable) is { } platform)
         {
-            var most = budget.Host == Timeout.InfiniteTimeSpan ? "any time" : ConfigurationProblems.Show(budget.Host);
+            var most = budget.Host == Timeout.InfiniteTimeSpan ? "unlimited time" : ConfigurationProblems.Show(budget.Host);
             logger.PlatformMayBeShort(most, platform.Platform, platform.Default.TotalSeconds, platform.Setting);
         }
     }
 
-    /// <summary>Runs the sequence, within its share of the host's time.</summary>
+    /// <summary>Runs the sequence within its share of the host's shutdown timeout.</summary>
     /// <param name="stopDriverAsync">
-    /// Stops the driver. Its argument says whether everything was released: if not, a leader service still runs in this process, and the
-    /// driver must not say goodbye, which would let another member be promoted beside it.
+    /// Stops the driver. Its argument indicates whether all leaderships were released. If not, a leader service is still running, and the
+    /// driver must not close the session, because another member could then be promoted while the service runs.
     /// </param>
-    /// <param name="cancellationToken">The host's patience.</param>
+    /// <param name="cancellationToken">Cancelled when the host's shutdown timeout elapses.</param>
     public async Task RunAsync(Func<bool, CancellationToken, Task> stopDriverAsync, CancellationToken cancellationToken)
     {
         using var share = new CancellationTokenSource(budget.Total, timeProvider);
