@@ -23,7 +23,7 @@ public sealed class LeaseWatchdogTests
         _time.Advance(TimeSpan.FromSeconds(1.8));
 
         Assert.Equal("driver", await lapsed.Task.Soon());
-        Assert.Equal(["second", "the lease of the session lapsed"], told.Order());
+        Assert.Equal(["second", "the session lease expired"], told.Order());
     }
 
     [Fact]

@@ -3,15 +3,14 @@ using System.Runtime.InteropServices;
 namespace Failover.Hosting;
 
 /// <summary>
-/// The system's time, whose timestamps count the time that the machine was asleep: a lease must not outlive a closed lid. Safe to use from
-/// any thread.
+/// A system clock whose timestamps include time spent suspended, so that a lease expires while the machine sleeps. Thread-safe.
 /// </summary>
 /// <remarks>
-/// <para>Linux: <c>CLOCK_BOOTTIME</c>. Elsewhere: the timestamps of <see cref="TimeProvider.System"/>, which on Windows count sleep as well
-/// (the performance counter does), and on macOS do not.</para>
-/// <para>No clock in a virtual machine counts the time for which its hypervisor pauses it. When it goes on it believes in its lease for as
-/// long as that had left. The same is true of a Mac that wakes. There, only the fencing token and
-/// <see cref="ILeaderElection.ConfirmAsync"/> help.</para>
+/// <para>Uses <c>CLOCK_BOOTTIME</c> on Linux and <see cref="TimeProvider.System"/> elsewhere. The latter includes sleep on Windows (the
+/// performance counter does), but not on macOS.</para>
+/// <para>No clock in a virtual machine counts time during which the hypervisor pauses it. After resuming, the process treats its lease as
+/// valid for the time that it had left, as does a Mac after waking. In these cases only the fencing token and
+/// <see cref="ILeaderElection.ConfirmAsync"/> provide protection.</para>
 /// </remarks>
 internal sealed partial class BootTimeProvider : TimeProvider
 {
@@ -24,7 +23,6 @@ internal sealed partial class BootTimeProvider : TimeProvider
     {
     }
 
-    /// <summary>The one instance.</summary>
     public static BootTimeProvider Instance { get; } = new();
 
     /// <inheritdoc />
@@ -38,7 +36,7 @@ internal sealed partial class BootTimeProvider : TimeProvider
             return base.GetTimestamp();
         }
 
-        // It was readable when the process started, and has no other way to fail.
+        // Not expected to fail, because the same call succeeded at startup.
         return TryReadBootTime(out var timestamp)
             ? timestamp
             : throw new InvalidOperationException($"clock_gettime(CLOCK_BOOTTIME) failed with error {Marshal.GetLastSystemError()}.");
@@ -51,8 +49,8 @@ internal sealed partial class BootTimeProvider : TimeProvider
         return succeeded;
     }
 
-    // It returns at once and calls nothing back. Telling the garbage collector would take longer than the call, and applications ask with
-    // each request whether they lead.
+    // The call never blocks or calls back. The GC transition would cost more than the call itself, and applications check leadership on
+    // every request.
     [SuppressGCTransition]
     [LibraryImport("libc", EntryPoint = "clock_gettime")]
     private static partial int ClockGetTime(int clock, out TimeSpec time);

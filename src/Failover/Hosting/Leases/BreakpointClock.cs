@@ -3,13 +3,13 @@ using System.Diagnostics;
 namespace Failover.Hosting;
 
 /// <summary>
-/// The clock of a member whose whole cluster runs in this process. While a debugger holds the process at a breakpoint it stands still, so that
-/// the leadership whose work is looked at does not end: no other process could have taken it over. Safe to use from any thread.
+/// The clock for a cluster that runs entirely in this process. It stops while a debugger is paused at a breakpoint, so that the leadership
+/// being debugged does not expire. This is safe because no other process could take over. Thread-safe.
 /// </summary>
-/// <remarks>A debugger may be attached at any time. Without one this is the clock that it is made of.</remarks>
+/// <remarks>A debugger may attach at any time. Without one, this clock advances with the underlying clock.</remarks>
 internal sealed class BreakpointClock : TimeProvider
 {
-    /// <summary>How often somebody looks at the time while a debugger is attached: what is much longer was a breakpoint.</summary>
+    /// <summary>How often the clock is sampled while a debugger is attached. A much longer gap indicates a breakpoint.</summary>
     private static readonly TimeSpan LookInterval = TimeSpan.FromMilliseconds(100);
     private static readonly TimeSpan LongestGap = TimeSpan.FromMilliseconds(300);
 
@@ -21,7 +21,7 @@ internal sealed class BreakpointClock : TimeProvider
     private long _lookedAt;
     private long _stoodStill;
 
-    /// <param name="clock">The time that passes also at a breakpoint.</param>
+    /// <param name="clock">The underlying clock, which keeps running at a breakpoint.</param>
     /// <param name="isDebugged">Whether a debugger is attached now.</param>
     internal BreakpointClock(TimeProvider clock, Func<bool> isDebugged)
     {
@@ -30,7 +30,7 @@ internal sealed class BreakpointClock : TimeProvider
         _longestGap = clock.ToTimestampTicks(LongestGap);
     }
 
-    /// <summary>The one of this process: its members measure each other's leases.</summary>
+    /// <summary>Shared by all members in this process, because they measure each other's leases.</summary>
     public static BreakpointClock Instance { get; } = new(BootTimeProvider.Instance, () => Debugger.IsAttached);
 
     /// <inheritdoc />

@@ -1,6 +1,6 @@
 namespace Failover.Hosting;
 
-/// <summary>The lease of this member's present session. Safe to use from any thread.</summary>
+/// <summary>Holds the lease of this member's current session. Thread-safe.</summary>
 internal sealed class CurrentLease
 {
     /// <summary>The lease; null while this member has no session.</summary>

@@ -5,12 +5,12 @@ using Microsoft.Extensions.Logging.Abstractions;
 namespace Failover.Hosting;
 
 /// <summary>
-/// Acts on deadlines with a thread of its own, so that a starved thread pool delays nothing (rule 5). It ends leases that lapse,
-/// and cancels the tokens of leaderships. Safe to use from any thread.
+/// Enforces deadlines on a dedicated thread, so that thread pool starvation cannot delay them (rule 5). Ends expired leases and cancels
+/// leadership tokens. Thread-safe.
 /// </summary>
 /// <remarks>
-/// While anything is watched it looks at the clock at least every 200 ms, instead of trusting a long wait: the operating system's
-/// waits stand still while the machine is suspended, and the clock of a lease does not.
+/// While any deadline is pending, the clock is read at least every 200 ms. One long wait would be unsafe, because operating system waits
+/// pause while the machine is suspended and the lease clock does not.
 /// </remarks>
 internal sealed class LeaseWatchdog : IDisposable
 {
@@ -37,24 +37,26 @@ internal sealed class LeaseWatchdog : IDisposable
         _thread.Start();
     }
 
-    /// <summary>Ends the lease when it lapses.</summary>
-    /// <param name="lease">The lease, which may be extended meanwhile; it is watched until it has ended.</param>
-    /// <param name="onLapsed">Called on the watchdog's thread if the lease lapsed by itself; must not block.</param>
+    /// <summary>Ends the lease when it expires.</summary>
+    /// <param name="lease">The lease to watch until it ends. It may be extended in the meantime.</param>
+    /// <param name="onLapsed">
+    /// Called on the watchdog thread if the lease expires, but not if it is ended explicitly. Must not block.
+    /// </param>
     public void Watch(SessionLease lease, Action onLapsed) =>
         Watch(
             () => lease.IsEndTold ? null : lease.IsRunning ? lease.LapsesAt : long.MinValue,
             () =>
             {
-                if (lease.TellEnd("the lease of the session lapsed"))
+                if (lease.TellEnd("the session lease expired"))
                 {
                     onLapsed();
                 }
             });
 
-    /// <summary>Calls back once, on the watchdog's thread, when a deadline that may move has come.</summary>
-    /// <param name="due">The timestamp of the deadline as it stands now, or null when it need not be watched any longer.</param>
-    /// <param name="onDue">Called when the deadline has come; must not block.</param>
-    /// <param name="outlivesHost">Whether it is watched also after <see cref="Dispose"/>, while the process lives.</param>
+    /// <summary>Invokes a callback once, on the watchdog thread, when a movable deadline is reached.</summary>
+    /// <param name="due">Returns the deadline's current timestamp, or null to stop watching it.</param>
+    /// <param name="onDue">Called when the deadline is reached. Must not block.</param>
+    /// <param name="outlivesHost">Whether to keep watching after <see cref="Dispose"/>, until the process exits.</param>
     public void Watch(Func<long?> due, Action onDue, bool outlivesHost = false)
     {
         lock (_gate)
@@ -65,7 +67,7 @@ internal sealed class LeaseWatchdog : IDisposable
         _wake.Set();
     }
 
-    /// <summary>Cancels a token on a thread that serves nothing else; returns at once.</summary>
+    /// <summary>Cancels a token on a dedicated thread. Returns immediately.</summary>
     public void Cancel(CancellationTokenSource source)
     {
         _canceller.Cancel(source);
@@ -80,7 +82,7 @@ internal sealed class LeaseWatchdog : IDisposable
             return;
         }
 
-        // The event is left to the garbage collector: a late Watch or Cancel may still set it.
+        // The event is left to the GC, because a late Watch or Cancel may still set it.
         bool goesOn;
         lock (_gate)
         {
@@ -124,7 +126,9 @@ internal sealed class LeaseWatchdog : IDisposable
         }
     }
 
-    /// <summary>Moves what is due from the deadlines to <paramref name="due"/>, and tells how long nothing else is.</summary>
+    /// <summary>
+    /// Moves the callbacks of reached deadlines to <paramref name="due"/>, and returns how long to wait before the next check.
+    /// </summary>
     private TimeSpan TakeDue(List<Action> due)
     {
         lock (_gate)
@@ -159,7 +163,7 @@ internal sealed class LeaseWatchdog : IDisposable
         {
             onDue();
         }
-#pragma warning disable CA1031 // The watchdog outlives whatever its callbacks do.
+#pragma warning disable CA1031 // The watchdog must survive any exception from a callback.
         catch (Exception error)
 #pragma warning restore CA1031
         {

@@ -1,12 +1,12 @@
 namespace Failover.Hosting;
 
 /// <summary>
-/// Rule 5: how long this process may act on its session without hearing from the coordinator again. All leaderships of the
-/// session share it. Safe to use from any thread; everything read on the way to <see cref="Leadership.IsHeld"/> is lock-free.
+/// The time for which this process may act on its session without another confirmed renewal (rule 5). All leaderships of the session share
+/// it. Thread-safe; the reads behind <see cref="Leadership.IsHeld"/> are lock-free.
 /// </summary>
 /// <remarks>
-/// A safety margin is taken off every lease when it is granted, so that what holds here is over before the coordinator may think
-/// so. The end is a latch: once the lease was seen to have lapsed, by anybody, no renewal revives it (rule 1).
+/// A safety margin is subtracted from every grant, so the lease expires locally before the coordinator can consider it expired. Expiry is
+/// latched: once any thread has observed it, no renewal can revive the lease (rule 1).
 /// </remarks>
 internal sealed class SessionLease
 {
@@ -14,7 +14,7 @@ internal sealed class SessionLease
     private readonly long _margin;
     private HashSet<Action<string>>? _endHandlers = [];
 
-    // The timestamp at which the lease lapses. Once it has ended: the complement of that timestamp, which is negative.
+    // The expiry timestamp. After the lease has ended, its bitwise complement, which is negative.
     private long _state;
 
     /// <summary>Creates a lease that has just been granted.</summary>
@@ -32,10 +32,12 @@ internal sealed class SessionLease
     /// <summary>The clock that the lease is measured with.</summary>
     public TimeProvider TimeProvider { get; }
 
-    /// <summary>How long before the end of the coordinator's patience this process stops acting.</summary>
+    /// <summary>How long before the coordinator's deadline this process stops acting.</summary>
     public TimeSpan SafetyMargin { get; }
 
-    /// <summary>The timestamp at which this process stops acting unless the lease is extended; after the end, the last such one.</summary>
+    /// <summary>
+    /// The timestamp at which this process stops acting unless the lease is extended. Keeps its value after the lease ends.
+    /// </summary>
     public long LapsesAt
     {
         get
@@ -45,7 +47,7 @@ internal sealed class SessionLease
         }
     }
 
-    /// <summary>Whether the end was told to everyone who asked.</summary>
+    /// <summary>Whether subscribers have been notified that the lease ended.</summary>
     public bool IsEndTold => Volatile.Read(ref _endHandlers) is null;
 
     /// <summary>Whether this process may act at this instant. Reads the clock at each call.</summary>
@@ -62,10 +64,11 @@ internal sealed class SessionLease
         }
     }
 
-    /// <summary>Extends the lease after a confirmed renewal; an earlier time than the present one changes nothing.</summary>
-    /// <param name="untilTimestamp">The timestamp until which the coordinator waits: when the renewal was sent, plus the lease
-    /// duration.</param>
-    /// <returns>False when the lease is over: the leaderships held under it are too.</returns>
+    /// <summary>Extends the lease after a confirmed renewal. Never shortens it.</summary>
+    /// <param name="untilTimestamp">
+    /// The timestamp until which the coordinator waits: the renewal's send time plus the lease duration.
+    /// </param>
+    /// <returns>False if the lease, and therefore every leadership under it, has already ended.</returns>
     public bool TryExtend(long untilTimestamp)
     {
         var extended = untilTimestamp - _margin;
@@ -77,7 +80,7 @@ internal sealed class SessionLease
                 return false;
             }
 
-            // The exchange fails if anybody has seen the lease lapse since, so it cannot be revived.
+            // The exchange fails if another thread has observed expiry in the meantime, so the lease cannot be revived.
             if (extended <= current || Interlocked.CompareExchange(ref _state, extended, current) == current)
             {
                 return true;
@@ -97,7 +100,9 @@ internal sealed class SessionLease
         TellEnd(reason);
     }
 
-    /// <summary>Calls back, once, when the lease has ended; at once if it has. The callback must not block or throw.</summary>
+    /// <summary>
+    /// Registers a callback that runs once when the lease ends, or immediately if it has ended. The callback must not block or throw.
+    /// </summary>
     public void OnEnded(Action<string> callback)
     {
         lock (_gate)
@@ -109,10 +114,10 @@ internal sealed class SessionLease
             }
         }
 
-        callback("the session's lease had ended already");
+        callback("the session lease had already ended");
     }
 
-    /// <summary>Forgets a callback that was given to <see cref="OnEnded"/>.</summary>
+    /// <summary>Removes a callback registered with <see cref="OnEnded"/>.</summary>
     public void Forget(Action<string> callback)
     {
         lock (_gate)
@@ -121,8 +126,8 @@ internal sealed class SessionLease
         }
     }
 
-    /// <summary>Tells the end to everyone who asked.</summary>
-    /// <returns>False if it was told before.</returns>
+    /// <summary>Notifies subscribers that the lease has ended.</summary>
+    /// <returns>False if they were already notified.</returns>
     public bool TellEnd(string reason)
     {
         HashSet<Action<string>>? handlers;
@@ -140,7 +145,7 @@ internal sealed class SessionLease
         return handlers is not null;
     }
 
-    /// <summary>The timestamp at which the running lease lapses, or a negative number; latches a lapse that it sees.</summary>
+    /// <summary>Returns the expiry timestamp of a valid lease, or a negative number. Latches any expiry that it observes.</summary>
     private long ReadRunning()
     {
         while (true)

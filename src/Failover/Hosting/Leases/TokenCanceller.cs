@@ -5,8 +5,8 @@ using Microsoft.Extensions.Logging;
 namespace Failover.Hosting;
 
 /// <summary>
-/// Cancels leadership tokens on threads of its own, because their callbacks are the application's: one that blocks delays neither
-/// the caller nor, for longer than a few milliseconds, the other tokens. Safe to use from any thread.
+/// Cancels leadership tokens on dedicated threads, because their callbacks are application code. A callback that blocks does not delay the
+/// caller, and delays other tokens by only a few milliseconds. Thread-safe.
 /// </summary>
 /// <param name="logger">Receives the exceptions of callbacks.</param>
 internal sealed class TokenCanceller(ILogger logger)
@@ -17,10 +17,10 @@ internal sealed class TokenCanceller(ILogger logger)
     private long _startedAtLastProd;
     private bool _wasBusyAtLastProd;
 
-    /// <summary>Whether tokens wait to be cancelled, so that <see cref="Prod"/> must be called again soon.</summary>
+    /// <summary>Whether tokens are queued, in which case <see cref="Prod"/> must be called again soon.</summary>
     public bool IsBusy => !_pending.IsEmpty;
 
-    /// <summary>Queues a token, and returns at once.</summary>
+    /// <summary>Queues a token for cancellation and returns immediately.</summary>
     public void Cancel(CancellationTokenSource source)
     {
         _pending.Enqueue(source);
@@ -30,7 +30,7 @@ internal sealed class TokenCanceller(ILogger logger)
         }
     }
 
-    /// <summary>Adds a thread if none of the waiting tokens was taken up since the last call: a callback blocks the others.</summary>
+    /// <summary>Adds a worker thread if the queue has made no progress since the last call, which indicates a blocking callback.</summary>
     public void Prod()
     {
         var started = Interlocked.Read(ref _started);
