@@ -9,33 +9,34 @@ using Failover.Shared;
 namespace Failover.Hosting.Operations;
 
 /// <summary>
-/// Spreads the leaderships by hand-overs. It plans on the log as it is here, and asks the coordinator about each election that would move:
-/// only it knows the positions that applications report, and whom it hears. Each hand-over names the term that was looked at.
+/// Balances leaderships through handovers. Plans on the local state, then queries the coordinator for each election that would move,
+/// because only the coordinator knows the reported positions and which members are reachable. Each handover is conditional on the term that
+/// was planned for.
 /// </summary>
 internal sealed class Balance(
     FailoverOperations operations, ClusterFeed feed, OperatorNote by, IReadOnlySet<string>? elections, TimeProvider timeProvider)
 {
     private const string Purpose = OperatorDecisions.BalanceReason;
 
-    /// <summary>So few at once that the applications keep up, and that the answer comes in time.</summary>
+    /// <summary>Keeps a batch small, so that applications can keep up and the response arrives in time.</summary>
     private const int MostMoves = 40;
     private const int MostAtOnce = 4;
     private const int MostQuestionsAtOnce = 16;
 
-    /// <summary>No hand-over begins later, since a leader service may take its time to stop.</summary>
+    /// <summary>No handover starts after this time, because leader services may be slow to stop.</summary>
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(5);
 
-    /// <summary>Who may lead an election in the coordinator's eyes.</summary>
+    /// <summary>The members that may lead each election, according to the coordinator.</summary>
     private readonly Dictionary<string, IReadOnlyCollection<string>> _confirmed = new(StringComparer.Ordinal);
 
-    /// <summary>Says which hand-overs would be made.</summary>
+    /// <summary>Returns the planned handovers without performing them.</summary>
     public async Task<BalanceReport> RehearseAsync(CancellationToken cancellationToken)
     {
         var state = feed.State;
         return Report(state, await PlanAsync(state, int.MaxValue, cancellationToken)) with { IsDryRun = true };
     }
 
-    /// <summary>Makes the next few.</summary>
+    /// <summary>Performs the next batch of handovers.</summary>
     public async Task<BalanceReport> GoAsync(CancellationToken cancellationToken)
     {
         var started = timeProvider.GetTimestamp();
@@ -64,7 +65,7 @@ internal sealed class Balance(
         return move with { Outcome = result.Outcome, Problem = result.Done ? null : result.Message };
     }
 
-    /// <summary>The hand-overs that lead to the most even spread. The coordinator has agreed to the first of them.</summary>
+    /// <summary>Plans the handovers for the most even distribution. Only the first ones are confirmed with the coordinator.</summary>
     private async Task<IReadOnlyList<BalanceMove>> PlanAsync(ClusterState state, int first, CancellationToken cancellationToken)
     {
         while (true)
@@ -99,8 +100,8 @@ internal sealed class Balance(
             _confirmed.TryGetValue(election.Name, out var best) ? [.. holders.Where(best.Contains)] : holders);
 
     /// <summary>
-    /// The candidates with the highest priority. Where they report different positions, those decide, and nothing is spread: a leader stays,
-    /// and another one gives way to the best.
+    /// Returns the candidates with the highest priority. If their positions differ, position takes precedence over balance: the leader
+    /// stays if it is one of them, and otherwise yields to the highest position.
     /// </summary>
     private static IReadOnlyCollection<string> FindBest(Explanation? explanation, string leader)
     {

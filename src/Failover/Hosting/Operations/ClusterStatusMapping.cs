@@ -6,7 +6,7 @@ using Failover.Transport;
 
 namespace Failover.Hosting.Operations;
 
-/// <summary>What operators see of the replicated state.</summary>
+/// <summary>Maps the replicated state to the status that operators see.</summary>
 internal static class ClusterStatusMapping
 {
     private const int MostLedListed = 100;
@@ -40,7 +40,7 @@ internal static class ClusterStatusMapping
         }.WithOutageMarked();
     }
 
-    /// <summary>Every election, as the state has it.</summary>
+    /// <summary>The status of every election in the state.</summary>
     public static IReadOnlyList<ElectionStatus> Elections(ClusterState state) =>
         [.. state.Elections.Values.Select(election => Of(state, election, VacancyReport.Of(state, election)))];
 
@@ -49,7 +49,7 @@ internal static class ClusterStatusMapping
         var led = state.Elections.Values.Where(election => election.Leader is not null)
             .ToLookup(election => election.Leader!.Value.Member, StringComparer.Ordinal);
 
-        // This process takes over a changed list a moment after the state has it.
+        // The settings pick up a membership change shortly after the replicated state does.
         var (addresses, voters) = (settings.Members, state.Voters);
         var names = state.VotersOr([.. addresses.Keys]);
         return

@@ -5,7 +5,9 @@ using Failover.Shared;
 
 namespace Failover.Hosting.Operations;
 
-/// <summary>A rehearsed hand-over there and back. Each step has a key of its own, so that a repeated drill goes on where it was.</summary>
+/// <summary>
+/// A practice handover to another member and back. Each step has its own idempotency key, so a repeated drill resumes where it stopped.
+/// </summary>
 internal sealed class Drill(FailoverOperations operations, OperatorCommand.HandOverLeadership first)
 {
     private const string Purpose = "drill: ";
@@ -34,7 +36,7 @@ internal sealed class Drill(FailoverOperations operations, OperatorCommand.HandO
             return new OperatorResult(
                 By.Key,
                 OperatorOutcome.Conflict,
-                $"{Election} changed during the drill; it stays as it is now",
+                $"{Election} changed during the drill, so the leadership was not handed back",
                 Election,
                 there.Term);
         }
@@ -43,13 +45,13 @@ internal sealed class Drill(FailoverOperations operations, OperatorCommand.HandO
             new OperatorCommand.HandOverLeadership(Election, from, Sign("back")) { ExpectedTerm = there.Term, IsRoutine = true }, cancellationToken);
         if (!back.Done)
         {
-            // The way there is done: nobody may take this for "nothing was done".
+            // The first handover succeeded, so the outcome must not suggest that nothing was done.
             var outcome = back.Outcome == OperatorOutcome.Unavailable ? OperatorOutcome.Unknown : back.Outcome;
             return back with
             {
                 Key = By.Key,
                 Outcome = outcome,
-                Message = $"{to} leads {Election} now; the way back failed: {back.Message}",
+                Message = $"{to} leads {Election} now; the return handover failed: {back.Message}",
             };
         }
 
@@ -59,12 +61,12 @@ internal sealed class Drill(FailoverOperations operations, OperatorCommand.HandO
             : new OperatorResult(
                 By.Key,
                 OperatorOutcome.Done,
-                $"{Election} went from {from} to {to} and back; the coordinator changed meanwhile, so the gaps were not measured",
+                $"{Election} was handed over from {from} to {to} and back; the gaps were not measured because the coordinator changed",
                 Election,
                 back.Term);
     }
 
-    /// <summary>The coordinator tries the way there; whether the present leader could lead again is in the log.</summary>
+    /// <summary>The coordinator dry-runs the first handover. The local state shows whether the current leader could lead again.</summary>
     private async Task<OperatorResult> RehearseAsync(CancellationToken cancellationToken)
     {
         var there = await operations.ExecuteAsync(first, cancellationToken);
@@ -81,7 +83,9 @@ internal sealed class Drill(FailoverOperations operations, OperatorCommand.HandO
 
     private ElectionStatus? StatusNow() => operations.Status.Elections.FirstOrDefault(found => found.Name == Election);
 
-    /// <summary>The drill's own key and reason, made longer by the step; where that is too long, by what stands for them.</summary>
+    /// <summary>
+    /// Derives a step's key and reason from the drill's. If they would be too long, the key is hashed and the reason is truncated.
+    /// </summary>
     private OperatorNote Sign(string step)
     {
         var key =

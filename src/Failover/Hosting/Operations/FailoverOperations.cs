@@ -9,7 +9,7 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace Failover.Hosting.Operations;
 
-/// <summary>What operators may do at this member. Safe to use from any thread.</summary>
+/// <summary>Implements the management operations on this member. Thread-safe.</summary>
 internal sealed class FailoverOperations(
     ClusterSettings settings,
     FailoverRegistrations registrations,
@@ -22,10 +22,10 @@ internal sealed class FailoverOperations(
     [FromKeyedServices(FailoverServices.ClockKey)] TimeProvider timeProvider) : IFailoverOperations
 {
     private const string NotRunning = "this member has not started yet, or is stopping";
-    private const string RepeatToKnow = "it may have been done, may be under way, or may never be; repeat it with the same key to know";
+    private const string RepeatToKnow = "the outcome is unknown; repeat the command with the same key to find out";
     private const int MostAuditRecords = AuditTrail.Length;
 
-    /// <summary>Two seconds: the new leader acts at once as a rule, and later on a busy machine.</summary>
+    /// <summary>Two seconds in total. The new leader usually starts immediately, but takes longer on a busy machine.</summary>
     private const int MostGapPolls = 100;
 
     private static readonly TimeSpan GapPoll = TimeSpan.FromMilliseconds(20);
@@ -85,7 +85,7 @@ internal sealed class FailoverOperations(
             return Unavailable(command, NotRunning);
         }
 
-        // The command ends when the leadership is released, which waits for the leader service that calls.
+        // Avoid a deadlock: the command waits for the release of the leadership, which waits for the calling leader service.
         var callersLeadership = EndsLeadershipOfCaller(command) ? LeaderServiceRunner.CurrentLeadership!.Token : CancellationToken.None;
         using var patience = new CancellationTokenSource(settings.OperationTimeout, timeProvider);
         using var ending = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, patience.Token, callersLeadership);
@@ -101,8 +101,8 @@ internal sealed class FailoverOperations(
             return reply.WasSent
                 ? Unknown(
                     command,
-                    "it is under way, and waits for the leader service that sent it: let ExecuteAsync return. To know how it ended, " +
-                    "repeat it elsewhere with the same key")
+                    "the command is in progress and is waiting for the leader service that sent it: let ExecuteAsync return. " +
+                    "To get the outcome, repeat the command with the same key from outside the service")
                 : Unavailable(
                     command,
                     $"the leader service that sent it must end first, because its leadership of {command.About} is being released; " +
@@ -112,13 +112,13 @@ internal sealed class FailoverOperations(
         if (!patience.IsCancellationRequested)
         {
             return reply.WasSent
-                ? Unknown(command, $"this member stopped before the answer came: {RepeatToKnow}")
+                ? Unknown(command, $"this member stopped before the response arrived: {RepeatToKnow}")
                 : Unavailable(command, NotRunning);
         }
 
         var missing = await DescribeMissingAsync();
         return reply.WasSent
-            ? Unknown(command, $"no answer within {settings.OperationTimeout.TotalSeconds:0.###} s: {RepeatToKnow}{missing}")
+            ? Unknown(command, $"no response within {settings.OperationTimeout.TotalSeconds:0.###} s: {RepeatToKnow}{missing}")
             : Unavailable(
                 command,
                 $"no coordinator was reached within {settings.OperationTimeout.TotalSeconds:0.###} s, and nothing was done{missing}");
@@ -129,7 +129,7 @@ internal sealed class FailoverOperations(
     {
         ArgumentNullException.ThrowIfNull(there);
 
-        // What is malformed is refused under the drill's own key.
+        // Reject a malformed command under the drill's own key, not a step's key.
         return FindProblem(there) is null
             ? await new Drill(this, there).RunAsync(cancellationToken)
             : await ExecuteAsync(there, cancellationToken);
@@ -162,14 +162,14 @@ internal sealed class FailoverOperations(
         catch (OperationCanceledException error) when (!cancellationToken.IsCancellationRequested)
         {
             throw new FailoverException(
-                $"No coordinator explained '{election}' within {settings.OperationTimeout.TotalSeconds:0.###} " +
+                $"No coordinator responded to the request to explain '{election}' within {settings.OperationTimeout.TotalSeconds:0.###} " +
                 $"s{await DescribeMissingAsync()}.",
                 error);
         }
     }
 
     /// <summary>
-    /// How long the seat was without an acting leader before that term, as the coordinator measured it; null if it does not know.
+    /// The time without an acting leader before the given term, in milliseconds, as measured by the coordinator; null if unknown.
     /// </summary>
     public async Task<double?> FindGapAsync(string election, long term, CancellationToken cancellationToken)
     {
@@ -223,7 +223,7 @@ internal sealed class FailoverOperations(
             : null;
     }
 
-    /// <summary>Records the refusal of a malformed command in the audit trail, if it says who sent it.</summary>
+    /// <summary>Records the rejection of a malformed command in the audit trail, if the command has a valid actor.</summary>
     private async Task RecordRefusalAsync(OperatorCommand command, string field, string message, CancellationToken cancellationToken)
     {
         if (CommandFields.CheckActor(command.By.Actor) is null)
@@ -257,8 +257,8 @@ internal sealed class FailoverOperations(
 
         var missing = await driver.FindMissingAsync();
         return missing.Count == 0
-            ? "; every member answers at its address"
-            : $"; no answer from {string.Join(", ", missing)} ({settings.Members.Count - missing.Count} of {settings.Members.Count} " +
-                $"members answer, a quorum is {Roster.QuorumOf(settings.Members.Count)})";
+            ? "; all members are reachable"
+            : $"; no response from {string.Join(", ", missing)} ({settings.Members.Count - missing.Count} of {settings.Members.Count} " +
+                $"members are reachable, and a quorum is {Roster.QuorumOf(settings.Members.Count)})";
     }
 }

@@ -5,15 +5,15 @@ using Microsoft.Extensions.Logging;
 
 namespace Failover.Hosting.Operations;
 
-/// <summary>Asks the application's own promotion policies. Whatever goes wrong there, an operator is asked, and told why.</summary>
+/// <summary>Invokes custom promotion policies. Any failure falls back to operator approval, with the failure as the reason.</summary>
 internal sealed class PromotionPolicyInvoker(IServiceProvider services, TimeSpan timeout, TimeProvider timeProvider, ILogger logger)
 {
-    /// <summary>Whether this process has a policy of that name.</summary>
+    /// <summary>Whether a policy with this name is registered in this process.</summary>
     public bool Has(string name) => services.GetService<IServiceProviderIsKeyedService>()?.IsKeyedService(typeof(IPromotionPolicy), name) != false;
 
     public async Task<PromotionVerdict> AskAsync(string name, PromotionContext context)
     {
-        // A policy that blocks must not block the caller, and one that hangs is left behind.
+        // A blocking policy must not block the caller, and one that hangs is abandoned.
         using var ending = new CancellationTokenSource(timeout, timeProvider);
         try
         {
