@@ -52,7 +52,7 @@ public sealed class OperationTests
 
         var error = await Assert.ThrowsAsync<ArgumentException>(
             () => harness.Orders.ResignAsync(new string('x', 1_025), TestContext.Current.CancellationToken));
-        Assert.StartsWith("A reason has at most 1024 characters; this one has 1025.", error.Message, StringComparison.Ordinal);
+        Assert.StartsWith("The reason must be at most 1024 characters long, but has 1025.", error.Message, StringComparison.Ordinal);
     }
 
     [Fact]

@@ -45,7 +45,7 @@ public sealed class StuckServiceTests
 
         Assert.Equal(
             "Failover: leader service ScriptedService of election 'orders' did not stop when the leadership in term 1 was lost. " +
-            "The process ends before another member may be promoted.",
+            "Terminating the process before another member can be promoted.",
             await harness.Terminator.Terminated.Soon());
         Assert.True(harness.Terminator.TerminatedAt < until);
         _mayEnd.SetResult();

@@ -54,7 +54,9 @@ public sealed class WatchTests
             }
         });
 
-        Assert.Equal("This reader of election 'orders' is more than 1024 changes behind. Watch again to go on from the present state.", error.Message);
+        Assert.Equal(
+            "This reader of election 'orders' is more than 1024 changes behind. Call WatchAsync again to continue from the current state.",
+            error.Message);
         Assert.Equal(1_025, seen);
         await using var again = harness.Orders.WatchAsync(TestContext.Current.CancellationToken)
             .GetAsyncEnumerator(TestContext.Current.CancellationToken);

@@ -4,7 +4,7 @@ using Microsoft.Extensions.Logging;
 
 namespace Failover.Hosting;
 
-/// <summary>Gives each election, leader service and handler what it needs of the host.</summary>
+/// <summary>Creates elections, leader service runners and handler pumps with their dependencies from the host.</summary>
 internal sealed class ElectionFactory(
     ClusterSettings settings,
     FailoverRegistrations registrations,
@@ -22,7 +22,7 @@ internal sealed class ElectionFactory(
     private readonly ILogger _handlerLogger = loggerFactory.CreateLogger<HandlerPump>();
     private readonly ILogger _serviceLogger = loggerFactory.CreateLogger<LeaderServiceRunner>();
 
-    /// <summary>Creates an election with its leader services; nothing runs yet.</summary>
+    /// <summary>Creates an election and its leader service runners without starting them.</summary>
     public LeaderElection Create(string name, ElectionOptions options) => new(
         name,
         [.. registrations.LeaderServices.Of(name).Select(use => CreateRunner(use, options))],
@@ -33,7 +33,7 @@ internal sealed class ElectionFactory(
         timeProvider,
         _electionLogger);
 
-    /// <summary>Creates the queue of a handler, and starts it.</summary>
+    /// <summary>Creates and starts a handler's event queue.</summary>
     public HandlerPump CreatePump(ILeadershipHandler handler) => new(handler, metrics, timeProvider, _handlerLogger);
 
     private LeaderServiceRunner CreateRunner(ElectionUse use, ElectionOptions options) => new(

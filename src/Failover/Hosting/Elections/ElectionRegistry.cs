@@ -5,7 +5,7 @@ using Microsoft.Extensions.Logging;
 
 namespace Failover.Hosting;
 
-/// <summary>The elections of this host. Safe to use from any thread.</summary>
+/// <summary>The elections of this host. Thread-safe.</summary>
 internal sealed class ElectionRegistry : ILeaderElectionFactory
 {
     private readonly Dictionary<string, LeaderElection> _elections;
@@ -19,7 +19,7 @@ internal sealed class ElectionRegistry : ILeaderElectionFactory
     private readonly List<AsyncServiceScope> _handlerScopes = [];
     private readonly ConcurrentQueue<HandlerPump> _pumps = [];
 
-    /// <summary>Creates the elections; nothing runs yet.</summary>
+    /// <summary>Creates the elections without starting them.</summary>
     public ElectionRegistry(
         ClusterSettings settings,
         FailoverRegistrations registrations,
@@ -45,24 +45,24 @@ internal sealed class ElectionRegistry : ILeaderElectionFactory
     /// <inheritdoc />
     public IReadOnlyCollection<string> Names => _elections.Keys;
 
-    /// <summary>The one election of this host, for those who ask for an election without a name.</summary>
-    /// <exception cref="InvalidOperationException">There is none, or more than one; the message lists them.</exception>
+    /// <summary>The host's only election, used to resolve an unkeyed ILeaderElection.</summary>
+    /// <exception cref="InvalidOperationException">The host does not have exactly one election.</exception>
     public ILeaderElection Only => _elections.Count switch
     {
         1 => _elections.Values.Single(),
         0 => throw new InvalidOperationException(
-            "An ILeaderElection was asked for, and no election is registered. Call AddElection(\"name\"), " +
+            "Cannot resolve ILeaderElection because no election is registered. Call AddElection(\"name\"), " +
             "or add one to the configuration."),
         _ => throw new InvalidOperationException(
-            $"An ILeaderElection was asked for without a name, and there are {string.Join(", ", Names.Order(StringComparer.Ordinal))}. " +
-            $"Say which: [FromKeyedServices(\"{Names.Min(StringComparer.Ordinal)}\")] ILeaderElection, or ILeaderElectionFactory.Get."),
+            "Cannot resolve ILeaderElection without a name because several elections are registered: " +
+            $"{string.Join(", ", Names.Order(StringComparer.Ordinal))}. " +
+            $"Use [FromKeyedServices(\"{Names.Min(StringComparer.Ordinal)}\")] ILeaderElection, or ILeaderElectionFactory.Get."),
     };
 
-    /// <summary>The elections, for the driver to tell.</summary>
+    /// <summary>The elections as observers for the driver to notify.</summary>
     public IEnumerable<KeyValuePair<string, IElectionObserver>> Observers =>
         _elections.Select(election => KeyValuePair.Create(election.Key, (IElectionObserver)election.Value));
 
-    /// <summary>All elections.</summary>
     public IReadOnlyCollection<LeaderElection> Elections => _elections.Values;
 
     /// <inheritdoc />
@@ -70,12 +70,12 @@ internal sealed class ElectionRegistry : ILeaderElectionFactory
     {
         ArgumentNullException.ThrowIfNull(name);
         return _elections.GetValueOrDefault(name) ?? throw new ArgumentException(
-            $"No election '{name}' is registered; registered are: {(Names.Count == 0 ? "none" : string.Join(", ", Names))}. " +
+            $"No election '{name}' is registered. Registered elections: {(Names.Count == 0 ? "none" : string.Join(", ", Names))}. " +
             $"Call AddElection(\"{name}\"), or add it to the configuration.",
             nameof(name));
     }
 
-    /// <summary>Creates the leadership handlers, and makes the driver known. Call once, before the driver tells anything.</summary>
+    /// <summary>Creates the leadership handlers and attaches the driver. Call once, before the driver raises any event.</summary>
     public void Start(IMemberDriver driver)
     {
         var logger = _loggerFactory.CreateLogger<ElectionRegistry>();
@@ -87,7 +87,7 @@ internal sealed class ElectionRegistry : ILeaderElectionFactory
         _metrics.Started(Names);
         _driver.Attach(driver);
 
-        // One queue serves all elections: there may be thousands.
+        // All elections share one queue, because there may be thousands.
         var reporter = StartPump(new LeadershipReporter(_metrics, _loggerFactory.CreateLogger<LeadershipReporter>()));
         foreach (var election in _elections.Values)
         {
@@ -103,7 +103,7 @@ internal sealed class ElectionRegistry : ILeaderElectionFactory
         }
     }
 
-    /// <summary>Ends what is left of the elections, after the driver has stopped.</summary>
+    /// <summary>Completes the elections and stops their handlers. Call after the driver has stopped.</summary>
     public async Task CompleteAsync(CancellationToken cancellationToken)
     {
         foreach (var election in _elections.Values)

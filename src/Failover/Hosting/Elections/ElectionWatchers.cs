@@ -3,11 +3,11 @@ using System.Threading.Channels;
 
 namespace Failover.Hosting;
 
-/// <summary>An election's state and the streams of its changes. Safe to use from any thread.</summary>
+/// <summary>Holds an election's state and streams its changes. Thread-safe.</summary>
 /// <param name="initial">The state before the first change.</param>
 internal sealed class ElectionWatchers(ElectionSnapshot initial)
 {
-    /// <summary>How many changes a reader may be behind.</summary>
+    /// <summary>The maximum number of changes by which a reader may fall behind.</summary>
     public const int Capacity = 1_024;
 
     private readonly Lock _gate = new();
@@ -15,7 +15,7 @@ internal sealed class ElectionWatchers(ElectionSnapshot initial)
     private ElectionSnapshot _current = initial;
     private bool _isCompleted;
 
-    /// <summary>The present state.</summary>
+    /// <summary>The current state.</summary>
     public ElectionSnapshot Current => Volatile.Read(ref _current);
 
     /// <summary>Publishes the next state.</summary>
@@ -28,7 +28,7 @@ internal sealed class ElectionWatchers(ElectionSnapshot initial)
         }
     }
 
-    /// <summary>Ends every stream.</summary>
+    /// <summary>Completes every stream.</summary>
     public void Complete()
     {
         lock (_gate)
@@ -41,10 +41,10 @@ internal sealed class ElectionWatchers(ElectionSnapshot initial)
         }
     }
 
-    /// <summary>The present state, and then every change.</summary>
+    /// <summary>Yields the current state, then every change.</summary>
     public async IAsyncEnumerable<ElectionSnapshot> WatchAsync([EnumeratorCancellation] CancellationToken cancellationToken)
     {
-        // One more than the capacity: the present state is not a change.
+        // One extra slot for the initial state, which does not count as a change.
         var channel = Channel.CreateBounded<ElectionSnapshot>(new BoundedChannelOptions(Capacity + 1) { SingleReader = true });
         lock (_gate)
         {
@@ -77,5 +77,5 @@ internal sealed class ElectionWatchers(ElectionSnapshot initial)
 
     private static InvalidOperationException TooSlow(ElectionSnapshot snapshot) => new(
         $"This reader of election '{snapshot.Election}' is more than {Capacity} changes behind. " +
-        "Watch again to go on from the present state.");
+        "Call WatchAsync again to continue from the current state.");
 }

@@ -5,17 +5,17 @@ using Microsoft.Extensions.Logging;
 namespace Failover.Hosting;
 
 /// <summary>
-/// Calls one handler, one event at a time and in order, out of a queue of its own: what it does delays nobody else. Safe to use from
-/// any thread.
+/// Delivers events to one handler, one at a time and in order. Each handler has a dedicated queue, so a slow one delays nothing else.
+/// Thread-safe.
 /// </summary>
-#pragma warning disable CA1001 // The token is the handler's to keep, even when it is abandoned; its source holds no timer.
+#pragma warning disable CA1001 // An abandoned handler may still use the token, and its source holds no timer.
 internal sealed class HandlerPump
 #pragma warning restore CA1001
 {
     private static readonly TimeSpan SlowCall = TimeSpan.FromSeconds(10);
     private static readonly TimeSpan DrainGrace = TimeSpan.FromSeconds(5);
 
-    // Not the single-reader kind, which cannot count what waits.
+    // Not a single-reader channel, which does not support Count.
     private readonly Channel<LeadershipEvent> _events = Channel.CreateUnbounded<LeadershipEvent>();
     private readonly CancellationTokenSource _stopping = new();
     private readonly ILeadershipHandler _handler;
@@ -40,8 +40,8 @@ internal sealed class HandlerPump
     /// <summary>Queues an event.</summary>
     public void Post(LeadershipEvent leadershipEvent) => _events.Writer.TryWrite(leadershipEvent);
 
-    /// <summary>Delivers what is queued, within a grace period; then cancels the handler's token and waits on.</summary>
-    /// <param name="cancellationToken">Ends the wait; the handler is abandoned.</param>
+    /// <summary>Drains the queue for a grace period, then cancels the handler's token and keeps waiting.</summary>
+    /// <param name="cancellationToken">Ends the wait and abandons the handler.</param>
     public async Task StopAsync(CancellationToken cancellationToken)
     {
         _events.Writer.TryComplete();
@@ -59,7 +59,7 @@ internal sealed class HandlerPump
             await _stopping.CancelAsync();
         }
 
-        // A pump with nothing to do may need a moment to notice that it is over.
+        // An idle pump may take a moment to complete, so report it only if events are outstanding.
         if (!_pump.IsCompleted && (_calling is { } first || _events.Reader.TryPeek(out first)))
         {
             _logger.HandlerAbandoned(first.Election, HandlerName, _events.Reader.Count);
@@ -80,7 +80,7 @@ internal sealed class HandlerPump
             {
                 return;
             }
-#pragma warning disable CA1031 // Whatever an application's handler throws, its next event is delivered.
+#pragma warning disable CA1031 // The next event is delivered whatever the application's handler throws.
             catch (Exception error)
 #pragma warning restore CA1031
             {

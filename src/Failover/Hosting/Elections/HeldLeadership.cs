@@ -1,10 +1,10 @@
 namespace Failover.Hosting;
 
 /// <summary>
-/// A leadership of this process. It ends with its session's lease, or when <see cref="End"/> is called. Reading is safe from any thread;
-/// the election serialises what changes it.
+/// A leadership held by this process. It ends with its session's lease, or when <see cref="End"/> is called. Reads are thread-safe; the
+/// election serializes changes.
 /// </summary>
-#pragma warning disable CA1001 // The token is the application's to keep for as long as it likes; its source holds no timer.
+#pragma warning disable CA1001 // The application may keep the token indefinitely, and its source holds no timer.
 internal sealed class HeldLeadership : Leadership
 #pragma warning restore CA1001
 {
@@ -20,7 +20,7 @@ internal sealed class HeldLeadership : Leadership
 
     private readonly CancellationTokenSource _stop = new();
 
-    /// <summary>Creates a leadership that is held while <paramref name="lease"/> runs.</summary>
+    /// <summary>Creates a leadership that is held while <paramref name="lease"/> is valid.</summary>
     public HeldLeadership(string election, long term, SessionLease lease, LeaseWatchdog watchdog)
     {
         Election = election;
@@ -46,41 +46,43 @@ internal sealed class HeldLeadership : Leadership
     /// <inheritdoc />
     public override CancellationToken Token => _stop.Token;
 
-    /// <summary>Whether work may begin: the leadership is held, and nobody has asked to end it.</summary>
+    /// <summary>Whether new work may start: the leadership is held and no stop has been requested.</summary>
     public bool MayBegin => !_isStopRequested && IsHeld;
 
-    /// <summary>Completes when the leadership is over.</summary>
+    /// <summary>Completes when the leadership has ended.</summary>
     public Task Ended => _ended.Task;
 
-    /// <summary>Completes when the leadership is over or was asked to end.</summary>
+    /// <summary>Completes when the leadership has ended or a stop has been requested.</summary>
     public Task StopRequested => _stopRequested.Task;
 
-    /// <summary>Why the leadership is over; null while it is not.</summary>
+    /// <summary>The reason the leadership ended, or null until then.</summary>
     public string? EndReason { get; private set; }
 
     /// <summary>Completes when every leader service that ran in this leadership has ended.</summary>
     public Task ServicesEnded { get; set; } = Task.CompletedTask;
 
     /// <summary>
-    /// The timestamp by which a process that must not outlive its leadership is gone: halfway between the moment it had to stop
-    /// acting and the end of the coordinator's patience, so that services had the first half to stop by themselves.
+    /// The timestamp at which to terminate a process that must not outlive its leadership. It is halfway through the safety margin between
+    /// local lease expiry and the coordinator's deadline, which gives services the first half to stop on their own.
     /// </summary>
     public long TerminateAt => (_isEnded ? _lapsesAtWhenEnded : _lease.LapsesAt) + _terminationGrace;
 
     /// <summary>
-    /// How long a process that ends at <see cref="TerminateAt"/> may take to say so: half of what is left until the lease is over.
+    /// How long a process that terminates at <see cref="TerminateAt"/> may spend logging the reason: half of the remaining safety margin.
     /// </summary>
     public TimeSpan LastWords { get; }
 
-    /// <summary>Calls back when the lease ends before the leadership does; at once if it has ended.</summary>
+    /// <summary>
+    /// Registers a callback for when the lease ends before the leadership. Runs it immediately if the lease has already ended.
+    /// </summary>
     public void FollowLease(Action<string> onLeaseEnded)
     {
         _leaseHandler = onLeaseEnded;
         _lease.OnEnded(onLeaseEnded);
     }
 
-    /// <summary>Cancels the token; the leadership is still held. Not safe to call concurrently.</summary>
-    /// <returns>False if that was done before.</returns>
+    /// <summary>Cancels the token without ending the leadership. Not thread-safe.</summary>
+    /// <returns>False if a stop was already requested.</returns>
     public bool RequestStop()
     {
         if (_isStopRequested)
@@ -94,8 +96,8 @@ internal sealed class HeldLeadership : Leadership
         return true;
     }
 
-    /// <summary>Ends the leadership now. Not safe to call concurrently.</summary>
-    /// <returns>False if it was over before.</returns>
+    /// <summary>Ends the leadership immediately. Not thread-safe.</summary>
+    /// <returns>False if it had already ended.</returns>
     public bool End(string reason)
     {
         if (_isEnded)

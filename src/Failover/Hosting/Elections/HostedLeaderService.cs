@@ -3,7 +3,7 @@ using Microsoft.Extensions.Hosting;
 
 namespace Failover.Hosting;
 
-/// <summary>Runs a hosted service for as long as this process leads, and calls it as a host does.</summary>
+/// <summary>Runs a hosted service while this process is the leader, calling its lifecycle methods as a host would.</summary>
 internal sealed class HostedLeaderService<TService>(TService service) : LeaderService
     where TService : class, IHostedService
 {
@@ -14,7 +14,8 @@ internal sealed class HostedLeaderService<TService>(TService service) : LeaderSe
         List<Exception> failures = [];
         await TryAsync(() => RunAsync(lost));
 
-        // Also where it did not start: unlike after a host's failed start the process lives on, and so would what had begun.
+        // Stop it even if it failed to start. Unlike after a failed host start, the process keeps running, and so would partly started
+        // work.
         await TryAsync(() => _lifecycle?.StoppingAsync(CancellationToken.None));
         await TryAsync(() => service.StopAsync(CancellationToken.None));
         await TryAsync(() => _lifecycle?.StoppedAsync(CancellationToken.None));
@@ -27,7 +28,7 @@ internal sealed class HostedLeaderService<TService>(TService service) : LeaderSe
             throw new AggregateException(failures);
         }
 
-        // As in a host, each is called whatever those before it threw.
+        // As in a host, each method is called even if an earlier one threw.
         async Task TryAsync(Func<Task?> call)
         {
             try
@@ -36,9 +37,9 @@ internal sealed class HostedLeaderService<TService>(TService service) : LeaderSe
             }
             catch (OperationCanceledException) when (lost.IsCancellationRequested)
             {
-                // It stopped as it was asked to.
+                // The service stopped as requested.
             }
-#pragma warning disable CA1031 // Thrown at the end.
+#pragma warning disable CA1031 // Rethrown after the service has been stopped.
             catch (Exception error)
 #pragma warning restore CA1031
             {
@@ -59,7 +60,7 @@ internal sealed class HostedLeaderService<TService>(TService service) : LeaderSe
         var ended = await Task.WhenAny((service as BackgroundService)?.ExecuteTask ?? untilLost, untilLost);
         if (ended != untilLost)
         {
-            await ended; // A failure is answered as that of any leader service.
+            await ended; // Propagate a failure, so it is handled as for any leader service.
         }
     }
 }

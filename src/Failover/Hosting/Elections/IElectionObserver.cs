@@ -3,25 +3,25 @@ using Failover.Diagnostics;
 namespace Failover.Hosting;
 
 /// <summary>
-/// One election's application side. The driver's loop thread calls; every call only enqueues, and never blocks or throws.
+/// The application-facing side of an election. Called on the driver's loop thread, so methods only enqueue work and never block or throw.
 /// </summary>
 internal interface IElectionObserver
 {
     /// <summary>The term, the leader or the vacancy changed. Called for every change, in order.</summary>
-    /// <param name="snapshot">What is so now.</param>
-    /// <param name="among">The vacancies that began with this one, where they are many; for the log.</param>
+    /// <param name="snapshot">The new state.</param>
+    /// <param name="among">The batch that this vacancy belongs to, if many began at once. Used for logging.</param>
     void OnChanged(ElectionSnapshot snapshot, ManyVacancies? among = null);
 
-    /// <summary>This process leads from now on, while <paramref name="lease"/> runs.</summary>
+    /// <summary>This process is now the leader, for as long as <paramref name="lease"/> is valid.</summary>
     void OnLeadershipBegan(long term, SessionLease lease);
 
     /// <summary>
-    /// Stop (hand-over, resignation, drain, shutdown): the token is cancelled, the services are stopped, and
-    /// <see cref="IMemberDriver.ReportReleased"/> tells when they have ended. Until then the leadership is still held.
+    /// Requests a release for a handover, resignation, drain or shutdown. Cancels the token, stops the services and calls
+    /// <see cref="IMemberDriver.ReportReleased"/> when they have ended. The leadership is held until then.
     /// </summary>
     void OnReleaseRequested(long term, string reason);
 
-    /// <summary>The leadership is over now, whatever its services still do.</summary>
+    /// <summary>The leadership has ended, even if its services are still running.</summary>
     void OnLeadershipEnded(long term, string reason);
 
     /// <summary>This process has moved to another history of the cluster, whose terms may be lower than those seen so far.</summary>

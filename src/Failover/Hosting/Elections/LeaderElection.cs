@@ -5,10 +5,10 @@ using Microsoft.Extensions.Logging;
 
 namespace Failover.Hosting;
 
-/// <summary>One election's application side: turns the driver's calls into leaderships, services, events and streams.</summary>
-/// <remarks>
-/// <see cref="_gate"/> serialises changes and is held for moments only; no code of the application ever runs under it.
-/// </remarks>
+/// <summary>
+/// The application-facing side of an election. Turns the driver's calls into leaderships, service runs, events and streams.
+/// </summary>
+/// <remarks><see cref="_gate"/> serializes changes and is held only briefly. Application code never runs under it.</remarks>
 internal sealed class LeaderElection : ILeaderElection, IElectionObserver
 {
     private readonly Lock _gate = new();
@@ -23,12 +23,11 @@ internal sealed class LeaderElection : ILeaderElection, IElectionObserver
     private readonly List<HandlerPump> _handlers = [];
     private TaskCompletionSource _began = new(TaskCreationOptions.RunContinuationsAsynchronously);
 
-    // The last leadership of this process, which may be over.
+    // The most recent leadership of this process, which may have ended.
     private HeldLeadership? _leadership;
     private long _releasedTerm;
     private bool _isStopping;
 
-    /// <summary>Creates the election.</summary>
     public LeaderElection(
         string name,
         IReadOnlyList<LeaderServiceRunner> runners,
@@ -69,7 +68,7 @@ internal sealed class LeaderElection : ILeaderElection, IElectionObserver
     {
         while (true)
         {
-            // Taken before the look, so that a leadership that begins in between is not missed.
+            // Read before the check, so that a leadership that begins in between is not missed.
             var began = Volatile.Read(ref _began).Task;
             cancellationToken.ThrowIfCancellationRequested();
             if (Held is { MayBegin: true } leadership)
@@ -98,13 +97,13 @@ internal sealed class LeaderElection : ILeaderElection, IElectionObserver
         if (reason is { Length: > CommandLimits.Reason })
         {
             throw new ArgumentException(
-                $"A reason has at most {CommandLimits.Reason} characters; this one has {reason.Length}.", nameof(reason));
+                $"The reason must be at most {CommandLimits.Reason} characters long, but has {reason.Length}.", nameof(reason));
         }
 
         var leadership = Held ?? throw new LeadershipLostException(Name, Current.Term);
         _driver.Resign(Name, leadership.Term, VacancyCause.Resigned, reason);
 
-        // A leader service that waited for its own end would never end.
+        // A leader service that waited for its own end would deadlock.
         await (LeaderServiceRunner.CurrentLeadership == leadership ? leadership.StopRequested : leadership.Ended).WaitAsync(
             cancellationToken);
     }
@@ -171,11 +170,11 @@ internal sealed class LeaderElection : ILeaderElection, IElectionObserver
     {
         lock (_gate)
         {
-            // The log may name another leader before the driver says that ours is over: IsLeader must not contradict it.
+            // The log may name another leader before the driver reports the end of our leadership. IsLeader must not contradict the log.
             if (_leadership is { } leadership
                 && (snapshot.Term > leadership.Term || (snapshot.Term == leadership.Term && !snapshot.IsSelf)))
             {
-                End(leadership, "the replicated log says so");
+                End(leadership, "the replicated log no longer names this member as leader");
             }
 
             _watchers.Publish(snapshot);
@@ -188,7 +187,7 @@ internal sealed class LeaderElection : ILeaderElection, IElectionObserver
     {
         lock (_gate)
         {
-            // Terms never repeat (rule 9), so this one is over: what lapsed, or was released before it was known here, does not begin.
+            // Terms never repeat (rule 9), so ignore a term that has already expired, or was released before it began here.
             if (term <= _leadership?.Term || term <= _releasedTerm)
             {
                 return;
@@ -252,7 +251,7 @@ internal sealed class LeaderElection : ILeaderElection, IElectionObserver
         }
     }
 
-    /// <summary>Adds a handler, which gets every event from now on.</summary>
+    /// <summary>Adds a handler, which receives all subsequent events.</summary>
     public void AddHandler(HandlerPump handler)
     {
         lock (_gate)
@@ -261,8 +260,8 @@ internal sealed class LeaderElection : ILeaderElection, IElectionObserver
         }
     }
 
-    /// <summary>The host stops: gives up the present leadership and every later one.</summary>
-    /// <returns>Completes when no leadership is held and no leader service runs.</returns>
+    /// <summary>Releases the current leadership and any later one, because the host is stopping.</summary>
+    /// <returns>A task that completes when no leadership is held and no leader service is running.</returns>
     public Task ReleaseForShutdown()
     {
         lock (_gate)
@@ -279,20 +278,21 @@ internal sealed class LeaderElection : ILeaderElection, IElectionObserver
         }
     }
 
-    /// <summary>Ends everything that is left: the leadership and the streams.</summary>
+    /// <summary>Ends any remaining leadership and completes the streams.</summary>
     public void Complete()
     {
         lock (_gate)
         {
-            End(_leadership, "the host stops");
+            End(_leadership, "the host is stopping");
             _watchers.Complete();
         }
     }
 
     /// <summary>
-    /// A leader service hands its own leadership over: the hand-over waits for its end, so it must not wait for the hand-over.
+    /// Handles a leader service that hands over its own leadership. The handover waits for the service to end, so the service must not wait
+    /// for the handover.
     /// </summary>
-    /// <returns>The state that follows when the service has ended: a vacant seat, until the successor is promoted.</returns>
+    /// <returns>The state after the service ends: no leader, until the successor is promoted.</returns>
     private async Task<ElectionSnapshot> LetGoAsync(HeldLeadership leadership, Task<ElectionSnapshot> handOver)
     {
         if (await Task.WhenAny(handOver, leadership.StopRequested) == handOver)
@@ -300,7 +300,7 @@ internal sealed class LeaderElection : ILeaderElection, IElectionObserver
             return await handOver;
         }
 
-        // Nobody is left to be told how it ends.
+        // Observe any exception, because no caller awaits the result.
         _ = handOver.ContinueWith(
             static ended => ended.Exception, CancellationToken.None, TaskContinuationOptions.OnlyOnFaulted, TaskScheduler.Default);
         return leadership.IsHeld
@@ -316,7 +316,7 @@ internal sealed class LeaderElection : ILeaderElection, IElectionObserver
             await leadership.ServicesEnded;
             Failpoints.Reach(Failpoint.ServicesEnded);
 
-            // Once the coordinator hears of the release it promotes the next: nothing here may act by then.
+            // End the leadership first, because the coordinator promotes a successor as soon as it receives the release.
             EndFromOutside(leadership, reason);
         }
 
@@ -325,7 +325,9 @@ internal sealed class LeaderElection : ILeaderElection, IElectionObserver
         ReportReleased(term, leadership);
     }
 
-    /// <summary>A member may have to be silent until nothing of its last session runs any longer.</summary>
+    /// <summary>
+    /// Reports when the services have ended. A member may have to stay silent until no work from its last session is running.
+    /// </summary>
     private async Task ReportStoppedAsync(long term, HeldLeadership? leadership)
     {
         await (leadership?.ServicesEnded ?? Task.CompletedTask).ConfigureAwait(ConfigureAwaitOptions.ForceYielding);

@@ -5,16 +5,9 @@ using Microsoft.Extensions.Logging;
 namespace Failover.Hosting;
 
 /// <summary>
-/// Runs one leader service of an election: once per leadership, never twice at a time, and with the configured answer to failures.
+/// Runs one leader service of an election once per leadership, never concurrently, and applies the configured failure action. The service
+/// is a <see cref="LeaderService"/> that is resolved from a new scope for each run.
 /// </summary>
-/// <param name="use">A <see cref="LeaderService"/> that is registered as a scoped service.</param>
-/// <param name="options">The election's options.</param>
-/// <param name="scopes">Creates a scope for each run.</param>
-/// <param name="driver">Gives a leadership back.</param>
-/// <param name="stuckServices">Deals with a run that does not stop.</param>
-/// <param name="host">Stops the host.</param>
-/// <param name="timeProvider">The clock of all timeouts.</param>
-/// <param name="logger">The log.</param>
 internal sealed class LeaderServiceRunner(
     ElectionUse use,
     ElectionOptions options,
@@ -25,21 +18,21 @@ internal sealed class LeaderServiceRunner(
     TimeProvider timeProvider,
     ILogger logger)
 {
-    /// <summary>Work that takes less was hardly awaited.</summary>
+    /// <summary>A service that returns sooner than this probably did not await its work.</summary>
     private static readonly TimeSpan ShortestWork = TimeSpan.FromMilliseconds(100);
 
     private static readonly AsyncLocal<HeldLeadership?> RunningIn = new();
 
     private readonly RestartDelay _restartDelay = new(options.RestartDelay, options.MaxRestartDelay);
 
-    /// <summary>Completes when no run is under way or waits; never faults.</summary>
+    /// <summary>Completes when no run is active or pending. Never faults.</summary>
     public Task Idle { get; private set; } = Task.CompletedTask;
 
-    /// <summary>The leadership in which the leader service runs that called the caller; null elsewhere.</summary>
+    /// <summary>The leadership of the leader service in the current async flow, or null outside a leader service.</summary>
     public static HeldLeadership? CurrentLeadership => RunningIn.Value;
 
-    /// <summary>Starts the service as soon as its earlier run has ended. Not safe to call concurrently.</summary>
-    /// <returns>Completes when the service has ended in this leadership, or will not start in it; never faults.</returns>
+    /// <summary>Starts the service as soon as its previous run has ended. Not thread-safe.</summary>
+    /// <returns>A task that completes when the service has ended in this leadership, or will not start in it. Never faults.</returns>
     public Task Run(HeldLeadership leadership)
     {
         var done = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
@@ -57,7 +50,7 @@ internal sealed class LeaderServiceRunner(
         return done.Task;
     }
 
-    /// <summary>Waits for the earlier run; false when the leadership had to be given up instead.</summary>
+    /// <summary>Waits for the previous run. Returns false if the leadership is asked to stop first.</summary>
     private async Task<bool> HasEndedAsync(Task earlier, HeldLeadership leadership)
     {
         if (earlier.IsCompleted)
@@ -98,7 +91,7 @@ internal sealed class LeaderServiceRunner(
         }
     }
 
-    /// <summary>Does what is configured for a failure; true when the service shall run again.</summary>
+    /// <summary>Applies the configured failure action. Returns true if the service should be restarted.</summary>
     private async Task<bool> HandleFailureAsync(Exception error, int failuresInARow, HeldLeadership leadership)
     {
         logger.ServiceFailed(error, leadership.Election, use.Job.Name, leadership.Term, options.ServiceFailureAction);
@@ -118,8 +111,8 @@ internal sealed class LeaderServiceRunner(
         }
     }
 
-    /// <summary>Runs the service, and tells when it does not stop.</summary>
-    /// <returns>Why it failed while it was wanted; null when it returned, or when it was asked to stop.</returns>
+    /// <summary>Runs the service once, and reports it if it fails to stop.</summary>
+    /// <returns>The exception if the service failed before a stop was requested; otherwise null.</returns>
     private async Task<Exception?> RunOnceAsync(HeldLeadership leadership)
     {
         logger.ServiceStarting(leadership.Election, use.Job.Name, leadership.Term);
@@ -158,13 +151,13 @@ internal sealed class LeaderServiceRunner(
         return error;
     }
 
-    /// <summary>Creates the service in a scope, runs it and disposes of it; returns what it threw.</summary>
+    /// <summary>Creates the service in a scope, runs it and disposes of it. Returns the exception that it threw, if any.</summary>
     private async Task<Exception?> ExecuteAsync(HeldLeadership leadership)
     {
         RunningIn.Value = leadership;
         Exception? failure = null;
         var scope = scopes.CreateAsyncScope();
-#pragma warning disable CA1031 // Whatever an application's service throws is answered as configured.
+#pragma warning disable CA1031 // Any exception from the application's service triggers the configured failure action.
         try
         {
             var service = (LeaderService)scope.ServiceProvider.GetRequiredService(use.Type);
@@ -172,7 +165,7 @@ internal sealed class LeaderServiceRunner(
         }
         catch (OperationCanceledException) when (leadership.Token.IsCancellationRequested)
         {
-            // It stopped as it was asked to.
+            // The service stopped as requested.
         }
         catch (Exception error)
         {

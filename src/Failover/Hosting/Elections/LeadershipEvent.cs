@@ -2,10 +2,10 @@ using Failover.Diagnostics;
 
 namespace Failover.Hosting;
 
-/// <summary>One call to every leadership handler of an election.</summary>
-/// <param name="Election">The election, for the log.</param>
-/// <param name="Method">The handler's method, for the log.</param>
-/// <param name="TellAsync">Makes the call.</param>
+/// <summary>An event to deliver to every leadership handler of an election.</summary>
+/// <param name="Election">The election name, for logging.</param>
+/// <param name="Method">The name of the handler method, for logging.</param>
+/// <param name="TellAsync">Invokes the handler.</param>
 internal sealed record LeadershipEvent(string Election, string Method, Func<ILeadershipHandler, CancellationToken, Task> TellAsync)
 {
     public static LeadershipEvent Elected(Leadership leadership) =>

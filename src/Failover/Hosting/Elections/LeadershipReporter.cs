@@ -3,7 +3,9 @@ using Microsoft.Extensions.Logging;
 
 namespace Failover.Hosting;
 
-/// <summary>Logs and counts the changes of an election; a handler like any other, so that slow logs and meters delay nobody.</summary>
+/// <summary>
+/// Logs election changes and records their metrics. Runs as a handler, so that slow loggers and meters delay nothing else.
+/// </summary>
 internal sealed class LeadershipReporter(FailoverMetrics metrics, ILogger<LeadershipReporter> logger) : ILeadershipHandler
 {
     /// <inheritdoc />
@@ -37,7 +39,7 @@ internal sealed class LeadershipReporter(FailoverMetrics metrics, ILogger<Leader
         return Task.CompletedTask;
     }
 
-    /// <summary>A seat became vacant with many others: one message tells of all.</summary>
+    /// <summary>Logs one summary for many simultaneous vacancies, and each individual vacancy at debug level.</summary>
     public Task OnOneOfManyVacantAsync(ElectionSnapshot snapshot, ManyVacancies many)
     {
         if (many.TryTake())

@@ -1,14 +1,14 @@
 namespace Failover.Hosting;
 
-/// <summary>The wait before a failed service is started again: doubles with each failure in a row, up to a bound.</summary>
-/// <param name="First">The wait after the first failure.</param>
-/// <param name="Longest">The bound.</param>
+/// <summary>Exponential backoff for restarting a failed service. The delay doubles with each consecutive failure.</summary>
+/// <param name="First">The delay after the first failure.</param>
+/// <param name="Longest">The maximum delay.</param>
 internal readonly record struct RestartDelay(TimeSpan First, TimeSpan Longest)
 {
-    // The first wait is at least 1 ms and the longest at most 1 h, which is less than 2^22 ms: more doublings could only overflow.
+    // The first delay is at least 1 ms and the maximum is at most 1 h (less than 2^22 ms), so further doublings could only overflow.
     private const int MaxDoublings = 22;
 
-    /// <summary>The wait after that many failures in a row, from 1.</summary>
+    /// <summary>The delay after the given number of consecutive failures, starting at 1.</summary>
     public TimeSpan After(int failuresInARow)
     {
         var delay = First * Math.Pow(2, Math.Min(failuresInARow - 1, MaxDoublings));
