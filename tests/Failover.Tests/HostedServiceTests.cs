@@ -42,7 +42,7 @@ public sealed class HostedServiceTests
 
         var error = Assert.Throws<ArgumentException>(() => services.AddFailover().AddLeaderHostedService<Report>(Election));
 
-        Assert.Contains("AddHostedService<Report>() was called, too", error.Message, StringComparison.Ordinal);
+        Assert.Contains("AddHostedService<Report>() was also called", error.Message, StringComparison.Ordinal);
     }
 
     private sealed class Report(ConcurrentDictionary<string, bool> running, IFailoverCluster cluster) : BackgroundService

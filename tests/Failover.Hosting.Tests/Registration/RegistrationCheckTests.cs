@@ -41,7 +41,7 @@ public sealed class RegistrationCheckTests : IDisposable
         {
             var error = await Assert.ThrowsAsync<FailoverException>(() => host.StartAsync(TestContext.Current.CancellationToken));
             Assert.StartsWith("AddLeaderHostedService<Mailer>(\"mail\") runs Mailer on the leader only, but ", error.Message, StringComparison.Ordinal);
-            Assert.Contains($"AddHostedService<{type}>() was called, too", error.Message, StringComparison.Ordinal);
+            Assert.Contains($"AddHostedService<{type}>() was also called", error.Message, StringComparison.Ordinal);
             Assert.EndsWith($"or whatever else registers {type} as an IHostedService.", error.Message, StringComparison.Ordinal);
         }
 

@@ -25,7 +25,7 @@ public sealed class RegistrationTests
     {
         await using var provider = Provide(services => services.AddFailover().AddElection("orders"));
         const string message =
-            "No election 'oders' is registered; registered are: orders. Call AddElection(\"oders\"), or add it to the configuration.";
+            "No election 'oders' is registered. Registered elections: orders. Call AddElection(\"oders\"), or add it to the configuration.";
 
         var error = Assert.Throws<ArgumentException>(() => provider.GetRequiredService<ILeaderElectionFactory>().Get("oders"));
         Assert.StartsWith(message, error.Message, StringComparison.Ordinal);
@@ -49,8 +49,8 @@ public sealed class RegistrationTests
         var error = Assert.Throws<InvalidOperationException>(() => provider.GetRequiredService<ILeaderElection>());
 
         Assert.Equal(
-            "An ILeaderElection was asked for without a name, and there are billing, orders. " +
-            "Say which: [FromKeyedServices(\"billing\")] ILeaderElection, or ILeaderElectionFactory.Get.",
+            "Cannot resolve ILeaderElection without a name because several elections are registered: billing, orders. " +
+            "Use [FromKeyedServices(\"billing\")] ILeaderElection, or ILeaderElectionFactory.Get.",
             error.Message);
     }
 
@@ -184,7 +184,7 @@ public sealed class RegistrationTests
 
         var error = Assert.Throws<ArgumentException>(() => builder.AddLeaderService<ScriptedService>("orders"));
 
-        Assert.StartsWith("AddLeaderService<ScriptedService>(\"orders\") was called before.", error.Message, StringComparison.Ordinal);
+        Assert.StartsWith("AddLeaderService<ScriptedService>(\"orders\") has already been called.", error.Message, StringComparison.Ordinal);
     }
 
     [Fact]

@@ -8,13 +8,12 @@ using Microsoft.Extensions.Hosting;
 
 namespace Failover.Hosting;
 
-/// <summary>Writes down what the application asks for. Not safe for concurrent use, like the service collection itself.</summary>
+/// <summary>Records the application's registrations. Not thread-safe, like the service collection itself.</summary>
 internal sealed class FailoverBuilder(IServiceCollection services, FailoverRegistrations registrations) : IFailoverBuilder
 {
     /// <inheritdoc />
     public IServiceCollection Services { get; } = services;
 
-    /// <summary>What was asked for.</summary>
     public FailoverRegistrations Registrations { get; } = registrations;
 
     /// <inheritdoc />
@@ -63,8 +62,8 @@ internal sealed class FailoverBuilder(IServiceCollection services, FailoverRegis
         if (name is null || !NameSyntax.IsValid(name) || Registrations.PolicyNames.Contains(name))
         {
             throw new ArgumentException(
-                $"'{name}' cannot be the name of a policy: it is already registered, or not 1 to {NameSyntax.MaxLength} letters, " +
-                $"digits, '-', '_' or '.'. There are {string.Join(", ", Registrations.PolicyNames)}.",
+                $"'{name}' is already registered or is not a valid policy name. Use 1 to {NameSyntax.MaxLength} letters, " +
+                $"digits, '-', '_' or '.'. Registered policies: {string.Join(", ", Registrations.PolicyNames)}.",
                 nameof(name));
         }
 
@@ -101,7 +100,7 @@ internal sealed class FailoverBuilder(IServiceCollection services, FailoverRegis
         ArgumentException.ThrowIfNullOrWhiteSpace(use.Election, "election");
         if (!uses.Add(use))
         {
-            throw new ArgumentException($"{use.Call} was called before.", nameof(use));
+            throw new ArgumentException($"{use.Call} has already been called.", nameof(use));
         }
     }
 }

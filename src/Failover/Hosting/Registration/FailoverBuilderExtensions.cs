@@ -5,24 +5,24 @@ using Microsoft.Extensions.Hosting;
 
 namespace Failover;
 
-/// <summary>More ways to configure Failover after <c>AddFailover</c>.</summary>
+/// <summary>Extension methods for configuring Failover after <c>AddFailover</c>.</summary>
 public static class FailoverBuilderExtensions
 {
     /// <summary>
-    /// Runs an existing hosted service, such as a <see cref="BackgroundService"/>, on the leader of an election only. A new instance is
-    /// created for each leadership, started when that begins, and stopped when it ends.
+    /// Runs an existing hosted service, such as a <see cref="BackgroundService"/>, only on the leader of an election. A new instance is
+    /// created and started when each leadership begins, and stopped when it ends.
     /// </summary>
     /// <remarks>
-    /// Use it instead of <c>AddHostedService</c>, which would run the service on every member: a host with both does not start. All methods
-    /// of an <see cref="IHostedLifecycleService"/> are called, in the order in which a host calls them. A service whose writes are fenced
-    /// gets its leadership from <see cref="ILeaderElection.WaitForLeadershipAsync"/>, once, when it begins. The term of
-    /// <see cref="ILeaderElection.Current"/> may be the next leader's, in whose name it would then write.
+    /// Use this method instead of <c>AddHostedService</c>, which runs the service on every member. A host with both registrations fails to
+    /// start. All <see cref="IHostedLifecycleService"/> methods are called, in the same order as in a host. A service that fences its
+    /// writes should get its leadership from <see cref="ILeaderElection.WaitForLeadershipAsync"/> once, when it starts. Do not use the term
+    /// of <see cref="ILeaderElection.Current"/> as a fencing token, because it may already belong to the next leader.
     /// </remarks>
-    /// <typeparam name="TService">The service.</typeparam>
-    /// <param name="builder">What <c>AddFailover</c> returned.</param>
-    /// <param name="election">The name of an election, registered before or after.</param>
+    /// <typeparam name="TService">The type of the hosted service.</typeparam>
+    /// <param name="builder">The builder returned by <c>AddFailover</c>.</param>
+    /// <param name="election">The name of the election, which may be registered before or after this call.</param>
     /// <exception cref="ArgumentException">
-    /// The name is empty, the service is registered for that election already, or <c>AddHostedService</c> was called for it.
+    /// The name is empty, the service is already registered for that election, or <c>AddHostedService</c> was called for it.
     /// </exception>
     public static IFailoverBuilder AddLeaderHostedService<
         [DynamicallyAccessedMembers(DynamicallyAccessedMemberTypes.PublicConstructors)] TService
@@ -31,7 +31,7 @@ public static class FailoverBuilderExtensions
     {
         ArgumentNullException.ThrowIfNull(builder);
 
-        // What is registered later, or in another way, is found when the host starts. Here the stack trace shows the line.
+        // Fail early, so that the stack trace shows the offending call. Later or indirect registrations are detected at host startup.
         if (builder.Services.Any(service =>
             service.ServiceType == typeof(IHostedService) && !service.IsKeyedService && service.ImplementationType == typeof(TService)))
         {

@@ -4,14 +4,14 @@ using Microsoft.Extensions.Configuration;
 
 namespace Microsoft.Extensions.DependencyInjection;
 
-/// <summary>Adds Failover to a host.</summary>
+/// <summary>Extension methods for adding Failover to a host.</summary>
 public static class FailoverServiceCollectionExtensions
 {
     /// <summary>
-    /// Adds Failover without configuration: a cluster of one on this machine, until other calls say more. Calls may be repeated;
-    /// they add up.
+    /// Adds Failover without configuration. Unless other calls configure it, the result is a single-member cluster on this machine.
+    /// Repeated calls are cumulative.
     /// </summary>
-    /// <param name="services">The host's services.</param>
+    /// <param name="services">The service collection.</param>
     /// <example>
     /// <code>
     /// builder.Services.AddFailover().AddElection("orders").AddLeaderService&lt;OrderDispatcher&gt;("orders");
@@ -20,9 +20,10 @@ public static class FailoverServiceCollectionExtensions
     public static IFailoverBuilder AddFailover(this IServiceCollection services) => FailoverServices.GetOrAdd(services);
 
     /// <summary>Adds Failover with a configuration section. Calls may be repeated; later settings override earlier ones.</summary>
-    /// <param name="services">The host's services.</param>
-    /// <param name="configuration">The section to bind to <see cref="FailoverOptions"/>; of a whole configuration, its section
-    /// <c>Failover</c>.</param>
+    /// <param name="services">The service collection.</param>
+    /// <param name="configuration">
+    /// The section to bind to <see cref="FailoverOptions"/>. If a root configuration is passed, its <c>Failover</c> section is used.
+    /// </param>
     /// <example>
     /// <code>
     /// builder.Services.AddFailover(builder.Configuration.GetSection("Failover"))
@@ -40,9 +41,9 @@ public static class FailoverServiceCollectionExtensions
         return builder;
     }
 
-    /// <summary>Adds Failover with settings made in code. Calls may be repeated; later settings override earlier ones.</summary>
-    /// <param name="services">The host's services.</param>
-    /// <param name="configure">Sets the options, when the host starts.</param>
+    /// <summary>Adds Failover and configures it in code. Calls may be repeated; later settings override earlier ones.</summary>
+    /// <param name="services">The service collection.</param>
+    /// <param name="configure">A delegate that configures the options when the host starts.</param>
     /// <example>
     /// <code>
     /// builder.Services.AddFailover(options =>

@@ -14,15 +14,16 @@ using Microsoft.Extensions.Options;
 
 namespace Failover.Hosting;
 
-/// <summary>Puts the library's own services into a service collection.</summary>
+/// <summary>Registers the library's services.</summary>
 internal static class FailoverServices
 {
     /// <summary>
-    /// The key of the library's clock. It is not the application's <see cref="TimeProvider"/>, which need not count suspend time.
+    /// The service key of the library's clock. The application's <see cref="TimeProvider"/> is not used, because it may not count suspend
+    /// time.
     /// </summary>
     public const string ClockKey = "Failover";
 
-    /// <summary>Finds the builder of an earlier call, or adds the services and a new one.</summary>
+    /// <summary>Returns the builder from an earlier call, or registers the services and creates one.</summary>
     public static FailoverBuilder GetOrAdd(IServiceCollection services)
     {
         ArgumentNullException.ThrowIfNull(services);
@@ -76,7 +77,7 @@ internal static class FailoverServices
         services.AddHostedService<WarmUpService>();
     }
 
-    /// <summary>What the member's driver shares with its readers.</summary>
+    /// <summary>Registers the services that the member's driver shares with its consumers.</summary>
     private static void AddMember(IServiceCollection services)
     {
         services.AddSingleton<ClusterFeed>();
@@ -132,7 +133,7 @@ internal static class FailoverServices
 
     private static TimeProvider Clock(IServiceProvider provider) => provider.GetRequiredKeyedService<TimeProvider>(ClockKey);
 
-    /// <summary>The clock of leases: without members in other processes it stands still at a breakpoint.</summary>
+    /// <summary>The lease clock. It stops at breakpoints if no member runs in another process.</summary>
     private static TimeProvider LeaseClock(IServiceProvider provider)
     {
         var isAlone = provider.GetRequiredService<ClusterSettings>().Members.Count == 1
@@ -142,5 +143,5 @@ internal static class FailoverServices
 
     private static ILeaderElection FindElection(IServiceProvider provider, object? key) =>
         provider.GetRequiredService<ILeaderElectionFactory>().Get(
-            key as string ?? throw new ArgumentException("The key of an ILeaderElection is the election's name, a string.", nameof(key)));
+            key as string ?? throw new ArgumentException("An ILeaderElection key must be a string: the election's name.", nameof(key)));
 }

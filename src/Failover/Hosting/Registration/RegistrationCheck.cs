@@ -6,16 +6,14 @@ using Microsoft.Extensions.Logging;
 
 namespace Failover.Hosting;
 
-/// <summary>
-/// Looks at the leader services together with everything else that the application registered, when the host starts and all of it is known.
-/// </summary>
+/// <summary>Validates leader services against the application's other registrations at host startup, when all of them are known.</summary>
 internal sealed class RegistrationCheck(FailoverBuilder builder, IServiceProvider provider, ILogger<RegistrationCheck> logger)
 {
     private List<ServiceDescriptor> HostedServices =>
         [.. builder.Services.Where(service => service.ServiceType == typeof(IHostedService) && !service.IsKeyedService)];
 
-    /// <summary>Refuses a job that would run on every member, and reports one that could not run at all.</summary>
-    /// <exception cref="FailoverException">A leader service is registered as an ordinary hosted service, too.</exception>
+    /// <summary>Rejects a leader service that would run on every member, and logs one that has a missing dependency.</summary>
+    /// <exception cref="FailoverException">A leader service is also registered as an ordinary hosted service.</exception>
     public void Run()
     {
         var hosted = FindHostedTypes().ToList();
@@ -34,14 +32,15 @@ internal sealed class RegistrationCheck(FailoverBuilder builder, IServiceProvide
         }
     }
 
-    /// <summary>Names both calls, and the one to remove.</summary>
+    /// <summary>Builds a message that names both calls and the one to remove.</summary>
     public static string RunsEverywhere(ElectionUse use, Type everywhere) =>
-        $"{use.Call} runs {use.Job.Name} on the leader only, but AddHostedService<{everywhere.Name}>() was called, too, and runs it on " +
+        $"{use.Call} runs {use.Job.Name} on the leader only, but AddHostedService<{everywhere.Name}>() was also called and runs it on " +
         $"every member. Remove that call, or whatever else registers {everywhere.Name} as an IHostedService.";
 
     private IEnumerable<Type> FindHostedTypes()
     {
-        // Only an instance shows what a factory makes. The host has these singletons already; anything else would be created once more.
+        // A factory's type is known only from its instance. The host has already created singletons, but resolving other lifetimes would
+        // create extra instances.
         var services = HostedServices;
         return services.TrueForAll(service => service.Lifetime == ServiceLifetime.Singleton)
             ? provider.GetServices<IHostedService>().Select(service => service.GetType())
@@ -50,7 +49,7 @@ internal sealed class RegistrationCheck(FailoverBuilder builder, IServiceProvide
                 ?? service.ImplementationFactory!.GetType().GenericTypeArguments[1]);
     }
 
-    /// <summary>Finds what the container would miss when it creates a service; null where nothing is missing, or nobody can tell.</summary>
+    /// <summary>Finds an unregistered dependency of the service. Returns null if there is none, or if that cannot be determined.</summary>
     private Type? FindMissing(Type service, HashSet<Type> seen)
     {
         if (provider.GetService<IServiceProviderIsService>() is not { } container || !seen.Add(service))
@@ -64,7 +63,7 @@ internal sealed class RegistrationCheck(FailoverBuilder builder, IServiceProvide
             return registration is null && !container.IsService(service) ? service : null;
         }
 
-        // One constructor that can be called is enough.
+        // One satisfiable constructor is enough.
         var missing = type.GetConstructors().Select(constructor => constructor.GetParameters()
             .Where(parameter => !parameter.HasDefaultValue && !IsKeyed(parameter))
             .Select(parameter => FindMissing(parameter.ParameterType, seen))
