@@ -63,8 +63,11 @@ public sealed class JoinedMemberTests : IDisposable
     }
 
     [Theory]
-    [InlineData(false, Joined, $"'{Joined}' does not encrypt", "it requires encryption, and this member has no certificate")]
-    [InlineData(true, "n1", "it joins under the name of 'n1', a member that votes", "'n1' is a member that votes: give this process another name")]
+    [InlineData(false, Joined, $"'{Joined}' does not use TLS", "it requires TLS, but this member has no certificate")]
+    [InlineData(
+        true, "n1",
+        "it is joining as 'n1', which is the name of a voter",
+        "'n1' is the name of a voter: give this process a different name")]
     public async Task Without_a_certificate_or_under_the_name_of_another_it_is_refused(bool isCertified, string name, string reason, string told)
     {
         await using var cluster = await StartAsync(options =>

@@ -25,9 +25,9 @@ public sealed class HandshakeTests
 
     [Theory]
     [InlineData("other", "b", "a", AnswerCode.WrongCluster, "cluster 'other'")]
-    [InlineData("test", "x", "a", AnswerCode.UnknownSender, "no member is called 'x'")]
-    [InlineData("test", "b", "c", AnswerCode.WrongTarget, "looks for member 'c'")]
-    [InlineData("test", "a", "a", AnswerCode.DuplicateMember, "also calls itself 'a'")]
+    [InlineData("test", "x", "a", AnswerCode.UnknownSender, "there is no member named 'x'")]
+    [InlineData("test", "b", "c", AnswerCode.WrongTarget, "expects member 'c'")]
+    [InlineData("test", "a", "a", AnswerCode.DuplicateMember, "also uses the name 'a'")]
     internal async Task A_stranger_is_answered_why_and_logged(string id, string sender, string target, AnswerCode code, string logged)
     {
         await using var cluster = new PortCluster();
@@ -53,7 +53,7 @@ public sealed class HandshakeTests
         await peer.SendAsync(new HandshakeRequest(ProtocolVersions.Current, StreamKind.Probe, "test", new("b", Guid.NewGuid()), "a", Roster: 7));
 
         Assert.Equal(AnswerCode.WrongMembers, (await peer.ReadAnswerAsync()).Code);
-        await cluster.Log.WaitForAsync(3010, "'b' was configured with other members");
+        await cluster.Log.WaitForAsync(3010, "'b' has a voter set other than");
     }
 
     [Theory]
@@ -67,7 +67,7 @@ public sealed class HandshakeTests
         await peer.SendAsync(System.Text.Encoding.ASCII.GetBytes(greeting));
 
         await peer.ReadEndAsync();
-        await cluster.Log.WaitForAsync(3010, "does not speak the protocol");
+        await cluster.Log.WaitForAsync(3010, "does not use Failover's cluster protocol");
     }
 
     public static TheoryData<string, byte[]> MalformedBodies() => new()
@@ -116,8 +116,8 @@ public sealed class HandshakeTests
         var error = await Assert.ThrowsAsync<IOException>(() => a.DialSessionAsync("b", Cancellation));
 
         Assert.Contains("Member 'b'", error.Message, StringComparison.Ordinal);
-        Assert.Contains("the peer speaks protocol versions 3 to 4, this process version 2", error.Message, StringComparison.Ordinal);
-        await cluster.Log.WaitForAsync(3010, "the peer speaks protocol version 2, this process versions 3 to 4");
+        Assert.Contains("the peer uses protocol versions 3 to 4, but this process uses version 2", error.Message, StringComparison.Ordinal);
+        await cluster.Log.WaitForAsync(3010, "the peer uses protocol version 2, but this process uses versions 3 to 4");
     }
 
     [Fact]
@@ -145,9 +145,9 @@ public sealed class HandshakeTests
         var wrongTarget = await Assert.ThrowsAsync<IOException>(() => c.DialSessionAsync("c", Cancellation));
         var unknown = await Assert.ThrowsAsync<IOException>(() => c.DialSessionAsync("nobody", Cancellation));
 
-        Assert.Contains("another cluster than 'other'", wrongCluster.Message, StringComparison.Ordinal);
-        Assert.Contains("is that of member 'b', not of 'c'", wrongTarget.Message, StringComparison.Ordinal);
-        Assert.Contains("No member is called 'nobody'", unknown.Message, StringComparison.Ordinal);
+        Assert.Contains("a cluster other than 'other'", wrongCluster.Message, StringComparison.Ordinal);
+        Assert.Contains("belongs to member 'b', not to 'c'", wrongTarget.Message, StringComparison.Ordinal);
+        Assert.Contains("There is no member named 'nobody'", unknown.Message, StringComparison.Ordinal);
     }
 
     [Fact]

@@ -93,7 +93,7 @@ public sealed class LimitTests
         var reading = accepted.ReadToEndAsync();
 
         var error = await Assert.ThrowsAsync<IOException>(() => b.DialSessionAsync("a", Cancellation));
-        Assert.Contains("as many connections as it may", error.Message, StringComparison.Ordinal);
+        Assert.Contains("reached its connection limit", error.Message, StringComparison.Ordinal);
         Assert.Equal(ProbeOutcome.Answered, (await b.ProbeAsync("a", Cancellation)).Outcome);
 
         await first.DisposeAsync();

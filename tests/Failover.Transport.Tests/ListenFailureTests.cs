@@ -16,8 +16,9 @@ public sealed class ListenFailureTests
 
         Assert.Equal(SocketError.AddressAlreadyInUse, error.SocketErrorCode);
         Assert.Equal(
-            $"Member 'a' cannot listen on {taken} (Failover:ListenAddress): the port is taken by member 'b' of the application 'Billing', " +
-            "which belongs to another cluster. End that process, or choose another port.",
+            $"Member 'a' cannot listen on {taken} (Failover:ListenAddress): the port is in use by member 'b' " +
+            "of the application 'Billing', " +
+            "which belongs to another cluster. Stop that process, or choose another port.",
             error.Message);
     }
 
@@ -31,7 +32,7 @@ public sealed class ListenFailureTests
 
         var error = await Assert.ThrowsAsync<SocketException>(() => cluster.StartAsync("a", options => options with { ListenEndPoint = null }));
 
-        Assert.Contains("(Failover:Members:a): the port is taken by another process.", error.Message, StringComparison.Ordinal);
+        Assert.Contains("(Failover:Members:a): the port is in use by another process.", error.Message, StringComparison.Ordinal);
     }
 
     [Fact]

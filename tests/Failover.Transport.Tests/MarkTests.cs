@@ -33,7 +33,7 @@ public sealed class MarkTests
 
         var error = await Assert.ThrowsAsync<IOException>(() => a.DialSessionAsync("b", Cancellation));
 
-        Assert.Contains("the data directory of this member is older than what it promised", error.Message, StringComparison.Ordinal);
+        Assert.Contains("this member's data directory has been rolled back", error.Message, StringComparison.Ordinal);
     }
 
     [Fact]

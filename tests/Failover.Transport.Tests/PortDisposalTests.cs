@@ -29,7 +29,7 @@ public sealed class PortDisposalTests
         Assert.True(b.AcceptedRaft.Completion.IsCompleted);
         Assert.Equal(ProbeOutcome.Answered, (await a.ProbeAsync("b", Cancellation)).Outcome);
         var refused = await Assert.ThrowsAsync<IOException>(() => a.DialSessionAsync("b", Cancellation));
-        Assert.Contains("does not take such streams now", refused.Message, StringComparison.Ordinal);
+        Assert.Contains("not currently accepting this kind of stream", refused.Message, StringComparison.Ordinal);
 
         await b.DisposeAsync().AsTask().SoonAsync();
 

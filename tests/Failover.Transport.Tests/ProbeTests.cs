@@ -85,7 +85,7 @@ public sealed class ProbeTests
         cluster.Members["c"] = cluster.Members["b"];
 
         Assert.Equal(ProbeOutcome.Silent, (await a.ProbeAsync("c", Cancellation)).Outcome);
-        await cluster.Log.WaitForAsync(3011, "that of member 'b', not of 'c'");
+        await cluster.Log.WaitForAsync(3011, "belongs to member 'b', not to 'c'");
     }
 
     [Fact]

@@ -39,7 +39,7 @@ public sealed class RaftStreamTests
         var refused = await Assert.ThrowsAsync<IOException>(() => a.DialRaftAsync("b", Cancellation).SoonAsync());
 
         Assert.Equal(AnswerCode.WrongCluster, Assert.IsType<HandshakeException>(refused.InnerException).Code);
-        await cluster.Log.WaitForAsync(3011, "another cluster");
+        await cluster.Log.WaitForAsync(3011, "a cluster other than");
     }
 
     /// <summary>See docs/design/membership.md: it neither votes for the other nor vouches for it.</summary>
@@ -70,13 +70,13 @@ public sealed class RaftStreamTests
         var old = await cluster.StartAsync("b", options => options with { Versions = new ProtocolVersions(1, 1) });
 
         var refused = await Assert.ThrowsAsync<IOException>(() => a.DialRaftAsync("b", Cancellation).SoonAsync());
-        Assert.Contains("protocol version 1, this process version 2", refused.Message, StringComparison.Ordinal);
+        Assert.Contains("protocol version 1, but this process uses version 2", refused.Message, StringComparison.Ordinal);
         Assert.Contains("docs/operations/upgrading.md", refused.Message, StringComparison.Ordinal);
         await cluster.Log.WaitForAsync(3011, "docs/operations/upgrading.md");
 
         // What it is answered names the protocol for the other side, too.
         var answered = await Assert.ThrowsAsync<IOException>(() => old.DialSessionAsync("a", Cancellation).SoonAsync());
-        Assert.Contains("protocol version 2, this process version 1", answered.Message, StringComparison.Ordinal);
+        Assert.Contains("protocol version 2, but this process uses version 1", answered.Message, StringComparison.Ordinal);
     }
 
     [Fact]

@@ -20,7 +20,7 @@ public sealed class SenderTests
 
         var error = await Assert.ThrowsAsync<IOException>(() => second.DialRaftAsync("a", Cancellation));
 
-        Assert.Contains($"another process called 'b' runs at {addressOfB}", error.Message, StringComparison.Ordinal);
+        Assert.Contains($"another process named 'b' is running at {addressOfB}", error.Message, StringComparison.Ordinal);
         Assert.Equal(AnswerCode.DuplicateMember, Assert.IsType<HandshakeException>(error.InnerException).Code);
         Assert.NotNull(a.LocalEndPoint);
     }

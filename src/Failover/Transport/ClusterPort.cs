@@ -114,7 +114,7 @@ internal sealed class ClusterPort : IClusterPort
     {
         if (Interlocked.Exchange(ref _started, 1) != 0)
         {
-            throw new InvalidOperationException("A cluster port starts once.");
+            throw new InvalidOperationException("The cluster port can be started only once.");
         }
 
         var address = _options.ListenEndPoint ?? _options.Members[_options.Self];
@@ -214,7 +214,7 @@ internal sealed class ClusterPort : IClusterPort
     private Task<IFrameChannel> DialAsync(StreamKind kind, string member, Action? connected, CancellationToken cancellationToken) =>
         _options.Members.TryGetValue(member, out var address)
             ? DialAsync(kind, member, address, connected, cancellationToken)
-            : throw new IOException($"No member is called '{member}'.");
+            : throw new IOException($"There is no member named '{member}'.");
 
     private async Task<IFrameChannel> DialAsync(
         StreamKind kind, string member, EndPoint address, Action? connected, CancellationToken cancellationToken)
@@ -228,7 +228,7 @@ internal sealed class ClusterPort : IClusterPort
         }
         catch (OperationCanceledException exception) when (!cancellationToken.IsCancellationRequested)
         {
-            throw new IOException($"{whom} did not answer within {_options.HandshakeTimeout.TotalSeconds} s.", exception);
+            throw new IOException($"{whom} did not respond within {_options.HandshakeTimeout.TotalSeconds} s.", exception);
         }
         catch (SocketException exception)
         {
@@ -236,7 +236,7 @@ internal sealed class ClusterPort : IClusterPort
         }
         catch (HandshakeException exception)
         {
-            throw new IOException($"{whom} refused a session: {exception.Message}.", exception);
+            throw new IOException($"{whom} rejected the connection: {exception.Message}.", exception);
         }
     }
 

@@ -112,7 +112,7 @@ internal sealed class IdleConnection(
     {
         if (await EndsThereAsync(connection.Transport.Input))
         {
-            ended(); // First of all: a failover waits for it.
+            ended(); // Before logging, because failover waits for this call.
             logger.WatchEnded(process.Member, process.Process);
         }
     }

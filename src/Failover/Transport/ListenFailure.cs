@@ -16,14 +16,14 @@ internal sealed class ListenFailure(ClusterPortOptions options, PortDialler dial
         var reason = error.SocketErrorCode switch
         {
             SocketError.AddressAlreadyInUse =>
-                $"the port is taken by {await FindOwnerAsync(address, cancellationToken)}. End that process, or choose another port",
+                $"the port is in use by {await FindOwnerAsync(address, cancellationToken)}. Stop that process, or choose another port",
             SocketError.AddressNotAvailable =>
-                "that is not an address of this machine. Where the others reach this member through a published container port or " +
-                $"another address translation, set Failover:ListenAddress to '*:{PortOf(address)}'; else correct the address",
+                "that is not an address of this machine. If other members reach this one through a published container port or " +
+                $"NAT, set Failover:ListenAddress to '*:{PortOf(address)}'; otherwise correct the address",
             SocketError.AccessDenied =>
-                "the system does not let this process use that port. Choose another; those below 1024 often need a privilege, " +
+                "permission to use that port was denied. Choose another port; ports below 1024 often require privileges, " +
                 "and Windows reserves some ranges",
-            SocketError.HostNotFound or SocketError.NoData or SocketError.TryAgain => "the name is not found",
+            SocketError.HostNotFound or SocketError.NoData or SocketError.TryAgain => "the host name could not be resolved",
             _ => error.Message,
         };
         return new SocketException(

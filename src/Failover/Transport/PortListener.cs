@@ -97,7 +97,7 @@ internal sealed class PortListener : IAsyncDisposable
             try
             {
                 var connection = await _listener.AcceptAsync(_stopping.Token)
-                    ?? throw new IOException("The listener was closed from outside.");
+                    ?? throw new IOException("The listener was closed unexpectedly.");
                 Begin(connection);
             }
             catch (OperationCanceledException) when (_stopping.IsCancellationRequested)
@@ -138,7 +138,7 @@ internal sealed class PortListener : IAsyncDisposable
 
         if (evicted is not null)
         {
-            LogRefusal(evicted, $"more than {_options.MaxHandshakes} connections are in their handshake, and it is the oldest");
+            LogRefusal(evicted, $"more than {_options.MaxHandshakes} handshakes are pending, and this one is the oldest");
             evicted.Abort();
         }
     }
@@ -205,7 +205,7 @@ internal sealed class PortListener : IAsyncDisposable
             if (_options.FindMembership().Generation != membership.Generation)
             {
                 // The list of members has changed meanwhile, and with it the directory that the other remembers.
-                throw new HandshakeException("the list of members changes just now", AnswerCode.NotServing);
+                throw new HandshakeException("a membership change is in progress", AnswerCode.NotServing);
             }
 
             if (sender == SenderCheckResult.Itself

@@ -95,7 +95,7 @@ internal sealed class Prober(
                 return Silent;
         }
 
-        var connection = await opening; // Throws for a cancellation.
+        var connection = await opening; // Throws if it was cancelled.
         await using (connection)
         {
             try

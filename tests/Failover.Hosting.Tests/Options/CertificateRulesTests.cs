@@ -41,7 +41,7 @@ public sealed class CertificateRulesTests : IDisposable
     [InlineData("n1.key", "n1.key", "ca.crt", null, "Tls:Certificate = '{0}n1.key': holds no certificate, but PRIVATE KEY.")]
     [InlineData(
         "n1.crt", "n1.key", "other.crt", null,
-        "Tls:Certificate = '{0}n1.crt': the other members would refuse it: " +
+        "Tls:Certificate = '{0}n1.crt': the other members would reject it: " +
         "the certificate was issued by CN=Test authority, and trusted is only CN=Other.")]
     public void What_is_wrong_is_said_of_its_setting(string certificate, string key, string authority, string? password, string problem) =>
         Assert.Equal(

@@ -24,10 +24,10 @@ public sealed class PeerSurveyTests
             b =>
             {
                 Assert.True(b.Answers);
-                Assert.StartsWith($"b at {cluster.Members["b"]} (answers after ", b.Description, StringComparison.Ordinal);
+                Assert.StartsWith($"b at {cluster.Members["b"]} (responded in ", b.Description, StringComparison.Ordinal);
             },
             gone => Assert.Equal(
-                new PeerFinding("c", false, $"c at {cluster.Members["c"]} (connection refused: no process listens there)"), gone));
+                new PeerFinding("c", false, $"c at {cluster.Members["c"]} (connection refused: no process is listening)"), gone));
     }
 
     [Fact]
@@ -46,9 +46,13 @@ public sealed class PeerSurveyTests
         var whoIsElsewhere = Assert.Single(await a.Survey.AskAllAsync(Cancellation), finding => finding.Member == "b");
 
         Assert.Contains(
-            $"; its list has this member at old-host.test:7101, this member's own list at {cluster.Members["a"]})", whoHasIt.Description, StringComparison.Ordinal);
+            $"; it expects this member at old-host.test:7101, but this member is configured as {cluster.Members["a"]})",
+            whoHasIt.Description,
+            StringComparison.Ordinal);
         Assert.Contains(
-            $"b at 127.0.0.1:1 (connection refused: no process listens there; its own list has it at {right}", whoIsElsewhere.Description, StringComparison.Ordinal);
+            $"b at 127.0.0.1:1 (connection refused: no process is listening; it has its own address configured as {right}",
+            whoIsElsewhere.Description,
+            StringComparison.Ordinal);
     }
 
     [Fact]
@@ -64,7 +68,7 @@ public sealed class PeerSurveyTests
         var findings = await a.Survey.AskAllAsync(Cancellation);
 
         Assert.All(findings, finding => Assert.False(finding.Answers));
-        Assert.Contains("it belongs to another cluster than 'test'", findings[0].Description, StringComparison.Ordinal);
-        Assert.Contains("takes the connection there, but does not answer as a member does", findings[1].Description, StringComparison.Ordinal);
+        Assert.Contains("it belongs to a cluster other than 'test'", findings[0].Description, StringComparison.Ordinal);
+        Assert.Contains("the connection was accepted, but the handshake timed out", findings[1].Description, StringComparison.Ordinal);
     }
 }

@@ -48,7 +48,7 @@ public sealed class MemberNamesTests
         Assert.NotNull(_names.FindProblemOfJoined(own, "n5"));
         Assert.Null(_names.FindProblem(own, "n4"));
         Assert.Contains(
-            "that of member 'n4' must be for n4 or failover://shop/n4",
+            "a certificate of member 'n4' must be for n4 or failover://shop/n4",
             _names.JudgeOf("n4", isJoined: true, canVote: true)(Authority.Issue("failover://shop/~joined")),
             StringComparison.Ordinal);
     }

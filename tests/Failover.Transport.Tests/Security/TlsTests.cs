@@ -41,7 +41,8 @@ public sealed class TlsTests
         var error = await Assert.ThrowsAsync<IOException>(() => a.DialSessionAsync("b", Cancellation).SoonAsync());
 
         Assert.Contains("does not accept this member's certificate", error.Message, StringComparison.Ordinal);
-        await cluster.Log.WaitForAsync(3010, "it says it is 'a', and the certificate is for c; that of member 'a' must be for a or failover://test/a");
+        await cluster.Log.WaitForAsync(
+            3010, "it claims to be 'a', but the certificate is for c; a certificate of member 'a' must be for a or failover://test/a");
     }
 
     /// <summary>One that lost its vote while it was away asks for the state, and so learns of it. Its certificate must be of the cluster.</summary>
@@ -93,7 +94,7 @@ public sealed class TlsTests
         var error = await Assert.ThrowsAsync<IOException>(() => a.DialSessionAsync("b", Cancellation).SoonAsync());
 
         Assert.Contains("does not accept this member's certificate", error.Message, StringComparison.Ordinal);
-        await cluster.Log.WaitForAsync(3010, "it says it is 'a', and");
+        await cluster.Log.WaitForAsync(3010, "it claims to be 'a', but");
     }
 
     [Fact]
@@ -105,8 +106,8 @@ public sealed class TlsTests
 
         var error = await Assert.ThrowsAsync<IOException>(() => a.DialSessionAsync("b", Cancellation).SoonAsync());
 
-        Assert.Contains("it requires encryption", error.Message, StringComparison.Ordinal);
-        await cluster.Log.WaitForAsync(3010, "'a' does not encrypt");
+        Assert.Contains("it requires TLS", error.Message, StringComparison.Ordinal);
+        await cluster.Log.WaitForAsync(3010, "'a' does not use TLS");
     }
 
     [Fact]
@@ -217,7 +218,7 @@ public sealed class TlsTests
         await a.RefreshAsync();
         await a.RefreshAsync();
 
-        await cluster.Log.WaitForAsync(3051, "b would refuse the new one");
+        await cluster.Log.WaitForAsync(3051, "b would reject the new certificate");
         await a.Port.OpenSessionAsync("b", b.Port);
         await b.Port.OpenSessionAsync("a", a.Port);
 

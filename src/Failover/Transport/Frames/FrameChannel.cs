@@ -71,7 +71,7 @@ internal sealed class FrameChannel : IFrameChannel
     {
         if (Interlocked.Exchange(ref _readers, 1) != 0)
         {
-            throw new InvalidOperationException("A frame channel has one reader.");
+            throw new InvalidOperationException("A frame channel supports only one reader.");
         }
 
         try
@@ -164,7 +164,7 @@ internal sealed class FrameChannel : IFrameChannel
         }
         catch (TimeoutException)
         {
-            _connection.Abort(new ConnectionAbortedException("The peer takes no more bytes."));
+            _connection.Abort(new ConnectionAbortedException("The peer has stopped reading."));
             await _writing;
         }
 

@@ -25,7 +25,7 @@ internal sealed class FrameQueue
     {
         if (frame.Length == 0 || frame.Length > _limits.MaxFrameBytes)
         {
-            throw new ArgumentException($"A frame has 1 to {_limits.MaxFrameBytes} bytes, not {frame.Length}.", nameof(frame));
+            throw new ArgumentException($"A frame must have 1 to {_limits.MaxFrameBytes} bytes, not {frame.Length}.", nameof(frame));
         }
 
         if (Interlocked.Add(ref _bytes, frame.Length) <= _limits.MaxQueuedBytes && _frames.Writer.TryWrite(frame))

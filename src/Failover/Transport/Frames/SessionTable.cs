@@ -79,7 +79,7 @@ internal sealed class SessionTable(ClusterPortOptions options, TimeProvider time
 
         if (channel.CloseReason is not null)
         {
-            Forget(channel); // It closed before it was listed.
+            Forget(channel); // It closed before it was tracked.
         }
     }
 

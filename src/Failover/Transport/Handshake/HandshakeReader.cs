@@ -32,14 +32,14 @@ internal static class HandshakeReader
         var header = WireHeader.Read(await ReadExactlyAsync(input, WireHeader.Size, cancellationToken));
         if (header.Magic != magic)
         {
-            throw new HandshakeException("the peer does not speak the protocol of Failover's cluster port");
+            throw new HandshakeException("the peer does not use Failover's cluster protocol");
         }
 
         if (!own.Overlaps(header.Versions))
         {
             throw new HandshakeException(
-                $"the peer speaks protocol {header.Versions}, this process {own}: their releases cannot form one cluster. " +
-                "Stop all members, and start all with one release (docs/operations/upgrading.md)",
+                $"the peer uses protocol {header.Versions}, but this process uses {own}, so their releases cannot form a cluster. " +
+                "Stop all members, then start them all on the same release (docs/operations/upgrading.md)",
                 AnswerCode.UnsupportedVersion);
         }
 

@@ -79,7 +79,7 @@ internal sealed record HandshakeRequest(
         var port = body.IsAtEnd ? NoPort : body.ReadInt64();
         var generation = body.ReadGeneration();
         return port is < NoPort or > IPEndPoint.MaxPort
-            ? throw new HandshakeException($"{port} is no port", AnswerCode.Malformed)
+            ? throw new HandshakeException($"{port} is not a valid port", AnswerCode.Malformed)
             : new HandshakeRequest(versions, kind, cluster, new PeerIdentity(member, process), target, roster, marks, configuration)
             {
                 JoinedPort = port == NoPort ? null : (int)port,

@@ -88,50 +88,50 @@ internal static class HandshakeRules
 
     /// <summary>Why two members do not deal with each other, in words.</summary>
     public static string Explain(MarksVerdict verdict) => verdict == MarksVerdict.Outdated
-        ? "the data directory of this member is older than what it promised"
-        : "it is not known yet whether both begin with the same history";
+        ? "this member's data directory has been rolled back"
+        : "it is not known yet whether both members bootstrap from the same history";
 
     /// <summary>The reason in words, with the names that differ; for the log of the side that refuses.</summary>
     public static string Explain(AnswerCode code, HandshakeRequest request, ClusterPortOptions options) => code switch
     {
-        AnswerCode.WrongCluster => $"it belongs to cluster '{request.ClusterId}', this member to '{options.ClusterId}'",
-        AnswerCode.UnknownSender => $"no member is called '{request.Sender.Member}'",
+        AnswerCode.WrongCluster => $"it belongs to cluster '{request.ClusterId}', but this member belongs to '{options.ClusterId}'",
+        AnswerCode.UnknownSender => $"there is no member named '{request.Sender.Member}'",
         AnswerCode.WrongMembers =>
-            $"'{request.Sender.Member}' was configured with other members than {options.MemberNames}: every member needs the same list",
-        AnswerCode.WrongTarget => $"it looks for member '{request.Target}', and this is '{options.Self}'",
+            $"'{request.Sender.Member}' has a voter set other than {options.MemberNames}: all voters must use the same set",
+        AnswerCode.WrongTarget => $"it expects member '{request.Target}', but this is '{options.Self}'",
         AnswerCode.DuplicateMember when request.Sender.Member == options.Self =>
-            $"process {request.Sender.Process} also calls itself '{options.Self}'",
+            $"process {request.Sender.Process} also uses the name '{options.Self}'",
         AnswerCode.DuplicateMember when request.JoinedPort is not null =>
-            $"it joins under the name of '{request.Sender.Member}', a member that votes",
+            $"it is joining as '{request.Sender.Member}', which is the name of a voter",
         AnswerCode.DuplicateMember =>
-            $"another process called '{request.Sender.Member}' runs at {options.Members[request.Sender.Member]}",
-        AnswerCode.TooManyConnections => $"{options.MaxConnections} connections are open already",
-        AnswerCode.NotServing => $"no {request.Kind} streams are taken now",
+            $"another process named '{request.Sender.Member}' is running at {options.Members[request.Sender.Member]}",
+        AnswerCode.TooManyConnections => $"the limit of {options.MaxConnections} connections has been reached",
+        AnswerCode.NotServing => $"{request.Kind} streams are not currently accepted",
         _ => code.ToString(),
     };
 
     /// <summary>The reason in words, for the error of the side that was refused.</summary>
     public static string Explain(HandshakeAnswer answer, string target, ClusterPortOptions options) => answer.Code switch
     {
-        AnswerCode.UnsupportedVersion => $"it speaks protocol {answer.Versions}, this process {options.Versions}",
-        AnswerCode.WrongCluster => $"it belongs to another cluster than '{options.ClusterId}'",
-        AnswerCode.UnknownSender when options.IsJoined => "its release knows no members without a vote: update it first",
-        AnswerCode.UnknownSender => $"it knows no member '{options.Self}': every member needs the same list",
-        AnswerCode.WrongMembers => $"it was configured with other members than {options.MemberNames}: every member needs the same list",
-        AnswerCode.WrongTarget => $"the address is that of member '{answer.Identity.Member}', not of '{target}'",
+        AnswerCode.UnsupportedVersion => $"it uses protocol {answer.Versions}, but this process uses {options.Versions}",
+        AnswerCode.WrongCluster => $"it belongs to a cluster other than '{options.ClusterId}'",
+        AnswerCode.UnknownSender when options.IsJoined => "its release does not support non-voting members: upgrade it first",
+        AnswerCode.UnknownSender => $"it has no member named '{options.Self}': all voters must use the same set",
+        AnswerCode.WrongMembers => $"it has a voter set other than {options.MemberNames}: all voters must use the same set",
+        AnswerCode.WrongTarget => $"the address belongs to member '{answer.Identity.Member}', not to '{target}'",
         AnswerCode.DuplicateMember when options.IsJoined =>
-            $"'{options.Self}' is a member that votes: give this process another name (Failover:Member), or none",
-        AnswerCode.DuplicateMember => $"another process called '{options.Self}' runs at {options.Members[options.Self]}: "
-            + "correct the name of this one (Failover:Member), or end it",
-        AnswerCode.TooManyConnections => "it carries as many connections as it may",
-        AnswerCode.NotServing => "it does not take such streams now",
-        AnswerCode.Malformed => "it could not make sense of the request",
-        AnswerCode.WrongCertificate => $"it does not accept this member's certificate; its log says why",
-        AnswerCode.EncryptionRequired => "it requires encryption, and this member has no certificate (Failover:Tls)",
+            $"'{options.Self}' is the name of a voter: give this process a different name (Failover:Member), or leave it unset",
+        AnswerCode.DuplicateMember => $"another process named '{options.Self}' is running at {options.Members[options.Self]}: "
+            + "correct this process's name (Failover:Member), or stop it",
+        AnswerCode.TooManyConnections => "it has reached its connection limit",
+        AnswerCode.NotServing => "it is not currently accepting this kind of stream",
+        AnswerCode.Malformed => "it could not parse the request",
+        AnswerCode.WrongCertificate => $"it does not accept this member's certificate; see its log for the reason",
+        AnswerCode.EncryptionRequired => "it requires TLS, but this member has no certificate (Failover:Tls)",
         AnswerCode.OtherHistory => "it belongs to another history than this member: another installation with the same ClusterId, or a " +
             "cluster that was recovered or bootstrapped again",
         AnswerCode.HistoryAbandoned => "it has stopped serving, because a recovery has replaced its history",
-        AnswerCode.Accepted => $"member '{answer.Identity.Member}' answered, not '{target}'",
-        _ => $"it gave reason {(byte)answer.Code}, which this version does not know",
+        AnswerCode.Accepted => $"member '{answer.Identity.Member}' responded instead of '{target}'",
+        _ => $"it returned code {(byte)answer.Code}, which this release does not recognize",
     };
 }

@@ -20,7 +20,7 @@ internal sealed class PeerSurvey(ClusterPortOptions options, PortDialler dialler
         var started = timeProvider.GetTimestamp();
         var problem = await FindProblemAsync(member, cancellationToken);
         var answer = problem ?? string.Create(
-            CultureInfo.InvariantCulture, $"answers after {timeProvider.GetElapsedTime(started).TotalMilliseconds:0} ms");
+            CultureInfo.InvariantCulture, $"responded in {timeProvider.GetElapsedTime(started).TotalMilliseconds:0} ms");
         return new PeerFinding(member, problem is null, $"{member} at {options.AddressOf(member)} ({answer}{DescribeDifferences(member)})");
     }
 
@@ -40,8 +40,8 @@ internal sealed class PeerSurvey(ClusterPortOptions options, PortDialler dialler
         catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
         {
             return isConnected
-                ? "something takes the connection there, but does not answer as a member does"
-                : "no answer: the machine is down, or a firewall drops the connection";
+                ? "the connection was accepted, but the handshake timed out"
+                : "no response: the host is down, or a firewall is dropping packets";
         }
         catch (SocketException error)
         {
@@ -60,12 +60,12 @@ internal sealed class PeerSurvey(ClusterPortOptions options, PortDialler dialler
         var text = "";
         if (Differ(said.OwnAddress, options.AddressOf(member)))
         {
-            text += $"; its own list has it at {said.OwnAddress}";
+            text += $"; it has its own address configured as {said.OwnAddress}";
         }
 
         if (Differ(said.PeerAddress, options.AddressOf(options.Self)))
         {
-            text += $"; its list has this member at {said.PeerAddress}, this member's own list at {options.AddressOf(options.Self)}";
+            text += $"; it expects this member at {said.PeerAddress}, but this member is configured as {options.AddressOf(options.Self)}";
         }
 
         return text;
@@ -75,11 +75,11 @@ internal sealed class PeerSurvey(ClusterPortOptions options, PortDialler dialler
 
     private static string Describe(SocketException error) => error.SocketErrorCode switch
     {
-        SocketError.ConnectionRefused => "connection refused: no process listens there",
-        SocketError.HostNotFound or SocketError.NoData => "the name is not found",
-        SocketError.TryAgain => "the name server does not answer",
-        SocketError.HostUnreachable or SocketError.NetworkUnreachable => "no route leads there",
-        SocketError.TimedOut => "no answer: the machine is down, or a firewall drops the connection",
+        SocketError.ConnectionRefused => "connection refused: no process is listening",
+        SocketError.HostNotFound or SocketError.NoData => "the host name could not be resolved",
+        SocketError.TryAgain => "the DNS server did not respond",
+        SocketError.HostUnreachable or SocketError.NetworkUnreachable => "no route to host",
+        SocketError.TimedOut => "no response: the host is down, or a firewall is dropping packets",
         _ => error.Message,
     };
 }

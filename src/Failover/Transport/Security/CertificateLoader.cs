@@ -19,7 +19,7 @@ internal sealed class CertificateLoader(TlsOptions options, Func<X509Certificate
             ?? findProblem(credentials.Certificate);
         return problem is null
             ? credentials
-            : throw new CredentialsException(Certificate, options.Certificate, $"the other members would refuse it: {problem}.");
+            : throw new CredentialsException(Certificate, options.Certificate, $"the other members would reject it: {problem}.");
     }
 
     private Credentials LoadFiles()

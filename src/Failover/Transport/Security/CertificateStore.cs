@@ -13,7 +13,7 @@ internal sealed class CertificateStore
     private readonly Func<Credentials> _load;
     private readonly TimeProvider _timeProvider;
     private readonly ILogger _logger;
-    private Credentials _accepted; // As it was loaded; the present one may believe more authorities.
+    private Credentials _accepted; // As loaded; _current may trust additional CAs during a rotation.
     private volatile Credentials _current;
     private bool _hadProblem;
     private int _warningsGiven;

@@ -45,12 +45,13 @@ internal sealed class CertificateTrial(
         var refusing = others.Where((_, index) => answers[index] == AnswerCode.WrongCertificate).Select(member => member.Key).ToList();
         if (refusing.Count > 0)
         {
-            return $"{string.Join(" and ", refusing.Take(MostNamed))}{(refusing.Count > MostNamed ? " …" : "")} would refuse the new one, and the log there says why. " +
-                $"If its authority is new, put that into Tls:Authority there first: {PlainText.Masked(credentials.Certificate.Issuer)}.";
+            return $"{string.Join(" and ", refusing.Take(MostNamed))}{(refusing.Count > MostNamed ? " …" : "")} " +
+                "would reject the new certificate; see the logs there for the reason. " +
+                $"If its CA is new, first add the CA to Tls:Authority there: {PlainText.Masked(credentials.Certificate.Issuer)}.";
         }
 
         return voters.Count > 0 && answers.Take(voters.Count).All(answer => answer is null)
-            ? "No other member answers, to say whether it accepts them."
+            ? "No other member responded, so the new certificate could not be verified."
             : null;
     }
 

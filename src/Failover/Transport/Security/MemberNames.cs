@@ -58,7 +58,7 @@ internal sealed class MemberNames(string clusterId, IReadOnlyDictionary<string, 
         return FindProblem(
             certificate,
             name => wanted.Contains(name, StringComparer.OrdinalIgnoreCase) || (host is not null && IsSameHost(name, host)),
-            $"that of member '{member}' must be for {string.Join(" or ", host is null ? wanted : [.. wanted, host])}" +
+            $"a certificate of member '{member}' must be for {string.Join(" or ", host is null ? wanted : [.. wanted, host])}" +
                 (host is null && members.ContainsKey(member) ? ", because a host that several members share identifies none of them" : ""),
             isVoter: true);
     }
@@ -71,7 +71,7 @@ internal sealed class MemberNames(string clusterId, IReadOnlyDictionary<string, 
             : FindProblem(
                 certificate,
                 name => name.Equals(Joined, StringComparison.OrdinalIgnoreCase) || IsOwn(name, member),
-                $"that of a non-voting member must be for {Joined} or {Cluster}{member}, unless the voters list that member in " +
+                $"a non-voting member's certificate must be for {Joined} or {Cluster}{member}, unless the voters list that member in " +
                     "Tls:JoiningMembers",
                 isVoter: false);
 
@@ -94,7 +94,7 @@ internal sealed class MemberNames(string clusterId, IReadOnlyDictionary<string, 
             || IsSameHost(name, HostOf(address))
             || members.Any(voter => name.Equals(voter.Key, StringComparison.OrdinalIgnoreCase) || IsSameHost(name, HostOf(voter.Value)))
             || FindKnownHost(name) is not null,
-        $"that of a member that votes must be for {Cluster}… or {HostOf(address)}, or for the name that it has in Failover:Join, " +
+        $"a voter's certificate must be for {Cluster}… or {HostOf(address)}, or for its name in Failover:Join, " +
             $"as in 'n1={ClusterPortOptions.Show(address)}'",
         isVoter: true);
 

@@ -26,7 +26,7 @@ internal sealed class PipeStream(IDuplexPipe pipe) : Stream
         var count = (int)Math.Min(read.Buffer.Length, buffer.Length);
         var taken = read.Buffer.Slice(0, count);
         taken.CopyTo(buffer.Span);
-        pipe.Input.AdvanceTo(taken.End); // From here on the sequence's memory is another's, and so is its length.
+        pipe.Input.AdvanceTo(taken.End); // This invalidates the sequence, including its length.
         return count;
     }
 

@@ -85,16 +85,16 @@ internal sealed class TlsConnection : PumpedConnection
     protected override Exception Explain(Exception exception) => exception switch
     {
         AuthenticationException when CertificateProblem is { } problem => new HandshakeException(problem, AnswerCode.WrongCertificate),
-        AuthenticationException => new HandshakeException($"no encrypted connection came about: {exception.Message}"),
+        AuthenticationException => new HandshakeException($"the TLS handshake failed: {exception.Message}"),
         _ => base.Explain(exception),
     };
 
     private Task ConnectAsync() => _stream.AuthenticateAsClientAsync(new SslClientAuthenticationOptions
     {
-        TargetHost = "", // The name would cross the network in clear text, and nothing here asks for it.
+        TargetHost = "", // No SNI: it would send the name in clear text, and no member needs it.
         ClientCertificateContext = _credentials.Context,
         EnabledSslProtocols = Protocols,
-        AllowTlsResume = false, // Each connection proves itself with the certificates of its own time.
+        AllowTlsResume = false, // Every connection must authenticate with the current certificates.
         CertificateChainPolicy = TrustedAuthorities.NoDownloads,
         RemoteCertificateValidationCallback = Validate,
     });

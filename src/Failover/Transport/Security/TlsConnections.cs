@@ -60,13 +60,13 @@ internal sealed class TlsConnections(MemberNames names, TlsMode mode, Func<Crede
                 : names.FindProblemOfJoined(certificate!, request.Sender.Member));
             if (problem is not null)
             {
-                throw new HandshakeException($"it says it is '{request.Sender.Member}', and {problem}", AnswerCode.WrongCertificate);
+                throw new HandshakeException($"it claims to be '{request.Sender.Member}', but {problem}", AnswerCode.WrongCertificate);
             }
         }
         else if (mode == TlsMode.Required)
         {
             throw new HandshakeException(
-                $"'{request.Sender.Member}' does not encrypt; give it certificates, too (Failover:Tls)", AnswerCode.EncryptionRequired);
+                $"'{request.Sender.Member}' does not use TLS; configure certificates for it (Failover:Tls)", AnswerCode.EncryptionRequired);
         }
     }
 

@@ -80,7 +80,7 @@ internal sealed class AddressBook(Func<DnsEndPoint, Task<IPAddress[]>> lookUp, T
             entry.Wrong.Add(address);
             if (entry.Known is { } known && known.All(entry.Wrong.Contains))
             {
-                entry.Wrong.Clear(); // All had their turn.
+                entry.Wrong.Clear(); // Every address has failed, so start over.
             }
         }
     }

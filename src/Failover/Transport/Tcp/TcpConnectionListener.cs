@@ -28,7 +28,7 @@ internal sealed class TcpConnectionListener(Socket socket, TimeProvider timeProv
             catch (SocketException exception) when (exception.SocketErrorCode
                 is SocketError.ConnectionReset or SocketError.ConnectionAborted)
             {
-                continue; // The peer gave up before it was accepted; the listener is well.
+                continue; // The peer disconnected before the accept; the listener is still healthy.
             }
 
             if (TryTake(accepted) is { } connection)
