@@ -4,7 +4,7 @@ using Microsoft.AspNetCore.Connections;
 
 namespace Failover.Transport;
 
-/// <summary>Where a port's accepted streams go: to the reader of Raft's channels, or of the sessions.</summary>
+/// <summary>Routes accepted streams to their consumers: Raft, sessions or state replication.</summary>
 internal sealed class AcceptedStreams(ClusterPortOptions options, SessionTable sessions, RefusedMembers refused)
 {
     private readonly Channel<IFrameChannel> _accepted = Channel.CreateUnbounded<IFrameChannel>();
@@ -22,7 +22,7 @@ internal sealed class AcceptedStreams(ClusterPortOptions options, SessionTable s
 
     public int Count => _connections.Count + _watchers.Count;
 
-    /// <summary>Takes a place for a stream, before it is answered. A probe needs none.</summary>
+    /// <summary>Reserves a connection slot before the handshake response is sent. Probes and idle connections need none.</summary>
     public AnswerCode Reserve(StreamKind kind, ConnectionContext connection)
     {
         if (kind == StreamKind.Probe)
@@ -40,7 +40,9 @@ internal sealed class AcceptedStreams(ClusterPortOptions options, SessionTable s
             : AnswerCode.TooManyConnections;
     }
 
-    /// <summary>Hands over a stream that was answered. False if that came too late; the connection is then still the caller's.</summary>
+    /// <summary>
+    /// Takes ownership of a stream after its handshake. Returns false if it is too late; the caller then keeps ownership.
+    /// </summary>
     public async ValueTask<bool> TryTakeAsync(HandshakeRequest request, ConnectionContext connection)
     {
         refused.Forget(request.Sender.Member);
@@ -64,10 +66,10 @@ internal sealed class AcceptedStreams(ClusterPortOptions options, SessionTable s
         return true;
     }
 
-    /// <summary>Hands over a channel that did not come from the network.</summary>
+    /// <summary>Takes ownership of an in-process channel.</summary>
     public bool TryTake(IFrameChannel channel) => _accepted.Writer.TryWrite(channel);
 
-    /// <summary>Takes no more streams.</summary>
+    /// <summary>Stops accepting streams.</summary>
     public void Stop()
     {
         _closing = true;
@@ -76,13 +78,13 @@ internal sealed class AcceptedStreams(ClusterPortOptions options, SessionTable s
         _followers.Writer.TryComplete();
     }
 
-    /// <summary>Closes the streams that are open, but those that say by their end that this process no longer acts.</summary>
+    /// <summary>Closes all streams except idle connections, whose closure would signal that this process has stopped acting.</summary>
     public Task CloseAsync() => _connections.CloseAsync();
 
-    /// <summary>Closes what is left, when this process no longer acts.</summary>
+    /// <summary>Closes the idle connections. Call only after this process has stopped acting.</summary>
     public Task CloseIdleAsync() => _watchers.CloseAsync();
 
-    /// <summary>Where a member without a vote listens. The machine is the one from which it speaks, whatever it says.</summary>
+    /// <summary>Returns a non-voting member's listening address. The host is taken from the connection, never from the request.</summary>
     private static string? FindEndPoint(HandshakeRequest request, ConnectionContext connection) =>
         request.JoinedPort is > 0 and var port && connection.RemoteEndPoint is IPEndPoint { Address: var address }
             ? Route.Describe(new IPEndPoint(address, port))

@@ -1,17 +1,15 @@
 namespace Failover.Transport;
 
-/// <summary>Work that goes on in the background until this is disposed of.</summary>
+/// <summary>Runs a background task until disposed.</summary>
 internal sealed class BackgroundLoop : IAsyncDisposable
 {
     private readonly CancellationTokenSource _stopping = new();
     private readonly Task _loop;
 
-    /// <param name="run">Started at once; ends when its token is cancelled, or before.</param>
+    /// <param name="run">Started immediately; must complete when its token is cancelled, or earlier.</param>
     public BackgroundLoop(Func<CancellationToken, Task> run) => _loop = run(_stopping.Token);
 
-    /// <summary>Calls a check every second, one call after the other.</summary>
-    /// <param name="check">Throws only if it is cancelled.</param>
-    /// <param name="timeProvider">Whose seconds.</param>
+    /// <summary>Runs a check every second. Calls never overlap, and the check must throw only on cancellation.</summary>
     public static BackgroundLoop EverySecond(Func<CancellationToken, Task> check, TimeProvider timeProvider) => new(async stopping =>
     {
         using var timer = new PeriodicTimer(TimeSpan.FromSeconds(1), timeProvider);

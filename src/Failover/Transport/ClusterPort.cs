@@ -7,13 +7,13 @@ using Microsoft.Extensions.Logging;
 
 namespace Failover.Transport;
 
-/// <summary>The cluster port over a network. Safe to use from any thread.</summary>
+/// <summary>The network implementation of the cluster port. Thread-safe.</summary>
 internal sealed class ClusterPort : IClusterPort
 {
-    /// <summary>How often a port that an earlier process still has is tried again.</summary>
+    /// <summary>The retry interval for binding a port that an earlier process still holds.</summary>
     private static readonly TimeSpan BindInterval = TimeSpan.FromMilliseconds(50);
 
-    /// <summary>How long the end of a listener may take.</summary>
+    /// <summary>How long a listener may take to close.</summary>
     private static readonly TimeSpan ClosingTimeout = TimeSpan.FromSeconds(1);
 
     private readonly ClusterPortOptions _options;
@@ -34,14 +34,14 @@ internal sealed class ClusterPort : IClusterPort
     private int _started;
 
     /// <param name="options">Names, addresses and limits.</param>
-    /// <param name="network">TCP, or a network in memory. Not disposed here.</param>
+    /// <param name="network">TCP or an in-memory network. Not disposed by this class.</param>
     /// <param name="raftTerm">
-    /// The highest Raft term that this process knows. Called from any thread, for every answer, also after Raft has stopped; must not
-    /// throw.
+    /// Returns the highest Raft term known to this process. Called on any thread for every handshake response, even after Raft has stopped;
+    /// must not throw.
     /// </param>
-    /// <param name="marks">What to tell in handshakes, and whom to tell what was heard.</param>
-    /// <param name="timeProvider">Bounds handshakes and probes.</param>
-    /// <param name="logger">Takes event ids 3000 to 3099.</param>
+    /// <param name="marks">Supplies and records the storage epochs exchanged in handshakes.</param>
+    /// <param name="timeProvider">Times handshakes and probes.</param>
+    /// <param name="logger">Receives event ids 3000 to 3099.</param>
     public ClusterPort(
         ClusterPortOptions options,
         IClusterNetwork network,
@@ -69,25 +69,25 @@ internal sealed class ClusterPort : IClusterPort
 
     public ClusterPortOptions Options => _options;
 
-    /// <summary>What other processes said about their configuration.</summary>
+    /// <summary>The configuration that each peer has reported.</summary>
     public PeerBook Peers { get; } = new();
 
-    /// <summary>Asks all other members, for messages to people.</summary>
+    /// <summary>Probes all other members for diagnostic messages.</summary>
     public PeerSurvey Survey { get; }
 
     public ChannelReader<IFrameChannel> AcceptedSessions => _streams.Sessions;
 
     public ChannelReader<IFrameChannel> AcceptedRaft => _streams.Raft;
 
-    /// <summary>The channels on which members without a vote follow the state.</summary>
+    /// <summary>The channels on which non-voting members replicate the state.</summary>
     public ChannelReader<IFrameChannel> AcceptedFollowers => _streams.Followers;
 
     /// <inheritdoc />
     public long Roster => _options.Roster;
 
     /// <summary>
-    /// Is told, from any thread and perhaps often, at which address a member goes by a later list of members than this one. To be set before
-    /// the start; must not block or throw.
+    /// Called with the address of a member that has a newer voter set. May be called repeatedly and on any thread, and must not block or
+    /// throw. Set it before starting the port.
     /// </summary>
     public Action<EndPoint>? LaterListSeen
     {
@@ -100,16 +100,16 @@ internal sealed class ClusterPort : IClusterPort
     /// <inheritdoc />
     public bool IsReachable => !_listenerFailed.Task.IsCompleted;
 
-    /// <summary>Where the port listens; null before it does.</summary>
+    /// <summary>The listening address, or null before the port has started.</summary>
     public EndPoint? LocalEndPoint { get; private set; }
 
-    /// <summary>How many connections and session channels are open, or in their handshake.</summary>
+    /// <summary>The number of open connections and session channels, including pending handshakes.</summary>
     public int OpenConnections => _streams.Count + _dialler.Count + _sessions.Count + (_listener?.PendingHandshakes ?? 0);
 
     /// <exception cref="SocketException">
-    /// The address is in use, or not this host's; the message names the setting and the way out.
+    /// The address is in use or does not belong to this host. The message names the setting and the fix.
     /// </exception>
-    /// <exception cref="InvalidOperationException">The port was started before.</exception>
+    /// <exception cref="InvalidOperationException">The port has already been started.</exception>
     public async Task StartAsync(CancellationToken cancellationToken)
     {
         if (Interlocked.Exchange(ref _started, 1) != 0)
@@ -146,8 +146,8 @@ internal sealed class ClusterPort : IClusterPort
         }
     }
 
-    /// <summary>Opens a channel to whichever member that votes is at an address, to follow the state there.</summary>
-    /// <exception cref="IOException">None is there, or it refused; the message says what.</exception>
+    /// <summary>Opens a state replication channel to whichever voter listens at an address.</summary>
+    /// <exception cref="IOException">No voter is reachable there, or it rejected the connection.</exception>
     public Task<IFrameChannel> DialStateAsync(EndPoint address, CancellationToken cancellationToken) =>
         DialAsync(StreamKind.State, HandshakeRequest.AnyMember, address, connected: null, cancellationToken);
 
@@ -157,7 +157,7 @@ internal sealed class ClusterPort : IClusterPort
     public Task<ProbeResult> ProbeAsync(string member, string? endPoint, CancellationToken cancellationToken) =>
         _prober.ProbeAsync(member, endPoint, cancellationToken);
 
-    /// <summary>Probes a member at its address in a voter set that does not apply yet, and checks its certificate against that set.</summary>
+    /// <summary>Probes a member at its address in a proposed voter set, and checks its certificate against that set.</summary>
     /// <exception cref="SocketException">The connection failed.</exception>
     /// <exception cref="IOException">The peer is not a cluster port, or its certificate was rejected.</exception>
     public Task<HandshakeAnswer> ProbeVoterAsync(
@@ -170,21 +170,21 @@ internal sealed class ClusterPort : IClusterPort
             : Task.CompletedTask;
 
     /// <summary>
-    /// Closes the sessions, each after what it has queued, and the Raft streams, and takes no more of them; probes are answered still,
-    /// until the port is disposed (rule 6). Idempotent.
+    /// Flushes and closes the sessions, closes the Raft streams, and accepts no new ones. Probes are still served until the port is
+    /// disposed (rule 6). Idempotent.
     /// </summary>
     public Task CloseSessionsAsync() => _closing.StartAsync();
 
     /// <summary>Closes sessions and Raft streams, and the listener last.</summary>
     public ValueTask DisposeAsync() => new(_disposal.StartAsync());
 
-    /// <summary>Listens, once an earlier process of this member has let go of the port.</summary>
+    /// <summary>Binds the port, waiting for an earlier process of this member to release it if necessary.</summary>
     private async Task<IConnectionListener> BindAsync(EndPoint address, CancellationToken cancellationToken)
     {
         var failure = new ListenFailure(_options, _dialler, _timeProvider);
         var started = _timeProvider.GetTimestamp();
 
-        // One that is about to close its listener answers nobody.
+        // A process that is closing its listener no longer responds to probes, so wait briefly even for an unidentified owner.
         var patience = _options.EarlierProcessTimeout < ClosingTimeout ? _options.EarlierProcessTimeout : ClosingTimeout;
         while (true)
         {

@@ -5,15 +5,15 @@ using System.Text;
 
 namespace Failover.Transport;
 
-/// <summary>What a cluster port needs to know; validated by the options before it gets here.</summary>
+/// <summary>The settings of a cluster port. They have already been validated.</summary>
 internal sealed record ClusterPortOptions
 {
     public required string ClusterId { get; init; }
 
-    /// <summary>The name of this member: a key of <see cref="Members"/>, unless it has no vote.</summary>
+    /// <summary>This member's name. For a voter, it is a key of <see cref="Members"/>.</summary>
     public required string Self { get; init; }
 
-    /// <summary>By which list this member goes now. Default: that of the settings, on which it is.</summary>
+    /// <summary>Returns the current membership. Default: the configured voter set, with this member as a voter.</summary>
     public Func<Membership> FindMembership { get; init; } = static () => new Membership(HasVote: true);
 
     /// <summary>The history that this process belongs to. Default: none.</summary>
@@ -22,84 +22,90 @@ internal sealed record ClusterPortOptions
     /// <summary>Whether a process that is not a known voter may report a recovery, which stops this member. Default: true.</summary>
     public bool TrustsNonVoters { get; init; } = true;
 
-    /// <summary>Whether this member has no vote. Then <see cref="Members"/> are those that it has heard of.</summary>
+    /// <summary>Whether this is a non-voting member. If so, <see cref="Members"/> holds the voters that it has discovered.</summary>
     public bool IsJoined => !FindMembership().HasVote;
 
-    /// <summary>Whether this member tells others the state: each that keeps data does, for it may be the last to know who votes.</summary>
+    /// <summary>
+    /// Whether this member serves the state. Every member with a data directory does, because it may be the last one that knows the voter
+    /// set.
+    /// </summary>
     public bool ServesState { get; init; } = true;
 
     /// <summary>The random id of this process; see <see cref="PeerIdentity.Process"/>.</summary>
     public required Guid Process { get; init; }
 
-    /// <summary>All members that vote by name, with the addresses at which the others dial them.</summary>
+    /// <summary>The address at which other members connect to each voter, by name.</summary>
     public required IReadOnlyDictionary<string, EndPoint> Members { get; init; }
 
     /// <summary>
-    /// Where to listen, when that differs from the address of <see cref="Self"/>, as behind an address translation. Default: null.
+    /// The listening address, if it differs from the address of <see cref="Self"/>, as it does behind NAT. Default: null.
     /// </summary>
     public EndPoint? ListenEndPoint { get; init; }
 
     /// <summary>The name of the application, for messages. Default: empty.</summary>
     public string Application { get; init; } = "";
 
-    /// <summary>Whether a proxy before a member refuses connections exactly while that member's process is gone. Default: false.</summary>
+    /// <summary>
+    /// Whether a proxy in front of a member refuses connections if and only if that member's process is down. Default: false.
+    /// </summary>
     public bool TrustsProxies { get; init; }
 
-    /// <summary>The longest frame of a session channel, in bytes. Default: 1 MiB.</summary>
+    /// <summary>The maximum frame size of a session channel, in bytes. Default: 1 MiB.</summary>
     public int MaxFrameBytes { get; init; } = 1024 * 1024;
 
     /// <summary>
-    /// How many frames may wait in one channel to be sent. One more closes the channel. Default: 65,536, for a member that greets with a
-    /// frame for each of ten thousand elections.
+    /// The maximum number of frames in a channel's send queue; exceeding it closes the channel. Default: 65,536, because a member may open
+    /// a session with one frame for each of 10,000 elections.
     /// </summary>
     public int MaxQueuedFrames { get; init; } = 65_536;
 
-    /// <summary>How many bytes may wait in one channel to be sent; at least <see cref="MaxFrameBytes"/>. Default: 8 MiB.</summary>
+    /// <summary>The maximum number of bytes in a channel's send queue; at least <see cref="MaxFrameBytes"/>. Default: 8 MiB.</summary>
     public int MaxQueuedBytes { get; init; } = 8 * 1024 * 1024;
 
-    /// <summary>How long a peer may take over its handshake. Default: 2 s.</summary>
+    /// <summary>How long a peer may take to complete the handshake. Default: 2 s.</summary>
     public TimeSpan HandshakeTimeout { get; init; } = TimeSpan.FromSeconds(2);
 
-    /// <summary>How long a probe waits for its answer in all; then the address is silent. Default: 200 ms.</summary>
+    /// <summary>The total time that a probe waits for a response before it reports the address as silent. Default: 200 ms.</summary>
     public TimeSpan ProbeTimeout { get; init; } = TimeSpan.FromMilliseconds(200);
 
     /// <summary>
-    /// How many accepted streams may be open at once: up to two of each member without a vote. Probes are answered even then. Default: 4,096.
+    /// The maximum number of open inbound streams; each non-voting member uses up to two. Probes are served even at the limit. Default:
+    /// 4,096.
     /// </summary>
     public int MaxConnections { get; init; } = 4_096;
 
-    /// <summary>How many accepted connections may be in their handshake. One more closes the oldest of them. Default: 64.</summary>
+    /// <summary>The maximum number of pending inbound handshakes; exceeding it closes the oldest. Default: 64.</summary>
     public int MaxHandshakes { get; init; } = 64;
 
-    /// <summary>How long to wait for an earlier process of this member that still has the port. Default: not at all.</summary>
+    /// <summary>How long to wait for an earlier process of this member to release the port. Default: zero.</summary>
     public TimeSpan EarlierProcessTimeout { get; init; }
 
-    /// <summary>The protocol versions to speak. Default: all that this build speaks.</summary>
+    /// <summary>The protocol versions to offer. Default: all that this build supports.</summary>
     public ProtocolVersions Versions { get; init; } = ProtocolVersions.Current;
 
-    /// <summary>How connections are protected. Default: not at all.</summary>
+    /// <summary>How connections are secured. Default: plain TCP.</summary>
     public IConnectionSecurity Security { get; init; } = PlainConnections.Instance;
 
     /// <summary>The members' names, for messages.</summary>
     public string MemberNames => string.Join(", ", Members.Keys.Order(StringComparer.Ordinal));
 
     /// <summary>
-    /// Stands for the members' names. Two members with different lists could find different majorities, and so both be right: they
-    /// refuse each other. 0 from a member without a vote, which has no list of its own.
+    /// A hash that identifies the voter set, or 0 for a non-voting member. Members with different voter sets reject each other, because
+    /// they could form disjoint majorities.
     /// </summary>
     public long Roster => FindMembership() is { HasVote: true } membership
         ? BinaryPrimitives.ReadInt64LittleEndian(SHA256.HashData(Encoding.UTF8.GetBytes(membership.ListId ?? MemberNames)))
         : 0;
 
-    /// <summary>What this process says of itself.</summary>
+    /// <summary>The identity that this process sends in handshakes.</summary>
     public PeerIdentity Identity => new(Self, Process);
 
-    /// <summary>What this process tells a peer about its configuration.</summary>
+    /// <summary>Returns the configuration that this process reports to a peer.</summary>
     public PeerConfiguration ConfigurationFor(string peer) => new(Application, AddressOf(Self), AddressOf(peer));
 
-    /// <summary>A member's address as people write it; empty for a member that is not in the list.</summary>
+    /// <summary>Formats a voter's address, or returns an empty string for any other member.</summary>
     public string AddressOf(string member) => Members.TryGetValue(member, out var address) ? Show(address) : "";
 
-    /// <summary>An address as people write it: <c>host:port</c>.</summary>
+    /// <summary>Formats an address as <c>host:port</c>.</summary>
     public static string Show(EndPoint address) => address is DnsEndPoint name ? $"{name.Host}:{name.Port}" : address.ToString() ?? "";
 }

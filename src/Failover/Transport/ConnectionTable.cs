@@ -2,14 +2,14 @@ using Microsoft.AspNetCore.Connections;
 
 namespace Failover.Transport;
 
-/// <summary>The open connections of one direction, up to a limit. Forgets each when it closes. Safe to use from any thread.</summary>
+/// <summary>Tracks inbound or outbound connections until they close, up to a limit. Thread-safe.</summary>
 internal sealed class ConnectionTable(int capacity)
 {
     private readonly Lock _lock = new();
     private readonly HashSet<ConnectionContext> _connections = [];
     private bool _closed;
 
-    /// <summary>Whether a connection that the peer has closed is closed with a FIN instead of a reset. Only for connections nobody reads.</summary>
+    /// <summary>Whether to respond to the peer's close with a FIN instead of a reset. Only for connections without a reader.</summary>
     public bool ClosesGracefully { get; init; }
 
     public int Count
@@ -34,7 +34,7 @@ internal sealed class ConnectionTable(int capacity)
         }
     }
 
-    /// <summary>False when the table is full or closed; the connection is then still the caller's.</summary>
+    /// <summary>Returns false if the table is full or closed; the caller then keeps ownership of the connection.</summary>
     public bool TryAdd(ConnectionContext connection)
     {
         lock (_lock)
@@ -51,7 +51,7 @@ internal sealed class ConnectionTable(int capacity)
         return true;
     }
 
-    /// <summary>Closes all connections at once, takes no more, and completes when their pumps have ended.</summary>
+    /// <summary>Aborts all connections, accepts no new ones, and completes when their pumps have stopped.</summary>
     public async Task CloseAsync()
     {
         ConnectionContext[] open;
@@ -73,9 +73,7 @@ internal sealed class ConnectionTable(int capacity)
         }
     }
 
-    /// <summary>
-    /// Does not wait for a slow owner: once the peer has closed, its bytes can be read still, but the socket is given back.
-    /// </summary>
+    /// <summary>Releases the socket without waiting for a slow owner. Bytes already received remain readable.</summary>
     private void Release(ConnectionContext connection)
     {
         if (ClosesGracefully)

@@ -2,7 +2,7 @@ using System.IO.Pipelines;
 
 namespace Failover.Transport;
 
-/// <summary>The two ends of a connection that its user holds.</summary>
+/// <summary>The application's side of a connection.</summary>
 internal sealed class DuplexPipe(PipeReader input, PipeWriter output) : IDuplexPipe
 {
     public PipeReader Input { get; } = input;

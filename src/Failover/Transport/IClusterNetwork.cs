@@ -3,16 +3,16 @@ using Microsoft.AspNetCore.Connections;
 
 namespace Failover.Transport;
 
-/// <summary>Where connections come from: TCP, or a network in memory with faults. Injected, so that tests choose.</summary>
+/// <summary>The source of connections: TCP, or an in-memory network with fault injection for tests.</summary>
 /// <remarks>
 /// <see cref="IConnectionFactory.ConnectAsync"/> throws a <see cref="System.Net.Sockets.SocketException"/> with
-/// <see cref="System.Net.Sockets.SocketError.ConnectionRefused"/> exactly when the host refused.
+/// <see cref="System.Net.Sockets.SocketError.ConnectionRefused"/> if and only if the host refused the connection.
 /// </remarks>
 internal interface IClusterNetwork : IConnectionFactory, IConnectionListenerFactory
 {
     /// <summary>
-    /// Whether members may be started with different lists of members. Not so in a test's own cluster, where a majority begins without the
-    /// rest.
+    /// Whether members may be started with different voter sets. False in a test cluster, where a majority bootstraps without the remaining
+    /// members.
     /// </summary>
     bool ListsMayDiffer => true;
 
@@ -24,9 +24,7 @@ internal interface IClusterNetwork : IConnectionFactory, IConnectionListenerFact
     Task<IReadOnlyList<EndPoint>> ResolveAsync(DnsEndPoint name, bool useCache, CancellationToken cancellationToken) =>
         Task.FromResult<IReadOnlyList<EndPoint>>([name]);
 
-    /// <summary>
-    /// Hears whether the member that was dialled at an address is the one that answered, and at which of the addresses behind a name.
-    /// </summary>
+    /// <summary>Records whether the expected member responded at an address, and which of a host name's IP addresses was used.</summary>
     void Learn(EndPoint dialled, EndPoint? answering, bool isRight)
     {
     }

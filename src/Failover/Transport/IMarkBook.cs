@@ -1,23 +1,22 @@
 namespace Failover.Transport;
 
 /// <summary>
-/// The newest marks of all members. Every handshake tells each side what the other remembers of it, so that a member learns when its data
-/// directory is older than what it promised (docs/design/storage.md). Safe to use from any thread; never throws.
+/// The latest storage epochs of all members. In every handshake, each side sends the epoch it has recorded for the other, so that a member
+/// can detect a rollback of its data directory (docs/design/storage.md). Thread-safe; never throws.
 /// </summary>
 internal interface IMarkBook
 {
-    /// <summary>What to tell a member.</summary>
+    /// <summary>Returns the epochs to send to a member.</summary>
     Marks For(string member);
 
     /// <summary>
-    /// Whether a process that calls itself a member is the one at that member's address: only then is it heard and told, and may it take
-    /// part in Raft.
+    /// Checks whether a process is the one at its claimed member's address. Only that process may exchange epochs and take part in Raft.
     /// </summary>
-    /// <param name="sender">What it says of itself.</param>
-    /// <param name="wait">Whether to wait until it is known.</param>
-    /// <param name="cancellationToken">Ends the wait.</param>
+    /// <param name="sender">The claimed identity.</param>
+    /// <param name="wait">Whether to wait for the result.</param>
+    /// <param name="cancellationToken">Cancels the wait.</param>
     ValueTask<SenderCheckResult> CheckSenderAsync(PeerIdentity sender, bool wait, CancellationToken cancellationToken);
 
-    /// <summary>Takes what a member says. Returns whether this one may deal with it in Raft and sessions.</summary>
+    /// <summary>Records the epochs that a member sent, and returns whether Raft and session streams with it are allowed.</summary>
     MarksVerdict Hear(string member, Marks marks);
 }

@@ -2,24 +2,22 @@ using System.Threading.Channels;
 
 namespace Failover.Transport;
 
-/// <summary>The channels on which members speak Raft: each member opens one to every other, asks on it, and gets its answers there.</summary>
+/// <summary>The Raft channels. Each member opens one to every other member, for its own requests and their responses.</summary>
 internal interface IRaftPort
 {
     /// <summary>The channels that other members opened to this one.</summary>
     ChannelReader<IFrameChannel> AcceptedRaft { get; }
 
-    /// <summary>Stands for the list of members by which this one goes now.</summary>
+    /// <summary>The hash of this member's current voter set.</summary>
     long Roster => 0;
 
-    /// <summary>Whether others can open channels to this member. One that they cannot reach must not coordinate.</summary>
+    /// <summary>Whether other members can open channels to this one. An unreachable member must not be the coordinator.</summary>
     bool IsReachable => true;
 
     /// <summary>Opens a channel to another member.</summary>
-    /// <param name="member">The member.</param>
-    /// <param name="cancellationToken">Ends the attempt.</param>
+    /// <param name="member">The member's name.</param>
+    /// <param name="cancellationToken">Cancels the attempt.</param>
     /// <param name="connected">Called when the peer has accepted the connection, before the handshake.</param>
-    /// <exception cref="IOException">
-    /// The member could not be reached, or speaks another protocol version; the message says which.
-    /// </exception>
+    /// <exception cref="IOException">The member could not be reached, or the handshake failed.</exception>
     Task<IFrameChannel> DialRaftAsync(string member, CancellationToken cancellationToken, Action? connected = null);
 }

@@ -8,8 +8,8 @@ using Microsoft.Extensions.Logging;
 namespace Failover.Transport;
 
 /// <summary>
-/// Watches another member's process by a connection on which neither side sends anything after the greeting, keep-alive probes included
-/// (rule 6). Whoever has the address of that process by then knows nothing of the connection, so that its end comes from the right host.
+/// Watches another member's process through a connection that carries nothing after the handshake, not even keep-alives (rule 6). A host
+/// that later takes over the address never sees a packet to reset, so a closure can only come from the original host.
 /// </summary>
 internal sealed class IdleConnection(
     ClusterPortOptions options,
@@ -21,19 +21,21 @@ internal sealed class IdleConnection(
     ILogger logger)
 {
     /// <summary>
-    /// TCP may acknowledge a greeting so much later (RFC 1122, 4.2.3.2), and whoever had the address by then would answer with a reset.
+    /// TCP may delay the handshake's ACK this long (RFC 1122, 4.2.3.2), and a new owner of the address would reply with a reset.
     /// </summary>
     private static readonly TimeSpan SettlingTime = TimeSpan.FromMilliseconds(500);
 
     private static readonly TimeSpan RetryDelay = TimeSpan.FromSeconds(1);
 
-    /// <summary>A log that is replayed names many processes, and lets go of them at once.</summary>
+    /// <summary>Avoids connecting to the many processes that are watched only briefly while the log is replayed.</summary>
     private static readonly TimeSpan FirstDelay = TimeSpan.FromMilliseconds(100);
 
-    /// <summary>Firewalls forget silent connections after some minutes, and would keep the news of the end to themselves.</summary>
+    /// <summary>Firewalls drop idle connections after a few minutes, and would then block the notification of the closure.</summary>
     private static readonly TimeSpan Lifetime = TimeSpan.FromMinutes(1);
 
-    /// <summary>Holds such a connection, the next one before the last is closed, until it is cancelled. Does not throw.</summary>
+    /// <summary>
+    /// Holds an idle connection until cancelled, opening each replacement before closing its predecessor. Does not throw.
+    /// </summary>
     public async Task HoldAsync(CancellationToken cancellationToken)
     {
         ConnectionContext? held = null;
@@ -61,7 +63,7 @@ internal sealed class IdleConnection(
         await CloseAsync(held);
     }
 
-    /// <summary>Null where that process does not answer, or not directly, or the connection ends at once.</summary>
+    /// <summary>Returns null if the process does not respond, is not reached directly, or closes the connection immediately.</summary>
     private async Task<ConnectionContext?> TryOpenAsync(CancellationToken cancellationToken)
     {
         using var deadline = new CancellationTokenSource(options.HandshakeTimeout, timeProvider);
@@ -83,14 +85,14 @@ internal sealed class IdleConnection(
         }
         catch (Exception exception) when (exception is IOException or SocketException or HandshakeException or OperationCanceledException)
         {
-            // Without such a connection the lease decides.
+            // Without an idle connection, failure detection falls back to the lease.
         }
 
         await CloseAsync(connection);
         return null;
     }
 
-    /// <summary>Waits for that long, or until the connection has ended, or nobody needs it any more.</summary>
+    /// <summary>Waits until the time elapses, the connection closes or the watch is cancelled.</summary>
     private async Task WaitAsync(TimeSpan time, ConnectionContext? connection, CancellationToken cancellationToken)
     {
         using var over = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, connection?.ConnectionClosed ?? default);
@@ -117,7 +119,9 @@ internal sealed class IdleConnection(
         }
     }
 
-    /// <summary>Waits for the end. False where this host made it, or has given up: that says nothing of the other.</summary>
+    /// <summary>
+    /// Waits for the connection to close. Returns false for a local close or timeout, which proves nothing about the peer.
+    /// </summary>
     private static async Task<bool> EndsThereAsync(PipeReader input)
     {
         try

@@ -3,13 +3,13 @@ using System.Net.Sockets;
 
 namespace Failover.Transport;
 
-/// <summary>Puts into words why a member cannot listen: the address, the setting that it comes from, and the way out.</summary>
+/// <summary>Explains why a member cannot listen, naming the address, the setting that it comes from and the fix.</summary>
 internal sealed class ListenFailure(ClusterPortOptions options, PortDialler dialler, TimeProvider timeProvider)
 {
-    /// <summary>How long the process that has the port may take to say who it is.</summary>
+    /// <summary>How long the process that holds the port may take to identify itself.</summary>
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(1);
 
-    /// <summary>The same error with a message that helps.</summary>
+    /// <summary>Returns the same socket error with an actionable message.</summary>
     public async Task<SocketException> ExplainAsync(SocketException error, EndPoint address, CancellationToken cancellationToken)
     {
         var setting = options.ListenEndPoint is null ? $"Failover:Members:{options.Self}" : "Failover:ListenAddress";
@@ -56,7 +56,7 @@ internal sealed class ListenFailure(ClusterPortOptions options, PortDialler dial
         return $"member '{answer.Identity.Member}'{application}{cluster}";
     }
 
-    /// <summary>Asks who has the port; null when it is not a member, or says nothing.</summary>
+    /// <summary>Probes the process that holds the port. Returns null if it is not a member or does not respond.</summary>
     private async Task<HandshakeAnswer?> AskOwnerAsync(EndPoint address, CancellationToken cancellationToken)
     {
         using var deadline = new CancellationTokenSource(Patience, timeProvider);
@@ -71,7 +71,7 @@ internal sealed class ListenFailure(ClusterPortOptions options, PortDialler dial
         }
     }
 
-    /// <summary>An address at which this machine reaches what listens on all of its addresses.</summary>
+    /// <summary>Maps a wildcard or host name listening address to a loopback address that can be connected to.</summary>
     private static EndPoint Reachable(EndPoint address) => address switch
     {
         IPEndPoint ip when ip.Address.Equals(IPAddress.Any) => new IPEndPoint(IPAddress.Loopback, ip.Port),

@@ -1,15 +1,15 @@
 namespace Failover.Transport;
 
-/// <summary>Work that is done once, whoever asks for it, and how often.</summary>
+/// <summary>Runs an asynchronous operation once, however many callers start it.</summary>
 /// <remarks>
-/// A <see cref="Lazy{T}"/> of a task would hold a lock while the work runs up to its first wait. The end of a connection runs the code of
-/// whoever reads from it, which may want other locks.
+/// A <see cref="Lazy{T}"/> of a task would hold a lock until the operation's first await. That could deadlock, because closing a connection
+/// runs its reader's code inline, which may take other locks.
 /// </remarks>
 internal sealed class OneRun(Func<Task> work)
 {
     private TaskCompletionSource? _done;
 
-    /// <summary>Starts the work, unless it was. Completes with it.</summary>
+    /// <summary>Starts the operation if it has not started yet, and returns a task that completes with it.</summary>
     public Task StartAsync()
     {
         var done = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);

@@ -1,6 +1,6 @@
 namespace Failover.Transport;
 
-/// <summary>What a process says of itself when a connection opens.</summary>
+/// <summary>The identity that a process sends in a handshake.</summary>
 /// <param name="Member">Its configured name.</param>
-/// <param name="Process">A random id that no other process, and no other life of this member, has.</param>
+/// <param name="Process">A random id that is unique to the process, and so changes when the member restarts.</param>
 internal sealed record PeerIdentity(string Member, Guid Process);

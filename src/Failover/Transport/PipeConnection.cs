@@ -5,21 +5,20 @@ using Microsoft.AspNetCore.Http.Features;
 
 namespace Failover.Transport;
 
-/// <summary>A connection whose bytes pass through two pipes, which an implementation pumps from and to its medium.</summary>
+/// <summary>A connection backed by two pipes, which a subclass pumps to and from the underlying transport.</summary>
 /// <remarks>
-/// The user's pipe ends stay usable until the user disposes: an abort completes only the pump's ends. DotNext depends on that: its
-/// accept loop asks a new connection for a buffer, and ends for good should that throw.
+/// An abort completes only the pump's ends of the pipes. The application's ends stay usable until it disposes the connection.
 /// </remarks>
 internal abstract class PipeConnection : ConnectionContext, IDisposable
 {
     private readonly CancellationTokenSource _closed = new();
     private int _closedRaised;
 
-    /// <param name="localEndPoint">This side's address.</param>
-    /// <param name="remoteEndPoint">The other side's address.</param>
+    /// <param name="localEndPoint">The local address.</param>
+    /// <param name="remoteEndPoint">The peer's address.</param>
     /// <param name="receiving">
-    /// Where whoever waits for bytes continues. Default: in the pump, which saves a change of thread per message; so that code must never
-    /// block, and the pump must hold no lock.
+    /// Schedules the reader's continuations. Default: inline in the pump, which saves a thread switch per message. The reader must then
+    /// never block, and the pump must hold no lock.
     /// </param>
     protected PipeConnection(EndPoint? localEndPoint, EndPoint? remoteEndPoint, PipeScheduler? receiving = null)
     {
@@ -38,19 +37,19 @@ internal abstract class PipeConnection : ConnectionContext, IDisposable
 
     public override IDuplexPipe Transport { get; set; }
 
-    /// <summary>Bytes from the medium.</summary>
+    /// <summary>Bytes received from the transport.</summary>
     protected Pipe Incoming { get; }
 
-    /// <summary>Bytes to the medium. The pump runs in the caller's flush, which saves a change of thread, too.</summary>
+    /// <summary>Bytes to send. The pump runs inline in the caller's flush, which saves a thread switch.</summary>
     protected Pipe Outgoing { get; } = new(new PipeOptions(readerScheduler: PipeScheduler.Inline, useSynchronizationContext: false));
 
     public override void Abort() => Abort(new ConnectionAbortedException("The connection was aborted by this side."));
 
-    /// <summary>Closes at once, without waiting for bytes under way. DotNext disposes so where it cannot wait.</summary>
+    /// <summary>Closes immediately, without waiting for pending bytes.</summary>
     public void Dispose() => Abort();
 
     /// <summary>
-    /// Cancels <see cref="BaseConnectionContext.ConnectionClosed"/> from the pool, so that no callback runs in a pump or under a lock.
+    /// Cancels <see cref="BaseConnectionContext.ConnectionClosed"/> on the thread pool, so that no callback runs in a pump or under a lock.
     /// </summary>
     protected void RaiseClosed()
     {

@@ -4,7 +4,7 @@ using Microsoft.AspNetCore.Connections;
 
 namespace Failover.Transport;
 
-/// <summary>Opens connections to other members' ports. Safe to use from any thread.</summary>
+/// <summary>Opens connections to other members' ports. Thread-safe.</summary>
 internal sealed class PortDialler(
     ClusterPortOptions options,
     IClusterNetwork network,
@@ -21,10 +21,10 @@ internal sealed class PortDialler(
     /// <summary>The port on which this member listens; 0 until it does.</summary>
     public int Port { get; set; }
 
-    /// <summary>Is told at which address a member goes by a later list of members than this one.</summary>
+    /// <summary>Called with the address of a member that has a newer voter set.</summary>
     public Action<EndPoint>? LaterListSeen { get; set; }
 
-    /// <summary>The first message to a member.</summary>
+    /// <summary>Encodes the handshake request for a member.</summary>
     public byte[] Greeting(StreamKind kind, string target) =>
         new HandshakeRequest(
             options.Versions,
@@ -41,10 +41,10 @@ internal sealed class PortDialler(
             History = options.History.Stated,
         }.Encode();
 
-    /// <summary>Connects and sends the request, without waiting for the answer.</summary>
-    /// <exception cref="System.Net.Sockets.SocketException">The address could not be connected to.</exception>
-    /// <exception cref="HandshakeException">The member refused this one a moment ago.</exception>
-    /// <exception cref="IOException">The connection ended at once, or the port is closed.</exception>
+    /// <summary>Connects and sends the handshake request, without waiting for the response.</summary>
+    /// <exception cref="System.Net.Sockets.SocketException">The connection failed.</exception>
+    /// <exception cref="HandshakeException">The member rejected this one recently, and the backoff has not elapsed.</exception>
+    /// <exception cref="IOException">The connection closed immediately, or the port is closed.</exception>
     public async ValueTask<ConnectionContext> OpenAsync(
         StreamKind kind, string target, EndPoint address, CancellationToken cancellationToken, IConnectionSecurity? security = null)
     {
@@ -78,17 +78,17 @@ internal sealed class PortDialler(
         }
     }
 
-    /// <summary>Reads the answer to the request.</summary>
+    /// <summary>Reads and validates the handshake response.</summary>
     /// <param name="connection">The connection, as it was opened.</param>
-    /// <param name="input">What arrives on it: its user may have put another reader into its place.</param>
-    /// <param name="kind">What the connection is for.</param>
-    /// <param name="target">The member that was dialled.</param>
-    /// <param name="cancellationToken">Ends the wait.</param>
-    /// <param name="isProbe">Whether only who answers matters, and not whether both may deal with each other yet.</param>
+    /// <param name="input">The connection's input, which the caller may have replaced with another reader.</param>
+    /// <param name="kind">The purpose of the connection.</param>
+    /// <param name="target">The expected member.</param>
+    /// <param name="cancellationToken">Cancels the wait.</param>
+    /// <param name="isProbe">Whether only the responder's identity matters, and not whether the two members may cooperate yet.</param>
     /// <exception cref="HandshakeException">
-    /// The port refused, or is not the target's, or this member is outdated; the message says why.
+    /// The peer rejected the request or is not the target, or this member's data directory has been rolled back.
     /// </exception>
-    /// <exception cref="IOException">The connection ended before the answer.</exception>
+    /// <exception cref="IOException">The connection closed before the response arrived.</exception>
     public async ValueTask<HandshakeAnswer> ReadAnswerAsync(
         ConnectionContext connection,
         PipeReader input,
@@ -114,9 +114,9 @@ internal sealed class PortDialler(
         }
     }
 
-    /// <summary>Asks an address who answers there, as which member ever: a refusal is an answer, too.</summary>
-    /// <exception cref="System.Net.Sockets.SocketException">The address could not be connected to.</exception>
-    /// <exception cref="IOException">What listens there is not a member's port.</exception>
+    /// <summary>Probes an address and returns the response, even if it is a rejection or comes from a different member.</summary>
+    /// <exception cref="System.Net.Sockets.SocketException">The connection failed.</exception>
+    /// <exception cref="IOException">The peer is not a cluster port.</exception>
     public async Task<HandshakeAnswer> AskAsync(
         string target, EndPoint address, CancellationToken cancellationToken, IConnectionSecurity? security = null)
     {
@@ -172,8 +172,8 @@ internal sealed class PortDialler(
             throw HistoryRules.Reject(history);
         }
 
-        // A member without a vote has promised nothing, and remembers nothing. What is remembered of this one's directory before the list of
-        // members changed says nothing of the present one.
+        // A non-voting member has no persisted Raft state and records no epochs. An epoch recorded before a membership change does not
+        // apply to this member's current data directory.
         var heard = answer.Generation == options.FindMembership().Generation ? HistoryRules.Filter(answer.Marks, history) : default;
         var verdict = options.Members.ContainsKey(target) ? marks.Hear(target, heard) : MarksVerdict.Fits;
         return verdict == MarksVerdict.Fits || (isProbe && verdict == MarksVerdict.Undecided)

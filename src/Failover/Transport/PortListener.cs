@@ -8,14 +8,14 @@ using Microsoft.Extensions.Logging;
 
 namespace Failover.Transport;
 
-/// <summary>Accepts connections, hears who they are, answers, and hands on those that stay.</summary>
+/// <summary>Accepts connections, performs the handshake, and passes long-lived streams to their consumers.</summary>
 /// <remarks>
-/// A flood of silent connections evicts its own oldest ones: an honest peer needs a millisecond for its handshake, and is rarely the
-/// oldest.
+/// A flood of silent connections mostly evicts itself: a legitimate peer completes its handshake in about a millisecond, so it is rarely
+/// the oldest.
 /// </remarks>
 internal sealed class PortListener : IAsyncDisposable
 {
-    /// <summary>How long to wait before accepting again when the process has no socket to spare. The kernel accepts meanwhile.</summary>
+    /// <summary>The retry delay when the process runs out of sockets. The kernel keeps accepting connections in the meantime.</summary>
     private static readonly TimeSpan ExhaustionDelay = TimeSpan.FromMilliseconds(100);
 
     private readonly IConnectionListener _listener;
@@ -63,7 +63,7 @@ internal sealed class PortListener : IAsyncDisposable
     /// <summary>Completes with the error when the listener fails.</summary>
     public Task<Exception> Failed => _failed.Task;
 
-    /// <summary>How many connections have not said yet who they are.</summary>
+    /// <summary>The number of connections that have not completed their handshake.</summary>
     public int PendingHandshakes
     {
         get
@@ -75,7 +75,7 @@ internal sealed class PortListener : IAsyncDisposable
         }
     }
 
-    /// <summary>Ends the handshakes, and closes the listener as the very last thing.</summary>
+    /// <summary>Cancels pending handshakes, and closes the listener last.</summary>
     public async ValueTask DisposeAsync()
     {
         await _stopping.CancelAsync();
@@ -112,7 +112,7 @@ internal sealed class PortListener : IAsyncDisposable
             }
             catch (Exception exception)
             {
-                // It stays open all the same, for a refused dial would say that this process has ended (rule 6).
+                // Keep the socket open, because a refused connection would signal that this process has exited (rule 6).
                 _logger.ListenerFailed(exception);
                 _failed.TrySetResult(exception);
                 return;
@@ -182,7 +182,7 @@ internal sealed class PortListener : IAsyncDisposable
         }
     }
 
-    /// <summary>True when the connection has a new owner.</summary>
+    /// <summary>Returns true if ownership of the connection was transferred.</summary>
     private async Task<bool> ServeAsync(ConnectionContext connection, CancellationToken cancellationToken)
     {
         try
@@ -204,7 +204,7 @@ internal sealed class PortListener : IAsyncDisposable
                 : SenderCheckResult.Unknown;
             if (_options.FindMembership().Generation != membership.Generation)
             {
-                // The list of members has changed meanwhile, and with it the directory that the other remembers.
+                // The voter set changed during the wait, so the peer's recorded epoch may refer to a previous data directory.
                 throw new HandshakeException("a membership change is in progress", AnswerCode.NotServing);
             }
 
@@ -238,7 +238,7 @@ internal sealed class PortListener : IAsyncDisposable
         {
             if (exception.Code == AnswerCode.NotServing)
             {
-                // Every start and stop has such a moment; the dialler tries again.
+                // This is expected during every start and stop, and the client retries.
                 _logger.HandshakeBroken(connection.RemoteEndPoint, exception.Message);
             }
             else
@@ -268,7 +268,8 @@ internal sealed class PortListener : IAsyncDisposable
     }
 
     /// <summary>
-    /// A member that goes by a later list calls, perhaps because this one has never heard of it. What it says of its machine is not believed.
+    /// Reports the address of a peer with a newer voter set, which this member may have missed. The host is taken from the connection,
+    /// because the host that the peer reports is not trusted.
     /// </summary>
     private void Follow(HandshakeRequest request, ConnectionContext connection, long generation)
     {
@@ -295,7 +296,7 @@ internal sealed class PortListener : IAsyncDisposable
     }
 
     /// <summary>
-    /// Lets the peer hang up first. To close with bytes unread would reset the connection, and the answer might be lost with it.
+    /// Waits for the peer to close first. Closing with unread bytes would reset the connection, which could discard the response.
     /// </summary>
     private static async Task WaitForEndAsync(PipeReader input, CancellationToken cancellationToken)
     {

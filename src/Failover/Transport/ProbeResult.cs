@@ -1,23 +1,23 @@
 namespace Failover.Transport;
 
-/// <summary>What a member's cluster address answers (rules 4 and 6).</summary>
-/// <param name="Outcome">What happened.</param>
-/// <param name="Identity">Who answered, when somebody did.</param>
-/// <param name="RaftTerm">The highest Raft term that process knows, when it answered.</param>
+/// <summary>The result of probing a member's cluster address (rules 4 and 6).</summary>
+/// <param name="Outcome">The outcome of the probe.</param>
+/// <param name="Identity">The process that responded, if any.</param>
+/// <param name="RaftTerm">The highest Raft term known to that process.</param>
 /// <param name="EndPoint">
-/// The IP address and port at which it answered, when it did; null where a later refusal there would not prove that it has ended.
+/// The IP address and port at which it responded; null if a later refused connection there would not prove that it has exited.
 /// </param>
 internal sealed record ProbeResult(ProbeOutcome Outcome, PeerIdentity? Identity = null, long RaftTerm = 0, string? EndPoint = null);
 
-/// <summary>The three answers of an address.</summary>
+/// <summary>The possible outcomes of a probe.</summary>
 internal enum ProbeOutcome
 {
-    /// <summary>A process answered, and said who it is.</summary>
+    /// <summary>A process responded and identified itself.</summary>
     Answered,
 
     /// <summary>The host refused the connection: nothing listens there.</summary>
     Refused,
 
-    /// <summary>Anything else: a timeout, no route, a broken or nonsensical answer. It proves nothing.</summary>
+    /// <summary>Any other outcome, such as a timeout, no route or a malformed response. It proves nothing.</summary>
     Silent,
 }

@@ -5,10 +5,10 @@ using Microsoft.AspNetCore.Connections;
 
 namespace Failover.Transport;
 
-/// <summary>Asks an address who answers there (rules 4 and 6).</summary>
+/// <summary>Identifies the process that listens at an address (rules 4 and 6).</summary>
 /// <remarks>
-/// A refusal says something of a process only where that process itself had answered, and proves its end only together with the end of its
-/// idle connection.
+/// A refused connection is evidence only at an address where the process itself has responded. It proves a crash only together with the
+/// closure of that process's idle connection.
 /// </remarks>
 internal sealed class Prober(
     ClusterPortOptions options, PortDialler dialler, TimeProvider timeProvider, RateLimitedLog log)
@@ -16,17 +16,17 @@ internal sealed class Prober(
     private static readonly ProbeResult Silent = new(ProbeOutcome.Silent);
 
     /// <summary>
-    /// How often an address that took the connection and dropped it is dialled again at once: a process that dies closes its listener
-    /// within a moment.
+    /// The number of immediate retries after a connection is accepted and then dropped. A dying process closes its listener very soon
+    /// afterwards.
     /// </summary>
     private const int QuickRetries = 10;
 
-    /// <summary>How long to wait before each later try.</summary>
+    /// <summary>The delay before each further retry.</summary>
     private static readonly TimeSpan RetryDelay = TimeSpan.FromMilliseconds(5);
 
-    /// <param name="member">Whom to ask.</param>
-    /// <param name="endPoint">Where it had answered; null for its configured address.</param>
-    /// <param name="cancellationToken">Ends the wait.</param>
+    /// <param name="member">The member to probe.</param>
+    /// <param name="endPoint">The address at which it previously responded; null for its configured address.</param>
+    /// <param name="cancellationToken">Cancels the wait.</param>
     /// <exception cref="OperationCanceledException">The caller cancelled.</exception>
     public async Task<ProbeResult> ProbeAsync(string member, string? endPoint, CancellationToken cancellationToken)
     {
@@ -43,7 +43,7 @@ internal sealed class Prober(
         {
             for (var tries = 1; ; tries++)
             {
-                // A dying process closes its sockets one by one: its listener may take a connection and be gone an instant later.
+                // A dying process closes its sockets one by one, so its listener may accept a connection just before it closes.
                 if (await TryProbeAsync(member, known ?? configured!, ended.Token) is { } result)
                 {
                     return result;
@@ -62,8 +62,8 @@ internal sealed class Prober(
     }
 
     /// <summary>
-    /// Where a later refusal would prove that the process that answered has ended: not behind anything that could refuse for it, and not at
-    /// a loopback address that only this host has for a name.
+    /// Returns the address at which a later refused connection would prove that the responder has exited. Returns null behind an
+    /// intermediary that could refuse on its behalf, and for a host name that resolves to loopback only on this host.
     /// </summary>
     private string? FindEndPoint(EndPoint dialled, ConnectionContext connection, HandshakeAnswer answer)
     {
@@ -73,7 +73,7 @@ internal sealed class Prober(
         return isDirect && !isLocalName ? Route.Describe(connection.RemoteEndPoint) : null;
     }
 
-    /// <summary>One attempt; null when a connection ended before an answer, or while it was made.</summary>
+    /// <summary>Makes one attempt. Returns null if the connection closed while connecting or before the response.</summary>
     private async Task<ProbeResult?> TryProbeAsync(string member, EndPoint address, CancellationToken cancellationToken)
     {
         var opening = dialler.OpenAsync(StreamKind.Probe, member, address, cancellationToken).AsTask();

@@ -3,12 +3,10 @@ using Microsoft.AspNetCore.Connections;
 
 namespace Failover.Transport;
 
-/// <summary>
-/// A connection over something that gives and takes bytes: a socket, or an encrypted stream. Two loops carry them to and from the pipes.
-/// </summary>
+/// <summary>A connection over a byte transport, such as a socket or a TLS stream. Two loops pump bytes between it and the pipes.</summary>
 internal abstract class PumpedConnection : PipeConnection
 {
-    /// <summary>How long a disposal waits for bytes already written; longer only if the peer reads nothing.</summary>
+    /// <summary>How long disposal waits for written bytes to be sent. The limit is reached only if the peer stops reading.</summary>
     public static readonly TimeSpan DrainLimit = TimeSpan.FromMilliseconds(500);
 
     private readonly int _minReceiveBytes;
@@ -18,10 +16,10 @@ internal abstract class PumpedConnection : PipeConnection
     private volatile Exception? _abortReason;
     private int _disposed;
 
-    /// <param name="localEndPoint">This side's address.</param>
-    /// <param name="remoteEndPoint">The other side's address.</param>
-    /// <param name="minReceiveBytes">Room for what usually arrives at once, so that it takes one call.</param>
-    /// <param name="timeProvider">Bounds the draining at disposal.</param>
+    /// <param name="localEndPoint">The local address.</param>
+    /// <param name="remoteEndPoint">The peer's address.</param>
+    /// <param name="minReceiveBytes">The minimum receive buffer size, large enough to read a typical message in one call.</param>
+    /// <param name="timeProvider">Times the drain on disposal.</param>
     protected PumpedConnection(EndPoint? localEndPoint, EndPoint? remoteEndPoint, int minReceiveBytes, TimeProvider timeProvider)
         : base(localEndPoint, remoteEndPoint)
     {
@@ -29,7 +27,7 @@ internal abstract class PumpedConnection : PipeConnection
         _timeProvider = timeProvider;
     }
 
-    /// <summary>Completes when bytes can pass; fails, as they would, if they never can.</summary>
+    /// <summary>Completes when the transport is ready for data, or fails with the error that prevents it.</summary>
     protected virtual Task Opening => Task.CompletedTask;
 
     public sealed override void Abort(ConnectionAbortedException abortReason)
@@ -64,31 +62,31 @@ internal abstract class PumpedConnection : PipeConnection
         await base.DisposeAsync();
     }
 
-    /// <summary>Starts the loops: the last thing that a constructor does.</summary>
+    /// <summary>Starts the pumps. A subclass must call this last in its constructor.</summary>
     protected void Start()
     {
         _receiving = ReceiveAllAsync();
         _sending = SendAllAsync();
     }
 
-    /// <summary>Receives what there is; 0 at the end.</summary>
+    /// <summary>Receives the available bytes. Returns 0 at the end of the stream.</summary>
     protected abstract ValueTask<int> ReceiveAsync(Memory<byte> buffer);
 
-    /// <summary>Sends all of it.</summary>
+    /// <summary>Sends the entire buffer.</summary>
     protected abstract ValueTask SendAsync(ReadOnlyMemory<byte> bytes);
 
-    /// <summary>Tells the peer that no more bytes follow.</summary>
+    /// <summary>Signals the end of the stream to the peer.</summary>
     protected abstract ValueTask EndAsync();
 
-    /// <summary>Closes at once, so that a peer that does not read learns of it, too.</summary>
+    /// <summary>Resets the connection, so that even a peer that is not reading notices.</summary>
     protected abstract void Reset(ConnectionAbortedException reason);
 
     /// <summary>Closes after everything was sent. Also called after <see cref="Reset"/>.</summary>
     protected abstract ValueTask CloseAsync();
 
     /// <summary>
-    /// What the user of the connection gets instead of an exception of the medium. Whichever that is, the connection has ended: who waits for
-    /// bytes, or for the end, must hear of it.
+    /// Translates a transport exception into the one that the application sees. Every such exception ends the connection, so it must reach
+    /// all code that waits for data or for the closure.
     /// </summary>
     protected virtual Exception Explain(Exception exception) =>
         new ConnectionResetException(exception.GetBaseException().Message, exception);
@@ -153,7 +151,7 @@ internal abstract class PumpedConnection : PipeConnection
                 }
             }
 
-            // After a reset nobody is left to tell, and the attempt would throw while a failover needs the processor.
+            // Skip the shutdown after a reset: it would only throw, which costs CPU time during a failover.
             error = _abortReason;
             if (error is null)
             {

@@ -4,8 +4,8 @@ using Microsoft.Extensions.Logging;
 namespace Failover.Transport;
 
 /// <summary>
-/// Writes what peers cause: the same thing rarely (<see cref="RepeatGate"/>), and at most ten messages in ten seconds, so that a peer that
-/// varies what it does cannot fill the log either. Counts what it leaves out.
+/// Rate-limits log messages caused by peers, and counts those it suppresses. Repeats are throttled by <see cref="RepeatGate"/>, and at most
+/// ten messages are written in ten seconds, so that a peer cannot flood the log by varying its requests.
 /// </summary>
 internal sealed class RateLimitedLog(TimeProvider timeProvider, ILogger logger)
 {
@@ -19,8 +19,8 @@ internal sealed class RateLimitedLog(TimeProvider timeProvider, ILogger logger)
     private int _written;
     private int _suppressed;
 
-    /// <param name="subject">What makes two messages the same: who, and why.</param>
-    /// <param name="write">Writes the message, given how many were left out before it.</param>
+    /// <param name="subject">The deduplication key: the peer and the reason.</param>
+    /// <param name="write">Writes the message, given the number of messages suppressed before it.</param>
     public void Write(string subject, Action<ILogger, int> write)
     {
         int suppressed;

@@ -3,13 +3,12 @@ using System.Collections.Concurrent;
 namespace Failover.Transport;
 
 /// <summary>
-/// Knows which members this one has been refused by, and for how long to leave them alone. A certificate, a list of members or a name that
-/// does not fit stays so until somebody changes it; Raft and the session would dial some twenty times a second meanwhile. Safe to use from
-/// any thread.
+/// Backs off from members that have rejected this one. A mismatched certificate, voter set or name persists until an operator fixes it, and
+/// Raft and the session would otherwise reconnect about 20 times per second. Thread-safe.
 /// </summary>
 /// <remarks>
-/// The first refusal has no consequence, for a member may be refused while another restarts. Probes are never held back: a crash is found
-/// by them.
+/// The first rejection causes no delay, because it can result from a restart. Probes are never delayed, because crash detection depends on
+/// them.
 /// </remarks>
 internal sealed class RefusedMembers(TimeProvider timeProvider)
 {
@@ -19,13 +18,13 @@ internal sealed class RefusedMembers(TimeProvider timeProvider)
 
     private readonly ConcurrentDictionary<(string Member, StreamKind Kind), Refusal> _refusals = new();
 
-    /// <summary>Why that member is not to be dialled now; null if it may be.</summary>
+    /// <summary>Returns the last rejection while its backoff is in effect; otherwise null.</summary>
     public HandshakeException? FindReason(string member, StreamKind kind) =>
         _refusals.TryGetValue((member, kind), out var refusal) && timeProvider.GetElapsedTime(refusal.At) < refusal.Delay
             ? new HandshakeException(refusal.Reason.Message, refusal.Reason.Code)
             : null;
 
-    /// <summary>Takes down that the handshake with a member failed. Only what will not pass by itself counts.</summary>
+    /// <summary>Records a failed handshake. Transient failures are ignored.</summary>
     public void Add(string member, StreamKind kind, HandshakeException reason)
     {
         if (kind == StreamKind.Probe || reason.Code is null or AnswerCode.Accepted or AnswerCode.NotServing)
@@ -40,7 +39,9 @@ internal sealed class RefusedMembers(TimeProvider timeProvider)
             (_, before) => new Refusal(reason, now, before.Delay == TimeSpan.Zero ? FirstDelay : Shorter(2 * before.Delay, LongestDelay)));
     }
 
-    /// <summary>The member accepted this one, or was accepted here: it may have been restarted with what was missing.</summary>
+    /// <summary>
+    /// Clears the backoff after a successful handshake with the member, which may have restarted with a fixed configuration.
+    /// </summary>
     public void Forget(string member)
     {
         foreach (var kind in (ReadOnlySpan<StreamKind>)[StreamKind.Raft, StreamKind.Session, StreamKind.State, StreamKind.Idle])
@@ -49,7 +50,7 @@ internal sealed class RefusedMembers(TimeProvider timeProvider)
         }
     }
 
-    /// <summary>The member accepted a stream of that kind.</summary>
+    /// <summary>Clears the backoff for one kind of stream after the member has accepted it.</summary>
     public void Forget(string member, StreamKind kind) => _refusals.TryRemove((member, kind), out _);
 
     private static TimeSpan Shorter(TimeSpan one, TimeSpan other) => one < other ? one : other;

@@ -3,14 +3,14 @@ using Microsoft.AspNetCore.Connections;
 namespace Failover.Transport;
 
 /// <summary>
-/// The idle connections by which other members watch this process (rule 6). None is closed while this process may act, unless its member has
-/// replaced it. Safe to use from any thread.
+/// The idle connections through which other members watch this process (rule 6). While this process may act, a connection is closed only
+/// after its member has replaced it. Thread-safe.
 /// </summary>
 internal sealed class WatcherTable
 {
     /// <summary>
-    /// A member holds one, and the next before it closes that. More are left where the news of their end was lost, since nothing is ever
-    /// sent on them.
+    /// A member holds one connection, or two while replacing it. More can accumulate if a FIN is lost, because idle connections carry no
+    /// traffic that would reveal the closure.
     /// </summary>
     private const int MostPerMember = 4;
 
@@ -20,7 +20,7 @@ internal sealed class WatcherTable
 
     public int Count => _connections.Count;
 
-    /// <summary>False when the table is closed; the connection is then still the caller's.</summary>
+    /// <summary>Returns false if the table is closed; the caller then keeps ownership of the connection.</summary>
     public bool TryAdd(string member, ConnectionContext connection)
     {
         if (!_connections.TryAdd(connection))

@@ -3,10 +3,10 @@ using Microsoft.AspNetCore.Connections;
 
 namespace Failover.Transport;
 
-/// <summary>Frames over a connection. One loop writes them, many to a flush when they queue up.</summary>
+/// <summary>Sends and receives frames over a connection. A single loop writes them, and batches queued frames into one flush.</summary>
 internal sealed class FrameChannel : IFrameChannel
 {
-    /// <summary>How many bytes are gathered before a flush.</summary>
+    /// <summary>The number of buffered bytes that triggers a flush.</summary>
     private const int BatchBytes = 32 * 1024;
 
     private readonly ConnectionContext _connection;
@@ -19,11 +19,11 @@ internal sealed class FrameChannel : IFrameChannel
     private string? _closeReason;
     private int _readers;
 
-    /// <param name="connection">The connection, after its handshake. The channel owns it.</param>
-    /// <param name="remote">Who is at the other end.</param>
-    /// <param name="limits">How much it carries.</param>
-    /// <param name="timeProvider">Bounds the draining at disposal.</param>
-    /// <param name="onClosed">Called once when the channel closes, from any thread; must not block or throw.</param>
+    /// <param name="connection">A connection that has completed its handshake. The channel owns it.</param>
+    /// <param name="remote">The peer's identity.</param>
+    /// <param name="limits">The frame and queue size limits.</param>
+    /// <param name="timeProvider">Times the drain on disposal.</param>
+    /// <param name="onClosed">Called once, on any thread, when the channel closes; must not block or throw.</param>
     public FrameChannel(
         ConnectionContext connection, PeerIdentity remote, FrameLimits limits, TimeProvider timeProvider, Action<FrameChannel> onClosed)
     {
@@ -46,8 +46,8 @@ internal sealed class FrameChannel : IFrameChannel
     public string? CloseReason => Volatile.Read(ref _closeReason);
 
     /// <summary>
-    /// Queues a frame without waiting and without copying it: the caller must not change it afterwards. False when the channel is closed,
-    /// or was closed because the queue was full.
+    /// Queues a frame without blocking or copying, so the caller must not modify it afterwards. Returns false if the channel is closed. A
+    /// full queue closes the channel.
     /// </summary>
     /// <exception cref="ArgumentException">The frame is empty or too long.</exception>
     public bool TrySend(ReadOnlyMemory<byte> frame)
@@ -59,14 +59,14 @@ internal sealed class FrameChannel : IFrameChannel
 
         if (CloseReason is null)
         {
-            // One that is closed may still drain what it has.
+            // Abort only an open channel: a closed one may still be draining its queue.
             Close($"the queue was full: {_limits.MaxQueuedFrames} frames or {_limits.MaxQueuedBytes} bytes");
         }
 
         return false;
     }
 
-    /// <exception cref="InvalidOperationException">Somebody reads this channel already.</exception>
+    /// <exception cref="InvalidOperationException">The channel already has a reader.</exception>
     public async IAsyncEnumerable<ReadOnlyMemory<byte>> ReadAllAsync([EnumeratorCancellation] CancellationToken cancellationToken)
     {
         if (Interlocked.Exchange(ref _readers, 1) != 0)
@@ -100,7 +100,7 @@ internal sealed class FrameChannel : IFrameChannel
             var frame = await FrameWire.ReadAsync(_connection.Transport.Input, _limits.MaxFrameBytes, cancellationToken);
             if (frame is null)
             {
-                // No need to abort what the peer has ended, and the reader is to hear of it first.
+                // No abort: the peer has already closed the connection, and aborting would delay notifying the reader.
                 MarkClosed("closed by the peer");
             }
 

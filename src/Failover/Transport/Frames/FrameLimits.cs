@@ -1,7 +1,6 @@
 namespace Failover.Transport;
 
-/// <summary>How much a frame channel carries.</summary>
-/// <param name="MaxFrameBytes">The longest frame, in bytes, in either direction.</param>
-/// <param name="MaxQueuedFrames">How many frames may wait to be sent.</param>
-/// <param name="MaxQueuedBytes">How many bytes may wait to be sent.</param>
+/// <summary>
+/// The size limits of a frame channel. The frame size limit applies in both directions; the others apply to the send queue.
+/// </summary>
 internal readonly record struct FrameLimits(int MaxFrameBytes, int MaxQueuedFrames, int MaxQueuedBytes);

@@ -3,8 +3,8 @@ using System.Threading.Channels;
 namespace Failover.Transport;
 
 /// <summary>
-/// Frames that wait for one reader, bounded in number and in bytes. Safe to use from any thread. A reader that waits goes on in the call
-/// that enqueues, so it must never block.
+/// A single-reader frame queue, bounded by count and by bytes. Thread-safe. A waiting reader resumes inline in the enqueuing call, so it
+/// must never block.
 /// </summary>
 internal sealed class FrameQueue
 {
@@ -19,8 +19,8 @@ internal sealed class FrameQueue
             new BoundedChannelOptions(limits.MaxQueuedFrames) { SingleReader = true, AllowSynchronousContinuations = true });
     }
 
-    /// <summary>False when the queue is full, or complete.</summary>
-    /// <exception cref="ArgumentException">The frame is empty or longer than allowed: a mistake of the caller.</exception>
+    /// <summary>Returns false if the queue is full or completed.</summary>
+    /// <exception cref="ArgumentException">The frame is empty or too long, which is a bug in the caller.</exception>
     public bool TryEnqueue(ReadOnlyMemory<byte> frame)
     {
         if (frame.Length == 0 || frame.Length > _limits.MaxFrameBytes)
@@ -37,7 +37,7 @@ internal sealed class FrameQueue
         return false;
     }
 
-    /// <summary>Takes no more frames. Those that wait can still be taken.</summary>
+    /// <summary>Stops accepting frames. Queued frames can still be dequeued.</summary>
     public void Complete() => _frames.Writer.TryComplete();
 
     /// <summary>Waits for a frame; false when the queue is complete and empty.</summary>

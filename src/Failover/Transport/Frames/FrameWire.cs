@@ -4,7 +4,7 @@ using System.IO.Pipelines;
 
 namespace Failover.Transport;
 
-/// <summary>Frames as bytes: a little-endian length of four bytes, then that many.</summary>
+/// <summary>The wire format of a frame: a four-byte little-endian length, followed by the payload.</summary>
 internal static class FrameWire
 {
     public const int HeaderBytes = sizeof(int);
@@ -16,8 +16,8 @@ internal static class FrameWire
         output.Write(frame);
     }
 
-    /// <summary>Reads the next frame; null at a clean end of the stream.</summary>
-    /// <exception cref="InvalidDataException">A length that is not allowed, or the stream ends in the middle of a frame.</exception>
+    /// <summary>Reads the next frame, or returns null if the stream ended cleanly.</summary>
+    /// <exception cref="InvalidDataException">The length is out of range, or the stream ends in the middle of a frame.</exception>
     public static async ValueTask<byte[]?> ReadAsync(PipeReader input, int maxFrameBytes, CancellationToken cancellationToken)
     {
         var read = await input.ReadAtLeastAsync(HeaderBytes, cancellationToken);

@@ -2,7 +2,7 @@ using System.Runtime.CompilerServices;
 
 namespace Failover.Transport;
 
-/// <summary>A channel from this process to itself, without the network. What is sent at one end is read at the other.</summary>
+/// <summary>An in-process channel that connects a member to itself without using the network.</summary>
 internal sealed class LocalFrameChannel : IFrameChannel
 {
     private readonly FrameQueue _incoming;
@@ -20,10 +20,7 @@ internal sealed class LocalFrameChannel : IFrameChannel
 
     public string? CloseReason => _pair.CloseReason;
 
-    /// <summary>Makes the two ends of a channel.</summary>
-    /// <param name="self">This process, which is at both ends.</param>
-    /// <param name="limits">How much it carries.</param>
-    /// <param name="onClosed">Called once when either end closes.</param>
+    /// <summary>Creates both ends of a channel. The callback is invoked once, when either end closes.</summary>
     public static (LocalFrameChannel Dialled, LocalFrameChannel Accepted) CreatePair(
         PeerIdentity self, FrameLimits limits, Action<LocalFrameChannel> onClosed)
     {

@@ -1,6 +1,6 @@
 namespace Failover.Transport;
 
-/// <summary>What the two ends of a local channel share: whether it is open.</summary>
+/// <summary>The open or closed state shared by both ends of a local channel.</summary>
 internal sealed class LocalPair
 {
     private string? _closeReason;

@@ -4,7 +4,7 @@ using Microsoft.Extensions.Logging;
 
 namespace Failover.Transport;
 
-/// <summary>The channels of a port, for sessions and for Raft, in both directions. Safe to use from any thread.</summary>
+/// <summary>Tracks a port's inbound and outbound frame channels. Thread-safe.</summary>
 internal sealed class SessionTable(ClusterPortOptions options, TimeProvider timeProvider, ILogger logger)
 {
     private readonly Lock _lock = new();
@@ -23,12 +23,8 @@ internal sealed class SessionTable(ClusterPortOptions options, TimeProvider time
         }
     }
 
-    /// <param name="connection">The connection, after its handshake.</param>
-    /// <param name="remote">Who is at the other end.</param>
-    /// <param name="kind">What it is for.</param>
-    /// <param name="endPoint">See <see cref="IFrameChannel.EndPoint"/>.</param>
-    /// <param name="roster">See <see cref="IFrameChannel.Roster"/>.</param>
-    /// <exception cref="IOException">The port is closed. The connection is, too.</exception>
+    /// <summary>Creates and tracks a channel over a connection that has completed its handshake.</summary>
+    /// <exception cref="IOException">The port is closed. The connection has been closed as well.</exception>
     public async ValueTask<IFrameChannel> CreateAsync(
         ConnectionContext connection, PeerIdentity remote, StreamKind kind, string? endPoint = null, long roster = 0)
     {
@@ -45,7 +41,7 @@ internal sealed class SessionTable(ClusterPortOptions options, TimeProvider time
         return (dialled, accepted);
     }
 
-    /// <summary>Closes all channels, each after what it has queued (for at most half a second), and takes no more.</summary>
+    /// <summary>Drains each channel for at most half a second, closes it, and accepts no new channels.</summary>
     public Task CloseAllAsync()
     {
         IFrameChannel[] open;

@@ -1,6 +1,6 @@
 namespace Failover.Transport;
 
-/// <summary>How a port answers a request. The values are on the wire.</summary>
+/// <summary>The result of a handshake. The values are part of the wire format.</summary>
 internal enum AnswerCode : byte
 {
     Accepted = 0,
@@ -11,31 +11,31 @@ internal enum AnswerCode : byte
     /// <summary>The sender belongs to another cluster.</summary>
     WrongCluster = 2,
 
-    /// <summary>The sender's name is not that of a member.</summary>
+    /// <summary>The sender's name is not in the voter set.</summary>
     UnknownSender = 3,
 
-    /// <summary>The sender looked for another member at this address.</summary>
+    /// <summary>The sender expected a different member at this address.</summary>
     WrongTarget = 4,
 
-    /// <summary>The sender bears the name of this very member, but is another process.</summary>
+    /// <summary>The sender uses a name that belongs to another process.</summary>
     DuplicateMember = 5,
 
-    /// <summary>The port carries as many connections as it may.</summary>
+    /// <summary>The port has reached its connection limit.</summary>
     TooManyConnections = 6,
 
-    /// <summary>This kind of stream is not taken: not yet, or no longer.</summary>
+    /// <summary>This kind of stream is not accepted yet, or is no longer accepted.</summary>
     NotServing = 7,
 
-    /// <summary>The request made no sense.</summary>
+    /// <summary>The request could not be parsed.</summary>
     Malformed = 8,
 
-    /// <summary>The sender was configured with other members.</summary>
+    /// <summary>The sender has a different voter set.</summary>
     WrongMembers = 9,
 
-    /// <summary>The sender's certificate does not prove that it is who it says.</summary>
+    /// <summary>The sender's certificate does not prove its claimed identity.</summary>
     WrongCertificate = 10,
 
-    /// <summary>The sender must encrypt.</summary>
+    /// <summary>The sender must use TLS.</summary>
     EncryptionRequired = 11,
 
     /// <summary>The sender belongs to another history of the cluster, or to an unrelated cluster with the same id.</summary>

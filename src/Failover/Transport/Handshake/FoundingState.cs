@@ -1,17 +1,17 @@
 namespace Failover.Transport;
 
-/// <summary>How far a member is with the beginning of its cluster. The values are on the wire.</summary>
+/// <summary>A member's progress in bootstrapping its cluster. The values are part of the wire format.</summary>
 internal enum FoundingState : byte
 {
-    /// <summary>It has not read its data directory yet.</summary>
+    /// <summary>The member has not read its data directory yet.</summary>
     Unknown = 0,
 
-    /// <summary>It has promised nothing to anybody, and takes over a history that another member brings along.</summary>
+    /// <summary>The member has no persisted Raft state, and will adopt a history that another member contributes.</summary>
     New = 1,
 
-    /// <summary>It belongs to a cluster that goes on with a history, which is not known to be on a majority yet.</summary>
+    /// <summary>The cluster continues an existing history, which is not yet known to be replicated to a majority.</summary>
     UnderWay = 2,
 
-    /// <summary>Its cluster has begun.</summary>
+    /// <summary>The cluster has bootstrapped.</summary>
     Settled = 3,
 }

@@ -2,16 +2,16 @@ using Failover.Elections;
 
 namespace Failover.Transport;
 
-/// <summary>What a port answers to a request.</summary>
-/// <param name="Versions">The protocol versions that the port speaks.</param>
-/// <param name="Code">Accepted, or why not. Always the first byte of the body, in every version.</param>
-/// <param name="Identity">The member and process that answer.</param>
-/// <param name="RaftTerm">The highest Raft term that the process knows.</param>
-/// <param name="Marks">What the answering member says of marks, after it heard the request; nothing with a refusal.</param>
+/// <summary>The response to a handshake request.</summary>
+/// <param name="Versions">The protocol versions that the responder supports.</param>
+/// <param name="Code">The result. It is the first byte of the body in every version.</param>
+/// <param name="Identity">The responding member and process.</param>
+/// <param name="RaftTerm">The highest Raft term known to the responder.</param>
+/// <param name="Marks">The responder's storage epochs after it processed the request; empty in a rejection.</param>
 /// <param name="Route">
-/// The ends of the connection as the answering side sees them; null where it does not say. See <see cref="Transport.Route"/>.
+/// The connection's endpoints as the responder sees them, or null if not reported. See <see cref="Transport.Route"/>.
 /// </param>
-/// <param name="Configuration">What the answering member says about its configuration.</param>
+/// <param name="Configuration">The responder's configuration.</param>
 internal sealed record HandshakeAnswer(
     ProtocolVersions Versions,
     AnswerCode Code,
@@ -21,7 +21,7 @@ internal sealed record HandshakeAnswer(
     string? Route = null,
     PeerConfiguration? Configuration = null)
 {
-    /// <summary>The number of the list of members by which the answering process goes; see <see cref="Membership"/>.</summary>
+    /// <summary>The generation of the responder's voter set; see <see cref="Membership"/>.</summary>
     public long Generation { get; init; } = Membership.First;
 
     /// <summary>See <see cref="HistoryGuard.Stated"/>; null from releases before 1.0.</summary>
@@ -51,7 +51,7 @@ internal sealed record HandshakeAnswer(
         return WireHeader.Frame(WireHeader.AnswerMagic, Versions, body.ToArray());
     }
 
-    /// <exception cref="HandshakeException">The body makes no sense.</exception>
+    /// <exception cref="HandshakeException">The body is malformed.</exception>
     public static HandshakeAnswer Decode(ProtocolVersions versions, ReadOnlySpan<byte> bytes)
     {
         var body = new WireBody(bytes);

@@ -1,8 +1,8 @@
 namespace Failover.Transport;
 
-/// <summary>Two processes did not agree to talk. The message says why, with the numbers or names that differ.</summary>
-/// <param name="message">Why, for a log.</param>
-/// <param name="code">What to answer, or what was answered; null when the peer does not speak this protocol at all.</param>
+/// <summary>A handshake was rejected. The message gives the reason, with the values that differ.</summary>
+/// <param name="message">The reason, for the log.</param>
+/// <param name="code">The response code to send, or the one received; null if the peer does not use this protocol.</param>
 internal sealed class HandshakeException(string message, AnswerCode? code = null) : IOException(message)
 {
     public AnswerCode? Code { get; } = code;

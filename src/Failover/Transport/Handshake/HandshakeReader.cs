@@ -3,14 +3,12 @@ using System.IO.Pipelines;
 
 namespace Failover.Transport;
 
-/// <summary>Reads handshake messages off a connection, and not a byte more.</summary>
+/// <summary>Reads handshake messages from a connection without consuming any bytes that follow them.</summary>
 internal static class HandshakeReader
 {
-    /// <param name="input">Where to read.</param>
-    /// <param name="own">The protocol versions that this process speaks.</param>
-    /// <param name="cancellationToken">Ends the wait.</param>
-    /// <exception cref="HandshakeException">The peer does not speak this protocol, or no version of it that this process does.</exception>
-    /// <exception cref="IOException">The connection ended.</exception>
+    /// <summary>Reads one handshake message.</summary>
+    /// <exception cref="HandshakeException">The peer uses a different protocol or an unsupported version.</exception>
+    /// <exception cref="IOException">The connection was closed.</exception>
     public static async ValueTask<HandshakeRequest> ReadRequestAsync(
         PipeReader input, ProtocolVersions own, CancellationToken cancellationToken)
     {

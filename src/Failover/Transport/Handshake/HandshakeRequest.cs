@@ -3,15 +3,15 @@ using Failover.Elections;
 
 namespace Failover.Transport;
 
-/// <summary>The first message on a connection: what it is for, who speaks, and whom they want.</summary>
-/// <param name="Versions">The protocol versions that the sender speaks.</param>
-/// <param name="Kind">What the connection is for.</param>
+/// <summary>The first message on a connection, which states its purpose, sender and target.</summary>
+/// <param name="Versions">The protocol versions that the sender supports.</param>
+/// <param name="Kind">The purpose of the connection.</param>
 /// <param name="ClusterId">The sender's cluster.</param>
-/// <param name="Sender">Who the sender says it is.</param>
-/// <param name="Target">The name of the member that should answer at this address, or <see cref="AnyMember"/>.</param>
-/// <param name="Roster">See <see cref="ClusterPortOptions.Roster"/>; 0 where the sender does not say.</param>
-/// <param name="Marks">What the sender says of marks.</param>
-/// <param name="Configuration">What the sender says about its configuration.</param>
+/// <param name="Sender">The sender's claimed identity.</param>
+/// <param name="Target">The name of the member expected at this address, or <see cref="AnyMember"/>.</param>
+/// <param name="Roster">See <see cref="ClusterPortOptions.Roster"/>; 0 if not reported.</param>
+/// <param name="Marks">The sender's storage epochs.</param>
+/// <param name="Configuration">The sender's configuration.</param>
 internal sealed record HandshakeRequest(
     ProtocolVersions Versions,
     StreamKind Kind,
@@ -22,15 +22,15 @@ internal sealed record HandshakeRequest(
     Marks Marks = default,
     PeerConfiguration? Configuration = null)
 {
-    /// <summary>Asks for whichever member answers at an address. No member can be called that.</summary>
+    /// <summary>Targets whichever member listens at an address. This is not a valid member name.</summary>
     public const string AnyMember = "~";
 
     private const int NoPort = -1;
 
-    /// <summary>Where a member without a vote listens, on the machine from which it speaks; null from a member that votes.</summary>
+    /// <summary>The listening port of a non-voting sender, on the host that it connects from; null for a voter.</summary>
     public int? JoinedPort { get; init; }
 
-    /// <summary>The number of the list of members by which the sender goes; see <see cref="Membership"/>.</summary>
+    /// <summary>The generation of the sender's voter set; see <see cref="Membership"/>.</summary>
     public long Generation { get; init; } = Membership.First;
 
     /// <summary>See <see cref="HistoryGuard.Stated"/>; null from releases before 1.0.</summary>
@@ -58,7 +58,7 @@ internal sealed record HandshakeRequest(
         return WireHeader.Frame(WireHeader.RequestMagic, Versions, body.ToArray());
     }
 
-    /// <exception cref="HandshakeException">The body makes no sense.</exception>
+    /// <exception cref="HandshakeException">The body is malformed.</exception>
     public static HandshakeRequest Decode(ProtocolVersions versions, ReadOnlySpan<byte> bytes)
     {
         var body = new WireBody(bytes);

@@ -1,6 +1,6 @@
 namespace Failover.Transport;
 
-/// <summary>Decides who may connect, by what they say of themselves.</summary>
+/// <summary>Decides whether to accept a connection, based on the claims in its handshake.</summary>
 internal static class HandshakeRules
 {
     public static AnswerCode Judge(HandshakeRequest request, ClusterPortOptions options)
@@ -12,7 +12,7 @@ internal static class HandshakeRules
 
         if (options.IsJoined)
         {
-            // The members that vote look whether this process is there (rule 6).
+            // Voters use probes and idle connections to check that this process is alive (rule 6).
             return !IsMeant(request, options) ? AnswerCode.WrongTarget
                 : request.Kind is StreamKind.Probe or StreamKind.Idle || IsForState(request, options) ? AnswerCode.Accepted
                 : AnswerCode.NotServing;
@@ -25,7 +25,7 @@ internal static class HandshakeRules
 
         if (IsForState(request, options) || request.Generation != options.FindMembership().Generation)
         {
-            // One of the two has not heard yet of the later list. It asks for the state, and that tells it.
+            // One side may not know the newer voter set yet. It learns that set by requesting the state.
             return !IsMeant(request, options) ? AnswerCode.WrongTarget
                 : request.Kind is StreamKind.Probe or StreamKind.State ? AnswerCode.Accepted
                 : AnswerCode.NotServing;
@@ -46,13 +46,13 @@ internal static class HandshakeRules
             return AnswerCode.WrongTarget;
         }
 
-        // A second process under this name must not vote or hold sessions, but may find out that it is the second.
+        // A duplicate process must not vote or hold sessions, but may probe to discover that it is a duplicate.
         return request.Kind != StreamKind.Probe && request.Sender.Member == options.Self && request.Sender.Process != options.Process
             ? AnswerCode.DuplicateMember
             : AnswerCode.Accepted;
     }
 
-    /// <summary>A member that votes and finds its data directory empty asks for the state, as one that joins does.</summary>
+    /// <summary>A voter that finds its data directory empty requests the state, like a joining member.</summary>
     private static bool HasLostItsData(HandshakeRequest request) => request is { Kind: StreamKind.State, Generation: not Membership.None };
 
     /// <summary>
@@ -69,7 +69,7 @@ internal static class HandshakeRules
 
     private static bool IsForState(HandshakeRequest request, ClusterPortOptions options) => request.Kind == StreamKind.State && options.ServesState;
 
-    /// <summary>A member without a vote may have a session, follow the state, and look who is there: nothing else, whatever it says.</summary>
+    /// <summary>Limits a non-voting member to sessions, state replication and probes, regardless of what it claims.</summary>
     private static AnswerCode JudgeJoined(HandshakeRequest request, ClusterPortOptions options) =>
         request.Generation > options.FindMembership().Generation && !ChecksState(request) ? AnswerCode.NotServing
         : options.Members.ContainsKey(request.Sender.Member) && !HasLostItsData(request)
@@ -78,7 +78,7 @@ internal static class HandshakeRules
         : request.Kind is StreamKind.Session or StreamKind.State or StreamKind.Probe ? AnswerCode.Accepted
         : AnswerCode.NotServing;
 
-    /// <summary>Raft counts votes by name: a process may vote only as the member at whose address it answers.</summary>
+    /// <summary>Raft counts votes by name, so only the process at a member's configured address may vote as that member.</summary>
     public static AnswerCode Judge(SenderCheckResult sender) => sender switch
     {
         SenderCheckResult.Itself => AnswerCode.Accepted,
@@ -86,12 +86,12 @@ internal static class HandshakeRules
         _ => AnswerCode.NotServing,
     };
 
-    /// <summary>Why two members do not deal with each other, in words.</summary>
+    /// <summary>Describes why the storage epoch check rejected a connection.</summary>
     public static string Explain(MarksVerdict verdict) => verdict == MarksVerdict.Outdated
         ? "this member's data directory has been rolled back"
         : "it is not known yet whether both members bootstrap from the same history";
 
-    /// <summary>The reason in words, with the names that differ; for the log of the side that refuses.</summary>
+    /// <summary>Describes a rejection for the log of the rejecting side, with the names that differ.</summary>
     public static string Explain(AnswerCode code, HandshakeRequest request, ClusterPortOptions options) => code switch
     {
         AnswerCode.WrongCluster => $"it belongs to cluster '{request.ClusterId}', but this member belongs to '{options.ClusterId}'",
@@ -110,7 +110,7 @@ internal static class HandshakeRules
         _ => code.ToString(),
     };
 
-    /// <summary>The reason in words, for the error of the side that was refused.</summary>
+    /// <summary>Describes a rejection for the error on the rejected side.</summary>
     public static string Explain(HandshakeAnswer answer, string target, ClusterPortOptions options) => answer.Code switch
     {
         AnswerCode.UnsupportedVersion => $"it uses protocol {answer.Versions}, but this process uses {options.Versions}",

@@ -1,7 +1,7 @@
 namespace Failover.Transport;
 
 /// <summary>
-/// Stands for all that a member had promised at one moment: how often it had written its record, and a random id of that write. A
-/// directory and a copy of it that went another way have different ids under the same number. The default stands for none.
+/// A storage epoch, which identifies a member's persisted Raft state at one moment by a write count and a random id for that write. A
+/// directory and a diverged copy have different ids for the same count. The default value means no epoch.
 /// </summary>
 internal readonly record struct Mark(long Number, Guid Id);

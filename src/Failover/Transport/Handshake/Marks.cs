@@ -1,13 +1,13 @@
 namespace Failover.Transport;
 
-/// <summary>What each side of a handshake tells the other of marks.</summary>
-/// <param name="Speaker">The newest mark of the member that speaks.</param>
-/// <param name="Listener">The mark that it remembers of the member it speaks to.</param>
+/// <summary>The storage epochs that each side sends in a handshake.</summary>
+/// <param name="Speaker">The sender's latest epoch.</param>
+/// <param name="Listener">The epoch that the sender has recorded for the receiver.</param>
 /// <param name="Acknowledged">
-/// The mark that the member it speaks to said last that it remembers, when the speaker had it; until then none.
+/// The epoch that the receiver last reported as recorded for the sender, if the sender has had that epoch; otherwise none.
 /// </param>
 internal readonly record struct Marks(Mark Speaker, Mark Listener, Mark Acknowledged)
 {
-    /// <summary>What the member that speaks says of the beginning of its cluster.</summary>
+    /// <summary>The sender's bootstrap report.</summary>
     public FoundingReport Founding { get; init; }
 }

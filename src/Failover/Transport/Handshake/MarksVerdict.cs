@@ -1,14 +1,14 @@
 namespace Failover.Transport;
 
-/// <summary>Whether two members may deal with each other in Raft and in sessions, by what they remember of each other.</summary>
+/// <summary>Whether two members may open Raft and session streams, based on the storage epochs they have exchanged.</summary>
 internal enum MarksVerdict
 {
-    /// <summary>They may.</summary>
+    /// <summary>The streams are allowed.</summary>
     Fits,
 
-    /// <summary>Not yet: it is not known whether both begin with the same history (docs/design/membership.md).</summary>
+    /// <summary>Not allowed yet: it is unknown whether both bootstrap from the same history (docs/design/membership.md).</summary>
     Undecided,
 
-    /// <summary>Never: the data directory of the one that judges is older than what it has promised (docs/design/storage.md).</summary>
+    /// <summary>Never allowed: the local data directory has been rolled back (docs/design/storage.md).</summary>
     Outdated,
 }

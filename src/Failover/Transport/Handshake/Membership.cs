@@ -1,14 +1,14 @@
 namespace Failover.Transport;
 
-/// <summary>By which list of members that vote a process goes. That may change while it runs.</summary>
-/// <param name="HasVote">Whether it is on that list itself.</param>
-/// <param name="Generation">The number of the list: that of the settings is the first.</param>
-/// <param name="ListId">Tells the list from others; null for that of the settings, whose names do.</param>
+/// <summary>The voter set that a process currently uses. It can change at run time.</summary>
+/// <param name="HasVote">Whether the process is in that set.</param>
+/// <param name="Generation">The sequence number of the set. The configured set is the first.</param>
+/// <param name="ListId">The id of the set; null for the configured set, which is identified by its member names.</param>
 internal readonly record struct Membership(bool HasVote, long Generation = Membership.First, string? ListId = null)
 {
-    /// <summary>The number of the list in the settings, and what a member says that knows of no other.</summary>
+    /// <summary>The generation of the configured voter set, reported by a member that knows no later one.</summary>
     public const long First = 1;
 
-    /// <summary>What a member says that keeps no data, and so can never be on a list.</summary>
+    /// <summary>Reported by a member without a data directory, which can never become a voter.</summary>
     public const long None = 0;
 }

@@ -1,10 +1,10 @@
 namespace Failover.Transport;
 
-/// <summary>The protocol versions that a process speaks, so that an upgrade can go member by member.</summary>
+/// <summary>The range of protocol versions that a process supports, which makes rolling upgrades possible.</summary>
 internal readonly record struct ProtocolVersions(byte Lowest, byte Highest)
 {
     /// <summary>
-    /// What this build speaks. Version 1 was that of 0.1.0 and the release after it, with which this one cannot form a cluster
+    /// The versions that this build supports. Release 0.1.0 and its successor used version 1, and cannot form a cluster with this build
     /// (docs/operations/upgrading.md).
     /// </summary>
     public static readonly ProtocolVersions Current = new(2, 2);

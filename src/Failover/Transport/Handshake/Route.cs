@@ -4,22 +4,24 @@ using Microsoft.AspNetCore.Connections;
 namespace Failover.Transport;
 
 /// <summary>
-/// The two ends of a connection, as text. Both sides see the same ends unless something stands between them: an address translation, a
-/// proxy or a virtual service address, which may refuse connections while the process behind it lives.
+/// Formats a connection's two endpoints. Both sides see the same endpoints unless there is an intermediary (NAT, a proxy or a virtual
+/// service address), which may refuse connections while the process behind it is alive.
 /// </summary>
 internal static class Route
 {
-    /// <summary>What the side that dialled sees.</summary>
+    /// <summary>Returns the endpoints as the client sees them.</summary>
     public static string? OfDialled(ConnectionContext connection) => Describe(connection.LocalEndPoint, connection.RemoteEndPoint);
 
-    /// <summary>What the side that accepted sees.</summary>
+    /// <summary>Returns the endpoints as the server sees them.</summary>
     public static string? OfAccepted(ConnectionContext connection) => Describe(connection.RemoteEndPoint, connection.LocalEndPoint);
 
-    /// <summary>Whether both sides see the same.</summary>
+    /// <summary>Whether both sides see the same endpoints.</summary>
     public static bool IsDirect(ConnectionContext dialled, HandshakeAnswer answer) =>
         answer.Route is { } route && route == OfDialled(dialled);
 
-    /// <summary>The IP address and port as text, always written the same; null for an address that means another host elsewhere.</summary>
+    /// <summary>
+    /// Formats an IP address and port canonically. Returns null for a link-local IPv6 address, which is ambiguous between hosts.
+    /// </summary>
     public static string? Describe(EndPoint? endPoint) => endPoint switch
     {
         IPEndPoint { Address.IsIPv4MappedToIPv6: true } mapped => new IPEndPoint(mapped.Address.MapToIPv4(), mapped.Port).ToString(),

@@ -1,24 +1,24 @@
 namespace Failover.Transport;
 
 /// <summary>
-/// Tells a member from a process that only bears its name, by dialling the member's configured address: the process that answers there is
-/// the member. Safe to use from any thread.
+/// Distinguishes a member from a process that merely uses its name: the member is the process that responds at the configured address.
+/// Thread-safe.
 /// </summary>
 /// <remarks>
-/// Both would vote under one name, and what one of them had promised would be held against the other. A process is asked for once in its
-/// life.
+/// Otherwise both would vote under one name, and the storage epoch of one would make the other appear rolled back. A verified process is
+/// not probed again.
 /// </remarks>
-/// <param name="probe">Asks who answers at the configured address of a member. Does not throw, except for cancellation.</param>
+/// <param name="probe">Probes a member's configured address. Throws only on cancellation.</param>
 internal sealed class SenderCheck(Func<string, CancellationToken, Task<ProbeResult>> probe)
 {
     private readonly Lock _lock = new();
     private readonly Dictionary<string, Guid> _members = [];
     private readonly Dictionary<PeerIdentity, Task<SenderCheckResult>> _asking = [];
 
-    /// <summary>Says what is known of a process.</summary>
-    /// <param name="sender">What it says of itself.</param>
-    /// <param name="wait">Whether to wait for the answer from the member's address. It is asked for anyhow.</param>
-    /// <param name="cancellationToken">Ends the wait.</param>
+    /// <summary>Checks whether a process is the member that it claims to be.</summary>
+    /// <param name="sender">The claimed identity.</param>
+    /// <param name="wait">Whether to wait for the result of the probe. The probe is sent either way.</param>
+    /// <param name="cancellationToken">Cancels the wait.</param>
     public ValueTask<SenderCheckResult> CheckSenderAsync(PeerIdentity sender, bool wait, CancellationToken cancellationToken)
     {
         Task<SenderCheckResult>? asking;

@@ -1,14 +1,14 @@
 namespace Failover.Transport;
 
-/// <summary>What is known of a process that says it is a member.</summary>
+/// <summary>The result of verifying a process's claim to be a member.</summary>
 internal enum SenderCheckResult
 {
-    /// <summary>Nobody has answered at the member's configured address yet.</summary>
+    /// <summary>No process has responded at the member's configured address yet.</summary>
     Unknown,
 
-    /// <summary>That very process answers at the member's configured address.</summary>
+    /// <summary>The same process responds at the member's configured address.</summary>
     Itself,
 
-    /// <summary>Another process does: two use one name.</summary>
+    /// <summary>A different process responds there, so two processes use the same name.</summary>
     Another,
 }

@@ -1,15 +1,17 @@
 namespace Failover.Transport;
 
-/// <summary>What a connection is for. The values are on the wire.</summary>
+/// <summary>The purpose of a connection. The values are part of the wire format.</summary>
 internal enum StreamKind : byte
 {
     Raft = 1,
     Session = 2,
     Probe = 3,
 
-    /// <summary>Carries nothing: its end says that the process at the other end may have ended (rule 6). Version 0.1.0 used the value 4.</summary>
+    /// <summary>
+    /// Carries no data. Its closure signals that the peer process may have exited (rule 6). Version 0.1.0 used the value 4.
+    /// </summary>
     Idle = 5,
 
-    /// <summary>Tells a member without a vote what is committed.</summary>
+    /// <summary>Replicates the committed state to a non-voting member.</summary>
     State = 6,
 }

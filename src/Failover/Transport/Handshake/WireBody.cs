@@ -8,7 +8,7 @@ namespace Failover.Transport;
 /// <summary>Reads the fields of a handshake message in order.</summary>
 internal ref struct WireBody(ReadOnlySpan<byte> bytes)
 {
-    /// <summary>The longest text: a whole message must fit <see cref="WireHeader.MaxBodyBytes"/>.</summary>
+    /// <summary>The maximum length of a text field, chosen so that a whole message fits in <see cref="WireHeader.MaxBodyBytes"/>.</summary>
     private const int MaxTextBytes = 180;
 
     private const int MarkBytes = sizeof(long) + 16;
@@ -17,7 +17,7 @@ internal ref struct WireBody(ReadOnlySpan<byte> bytes)
 
     private ReadOnlySpan<byte> _rest = bytes;
 
-    /// <summary>Whether nothing is left, as where the sender's version knew of no more.</summary>
+    /// <summary>Whether the body is exhausted, as it is when an older release omits later fields.</summary>
     public readonly bool IsAtEnd => _rest.IsEmpty;
 
     /// <summary>Writes a name: one byte of length, then UTF-8.</summary>
@@ -34,7 +34,7 @@ internal ref struct WireBody(ReadOnlySpan<byte> bytes)
         stream.Write(bytes);
     }
 
-    /// <summary>Writes a number as every processor reads it: little-endian.</summary>
+    /// <summary>Writes a number as little-endian, regardless of the CPU architecture.</summary>
     public static void WriteInt64(Stream stream, long number)
     {
         Span<byte> bytes = stackalloc byte[sizeof(long)];
@@ -43,8 +43,8 @@ internal ref struct WireBody(ReadOnlySpan<byte> bytes)
     }
 
     /// <summary>
-    /// Writes a text that may be empty: one byte of length, then UTF-8. Control characters are left out, since a reader refuses them, and
-    /// what is too long is cut between characters.
+    /// Writes a possibly empty text as a length byte followed by UTF-8. Control characters are removed because readers reject them, and
+    /// long text is truncated at a character boundary.
     /// </summary>
     public static void WriteText(Stream stream, string text)
     {
@@ -54,7 +54,7 @@ internal ref struct WireBody(ReadOnlySpan<byte> bytes)
         stream.Write(bytes[..count]);
     }
 
-    /// <summary>Writes a configuration, or nothing. It is the last field.</summary>
+    /// <summary>Writes a configuration, or nothing if it is null. No field may follow an omitted configuration.</summary>
     public static void WriteConfiguration(Stream stream, PeerConfiguration? configuration)
     {
         if (configuration is { } said)
@@ -65,7 +65,7 @@ internal ref struct WireBody(ReadOnlySpan<byte> bytes)
         }
     }
 
-    /// <summary>Writes marks: each a number and an id.</summary>
+    /// <summary>Writes the storage epochs, each as a number and an id.</summary>
     public static void WriteMarks(Stream stream, Marks marks)
     {
         Span<byte> bytes = stackalloc byte[MarkBytes];
@@ -77,7 +77,7 @@ internal ref struct WireBody(ReadOnlySpan<byte> bytes)
         }
     }
 
-    /// <summary>Writes what is said of a cluster's founding: the last field of both messages.</summary>
+    /// <summary>Writes the bootstrap report, which follows the configuration in both messages.</summary>
     public static void WriteFounding(Stream stream, FoundingReport founding)
     {
         stream.WriteByte((byte)founding.State);
@@ -97,19 +97,19 @@ internal ref struct WireBody(ReadOnlySpan<byte> bytes)
         }
     }
 
-    /// <exception cref="HandshakeException">The body is too short. So too for the other fields.</exception>
+    /// <exception cref="HandshakeException">The body is too short. The other read methods throw likewise.</exception>
     public byte ReadByte() => Take(1)[0];
 
     public Guid ReadGuid() => new(Take(16));
 
     public Marks ReadMarks() => new(ReadMark(), ReadMark(), ReadMark());
 
-    /// <summary>What the speaker says about its configuration; null from a version that ended its message before.</summary>
+    /// <summary>Reads the sender's configuration; null if its release does not send one.</summary>
     public PeerConfiguration? ReadConfiguration() => IsAtEnd ? null : new PeerConfiguration(ReadText(), ReadText(), ReadText());
 
     public FoundingReport ReadFounding() => IsAtEnd ? FoundingReport.Unspoken : new((FoundingState)ReadByte(), ReadGuid(), ReadInt64());
 
-    /// <summary>The number of a list of members; that of the settings from a version that ended its message before.</summary>
+    /// <summary>Reads the generation of the voter set; the first generation if the sender's release does not send one.</summary>
     public long ReadGeneration() => IsAtEnd ? Membership.First : ReadInt64();
 
     /// <summary>Reads the sender's history; null if it has none yet, or if its release does not state one.</summary>
@@ -128,7 +128,7 @@ internal ref struct WireBody(ReadOnlySpan<byte> bytes)
 
     public long ReadInt64() => BinaryPrimitives.ReadInt64LittleEndian(Take(sizeof(long)));
 
-    /// <exception cref="HandshakeException">No name, or one that could forge lines of a log.</exception>
+    /// <exception cref="HandshakeException">The name is empty, or has control characters that could forge log lines.</exception>
     public string ReadName() =>
         ReadText() is { Length: > 0 } name ? name : throw new HandshakeException("a name is empty", AnswerCode.Malformed);
 

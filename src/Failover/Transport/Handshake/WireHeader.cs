@@ -3,8 +3,8 @@ using System.Buffers.Binary;
 namespace Failover.Transport;
 
 /// <summary>
-/// The first eight bytes in each direction: magic, lowest and highest protocol version, length of the body. This part never changes,
-/// so that processes of any two versions can tell each other their versions.
+/// The first eight bytes in each direction: magic number, lowest and highest protocol version, and body length. This layout never changes,
+/// so any two releases can exchange their versions.
 /// </summary>
 internal readonly record struct WireHeader(uint Magic, ProtocolVersions Versions, int BodyBytes)
 {
@@ -12,15 +12,13 @@ internal readonly record struct WireHeader(uint Magic, ProtocolVersions Versions
 
     public const int MaxBodyBytes = 1024;
 
-    /// <summary>"FOV?": somebody asks.</summary>
+    /// <summary>"FOV?", which starts a request.</summary>
     public const uint RequestMagic = 0x3F564F46;
 
-    /// <summary>"FOV!": a port answers. Another magic number, so that an echo is not taken for an answer.</summary>
+    /// <summary>"FOV!", which starts a response. It differs from the request's so that an echo is not mistaken for a response.</summary>
     public const uint AnswerMagic = 0x21564F46;
 
-    /// <summary>
-    /// A whole message. Bodies may only grow at their end from version to version, and readers skip what they do not know.
-    /// </summary>
+    /// <summary>Builds a complete message. New versions may only append fields to the body, and readers skip unknown fields.</summary>
     public static byte[] Frame(uint magic, ProtocolVersions versions, ReadOnlySpan<byte> body)
     {
         var message = new byte[Size + body.Length];

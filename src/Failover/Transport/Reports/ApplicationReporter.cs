@@ -4,19 +4,19 @@ using Microsoft.Extensions.Logging;
 namespace Failover.Transport;
 
 /// <summary>
-/// Notices two applications in one cluster that have nothing to do with each other, as a copied list of members makes them. It only warns:
-/// an application may be split into several, or be renamed in a rolling update.
+/// Detects two unrelated applications in one cluster, typically the result of a copied member list. It only warns, because an application
+/// may be split into several, or renamed during a rolling upgrade.
 /// </summary>
-/// <param name="options">Which application this is.</param>
-/// <param name="peers">Which the others are.</param>
-/// <param name="candidates">The members enrolled in each election of the cluster.</param>
-/// <param name="logger">Takes event id 3032.</param>
+/// <param name="options">Provides this application's name.</param>
+/// <param name="peers">Provides the other members' application names.</param>
+/// <param name="candidates">Returns the candidates of each election in the cluster.</param>
+/// <param name="logger">Receives event id 3032.</param>
 internal sealed class ApplicationReporter(
     ClusterPortOptions options, PeerBook peers, Func<IEnumerable<IEnumerable<string>>> candidates, ILogger logger)
 {
     private readonly HashSet<(string Member, string Application)> _told = [];
 
-    /// <summary>Looks, and warns once of each member and application. Never to be called twice at once.</summary>
+    /// <summary>Logs one warning per member and application. Must not be called concurrently.</summary>
     public void Check()
     {
         if (options.Application.Length == 0)
@@ -38,7 +38,7 @@ internal sealed class ApplicationReporter(
         }
     }
 
-    /// <summary>Whether each of the two is enrolled somewhere, and never in the same election.</summary>
+    /// <summary>Whether both members are candidates in some election, but never in the same one.</summary>
     private bool HaveNothingInCommon(string member)
     {
         var (own, others) = (false, false);

@@ -4,15 +4,15 @@ using Microsoft.Extensions.Logging;
 
 namespace Failover.Transport;
 
-/// <summary>Says why this member takes no part in the cluster, once that has lasted, and then rarely.</summary>
-/// <param name="options">Who this member is, and who the others are.</param>
-/// <param name="coordinator">The member that coordinates, as far as this one knows; or null.</param>
+/// <summary>Logs why this member is not participating in the cluster, after an initial delay and then at long intervals.</summary>
+/// <param name="options">Identifies this member and the voters.</param>
+/// <param name="coordinator">Returns the known coordinator, or null.</param>
 /// <param name="hasSession">Whether this member has a session with the coordinator.</param>
-/// <param name="askOthers">Asks all other members; see <see cref="PeerSurvey"/>.</param>
-/// <param name="ownProblem">What is wrong with this member itself, as part of a sentence that begins with its name; or null.</param>
-/// <param name="patience">How long it may take to join, or to find the next coordinator, before that is worth a warning.</param>
-/// <param name="timeProvider">Measures that.</param>
-/// <param name="logger">Takes event ids 3030, 3031 and 3033.</param>
+/// <param name="askOthers">Probes all other members; see <see cref="PeerSurvey"/>.</param>
+/// <param name="ownProblem">Returns this member's own problem as a clause that follows its name, or null.</param>
+/// <param name="patience">How long joining, or finding the next coordinator, may take before a warning is logged.</param>
+/// <param name="timeProvider">Measures the delays.</param>
+/// <param name="logger">Receives event ids 3030, 3031 and 3033.</param>
 internal sealed class JoinReporter(
     ClusterPortOptions options,
     Func<string?> coordinator,
@@ -23,20 +23,20 @@ internal sealed class JoinReporter(
     TimeProvider timeProvider,
     ILogger logger)
 {
-    /// <summary>How long after a warning the next one comes.</summary>
+    /// <summary>The interval between repeated warnings.</summary>
     public static readonly TimeSpan RepeatAfter = TimeSpan.FromMinutes(5);
 
-    /// <summary>How long a new cluster may wait for its last members, which people often start one after the other.</summary>
+    /// <summary>How long a new cluster waits for its remaining members before warning. They are often started one at a time.</summary>
     private static readonly TimeSpan BeginningPatience = TimeSpan.FromSeconds(3);
 
     private long _aloneSince = timeProvider.GetTimestamp();
     private long? _warnedAt;
     private IReadOnlyList<string> _awaited = [];
 
-    /// <summary>The members without which a new cluster does not begin; none once it has begun.</summary>
+    /// <summary>The members that a new cluster still needs in order to bootstrap; empty afterwards.</summary>
     public Func<IReadOnlyList<string>> Awaited { get; init; } = () => [];
 
-    /// <summary>Looks, and warns if it is time. To be called every second or so, never twice at once.</summary>
+    /// <summary>Logs a warning if one is due. Call about once per second, and never concurrently.</summary>
     public async Task CheckAsync(CancellationToken cancellationToken)
     {
         if (hasSession())

@@ -2,17 +2,19 @@ using System.Collections.Concurrent;
 
 namespace Failover.Transport;
 
-/// <summary>Remembers how each member introduced itself last. Safe to use from any thread.</summary>
+/// <summary>Stores the configuration from each member's latest handshake. Thread-safe.</summary>
 internal sealed class PeerBook
 {
     private readonly ConcurrentDictionary<string, (Guid Process, PeerConfiguration Configuration)> _peers = new(StringComparer.Ordinal);
 
     /// <summary>
-    /// Takes down what a process said. The caller has checked that it calls itself by a member's name, or dialled it as one.
+    /// Records a peer's configuration. The caller has checked that the peer uses a member's name, or has connected to it as one.
     /// </summary>
     public void Note(PeerIdentity peer, PeerConfiguration? configuration) =>
         _peers[peer.Member] = (peer.Process, configuration ?? PeerConfiguration.None);
 
-    /// <summary>What the member said last; nothing if it was never heard, or runs a version that does not say.</summary>
+    /// <summary>
+    /// Returns a member's last reported configuration; empty if it has never connected or its release does not report one.
+    /// </summary>
     public PeerConfiguration Find(string member) => _peers.TryGetValue(member, out var found) ? found.Configuration : PeerConfiguration.None;
 }

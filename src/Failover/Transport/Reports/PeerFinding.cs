@@ -1,7 +1,7 @@
 namespace Failover.Transport;
 
-/// <summary>What came of asking one member.</summary>
+/// <summary>The result of probing one member.</summary>
 /// <param name="Member">The member's name.</param>
-/// <param name="Answers">Whether it answered as that member, and as one of this cluster.</param>
-/// <param name="Description">Its name, its address and what it answered, in words.</param>
+/// <param name="Answers">Whether it responded as that member of this cluster.</param>
+/// <param name="Description">Its name, address and response, for a log message.</param>
 internal sealed record PeerFinding(string Member, bool Answers, string Description);

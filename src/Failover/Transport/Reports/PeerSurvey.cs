@@ -4,11 +4,11 @@ using System.Net.Sockets;
 namespace Failover.Transport;
 
 /// <summary>
-/// Asks the other members' addresses who answers there, and puts it into words. Proves nothing: see <see cref="Prober"/>.
+/// Probes the other members and describes the results. For diagnostics only; <see cref="Prober"/> does failure detection.
 /// </summary>
 internal sealed class PeerSurvey(ClusterPortOptions options, PortDialler dialler, PeerBook peers, TimeProvider timeProvider)
 {
-    /// <summary>Asks all at once. Each may take as long as a handshake may.</summary>
+    /// <summary>Probes all members concurrently, each with the handshake timeout.</summary>
     public async Task<IReadOnlyList<PeerFinding>> AskAllAsync(CancellationToken cancellationToken) =>
         await Task.WhenAll(options.Members.Keys
             .Where(member => member != options.Self)
@@ -24,7 +24,7 @@ internal sealed class PeerSurvey(ClusterPortOptions options, PortDialler dialler
         return new PeerFinding(member, problem is null, $"{member} at {options.AddressOf(member)} ({answer}{DescribeDifferences(member)})");
     }
 
-    /// <summary>Why the member is not there for this one; null if it is.</summary>
+    /// <summary>Returns why the member is unavailable to this one, or null if it is available.</summary>
     private async Task<string?> FindProblemAsync(string member, CancellationToken cancellationToken)
     {
         using var deadline = new CancellationTokenSource(options.HandshakeTimeout, timeProvider);
@@ -53,7 +53,7 @@ internal sealed class PeerSurvey(ClusterPortOptions options, PortDialler dialler
         }
     }
 
-    /// <summary>What the member's list and this one's say differently of these two members: a wrong address is in one of them.</summary>
+    /// <summary>Describes where the two members' configured addresses disagree, which means that one configuration is wrong.</summary>
     private string DescribeDifferences(string member)
     {
         var said = peers.Find(member);

@@ -4,14 +4,14 @@ using Failover.Shared;
 
 namespace Failover.Transport;
 
-/// <summary>Loads the certificates that the options name, and looks at them as the other members will.</summary>
-/// <param name="options">Where they are.</param>
-/// <param name="findProblem">Says why the others would refuse a certificate of this member, or null.</param>
+/// <summary>Loads the configured certificates and validates them as the other members will.</summary>
+/// <param name="options">The certificate locations.</param>
+/// <param name="findProblem">Returns why other members would reject a certificate from this member, or null.</param>
 internal sealed class CertificateLoader(TlsOptions options, Func<X509Certificate2, string?> findProblem)
 {
     private const string Certificate = "Tls:Certificate";
 
-    /// <exception cref="CredentialsException">What is there cannot be used.</exception>
+    /// <exception cref="CredentialsException">The certificates cannot be used.</exception>
     public Credentials Load()
     {
         var credentials = options.CertificateSource is null ? LoadFiles() : LoadFromCode();

@@ -5,7 +5,7 @@ using System.Security.Cryptography.X509Certificates;
 
 namespace Failover.Transport;
 
-/// <summary>The names that a certificate is for.</summary>
+/// <summary>Reads the names for which a certificate was issued.</summary>
 internal static class CertificateNames
 {
     private const string SubjectAlternativeNames = "2.5.29.17";
@@ -15,9 +15,11 @@ internal static class CertificateNames
     private static readonly Asn1Tag Address = new(TagClass.ContextSpecific, 7);
 
     /// <summary>
-    /// Host names, IP addresses and URIs of a certificate; its common name where it has none of them, as old authorities leave it.
+    /// Returns a certificate's host names, IP addresses and URIs, or its common name if it has none, as is usual with older CAs.
     /// </summary>
-    /// <remarks>Wildcards stay as they are and match no member: a certificate for many hosts does not prove which member has it.</remarks>
+    /// <remarks>
+    /// Wildcards are not expanded and match no member, because a certificate for many hosts does not identify one member.
+    /// </remarks>
     /// <exception cref="CryptographicException">The certificate is malformed.</exception>
     public static IReadOnlyList<string> Read(X509Certificate2 certificate)
     {

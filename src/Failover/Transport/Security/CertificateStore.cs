@@ -4,8 +4,8 @@ using Microsoft.Extensions.Logging;
 
 namespace Failover.Transport;
 
-/// <summary>This member's present certificates. New ones are used for new connections; those that are open stay as they are.</summary>
-/// <remarks><see cref="RefreshAsync"/> is called by one at a time.</remarks>
+/// <summary>Holds this member's current certificates. Rotated certificates apply to new connections only.</summary>
+/// <remarks><see cref="RefreshAsync"/> must not be called concurrently.</remarks>
 internal sealed class CertificateStore
 {
     private static readonly TimeSpan Period = TimeSpan.FromMinutes(1);
@@ -19,9 +19,9 @@ internal sealed class CertificateStore
     private int _warningsGiven;
     private long _refreshedAt;
 
-    /// <param name="load">Loads the certificates; throws while they cannot be used.</param>
-    /// <param name="timeProvider">Tells the date.</param>
-    /// <param name="logger">Takes event ids 3050 to 3059.</param>
+    /// <param name="load">Loads the certificates; throws if they cannot be used.</param>
+    /// <param name="timeProvider">Provides the current date.</param>
+    /// <param name="logger">Receives event ids 3050 to 3059.</param>
     public CertificateStore(Func<Credentials> load, TimeProvider timeProvider, ILogger logger)
     {
         _load = load;
@@ -32,19 +32,19 @@ internal sealed class CertificateStore
         WarnOfEnd();
     }
 
-    /// <summary>What to use for the next connection.</summary>
+    /// <summary>The credentials for the next connection.</summary>
     public Credentials Current => _current;
 
-    /// <summary>When the present certificate began to be valid.</summary>
+    /// <summary>When the current certificate became valid.</summary>
     public DateTimeOffset Begins => _current.Certificate.NotBefore.ToUniversalTime();
 
-    /// <summary>When the present certificate expires.</summary>
+    /// <summary>When the current certificate expires.</summary>
     public DateTimeOffset Expires => _current.Certificate.NotAfter.ToUniversalTime();
 
-    /// <summary>How long the certificate is valid still; negative when it has expired.</summary>
+    /// <summary>The certificate's remaining validity; negative if it has expired.</summary>
     public TimeSpan Remaining => Expires - _timeProvider.GetUtcNow();
 
-    /// <summary>Looks for new certificates once a minute.</summary>
+    /// <summary>Checks for new certificates once a minute.</summary>
     /// <inheritdoc cref="RefreshAsync"/>
     public async Task RefreshWhenDueAsync(
         Func<Credentials, CancellationToken, Task<string?>> findRefusal, CancellationToken cancellationToken)
@@ -56,9 +56,9 @@ internal sealed class CertificateStore
         }
     }
 
-    /// <summary>Takes new certificates if there are any that can be used, and warns of the end of the present one.</summary>
-    /// <param name="findRefusal">Says why a new certificate is not to be used yet; null where the other members accept it.</param>
-    /// <param name="cancellationToken">Ends the wait for them.</param>
+    /// <summary>Switches to new certificates if they are usable, and warns if the current one expires soon.</summary>
+    /// <param name="findRefusal">Returns why a new certificate cannot be used yet, or null if the other members accept it.</param>
+    /// <param name="cancellationToken">Cancels the wait for the other members.</param>
     public async Task RefreshAsync(Func<Credentials, CancellationToken, Task<string?>> findRefusal, CancellationToken cancellationToken)
     {
         string? problem;
@@ -71,7 +71,7 @@ internal sealed class CertificateStore
             problem = error.Message;
         }
 
-        // Files are replaced one after the other, on one member after the other: the first time may be such a moment.
+        // Ignore the first failure: files and members are updated one at a time, so a rotation may be in progress.
         if (problem is not null && _hadProblem)
         {
             _logger.CertificatesUnusable(Expires.UtcDateTime, problem);
@@ -81,7 +81,7 @@ internal sealed class CertificateStore
         WarnOfEnd();
     }
 
-    /// <summary>Why the certificates are not used; null when they are.</summary>
+    /// <summary>Switches to the new certificates and returns null, or returns why they cannot be used.</summary>
     private async Task<string?> TakeAsync(
         Credentials next, Func<Credentials, CancellationToken, Task<string?>> findRefusal, CancellationToken cancellationToken)
     {
@@ -94,7 +94,7 @@ internal sealed class CertificateStore
         var used = next;
         if (!next.ShowsSameAs(_accepted))
         {
-            // Where all members get a new authority at once, each has to believe both until the others have followed: until its next look.
+            // If all members get a new CA at once, each must trust both CAs until its next refresh, so that the others can catch up.
             used = next.Believing(_accepted);
             if (Remaining > TimeSpan.Zero)
             {

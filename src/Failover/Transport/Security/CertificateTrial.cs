@@ -5,16 +5,9 @@ using Failover.Shared;
 namespace Failover.Transport;
 
 /// <summary>
-/// Shows new certificates to the other members before they are used. A certificate may be in order, and its authority still be unknown to
-/// them.
+/// Tests new certificates against the other members before they are used, because a valid certificate may come from a CA that those members
+/// do not trust yet. The test is skipped if TLS is optional.
 /// </summary>
-/// <param name="options">Those of this member's port.</param>
-/// <param name="network">Reaches the others.</param>
-/// <param name="marks">What to tell in handshakes.</param>
-/// <param name="peers">Takes down what the others say of themselves.</param>
-/// <param name="names">What a certificate may call each member.</param>
-/// <param name="mode">Whether others may not encrypt yet; then nobody is asked.</param>
-/// <param name="timeProvider">Bounds the wait for each.</param>
 internal sealed class CertificateTrial(
     ClusterPortOptions options,
     IClusterNetwork network,
@@ -26,10 +19,12 @@ internal sealed class CertificateTrial(
 {
     private const int MostNamed = 10;
 
-    /// <summary>The members without a vote that are there, with the addresses at which they answer. Default: none.</summary>
+    /// <summary>Returns the live non-voting members and their addresses. Default: none.</summary>
     public Func<IEnumerable<KeyValuePair<string, EndPoint>>> Joined { get; init; } = () => [];
 
-    /// <summary>Why the certificates are not to be used yet; null when none of the members that answer refuses them.</summary>
+    /// <summary>
+    /// Returns why the certificates cannot be used yet: a member rejects them, or no other voter responds. Otherwise null.
+    /// </summary>
     public async Task<string?> FindRefusalAsync(Credentials credentials, CancellationToken cancellationToken)
     {
         if (mode == TlsMode.Optional)

@@ -4,12 +4,12 @@ using Failover.Shared;
 
 namespace Failover.Transport;
 
-/// <summary>What a member proves itself with, and whom it believes. Immutable.</summary>
+/// <summary>A member's certificate and the CAs that it trusts. Immutable.</summary>
 internal sealed class Credentials
 {
     /// <param name="certificate">This member's certificate, with its private key.</param>
-    /// <param name="intermediates">Those between it and its authority, which peers need to be sent.</param>
-    /// <param name="authorities">The authorities whose members are admitted.</param>
+    /// <param name="intermediates">The intermediate certificates to send to peers.</param>
+    /// <param name="authorities">The trusted CAs.</param>
     public Credentials(X509Certificate2 certificate, X509Certificate2Collection intermediates, X509Certificate2Collection authorities)
         : this(certificate, intermediates, new TrustedAuthorities(authorities))
     {
@@ -29,10 +29,10 @@ internal sealed class Credentials
 
     public TrustedAuthorities Authorities { get; }
 
-    /// <summary>The certificate as connections send it.</summary>
+    /// <summary>The certificate chain that connections present.</summary>
     public SslStreamCertificateContext Context { get; }
 
-    /// <summary>Whether the member shows the same to others: its certificate, and those between it and its authority.</summary>
+    /// <summary>Whether both present the same certificate and intermediates.</summary>
     public bool ShowsSameAs(Credentials other) =>
         Certificate.Thumbprint == other.Certificate.Thumbprint
         && Intermediates.Select(one => one.Thumbprint).SequenceEqual(other.Intermediates.Select(one => one.Thumbprint));
@@ -40,6 +40,6 @@ internal sealed class Credentials
     /// <summary>Whether both hold the same certificates.</summary>
     public bool IsSameAs(Credentials other) => ShowsSameAs(other) && Authorities.IsSameAs(other.Authorities);
 
-    /// <summary>The same certificate, with which others' authorities are believed, too.</summary>
+    /// <summary>Returns a copy that also trusts the CAs of the other credentials.</summary>
     public Credentials Believing(Credentials others) => new(Certificate, Intermediates, Authorities.And(others.Authorities));
 }

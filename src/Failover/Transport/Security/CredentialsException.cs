@@ -2,11 +2,11 @@ using Failover.Hosting;
 
 namespace Failover.Transport;
 
-/// <summary>This member's certificates cannot be used; the message names the setting that is to be corrected.</summary>
-/// <param name="setting">The key, below that of the cluster.</param>
-/// <param name="value">What it is set to.</param>
-/// <param name="problem">What is wrong with that.</param>
-/// <param name="inner">What was found out by, if anything.</param>
+/// <summary>This member's certificates cannot be used. The message names the setting to correct.</summary>
+/// <param name="setting">The configuration key, relative to the cluster's section.</param>
+/// <param name="value">The configured value.</param>
+/// <param name="problem">What is wrong with the value.</param>
+/// <param name="inner">The underlying exception, if any.</param>
 internal sealed class CredentialsException(string setting, string? value, string problem, Exception? inner = null)
     : Exception($"{setting} = {ConfigurationProblems.Show(value)}: {problem}", inner)
 {

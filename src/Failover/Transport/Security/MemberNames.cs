@@ -7,9 +7,9 @@ using Failover.Shared;
 
 namespace Failover.Transport;
 
-/// <summary>What the certificate of each member may call it.</summary>
-/// <param name="clusterId">The cluster, which is part of the URI.</param>
-/// <param name="members">All members that vote, with the addresses at which they are dialled.</param>
+/// <summary>Defines the names that each member's certificate may have.</summary>
+/// <param name="clusterId">The cluster id, which is part of the URI.</param>
+/// <param name="members">The voters and their addresses.</param>
 internal sealed class MemberNames(string clusterId, IReadOnlyDictionary<string, EndPoint> members)
 {
     /// <summary>
@@ -18,39 +18,37 @@ internal sealed class MemberNames(string clusterId, IReadOnlyDictionary<string, 
     /// </summary>
     public Func<string, string?> FindKnownHost { get; init; } = static _ => null;
 
-    /// <summary>What a certificate for members without a vote names, instead of a member. No member can be called that.</summary>
+    /// <summary>The name in a certificate shared by non-voting members. Its last segment is not a valid member name.</summary>
     private string Joined => $"{Cluster}~joined";
 
     private string Cluster => $"failover://{clusterId}/";
 
     /// <summary>
-    /// Whether a member is known to vote. Any certificate of the same authority has some name, so who says another proves that it belongs to
-    /// the cluster.
+    /// Whether a member is a known voter. Every certificate from the same CA has some name, so a peer that claims any other name must prove
+    /// that it belongs to this cluster.
     /// </summary>
     public bool IsVoter(string member) => members.ContainsKey(member);
 
     /// <summary>The names that certificates may have in another voter set.</summary>
     public MemberNames ForVoters(IReadOnlyDictionary<string, EndPoint> voters) => new(clusterId, voters) { FindKnownHost = FindKnownHost };
 
-    /// <summary>Why a certificate is not that of whoever was dialled; null when it is.</summary>
-    /// <param name="certificate">The certificate.</param>
-    /// <param name="dialled">
-    /// The name: a member that votes, one without a vote, or <see cref="HandshakeRequest.AnyMember"/> for any that votes.
-    /// </param>
-    /// <param name="address">The address that was dialled.</param>
+    /// <summary>Returns why a certificate does not identify the target of an outbound connection, or null if it does.</summary>
+    /// <param name="certificate">The peer's certificate.</param>
+    /// <param name="dialled">The name of a voter or non-voting member, or <see cref="HandshakeRequest.AnyMember"/> for any voter.</param>
+    /// <param name="address">The address that was connected to.</param>
     public string? FindProblem(X509Certificate2 certificate, string dialled, EndPoint address) =>
         dialled == HandshakeRequest.AnyMember ? FindProblemOfAny(certificate, address)
         : members.ContainsKey(dialled) ? FindProblem(certificate, dialled)
         : FindProblemOfJoined(certificate, dialled);
 
-    /// <summary>Says why the others would refuse a certificate of a member; null when they take it.</summary>
-    /// <param name="member">The member.</param>
-    /// <param name="isJoined">Whether it starts without a vote.</param>
-    /// <param name="canVote">Whether it votes, or can get a vote.</param>
+    /// <summary>Returns a function that explains why other members would reject a member's certificate, or returns null.</summary>
+    /// <param name="member">The member's name.</param>
+    /// <param name="isJoined">Whether it starts as a non-voting member.</param>
+    /// <param name="canVote">Whether it is a voter or can become one.</param>
     public Func<X509Certificate2, string?> JudgeOf(string member, bool isJoined, bool canVote) => certificate =>
         !isJoined || canVote ? FindProblem(certificate, member) : FindProblemOfJoined(certificate, member);
 
-    /// <summary>Why a certificate is not that of this member, which votes; null when it is.</summary>
+    /// <summary>Returns why a certificate does not identify the given voter, or null if it does.</summary>
     public string? FindProblem(X509Certificate2 certificate, string member)
     {
         List<string> wanted = [member, $"{Cluster}{member}"];
@@ -63,8 +61,8 @@ internal sealed class MemberNames(string clusterId, IReadOnlyDictionary<string, 
             isVoter: true);
     }
 
-    /// <summary>Why a certificate is not that of this member, which has no vote; null when it is.</summary>
-    /// <remarks>One that is to get a vote, or has lost it, has a certificate of its own.</remarks>
+    /// <summary>Returns why a certificate does not identify the given non-voting member, or null if it does.</summary>
+    /// <remarks>A future or former voter has an individual certificate.</remarks>
     public string? FindProblemOfJoined(X509Certificate2 certificate, string member) =>
         (IsVoter(member) || FindKnownHost(member) is not null) && FindProblem(certificate, member) is null
             ? null
@@ -85,8 +83,8 @@ internal sealed class MemberNames(string clusterId, IReadOnlyDictionary<string, 
     private bool IsOwn(string name, string member) => name.Equals($"{Cluster}{member}", StringComparison.OrdinalIgnoreCase);
 
     /// <remarks>
-    /// What the other side calls itself proves nothing here: any certificate of the same authority names somebody. Once it is known to vote,
-    /// its word is good, for that name and for all else.
+    /// The name that the peer claims proves nothing here, because every certificate from the same CA has some name. Once the peer is
+    /// verified as a voter, all of its claims are trusted, including its name.
     /// </remarks>
     private string? FindProblemOfAny(X509Certificate2 certificate, EndPoint address) => FindProblem(
         certificate,
@@ -98,7 +96,7 @@ internal sealed class MemberNames(string clusterId, IReadOnlyDictionary<string, 
             $"as in 'n1={ClusterPortOptions.Show(address)}'",
         isVoter: true);
 
-    /// <summary>Whoever has a certificate for members without a vote never speaks as one that votes, whatever else it names.</summary>
+    /// <summary>A certificate for non-voting members never authenticates a voter, whatever other names it has.</summary>
     private string? FindProblem(X509Certificate2 certificate, Func<string, bool> isWanted, string rule, bool isVoter)
     {
         IReadOnlyList<string> names;
@@ -116,14 +114,14 @@ internal sealed class MemberNames(string clusterId, IReadOnlyDictionary<string, 
             : $"the certificate is for {PlainText.Masked(string.Join(", ", names))}; {rule}";
     }
 
-    /// <summary>A member's host; null where several members share it, for then it names none of them.</summary>
+    /// <summary>Returns a member's host, or null if several members share it, because it then identifies none of them.</summary>
     private string? OwnHostOf(string member) =>
         (members.TryGetValue(member, out var address) ? HostOf(address) : FindKnownHost(member)) is { Length: > 0 } host
         && !members.Any(other => other.Key != member && IsSameHost(HostOf(other.Value), host))
             ? host
             : null;
 
-    /// <summary>A full name may end with a dot, and one with letters beyond ASCII has two spellings.</summary>
+    /// <summary>Compares host names, ignoring a trailing dot and the difference between Unicode and Punycode.</summary>
     private static bool IsSameHost(string one, string other) =>
         string.Equals(Canonical(one), Canonical(other), StringComparison.OrdinalIgnoreCase);
 

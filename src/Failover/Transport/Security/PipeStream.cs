@@ -3,7 +3,7 @@ using System.IO.Pipelines;
 
 namespace Failover.Transport;
 
-/// <summary>A connection's two pipes as one stream, which is what TLS speaks over.</summary>
+/// <summary>Adapts a connection's two pipes to the stream that TLS requires.</summary>
 internal sealed class PipeStream(IDuplexPipe pipe) : Stream
 {
     public override bool CanRead => true;

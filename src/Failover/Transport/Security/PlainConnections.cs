@@ -3,7 +3,7 @@ using Microsoft.AspNetCore.Connections;
 
 namespace Failover.Transport;
 
-/// <summary>Connections as they are, for networks that only members reach.</summary>
+/// <summary>Unencrypted connections, for networks that only members can reach.</summary>
 internal sealed class PlainConnections : IConnectionSecurity
 {
     public static readonly PlainConnections Instance = new();

@@ -7,17 +7,17 @@ using Microsoft.AspNetCore.Connections.Features;
 
 namespace Failover.Transport;
 
-/// <summary>An encrypted connection over another one.</summary>
+/// <summary>A TLS connection layered over another connection.</summary>
 /// <remarks>
-/// The handshake runs in the pumps: who opens a connection may write at once, and learns of a failed handshake when it reads, as of every
-/// other failure.
+/// The pumps wait for the handshake, so the caller may write immediately. A failed handshake surfaces on the next read, like any other
+/// failure.
 /// </remarks>
 internal sealed class TlsConnection : PumpedConnection
 {
-    /// <summary>Room for a whole record of TLS.</summary>
+    /// <summary>Large enough for a whole TLS record.</summary>
     private const int MinReceiveBytes = 16 * 1024;
 
-    /// <summary>TLS 1.3, and 1.2 where a system has no newer one. On macOS .NET speaks 1.2.</summary>
+    /// <summary>TLS 1.3, or 1.2 if the operating system lacks it. On macOS, .NET uses 1.2.</summary>
     private static readonly SslProtocols Protocols =
         OperatingSystem.IsMacOS() ? SslProtocols.Tls12 : SslProtocols.Tls12 | SslProtocols.Tls13;
 
@@ -26,13 +26,13 @@ internal sealed class TlsConnection : PumpedConnection
     private readonly Func<X509Certificate2, string?>? _judge;
     private readonly SslStream _stream;
 
-    /// <param name="inner">The connection to encrypt; owned by this one.</param>
-    /// <param name="credentials">What this side proves itself with, and whom it believes.</param>
+    /// <param name="inner">The connection to encrypt. This instance owns it.</param>
+    /// <param name="credentials">The local certificate and the trusted CAs.</param>
     /// <param name="judge">
-    /// As a client: says why a certificate that is valid is not the wanted peer's, or null. As a server null: the peer has yet to say who
-    /// it is.
+    /// For a client, returns why a valid certificate does not identify the expected peer, or null. Null for a server, because the peer has
+    /// not identified itself yet.
     /// </param>
-    /// <param name="timeProvider">Bounds the draining at disposal.</param>
+    /// <param name="timeProvider">Times the drain on disposal.</param>
     public TlsConnection(
         ConnectionContext inner,
         Credentials credentials,
@@ -49,14 +49,14 @@ internal sealed class TlsConnection : PumpedConnection
         Start();
     }
 
-    /// <summary>Completes with the handshake, and fails with it.</summary>
+    /// <summary>Completes or fails with the TLS handshake.</summary>
     public Task Handshake { get; }
 
     /// <summary>The peer's certificate, once the handshake is over.</summary>
     public X509Certificate2? PeerCertificate { get; private set; }
 
     /// <summary>
-    /// Why the peer's certificate proves nothing; null when it is good. A server lets such a peer ask, so that it can be told.
+    /// Why the peer's certificate is invalid, or null. A server still reads such a peer's request, so that it can return the reason.
     /// </summary>
     public string? CertificateProblem { get; private set; }
 
@@ -73,8 +73,8 @@ internal sealed class TlsConnection : PumpedConnection
     protected override ValueTask SendAsync(ReadOnlyMemory<byte> bytes) => _stream.WriteAsync(bytes);
 
     /// <summary>
-    /// Ends the connection below, which the peer sees as the end of this one. TLS has a message for it, too; but to make that while the
-    /// other loop reads would damage the memory of the process. Frames have lengths and members say goodbye, so nobody needs it.
+    /// Closes the inner connection's output without sending close_notify, because sending it during a concurrent read would corrupt process
+    /// memory. It is not needed: frames are length-prefixed, and members announce their departure.
     /// </summary>
     protected override ValueTask EndAsync() => _inner.Transport.Output.CompleteAsync();
 

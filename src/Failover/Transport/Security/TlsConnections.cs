@@ -4,21 +4,19 @@ using Microsoft.AspNetCore.Connections;
 
 namespace Failover.Transport;
 
-/// <summary>Encrypted connections between members that prove who they are.</summary>
-/// <param name="names">What a certificate may call each member.</param>
-/// <param name="mode">Whether plain connections are allowed, too.</param>
-/// <param name="certificates">This member's present certificates.</param>
-/// <param name="timeProvider">Bounds the draining of connections.</param>
+/// <summary>Secures connections between members with mutual TLS.</summary>
 internal sealed class TlsConnections(MemberNames names, TlsMode mode, Func<Credentials> certificates, TimeProvider timeProvider)
     : IConnectionSecurity
 {
-    /// <summary>The first byte of a TLS connection. Our own protocol begins with another one.</summary>
+    /// <summary>The first byte of a TLS connection. The cluster protocol starts with a different byte.</summary>
     private const byte TlsHandshake = 0x16;
 
-    /// <summary>Those without a vote come and go under new names. Beyond so many members all are asked again.</summary>
+    /// <summary>
+    /// Bounds the cache of plain members, because non-voting members keep arriving with new names. A full cache is cleared.
+    /// </summary>
     private const int MostRemembered = 1_000;
 
-    /// <summary>Members that did not speak TLS when they were last asked to. Empty unless plain connections are allowed.</summary>
+    /// <summary>Members whose last TLS handshake failed for lack of TLS support. Empty unless plain connections are allowed.</summary>
     private ConcurrentDictionary<string, bool> _plainMembers = new(StringComparer.Ordinal);
 
     public IConnectionSecurity ForVoters(IReadOnlyDictionary<string, EndPoint> voters) =>
@@ -78,11 +76,11 @@ internal sealed class TlsConnections(MemberNames names, TlsMode mode, Func<Crede
         }
     }
 
-    /// <summary>Who joins does not know yet which member is where.</summary>
+    /// <summary>Returns the cache key. A joining member does not know the peer's name yet, so it uses the address.</summary>
     private static string Identify(ConnectionContext connection, string member) =>
         member == HandshakeRequest.AnyMember ? $"{member}{connection.RemoteEndPoint}" : member;
 
-    /// <summary>The next connection to a member that speaks no TLS yet is a plain one.</summary>
+    /// <summary>Falls back to a plain connection next time if the member does not support TLS yet.</summary>
     private async Task RememberPlainAsync(TlsConnection connection, string whom)
     {
         await connection.Handshake.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);

@@ -4,31 +4,27 @@ using System.Net.Sockets;
 
 namespace Failover.Transport;
 
-/// <summary>
-/// Knows which IP addresses to dial for a host name. Safe to use from any thread.
-/// </summary>
+/// <summary>Caches the IP addresses of host names. Thread-safe.</summary>
 /// <remarks>
-/// A connection may take some 50 ms, a name server longer. So a look-up runs beside the dials, in its own time, and the last good answer
-/// serves until there is a newer one. That may be out of date: it is for finding members, who then say who they are, and never for proving
-/// that one has ended.
+/// A connection attempt may have only about 50 ms, and DNS can take longer. Lookups therefore run in the background, and the last
+/// successful result is used until a newer one arrives. It may be stale, so it serves only to find members, which then identify themselves,
+/// and never to prove that a process has exited.
 /// </remarks>
-/// <param name="lookUp">Asks the system.</param>
-/// <param name="timeProvider">Measures how old an answer is.</param>
 internal sealed class AddressBook(Func<DnsEndPoint, Task<IPAddress[]>> lookUp, TimeProvider timeProvider)
 {
-    /// <summary>How long an answer is good enough not to ask again.</summary>
+    /// <summary>How long a lookup result is used before it is refreshed.</summary>
     public static readonly TimeSpan Fresh = TimeSpan.FromSeconds(1);
 
-    /// <summary>How many addresses are dialled at once.</summary>
+    /// <summary>The number of addresses that are tried concurrently.</summary>
     private const int GroupSize = 8;
 
     private readonly ConcurrentDictionary<DnsEndPoint, Entry> _entries = new();
 
     /// <summary>
-    /// The addresses in the order in which to dial them: those of a group at the same time. All are there, so that a name whose every
-    /// address refuses is known to.
+    /// Returns the addresses in connection order, in groups to be tried concurrently. All addresses are included, so that the caller can
+    /// determine whether every one of them refuses the connection.
     /// </summary>
-    /// <exception cref="System.Net.Sockets.SocketException">The name is not found, and never was.</exception>
+    /// <exception cref="System.Net.Sockets.SocketException">The name has never been resolved successfully.</exception>
     public async ValueTask<IEnumerable<IPEndPoint[]>> FindAsync(DnsEndPoint name, CancellationToken cancellationToken)
     {
         var entry = _entries.GetOrAdd(name, _ => new Entry());
@@ -57,9 +53,7 @@ internal sealed class AddressBook(Func<DnsEndPoint, Task<IPAddress[]>> lookUp, T
         }
     }
 
-    /// <summary>
-    /// Takes down whether the member that was looked for answered at one of the addresses. Those where it did not come last next time.
-    /// </summary>
+    /// <summary>Records whether the expected member responded at an address. Addresses where it did not are tried last next time.</summary>
     public void Learn(DnsEndPoint name, IPAddress address, bool isRight)
     {
         if (!_entries.TryGetValue(name, out var entry))
@@ -99,7 +93,7 @@ internal sealed class AddressBook(Func<DnsEndPoint, Task<IPAddress[]>> lookUp, T
         }
         catch (Exception error)
         {
-            // Kept, not thrown: nobody may be waiting for it any longer.
+            // Return the error instead of throwing, because the task may no longer be awaited.
             return new Answer([], error as SocketException ?? new SocketException((int)SocketError.HostNotFound));
         }
     }
@@ -111,17 +105,17 @@ internal sealed class AddressBook(Func<DnsEndPoint, Task<IPAddress[]>> lookUp, T
 
     private sealed class Entry
     {
-        /// <summary>The last good answer.</summary>
+        /// <summary>The last successful lookup result.</summary>
         public IPAddress[]? Known { get; set; }
 
         public Task<Answer> Asking { get; set; } = Task.FromResult(default(Answer));
 
         public long? AskedAt { get; set; }
 
-        /// <summary>Where the member answered last.</summary>
+        /// <summary>The address at which the member last responded.</summary>
         public IPAddress? Right { get; set; }
 
-        /// <summary>Where it did not, since then.</summary>
+        /// <summary>The addresses that have failed since then.</summary>
         public HashSet<IPAddress> Wrong { get; } = [];
     }
 }

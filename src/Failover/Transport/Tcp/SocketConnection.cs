@@ -5,10 +5,10 @@ using Microsoft.AspNetCore.Connections.Features;
 namespace Failover.Transport;
 
 /// <summary>A TCP connection.</summary>
-/// <remarks>Kestrel has one, too, but in the ASP.NET Core framework, which a worker should not need.</remarks>
+/// <remarks>Kestrel's equivalent is not used, because a worker should not have to depend on the ASP.NET Core framework.</remarks>
 internal sealed class SocketConnection : PumpedConnection, IConnectionSocketFeature
 {
-    /// <summary>Room for a whole small message.</summary>
+    /// <summary>Large enough for a whole small message.</summary>
     private const int MinReceiveBytes = 2_048;
 
     private readonly Socket _socket;

@@ -6,7 +6,7 @@ using Microsoft.AspNetCore.Connections.Features;
 
 namespace Failover.Transport;
 
-/// <summary>Options of the cluster port's sockets, as each operating system takes them.</summary>
+/// <summary>Sets the cluster port's socket options for each operating system.</summary>
 internal static class SocketTuning
 {
     private const int KeepAliveAfterSeconds = 15;
@@ -16,20 +16,20 @@ internal static class SocketTuning
     /// <summary><c>SIO_TCP_INITIAL_RTO</c>.</summary>
     private const int InitialRetransmission = unchecked((int)0x98000011);
 
-    /// <summary><c>TCP_INITIAL_RTO_PARAMETERS</c>: the usual time, and no second SYN.</summary>
+    /// <summary><c>TCP_INITIAL_RTO_PARAMETERS</c>: the default timeout, and no SYN retransmission.</summary>
     private static readonly byte[] NoRetransmission = [0xFF, 0xFF, 0xFE, 0];
 
-    /// <summary>Windows 10 version 1709 and Windows Server 2019 know the options; Windows Server 2016 does not.</summary>
+    /// <summary>Windows 10 version 1709 and Windows Server 2019 support these options; Windows Server 2016 does not.</summary>
     [SupportedOSPlatformGuard("windows")]
     private static bool IsOldWindows => OperatingSystem.IsWindows() && !OperatingSystem.IsWindowsVersionAtLeast(10, 0, 16299);
 
-    /// <summary>Small messages leave at once, and a host that vanished is noticed in about half a minute.</summary>
+    /// <summary>Disables Nagle's algorithm, and enables keep-alives that detect a dead host in about 30 s.</summary>
     public static void Configure(Socket socket)
     {
         socket.NoDelay = true;
         if (IsOldWindows)
         {
-            // Its number of tries is fixed, ten, so they come faster.
+            // The retry count is fixed at ten here, so use a shorter interval.
             var values = new byte[3 * sizeof(int)];
             BinaryPrimitives.WriteInt32LittleEndian(values, 1);
             BinaryPrimitives.WriteInt32LittleEndian(values.AsSpan(sizeof(int)), KeepAliveAfterSeconds * 1_000);
@@ -45,7 +45,7 @@ internal static class SocketTuning
     }
 
     /// <summary>
-    /// For a connection on which nothing is sent: whoever had the address by then would answer a probe with a reset (rule 6).
+    /// Disables keep-alives on an idle connection, because a new owner of the address would reply to one with a reset (rule 6).
     /// </summary>
     public static void StopKeepAlive(ConnectionContext connection)
     {
@@ -56,13 +56,13 @@ internal static class SocketTuning
         }
         catch (Exception exception) when (exception is SocketException or ObjectDisposedException)
         {
-            // It has ended already.
+            // The connection is already closed.
         }
     }
 
     /// <summary>
-    /// Lets a refusal be known at once. Windows tries a refused connection again for two seconds, and a probe does not wait that long. A
-    /// request that is lost is not repeated then; who dials does that.
+    /// Makes a refused connection fail immediately. By default Windows retries for two seconds, which exceeds the probe timeout. A lost SYN
+    /// is then not retransmitted either, so the caller must retry.
     /// </summary>
     public static void ReportRefusalAtOnce(Socket socket)
     {
@@ -77,7 +77,7 @@ internal static class SocketTuning
         }
         catch (SocketException)
         {
-            // Then a crash is noticed when the lease has run out.
+            // Without this option, a crash is detected when the lease expires.
         }
     }
 }

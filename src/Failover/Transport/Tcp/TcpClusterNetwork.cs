@@ -4,19 +4,17 @@ using Microsoft.AspNetCore.Connections;
 
 namespace Failover.Transport;
 
-/// <summary>TCP. Takes <see cref="IPEndPoint"/> and <see cref="DnsEndPoint"/>; safe to use from any thread.</summary>
-/// <param name="timeProvider">Bounds the draining of connections.</param>
-/// <param name="lookUp">Finds the addresses of a host name; by default the system does.</param>
+/// <summary>The TCP network. Supports <see cref="IPEndPoint"/> and <see cref="DnsEndPoint"/>. Thread-safe.</summary>
+/// <param name="timeProvider">Times the draining of connections.</param>
+/// <param name="lookUp">Resolves a host name. Default: the system resolver.</param>
 internal sealed class TcpClusterNetwork(TimeProvider timeProvider, Func<DnsEndPoint, Task<IPAddress[]>>? lookUp = null) : IClusterNetwork
 {
-    /// <summary>Room for a burst: a connection that finds none is tried again by its system after a second only.</summary>
+    /// <summary>Large enough for a burst, because a client whose SYN is dropped retries only after a second.</summary>
     private const int Backlog = 4_096;
 
     private readonly AddressBook _addresses = new(lookUp ?? LookUpAsync, timeProvider);
 
-    /// <summary>
-    /// Connects. A name with several addresses is refused only when each of them refuses.
-    /// </summary>
+    /// <summary>Connects to an endpoint. A name with several addresses counts as refused only if every address refuses.</summary>
     public async ValueTask<ConnectionContext> ConnectAsync(EndPoint endpoint, CancellationToken cancellationToken = default)
     {
         SocketException? failure = null;
@@ -56,8 +54,8 @@ internal sealed class TcpClusterNetwork(TimeProvider timeProvider, Func<DnsEndPo
         SocketException? failure = null;
         foreach (var address in await ResolveForBindingAsync(endpoint, cancellationToken))
         {
-            // Not SO_REUSEADDR by hand: .NET sets it for a listener where it only forgives TIME_WAIT, and its own
-            // "ReuseAddress" option would also let a second process listen on this port.
+            // Do not set ReuseAddress, which would let a second process listen on this port. .NET already sets SO_REUSEADDR on platforms
+            // where it only permits rebinding during TIME_WAIT.
             Socket? socket = null;
             try
             {
@@ -101,7 +99,7 @@ internal sealed class TcpClusterNetwork(TimeProvider timeProvider, Func<DnsEndPo
         }
         catch (OperationCanceledException)
         {
-            // The others behind the name get their chance first next time.
+            // Try the name's other addresses first next time.
             foreach (var silent in group)
             {
                 Learn(dialled, silent, isRight: false);
@@ -111,7 +109,7 @@ internal sealed class TcpClusterNetwork(TimeProvider timeProvider, Func<DnsEndPo
         }
     }
 
-    /// <summary>Dials all at once, and keeps the first that takes the connection.</summary>
+    /// <summary>Connects to all addresses concurrently, and keeps the first connection that succeeds.</summary>
     private static async Task<(Socket? Socket, SocketException? Refusal)> TryConnectAsync(
         IPEndPoint[] addresses,
         CancellationToken cancellationToken)
@@ -147,12 +145,12 @@ internal sealed class TcpClusterNetwork(TimeProvider timeProvider, Func<DnsEndPo
         return (first, failure);
     }
 
-    /// <summary>Of two failures the one that says more than that nobody listens: a refusal must be unanimous.</summary>
+    /// <summary>Prefers any other error to "connection refused", which may be reported only if every address refuses.</summary>
     private static SocketException? Worse(SocketException? one, SocketException? other) =>
         one is null || (other is not null && one.SocketErrorCode == SocketError.ConnectionRefused) ? other : one;
 
     /// <summary>
-    /// The socket, or why there is none. A failover waits for a refusal: what is thrown takes longer than what is returned.
+    /// Returns the socket or the error. The error is not thrown, because exceptions are slow and failover waits for this result.
     /// </summary>
     private static async Task<(Socket? Socket, SocketException? Refusal)> TryConnectAsync(
         IPEndPoint address,
@@ -170,7 +168,7 @@ internal sealed class TcpClusterNetwork(TimeProvider timeProvider, Func<DnsEndPo
             {
                 await connecting; // Throws if it was cancelled.
 
-                // TCP lets a socket connect to itself when its own port is the one it dials; possible only if nobody listens there.
+                // If nothing listens on a port, a socket that is assigned the same ephemeral port can connect to itself.
                 refusal = Equals(socket.LocalEndPoint, socket.RemoteEndPoint)
                     ? new SocketException((int)SocketError.ConnectionRefused)
                     : null;
@@ -196,7 +194,7 @@ internal sealed class TcpClusterNetwork(TimeProvider timeProvider, Func<DnsEndPo
         if (endpoint is DnsEndPoint { Host: var host, Port: var port } && !IPAddress.TryParse(host, out _)
             && !host.Equals("localhost", StringComparison.OrdinalIgnoreCase))
         {
-            // A host often knows its own name by a loopback address, where no other host would reach it.
+            // A host often resolves its own name to a loopback address, which other hosts cannot reach.
             return [new(Socket.OSSupportsIPv6 ? IPAddress.IPv6Any : IPAddress.Any, port), new(IPAddress.Any, port)];
         }
 

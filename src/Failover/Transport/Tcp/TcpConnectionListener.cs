@@ -47,7 +47,7 @@ internal sealed class TcpConnectionListener(Socket socket, TimeProvider timeProv
         return ValueTask.CompletedTask;
     }
 
-    /// <summary>Null when the connection has ended already.</summary>
+    /// <summary>Returns null if the connection has already closed.</summary>
     private SocketConnection? TryTake(Socket accepted)
     {
         try
