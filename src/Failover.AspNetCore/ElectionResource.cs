@@ -3,12 +3,12 @@ using Microsoft.AspNetCore.Authorization;
 namespace Failover.AspNetCore;
 
 /// <summary>
-/// An election, as the resource of authorization: what a handler gets that decides which elections somebody may see or operate.
+/// Represents an election in resource-based authorization. A handler receives it to decide which elections a user may view or operate.
 /// </summary>
 /// <remarks>
-/// A requirement of <see cref="FailoverPolicies.View"/> or <see cref="FailoverPolicies.Operate"/> for which there is an
-/// <see cref="AuthorizationHandler{TRequirement, TResource}"/> of this resource is asked about each election. All others are asked once,
-/// about the request, and get the <see cref="Microsoft.AspNetCore.Http.HttpContext"/>.
+/// A requirement of <see cref="FailoverPolicies.View"/> or <see cref="FailoverPolicies.Operate"/> that has an
+/// <see cref="AuthorizationHandler{TRequirement, TResource}"/> for this resource is evaluated for each election. All other requirements are
+/// evaluated once per request, with the <see cref="Microsoft.AspNetCore.Http.HttpContext"/> as the resource.
 /// </remarks>
 /// <example>
 /// <code>

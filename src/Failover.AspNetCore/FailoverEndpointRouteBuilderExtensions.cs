@@ -10,17 +10,17 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace Microsoft.AspNetCore.Builder;
 
-/// <summary>Adds the operator interface of Failover to an application.</summary>
+/// <summary>Adds the Failover management API and dashboard to an application.</summary>
 public static class FailoverEndpointRouteBuilderExtensions
 {
     /// <summary>
-    /// Maps the operator interface: status, explanations, the audit trail, events, commands, and what load balancers ask. Reading needs
-    /// the authorization policy <c>Failover.View</c>, acting <c>Failover.Operate</c>; an application that defines neither gets 403 with
-    /// an explanation.
+    /// Maps the dashboard and the management API: status, explanations, the audit trail, events, commands and load balancer probes. Reads
+    /// require the <c>Failover.View</c> authorization policy, and commands require <c>Failover.Operate</c>. If the application defines
+    /// neither, these endpoints return 403 with an explanation.
     /// </summary>
     /// <param name="endpoints">The application.</param>
-    /// <param name="prefix">The path below which it is. Default: <c>/failover</c>.</param>
-    /// <returns>All its routes, for more conventions: <c>.RequireHost("*:8443")</c> keeps them to a port of their own.</returns>
+    /// <param name="prefix">The path prefix of the endpoints. Default: <c>/failover</c>.</param>
+    /// <returns>A builder for all the endpoints. For example, <c>.RequireHost("*:8443")</c> restricts them to a dedicated port.</returns>
     /// <exception cref="InvalidOperationException"><c>AddFailover</c> was not called.</exception>
     /// <exception cref="Microsoft.Extensions.Options.OptionsValidationException">The options are out of range.</exception>
     /// <example>
@@ -38,7 +38,7 @@ public static class FailoverEndpointRouteBuilderExtensions
         ArgumentNullException.ThrowIfNull(prefix);
         if (endpoints.ServiceProvider.GetService<IServiceProviderIsService>()?.IsService(typeof(IFailoverOperations)) == false)
         {
-            throw new InvalidOperationException("MapFailover needs a member: call builder.Services.AddFailover(...) first.");
+            throw new InvalidOperationException("MapFailover requires Failover services. Call builder.Services.AddFailover(...) first.");
         }
 
         var http = new OperatorInterface(endpoints.ServiceProvider);

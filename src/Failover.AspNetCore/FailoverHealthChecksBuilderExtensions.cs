@@ -3,22 +3,22 @@ using Microsoft.Extensions.Diagnostics.HealthChecks;
 
 namespace Microsoft.Extensions.DependencyInjection;
 
-/// <summary>Adds health checks of the cluster's member.</summary>
+/// <summary>Adds health checks for the local cluster member.</summary>
 public static class FailoverHealthChecksBuilderExtensions
 {
-    // What carries it is not counted by UseHealthChecks: a member without leadership would be unfit for one.
+    // UseHealthChecks ignores checks with this tag. Otherwise a member that is not the leader would be too unhealthy to become one.
     private const string OwnTag = "failover";
 
     /// <summary>
-    /// Adds <c>failover-live</c> (tag <c>live</c>: the member runs), <c>failover-ready</c> (tag <c>ready</c>: it has a session whose lease
-    /// runs) and, for each election, <c>failover-leader-{election}</c> (tag <c>leader</c>: it leads).
+    /// Adds <c>failover-live</c> (tag <c>live</c>: the member is running), <c>failover-ready</c> (tag <c>ready</c>: it has a session with a
+    /// valid lease) and, for each election, <c>failover-leader-{election}</c> (tag <c>leader</c>: it is the leader).
     /// </summary>
     /// <remarks>
-    /// All have the tag <c>failover</c> too, and <c>UseHealthChecks</c> leaves checks with that tag out, whatever else it is told to count.
-    /// Map the <c>leader</c> checks on a path of their own: where they count, all members but one are unhealthy.
+    /// All of these checks also have the tag <c>failover</c>, which <c>UseHealthChecks</c> always excludes. Map the <c>leader</c> checks to
+    /// a dedicated path, because they report every member except the leader as unhealthy.
     /// </remarks>
-    /// <param name="builder">What <c>AddHealthChecks</c> returns.</param>
-    /// <param name="leaderOf">Names of elections of this host.</param>
+    /// <param name="builder">The builder returned by <c>AddHealthChecks</c>.</param>
+    /// <param name="leaderOf">The elections to add a leader check for. They must be registered in this host.</param>
     /// <example>
     /// <code>
     /// builder.Services.AddHealthChecks().AddFailover("orders");

@@ -3,11 +3,13 @@ using Failover.AspNetCore;
 
 namespace Microsoft.Extensions.DependencyInjection;
 
-/// <summary>Configures the operator interface.</summary>
+/// <summary>Configures the management API.</summary>
 public static class FailoverHttpBuilderExtensions
 {
-    /// <summary>Configures what <c>app.MapFailover()</c> serves. Not needed for the defaults. Calls add up.</summary>
-    /// <param name="builder">What <c>AddFailover</c> began.</param>
+    /// <summary>
+    /// Configures the endpoints that <c>app.MapFailover()</c> maps. This call is optional, and multiple calls are cumulative.
+    /// </summary>
+    /// <param name="builder">The builder returned by <c>AddFailover</c>.</param>
     /// <param name="configure">Sets the options.</param>
     /// <example>
     /// <code>

@@ -2,7 +2,7 @@ using Microsoft.Extensions.Options;
 
 namespace Failover.AspNetCore;
 
-/// <summary>What <see cref="FailoverHttpOptions"/> may say.</summary>
+/// <summary>Validates <see cref="FailoverHttpOptions"/>.</summary>
 internal static class FailoverHttpOptionsRules
 {
     public const int MostStreams = 10_000;
@@ -13,7 +13,7 @@ internal static class FailoverHttpOptionsRules
     private static readonly TimeSpan LongestHeartbeat = TimeSpan.FromMinutes(5);
     private static readonly TimeSpan LongestStream = TimeSpan.FromDays(1);
 
-    /// <summary>Throws, with all errors, if something is out of range.</summary>
+    /// <summary>Throws one exception that lists every invalid option.</summary>
     public static void Check(FailoverHttpOptions options)
     {
         string[] errors =

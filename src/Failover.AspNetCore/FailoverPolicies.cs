@@ -1,11 +1,11 @@
 namespace Failover.AspNetCore;
 
-/// <summary>The names of the authorization policies that the application defines for the operator interface.</summary>
+/// <summary>The names of the authorization policies that the application defines for the management API.</summary>
 public static class FailoverPolicies
 {
-    /// <summary>Who may see status, evidence and the audit trail. Where it is not defined, <see cref="Operate"/> counts.</summary>
+    /// <summary>The policy for reading status, evidence and the audit trail. If it is not defined, <see cref="Operate"/> is used.</summary>
     public const string View = "Failover.View";
 
-    /// <summary>Who may act. Where it is not defined, nobody may.</summary>
+    /// <summary>The policy for sending commands. If it is not defined, commands are denied.</summary>
     public const string Operate = "Failover.Operate";
 }

@@ -6,10 +6,10 @@ using Failover.AspNetCore.Reading;
 
 namespace Failover.AspNetCore;
 
-/// <summary>How the bodies of requests are read, and what only this interface answers is written.</summary>
+/// <summary>JSON metadata for request bodies and for the response types that only the management API uses.</summary>
 /// <remarks>
-/// A generated reader gives a property that is left out the default of its type, not that of its declaration. So a body has other defaults
-/// only as those of a constructor's parameters.
+/// Source-generated deserialization sets an omitted property to its type's default and ignores its initializer. Any other default must
+/// therefore be declared on a constructor parameter.
 /// </remarks>
 [JsonSourceGenerationOptions(
     PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase,
@@ -34,10 +34,10 @@ namespace Failover.AspNetCore;
 [JsonSerializable(typeof(Permissions))]
 internal sealed partial class HttpJson : JsonSerializerContext
 {
-    /// <summary>How a type is read and written.</summary>
+    /// <summary>Returns the metadata for a type.</summary>
     public static JsonTypeInfo<T> Of<T>() => (JsonTypeInfo<T>)Default.GetTypeInfo(typeof(T))!;
 
-    /// <summary>An enumeration as a word, and never as a number.</summary>
+    /// <summary>Serializes an enum by name, and rejects numeric values.</summary>
     private sealed class Word<TEnum>() : JsonStringEnumConverter<TEnum>(namingPolicy: null, allowIntegerValues: false)
         where TEnum : struct, Enum;
 }

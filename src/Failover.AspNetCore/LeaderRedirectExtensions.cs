@@ -2,20 +2,21 @@ using Failover.AspNetCore.Redirects;
 
 namespace Microsoft.AspNetCore.Builder;
 
-/// <summary>Lets only the leader answer.</summary>
+/// <summary>Redirects requests to the leader of an election.</summary>
 public static class LeaderRedirectExtensions
 {
     /// <summary>
-    /// Lets a route, or a group of routes, be answered where this member leads. Elsewhere it answers 307 with the leader's
-    /// <c>AdvertisedAddress</c>, path and query; and 503 with <c>Retry-After</c> while nobody leads, before the body is read.
+    /// Runs an endpoint, or a group of endpoints, only on the leader. Other members return a 307 redirect to the leader's
+    /// <c>AdvertisedAddress</c> with the same path and query. While the election has no leader, they return 503 with <c>Retry-After</c>
+    /// without reading the body.
     /// </summary>
     /// <remarks>
-    /// The redirect's query has one parameter more, <c>failover-term</c>, by which members that do not yet agree end a loop; it is taken
-    /// away again before the application sees the request. Most clients do not send an <c>Authorization</c> header to another host.
+    /// The redirect adds a <c>failover-term</c> query parameter, which prevents redirect loops while members disagree about the leader. It
+    /// is removed before the endpoint runs. Most clients drop the <c>Authorization</c> header when redirected to another host.
     /// </remarks>
     /// <typeparam name="TBuilder">The type of the builder.</typeparam>
-    /// <param name="builder">What <c>MapGet</c>, <c>MapGroup</c> and the like return.</param>
-    /// <param name="election">The name of an election of this host.</param>
+    /// <param name="builder">The builder returned by <c>MapGet</c>, <c>MapGroup</c> or a similar method.</param>
+    /// <param name="election">The name of an election that is registered in this host.</param>
     /// <returns>The same builder.</returns>
     /// <exception cref="ArgumentException">The name is empty.</exception>
     /// <example>

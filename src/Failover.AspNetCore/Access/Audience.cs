@@ -1,14 +1,14 @@
 namespace Failover.AspNetCore.Access;
 
-/// <summary>Who may use a route.</summary>
+/// <summary>The authorization that an endpoint requires.</summary>
 internal enum Audience
 {
-    /// <summary>Everybody who reaches it.</summary>
+    /// <summary>None: the endpoint allows anonymous access.</summary>
     Open,
 
-    /// <summary>Whom the policy for reading admits.</summary>
+    /// <summary>The view policy.</summary>
     View,
 
-    /// <summary>Whom the policy for acting admits.</summary>
+    /// <summary>The operate policy.</summary>
     Operate,
 }

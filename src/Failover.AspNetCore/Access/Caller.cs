@@ -5,12 +5,10 @@ using Microsoft.AspNetCore.Http;
 
 namespace Failover.AspNetCore.Access;
 
-/// <summary>Who sent a request that was admitted, as the audit trail will have it.</summary>
-/// <param name="Actor">The name, or null where the identity has none that can be written down.</param>
-/// <param name="Method">How it was authenticated.</param>
-/// <param name="Address">
-/// The address that the request came from, as the server, or the application's forwarded-headers setting, has it.
-/// </param>
+/// <summary>The sender of an authorized request, as recorded in the audit trail.</summary>
+/// <param name="Actor">The caller's name, or null if the identity has no name that is valid for the audit trail.</param>
+/// <param name="Method">The authentication method.</param>
+/// <param name="Address">The remote IP address, after the application's forwarded-headers middleware, if any.</param>
 internal sealed record Caller(string? Actor, string Method, string? Address)
 {
     private const int MaxMethodLength = 100;
@@ -18,13 +16,13 @@ internal sealed record Caller(string? Actor, string Method, string? Address)
     private const string DevelopmentActor = "anonymous";
     private const string DevelopmentMethod = "development";
 
-    /// <summary>Which elections it may see, and operate.</summary>
+    /// <summary>The elections that the caller may view and operate.</summary>
     public ElectionAccess Elections { get; init; } = ElectionAccess.Everything;
 
-    /// <summary>By what the caller's share of a limit is counted.</summary>
+    /// <summary>The partition key for per-caller limits.</summary>
     public string Key => Actor ?? Address ?? "";
 
-    /// <summary>The caller that authentication found.</summary>
+    /// <summary>Creates a caller from the request's authenticated user.</summary>
     public static Caller Of(HttpContext context, string? actorClaim)
     {
         var user = context.User;
@@ -35,10 +33,10 @@ internal sealed record Caller(string? Actor, string Method, string? Address)
         return new Caller(IsUsable(actor) ? actor : null, MethodOf(identity?.AuthenticationType), AddressOf(context));
     }
 
-    /// <summary>Somebody on this machine, in development mode.</summary>
+    /// <summary>Creates the anonymous local caller of development mode.</summary>
     public static Caller Developer(HttpContext context) => new(DevelopmentActor, DevelopmentMethod, AddressOf(context));
 
-    /// <summary>Signs a command.</summary>
+    /// <summary>Creates the note that attributes a command to this caller.</summary>
     public OperatorNote Sign(string key, string? reason) => new(Actor!, reason, key, Method, Address);
 
     private static bool IsUsable(string? actor) =>
@@ -47,7 +45,7 @@ internal sealed record Caller(string? Actor, string Method, string? Address)
     private static string MethodOf(string? type) => type switch
     {
         null or "" => "authenticated",
-        // Words that mean something else in the audit trail.
+        // These values are reserved in the audit trail.
         OperatorNote.Application or DevelopmentMethod => "http-" + type,
         { Length: > MaxMethodLength } => type[..MaxMethodLength],
         _ => type,

@@ -4,8 +4,8 @@ using Microsoft.AspNetCore.Http;
 namespace Failover.AspNetCore.Access;
 
 /// <summary>
-/// Refuses what a page of another site makes an operator's browser send. With the content type that commands must have, a browser asks
-/// first; this holds also where the application answers that question too generously.
+/// Protects against cross-site request forgery. The JSON content type of commands already forces a CORS preflight; this check also holds if
+/// the application's CORS policy is too permissive.
 /// </summary>
 internal static class CrossSite
 {
@@ -14,7 +14,7 @@ internal static class CrossSite
     private const int HttpPort = 80;
     private const int HttpsPort = 443;
 
-    /// <summary>Refuses a request from another site.</summary>
+    /// <summary>Rejects a cross-site request.</summary>
     public static void Check(HttpRequest request)
     {
         if (request.Headers.TryGetValue(FetchSite, out var site) && site != "same-origin" && site != "none")
@@ -28,7 +28,7 @@ internal static class CrossSite
         }
     }
 
-    // The scheme is not compared: a proxy that ends TLS changes it.
+    // The scheme is not compared, because a proxy that terminates TLS changes it.
     private static bool IsOwn(string origin, HostString host) =>
         Uri.TryCreate(origin, UriKind.Absolute, out var uri)
         && (uri.Scheme == Uri.UriSchemeHttp || uri.Scheme == Uri.UriSchemeHttps)
@@ -37,6 +37,6 @@ internal static class CrossSite
 
     private static Refusal Refuse(string header) => new(
         StatusCodes.Status403Forbidden,
-        $"the request comes from another site, as its header {header} says; behind a proxy, let the application see the original Host",
+        $"the {header} header indicates a request from another site; behind a proxy, forward the original Host header",
         header);
 }

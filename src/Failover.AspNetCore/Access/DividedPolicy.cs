@@ -2,11 +2,11 @@ using Microsoft.AspNetCore.Authorization;
 
 namespace Failover.AspNetCore.Access;
 
-/// <summary>A policy in two parts, by what its requirements are asked about.</summary>
-/// <param name="OfRequest">What is asked once, about the request.</param>
-/// <param name="OfElection">What is asked about each election; null where nothing is.</param>
+/// <summary>An authorization policy split into per-request and per-election requirements.</summary>
+/// <param name="OfRequest">The requirements that are evaluated once per request.</param>
+/// <param name="OfElection">The requirements that are evaluated for each election, or null if there are none.</param>
 /// <param name="AsksOnlyOfElections">
-/// Whether the application's policy has no other requirements. Then <paramref name="OfRequest"/> admits whoever is authenticated, and that
-/// is not enough: customers are, too.
+/// Whether the policy has only per-election requirements. <paramref name="OfRequest"/> then accepts any authenticated user, which is not
+/// sufficient, because that includes the application's customers.
 /// </param>
 internal sealed record DividedPolicy(AuthorizationPolicy OfRequest, AuthorizationPolicy? OfElection, bool AsksOnlyOfElections);

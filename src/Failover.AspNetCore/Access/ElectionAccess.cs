@@ -1,20 +1,20 @@
 namespace Failover.AspNetCore.Access;
 
-/// <summary>Which elections a caller may see, and which of them it may operate.</summary>
-/// <param name="See">Decides on the first; null for all.</param>
-/// <param name="Operate">Decides on the second, of what can be seen; null for all.</param>
+/// <summary>The elections that a caller may view and operate.</summary>
+/// <param name="See">Selects the visible elections; null for all.</param>
+/// <param name="Operate">Selects the visible elections that may be operated; null for all.</param>
 internal sealed record ElectionAccess(ElectionFilter? See, ElectionFilter? Operate)
 {
-    /// <summary>All that there are, now and later.</summary>
+    /// <summary>Access to all current and future elections.</summary>
     public static ElectionAccess Everything { get; } = new(null, null);
 
-    /// <summary>Whether all can be seen, so that nothing needs to be left out.</summary>
+    /// <summary>Whether every election is visible, so that no filtering is needed.</summary>
     public bool SeesAll => See is null;
 
     /// <summary>Whether the caller may see an election.</summary>
     public async ValueTask<bool> SeesAsync(string election) => See is null || await See.AdmitsAsync(election);
 
-    /// <summary>Whether the caller may operate an election: nobody may operate what they may not see.</summary>
+    /// <summary>Whether the caller may operate an election, which requires that it is also visible.</summary>
     public async ValueTask<bool> OperatesAsync(string election) =>
         await SeesAsync(election) && (Operate is null || await Operate.AdmitsAsync(election));
 
@@ -29,7 +29,7 @@ internal sealed record ElectionAccess(ElectionFilter? See, ElectionFilter? Opera
             return await OperatesEachAsync(affected);
         }
 
-        // Whoever drained it was authorized while its elections were still known.
+        // The operator who drained it was authorized while its elections were still known.
         var isOwnDrain = actor is not null && status.Members.Any(known => known.Name == member && known.Drained?.Actor == actor);
         return (isOwnDrain && await OperatesAnyAsync(status.Elections)) || await OperatesAllAsync(status);
     }

@@ -6,15 +6,14 @@ using Microsoft.AspNetCore.Http;
 namespace Failover.AspNetCore.Access;
 
 /// <summary>
-/// Asks a policy about elections for one caller: about each once, however long a request or an event stream lasts. For one request, and so
-/// for one thread at a time.
+/// Evaluates a policy per election for one caller, and caches the results for the lifetime of the request or event stream. Not thread-safe.
 /// </summary>
 internal sealed class ElectionFilter(
     IPolicyEvaluator evaluator, AuthenticateResult authentication, HttpContext context, AuthorizationPolicy policy)
 {
     private readonly Dictionary<string, bool> _known = new(StringComparer.Ordinal);
 
-    /// <summary>Whether the policy admits the caller to an election.</summary>
+    /// <summary>Whether the policy grants the caller access to an election.</summary>
     public async ValueTask<bool> AdmitsAsync(string election)
     {
         if (!_known.TryGetValue(election, out var admits))

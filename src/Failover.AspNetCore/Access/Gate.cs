@@ -8,20 +8,20 @@ using Microsoft.Extensions.DependencyInjection;
 namespace Failover.AspNetCore.Access;
 
 /// <summary>
-/// Admits by the application's policies. It asks them itself, before anything of the request is read, so that a forgotten or misplaced
-/// middleware opens nothing.
+/// Authorizes requests with the application's policies. It evaluates them itself, before the request is read, so that missing or misordered
+/// middleware cannot expose an endpoint.
 /// </summary>
 /// <param name="options">The settings.</param>
-/// <param name="elections">The names of the elections that there are now.</param>
+/// <param name="elections">Returns the names of the current elections.</param>
 internal sealed class Gate(FailoverHttpOptions options, Func<IEnumerable<string>> elections)
 {
     private const string Guide = "see docs/operations/authentication.md";
 
     private readonly PolicyDivider _divider = new();
 
-    /// <summary>Admits a request, or answers it.</summary>
-    /// <returns>Who sent it; null if it has been answered.</returns>
-    /// <exception cref="Refusal">It is not admitted, and authentication would not help.</exception>
+    /// <summary>Authorizes a request, or responds with a challenge or a denial.</summary>
+    /// <returns>The caller, or null if a response has been sent.</returns>
+    /// <exception cref="Refusal">Access is denied, and no authentication scheme can handle the denial.</exception>
     public async Task<Caller?> AdmitAsync(HttpContext context, Audience audience)
     {
         if (audience == Audience.Open)
@@ -45,12 +45,12 @@ internal sealed class Gate(FailoverHttpOptions options, Func<IEnumerable<string>
             return AdmitDeveloper(context, out var reason) ?? await ChallengeAsync(context, policy, reason);
         }
 
-        var refusal = verdict.AdmitsToNone ? "admits you to no election" : "does not admit you";
+        var refusal = verdict.AdmitsToNone ? "does not grant you access to any election" : "denies you access";
         return await ForbidAsync(context, policy, $"the application's policy {NameOf(audience)} {refusal}");
     }
 
     /// <summary>
-    /// What somebody who was admitted to read may operate; null if nothing. Authenticates anew: let it be the last question.
+    /// Returns what a caller with view access may operate, or null for nothing. Call it last, because it authenticates the request again.
     /// </summary>
     public async Task<ElectionAccess?> FindOperatedAsync(HttpContext context)
     {
@@ -142,7 +142,7 @@ internal sealed class Gate(FailoverHttpOptions options, Func<IEnumerable<string>
         {
             throw new Refusal(
                 StatusCodes.Status403Forbidden,
-                $"the application has no authentication by which you could say who you are: call AddAuthentication; {Guide}{Also(reason)}");
+                $"the application has no authentication scheme to identify you: call AddAuthentication; {Guide}{Also(reason)}");
         }
 
         foreach (var scheme in schemes)
@@ -184,7 +184,7 @@ internal sealed class Gate(FailoverHttpOptions options, Func<IEnumerable<string>
             : [];
     }
 
-    // A scheme may have answered in its own way, for example by sending a browser to a page where people sign in.
+    // The scheme may have written a custom response, such as a redirect to a sign-in page.
     private static Task ExplainAsync(HttpContext context, string detail) =>
         context.Response is
         {
@@ -197,27 +197,27 @@ internal sealed class Gate(FailoverHttpOptions options, Func<IEnumerable<string>
 
     private Refusal NotConfigured(Audience audience, string? reason) => new(
         StatusCodes.Status403Forbidden,
-        "no authorization policy is configured for this: configure its authentication and add the authorization policy " +
-        $"'{NameOf(audience)}', or, for development on this machine, set {nameof(FailoverHttpOptions.AllowAnonymousOnLoopback)}; " +
+        "no authorization policy is configured for this endpoint: configure authentication and add the authorization policy " +
+        $"'{NameOf(audience)}', or, for local development, set {nameof(FailoverHttpOptions.AllowAnonymousOnLoopback)}; " +
         $"{Guide}{Also(reason)}");
 
     private string NameOf(Audience audience) => audience == Audience.Operate ? options.OperatePolicy : options.ViewPolicy;
 
-    private static string Also(string? reason) => reason is null ? "" : $". Development mode does not admit the request: {reason}";
+    private static string Also(string? reason) => reason is null ? "" : $". Development mode does not allow the request: {reason}";
 
-    /// <summary>What a policy says to a request.</summary>
+    /// <summary>The result of evaluating a policy for a request.</summary>
     private readonly record struct Verdict
     {
-        /// <summary>The policy; null where none is configured.</summary>
+        /// <summary>The policy, or null if none is configured.</summary>
         public AuthorizationPolicy? Policy { get; init; }
 
-        /// <summary>Which elections the caller may see and operate; null if it is not admitted.</summary>
+        /// <summary>The elections that the caller may view and operate, or null if access is denied.</summary>
         public ElectionAccess? Access { get; init; }
 
-        /// <summary>Whether authentication could help.</summary>
+        /// <summary>Whether the caller must authenticate first.</summary>
         public bool IsChallenged { get; init; }
 
-        /// <summary>Whether the policy asks about elections only, and admits the caller to none that there is.</summary>
+        /// <summary>Whether the policy has only per-election requirements and grants access to no existing election.</summary>
         public bool AdmitsToNone { get; init; }
     }
 }

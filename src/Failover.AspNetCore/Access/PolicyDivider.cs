@@ -6,17 +6,17 @@ using Microsoft.Extensions.DependencyInjection;
 namespace Failover.AspNetCore.Access;
 
 /// <summary>
-/// Tells the requirements that are about elections from the others, by the handlers that there are for them: those of an
-/// <see cref="ElectionResource"/>. Whatever else the application has is asked as if there were no such resource.
+/// Separates per-election requirements, which have a handler for <see cref="ElectionResource"/>, from the rest of a policy. The rest is
+/// evaluated against the request as usual.
 /// </summary>
 internal sealed class PolicyDivider
 {
     private Type[]? _ofElections;
 
-    /// <summary>Divides a policy.</summary>
+    /// <summary>Splits a policy into its per-request and per-election parts.</summary>
     public async ValueTask<DividedPolicy> DivideAsync(HttpContext context, AuthorizationPolicy policy)
     {
-        // Which handlers there are is settled when the application is built.
+        // The set of handlers is fixed once the application is built, so it can be cached.
         var types = _ofElections ??= await FindRequirementsAsync(context);
         if (!policy.Requirements.Any(requirement => IsOfElection(requirement, types)))
         {
@@ -37,14 +37,14 @@ internal sealed class PolicyDivider
 
     private static async Task<Type[]> FindRequirementsAsync(HttpContext context)
     {
-        // An application may decide in its own way, without any handlers.
+        // An application with a custom authorization service may have no handler provider.
         var handlers = context.RequestServices.GetService<IAuthorizationHandlerProvider>() is { } provider
             ? await provider.GetHandlersAsync(new AuthorizationHandlerContext([], context.User, null))
             : [];
         return [.. handlers.Select(handler => FindRequirement(handler.GetType())).OfType<Type>()];
     }
 
-    /// <summary>The requirement that a type handles for elections, or null.</summary>
+    /// <summary>Returns the requirement type that a handler evaluates for elections, or null.</summary>
     private static Type? FindRequirement(Type handler)
     {
         for (var type = handler; type is not null; type = type.BaseType)

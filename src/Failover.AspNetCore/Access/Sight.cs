@@ -6,20 +6,20 @@ using Microsoft.AspNetCore.Http;
 namespace Failover.AspNetCore.Access;
 
 /// <summary>
-/// The cluster as one caller may see it. Members belong to everybody who is admitted at all; elections, and what is recorded of them, to
-/// those whom the application's policies admit to them.
+/// A view of the cluster, filtered for one caller. Every authorized caller sees all members; elections and their audit records are filtered
+/// by the application's policies.
 /// </summary>
 internal sealed class Sight(IFailoverOperations operations, ElectionAccess access)
 {
-    /// <summary>The most records that are read at once: all that the cluster keeps.</summary>
+    /// <summary>The maximum number of records per read, which is all that the cluster retains.</summary>
     public const int MostRecords = 1_000;
 
     private const int MostLedListed = 100;
 
-    /// <summary>The cluster now.</summary>
+    /// <summary>Returns the current, filtered status.</summary>
     public ValueTask<ClusterStatus> StatusAsync() => LimitAsync(operations.Status);
 
-    /// <summary>What may be seen of a state.</summary>
+    /// <summary>Removes the elections that the caller may not see from a status.</summary>
     public async ValueTask<ClusterStatus> LimitAsync(ClusterStatus status)
     {
         if (access.SeesAll)
@@ -36,7 +36,7 @@ internal sealed class Sight(IFailoverOperations operations, ElectionAccess acces
             }
         }
 
-        // Counted anew, since a member's own list ends after a number of elections that may all be hidden.
+        // Recomputed, because a member's own list is truncated and may contain only hidden elections.
         var led = elections.ToLookup(election => election.Leader?.Member, election => election.Name);
         return status with
         {
@@ -45,7 +45,7 @@ internal sealed class Sight(IFailoverOperations operations, ElectionAccess acces
         };
     }
 
-    /// <summary>Kept records after a number, oldest first.</summary>
+    /// <summary>Returns the retained records after a record number, oldest first.</summary>
     public async ValueTask<IReadOnlyList<AuditRecord>> ReadAuditAsync(long after, int limit, string? election)
     {
         if (election is not null)
@@ -63,7 +63,7 @@ internal sealed class Sight(IFailoverOperations operations, ElectionAccess acces
     public ValueTask<IReadOnlyList<AuditRecord>> ReadDecisionsAsync(long after, int limit, string? election) =>
         SelectAsync(operations.ReadDecisions(after), limit, election);
 
-    /// <summary>Kept records after a number, preceded by the retained decisions in the gap before them. Not filtered.</summary>
+    /// <summary>Returns the retained records after a number, preceded by the retained decisions in the gap. Not filtered.</summary>
     public IReadOnlyList<AuditRecord> ReadWithEarlierDecisions(long after, int limit)
     {
         var records = operations.ReadAudit(after, limit);
@@ -72,10 +72,10 @@ internal sealed class Sight(IFailoverOperations operations, ElectionAccess acces
             : records;
     }
 
-    /// <summary>What may be seen of records that were just read.</summary>
+    /// <summary>Removes the records that the caller may not see.</summary>
     /// <remarks>
-    /// What is recorded of an election that does not exist was a slip of the pen. Why it was refused lists those that do, so it is for
-    /// people who see them all.
+    /// A record for an election that does not exist comes from a mistyped command. Its error lists the existing elections, so only callers
+    /// who see all of them may read it.
     /// </remarks>
     public async ValueTask<IReadOnlyList<AuditRecord>> LimitAsync(IReadOnlyList<AuditRecord> records)
     {
@@ -102,8 +102,8 @@ internal sealed class Sight(IFailoverOperations operations, ElectionAccess acces
         return seen;
     }
 
-    /// <summary>Finds an election. One that the caller may not see is refused in the words for one that there is not.</summary>
-    /// <exception cref="Refusal">There is none of that name.</exception>
+    /// <summary>Finds an election. A hidden election gets the same error as one that does not exist.</summary>
+    /// <exception cref="Refusal">The election does not exist or is hidden.</exception>
     public async ValueTask<ElectionStatus> FindElectionAsync(string name)
     {
         var all = operations.Status.Elections;
@@ -112,7 +112,7 @@ internal sealed class Sight(IFailoverOperations operations, ElectionAccess acces
             : throw await UnknownAsync(name);
     }
 
-    /// <summary>The refusal of an election that there is not, with those that there are.</summary>
+    /// <summary>Creates the 404 error for an unknown election, which lists the visible elections.</summary>
     public async ValueTask<Refusal> UnknownAsync(string name)
     {
         const int most = 10;

@@ -7,16 +7,16 @@ using Microsoft.AspNetCore.Routing;
 namespace Failover.AspNetCore.Access;
 
 /// <summary>
-/// Refuses a request about an election or a member that is not the caller's to ask about: by its path, so that no route can forget it,
-/// and before its body is read.
+/// Rejects requests for an election or a member that the caller may not access. The check is based on the path, so that no endpoint can
+/// omit it, and runs before the body is read.
 /// </summary>
 internal sealed class SubjectGuard(OperatorInterface http)
 {
-    /// <summary>Lets a request of an admitted caller pass, or refuses it.</summary>
-    /// <exception cref="Refusal">The caller may not see what it is about (404), or not operate it (403).</exception>
+    /// <summary>Checks an authorized caller's access to the election or member in the path.</summary>
+    /// <exception cref="Refusal">The caller may not see it (404) or may not operate it (403).</exception>
     public async ValueTask CheckAsync(HttpContext context, FailoverRoute route, Caller caller)
     {
-        // What can be no name is refused where it is read.
+        // An invalid name is rejected later, when the handler reads it.
         if (caller.Elections == ElectionAccess.Everything
             || route.Audience == Audience.Open
             || context.GetRouteValue(RequestValues.Name) is not string name
@@ -70,7 +70,7 @@ internal sealed class SubjectGuard(OperatorInterface http)
             ? status
             : throw new Refusal(
                 StatusCodes.Status503ServiceUnavailable,
-                $"{status.Member} has no session, so it cannot check which elections the command affects: try another member, or later");
+                $"{status.Member} has no session, so it cannot check which elections the command affects: retry, or use another member");
     }
 
     private async Task CheckElectionAsync(Audience audience, Caller caller, string name)
@@ -87,12 +87,12 @@ internal sealed class SubjectGuard(OperatorInterface http)
         var status = CurrentStatus();
         if (concernsAll && !await caller.Elections.OperatesAllAsync(status))
         {
-            throw Forbid("every election rests on the members that vote, and you may not operate all of them: ask somebody who may");
+            throw Forbid("a membership change affects every election, and you may not operate all of them: contact an operator who may");
         }
 
         if (!await caller.Elections.OperatesMemberAsync(name, caller.Actor, status))
         {
-            throw Forbid($"'{name}' may lead elections that you may not operate: ask somebody who may operate all of them");
+            throw Forbid($"'{name}' may lead elections that you may not operate: contact an operator who may operate all of them");
         }
     }
 

@@ -2,13 +2,14 @@ using System.ComponentModel;
 
 namespace Failover.AspNetCore.Acting;
 
-/// <summary>What the body of every command may have.</summary>
+/// <summary>The fields common to all command bodies.</summary>
 internal abstract record ActBody
 {
     [Description(
-        "Why, for the audit trail; at most 1,024 characters. Tabs and line breaks become blanks; other control characters are refused.")]
+        "The reason, for the audit trail; at most 1,024 characters. Tabs and line breaks are replaced with spaces; " +
+        "other control characters are rejected.")]
     public string? Reason { get; init; }
 
-    [Description("Say what would happen, and change nothing.")]
+    [Description("Reports what would happen without changing anything.")]
     public bool DryRun { get; init; }
 }

@@ -2,9 +2,9 @@ using System.ComponentModel;
 
 namespace Failover.AspNetCore.Acting;
 
-/// <summary>The body of the command that gives a member a vote.</summary>
+/// <summary>The body of the command that adds a voter.</summary>
 internal sealed record AddBody : ActBody
 {
-    [Description("Where the other members dial it, as host:port; null for the address at which it is now.")]
+    [Description("The address that other members connect to, as host:port; null for the member's current address.")]
     public string? Address { get; init; }
 }

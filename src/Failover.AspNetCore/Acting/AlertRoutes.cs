@@ -6,7 +6,7 @@ using Microsoft.AspNetCore.Http;
 
 namespace Failover.AspNetCore.Acting;
 
-/// <summary>Tries the alerts of this member. Nothing of the cluster changes, so the audit trail has nothing of it.</summary>
+/// <summary>Tests this member's alert receivers. A test does not change the cluster, so it is not audited.</summary>
 internal sealed class AlertRoutes(OperatorInterface http)
 {
     /// <summary>The routes.</summary>
@@ -18,7 +18,7 @@ internal sealed class AlertRoutes(OperatorInterface http)
             Pattern = "/alerts/test",
             Audience = Audience.Operate,
             Id = "testAlerts",
-            Summary = "Sends a test alert from the answering member to each receiver that is configured there, and says what came back.",
+            Summary = "Sends a test alert to each receiver configured on the responding member, and returns the results.",
             Body = typeof(NoBody),
             Answer = typeof(AlertTest),
             Problems = [400, 413, 415],

@@ -11,9 +11,9 @@ internal sealed record ApproveBody : ActBody
     [Description("The revision of the request that the operator has seen.")]
     public required int Revision { get; init; }
 
-    [Description("Another candidate than the proposed one, or null.")]
+    [Description("A candidate to promote instead of the proposed one, or null.")]
     public string? Candidate { get; init; }
 
-    [Description("Override what keeps the candidate from leading; needs a reason.")]
+    [Description("Overrides the candidate's ineligibility. Requires a reason.")]
     public bool Force { get; init; }
 }

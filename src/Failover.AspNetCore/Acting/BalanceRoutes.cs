@@ -6,7 +6,7 @@ using Microsoft.AspNetCore.Http;
 
 namespace Failover.AspNetCore.Acting;
 
-/// <summary>Spreads the leaderships that the caller may operate.</summary>
+/// <summary>Rebalances the leaderships that the caller may operate.</summary>
 internal sealed class BalanceRoutes(OperatorInterface http)
 {
     private const string Verb = "balance";
@@ -22,7 +22,7 @@ internal sealed class BalanceRoutes(OperatorInterface http)
             Pattern = $"/{Verb}",
             Audience = Audience.Operate,
             Id = Verb,
-            Summary = "Spreads the leaderships evenly by hand-overs, a few at a time: repeat it while 'remaining' is not 0.",
+            Summary = "Distributes leaderships evenly with a batch of handovers. Repeat the request until 'remaining' is 0.",
             Body = typeof(PlainBody),
             Answer = typeof(BalanceReport),
             Problems = [400, 413, 415, 503],

@@ -9,18 +9,18 @@ using Microsoft.Net.Http.Headers;
 
 namespace Failover.AspNetCore.Acting;
 
-/// <summary>Reads the body of a command. A slip of the pen is refused with the field's name, and never ignored.</summary>
+/// <summary>Reads the body of a command. An unknown or invalid field is rejected by name, never ignored.</summary>
 internal static class BodyReader
 {
-    /// <summary>The largest body, in bytes.</summary>
+    /// <summary>The maximum body size, in bytes.</summary>
     public const int MaxBytes = 65_536;
 
-    /// <summary>How deep its values may lie.</summary>
+    /// <summary>The maximum JSON nesting depth.</summary>
     public const int MaxDepth = 8;
 
     private static readonly JsonDocumentOptions Strict = new() { AllowDuplicateProperties = false, MaxDepth = MaxDepth };
 
-    /// <summary>Reads a body of that type; an empty one counts as <c>{}</c>.</summary>
+    /// <summary>Deserializes the body. An empty body is treated as <c>{}</c>.</summary>
     public static async Task<T> ReadAsync<T>(HttpRequest request, JsonTypeInfo<T> type)
     {
         CheckContentType(request);
@@ -37,7 +37,7 @@ internal static class BodyReader
         }
         catch (Exception error) when (error is JsonException or InvalidOperationException)
         {
-            // The second is thrown for a name that is not text: half of a surrogate pair.
+            // InvalidOperationException is thrown for a property name with an unpaired surrogate.
             throw Refuse($"the body is not well-formed JSON: {TextRule.Quote(error.Message)}");
         }
 
@@ -61,7 +61,7 @@ internal static class BodyReader
 
     private static void CheckContentType(HttpRequest request)
     {
-        // Anything else could be sent by a form of another site, without the browser asking first.
+        // Requiring JSON forces a CORS preflight, which a cross-site form post would avoid.
         if (!MediaTypeHeaderValue.TryParse(request.ContentType, out var type)
             || !type.MediaType.Equals("application/json", StringComparison.OrdinalIgnoreCase)
             || type.Encoding is { } encoding && !Equals(encoding, Encoding.UTF8))
@@ -85,7 +85,7 @@ internal static class BodyReader
             throw TooLarge();
         }
 
-        // The server's limit does not count what a decompressing middleware makes of it.
+        // The server's limit does not apply to the output of request decompression middleware.
         var buffer = ArrayPool<byte>.Shared.Rent(MaxBytes + 1);
         try
         {

@@ -5,10 +5,10 @@ using Microsoft.AspNetCore.Http;
 
 namespace Failover.AspNetCore.Acting;
 
-/// <summary>Compares JSON with the type that it is meant for, and says in the operator's words what does not fit.</summary>
+/// <summary>Validates JSON against its target type, and reports errors by field name.</summary>
 internal static class BodyShape
 {
-    /// <summary>Refuses unknown, missing and misspelt fields.</summary>
+    /// <summary>Rejects unknown, missing and misspelled fields.</summary>
     public static void Check(JsonElement element, JsonTypeInfo type, string path = "")
     {
         if (element.ValueKind != JsonValueKind.Object)
@@ -32,7 +32,7 @@ internal static class BodyShape
         }
     }
 
-    /// <summary>Turns the serializer's complaint into one about a field.</summary>
+    /// <summary>Converts a serializer exception into an error that names the field.</summary>
     public static Refusal Explain(JsonException error, JsonTypeInfo type)
     {
         var path = error.Path is { } found && found.StartsWith("$.", StringComparison.Ordinal) ? found[2..] : "";

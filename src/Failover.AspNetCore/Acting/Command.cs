@@ -2,13 +2,13 @@ using System.Text.Json.Serialization.Metadata;
 
 namespace Failover.AspNetCore.Acting;
 
-/// <summary>A command of the interface: its route, its body, and what it asks of the cluster.</summary>
-/// <typeparam name="TBody">The type of its body.</typeparam>
-/// <param name="Verb">Its word in the audit trail.</param>
-/// <param name="Type">How its body is read.</param>
-/// <param name="Reason">When it needs a reason.</param>
-/// <param name="Summary">What it does, in one sentence.</param>
-/// <param name="Create">Makes it of the name in the path, the body and the signature.</param>
+/// <summary>Defines a management API command: its endpoint, its body and the operator command that it creates.</summary>
+/// <typeparam name="TBody">The type of the request body.</typeparam>
+/// <param name="Verb">The command's name in the audit trail.</param>
+/// <param name="Type">The JSON metadata for the body.</param>
+/// <param name="Reason">When a reason is required.</param>
+/// <param name="Summary">The OpenAPI summary.</param>
+/// <param name="Create">Creates the operator command from the name in the path, the body and the caller's note.</param>
 internal sealed record Command<TBody>(
     string Verb,
     JsonTypeInfo<TBody> Type,
@@ -17,21 +17,21 @@ internal sealed record Command<TBody>(
     Func<string, TBody, OperatorNote, OperatorCommand> Create)
     where TBody : ActBody
 {
-    /// <summary>The last part of its route.</summary>
+    /// <summary>The last segment of the path.</summary>
     public string Path { get; init; } = Verb;
 
-    /// <summary>Whether it is about a member; about an election otherwise.</summary>
+    /// <summary>Whether the command targets a member instead of an election.</summary>
     public bool IsAboutMember { get; init; }
 
-    /// <summary>Whether it changes which members vote, which concerns every election.</summary>
+    /// <summary>Whether the command changes the voter set, which affects every election.</summary>
     public bool ChangesVoters { get; init; }
 
-    /// <summary>Whether its hand-over is only the first of a drill.</summary>
+    /// <summary>Whether the command's handover is the first half of a drill.</summary>
     public bool IsDrill { get; init; }
 
-    /// <summary>Refuses values that cannot be meant.</summary>
+    /// <summary>Validates the body.</summary>
     public Action<TBody> Check { get; init; } = _ => { };
 
-    /// <summary>Whether the body overrides something.</summary>
+    /// <summary>Whether the body sets the force flag.</summary>
     public Func<TBody, bool> IsForced { get; init; } = _ => false;
 }

@@ -7,15 +7,13 @@ using Microsoft.AspNetCore.Http;
 
 namespace Failover.AspNetCore.Acting;
 
-/// <summary>
-/// Reads operators' commands, has each executed once, and answers with its outcome. Refusals are in the audit trail, too.
-/// </summary>
+/// <summary>Reads an operator command, executes it at most once and returns the outcome. Malformed commands are also audited.</summary>
 internal sealed class CommandHandler(OperatorInterface http)
 {
     private readonly RefusalLog _refusals = new(http);
     private readonly SubjectGuard _subjects = new(http);
 
-    /// <summary>Handles one command of an admitted caller.</summary>
+    /// <summary>Handles one command from an authorized caller.</summary>
     public async Task HandleAsync<TBody>(HttpContext context, Caller caller, Command<TBody> command)
         where TBody : ActBody
     {
@@ -64,7 +62,7 @@ internal sealed class CommandHandler(OperatorInterface http)
             body.Reason, command.Reason == ReasonRule.Required || (command.Reason == ReasonRule.WithForce && command.IsForced(body)));
         var asked = command.Create(name, body, caller.Sign(key, reason)) with { DryRun = body.DryRun };
 
-        // The first hand-over of a drill is another command than that hand-over alone.
+        // The first handover of a drill must have a different digest from a plain handover.
         var meant = command.IsDrill && !asked.DryRun ? asked with { By = asked.By with { Reason = $"drill: {reason}" } } : asked;
         return asked with { By = asked.By with { Digest = CommandDigest.Of(meant) } };
     }

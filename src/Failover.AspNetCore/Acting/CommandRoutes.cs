@@ -5,7 +5,7 @@ using Microsoft.AspNetCore.Http;
 
 namespace Failover.AspNetCore.Acting;
 
-/// <summary>What operators may ask.</summary>
+/// <summary>The endpoints for operator commands.</summary>
 internal sealed class CommandRoutes(OperatorInterface http)
 {
     private readonly CommandHandler _handler = new(http);
@@ -14,38 +14,38 @@ internal sealed class CommandRoutes(OperatorInterface http)
     public IEnumerable<FailoverRoute> All() =>
     [
         Post(new Command<ApproveBody>("approve", HttpJson.Of<ApproveBody>(), ReasonRule.WithForce,
-            "Approves a promotion request in that revision. With enough approvals its candidate is promoted.",
+            "Approves a specific revision of a promotion request. The candidate is promoted once it has enough approvals.",
             (name, body, by) => new OperatorCommand.Approve(name, body.Request, body.Revision, body.Candidate, body.Force, by))
         {
             Check = body => NameRule.Check("candidate", body.Candidate),
             IsForced = body => body.Force,
         }),
         Post(new Command<RejectBody>("reject", HttpJson.Of<RejectBody>(), ReasonRule.Required,
-            "Rejects a promotion request in that revision: its candidate is not proposed again during this vacancy.",
+            "Rejects a specific revision of a promotion request. The candidate is not proposed again during this vacancy.",
             (name, body, by) => new OperatorCommand.Reject(name, body.Request, body.Revision, by))),
         Post(new Command<PromoteBody>("promote", HttpJson.Of<PromoteBody>(), ReasonRule.Required,
-            "Promotes a member into a vacancy without a request. With force it first deposes a live leader.",
+            "Promotes a member without a promotion request. With 'force', a live leader is deposed first.",
             (name, body, by) => new OperatorCommand.PromoteMember(name, body.ExpectedTerm, body.Candidate, body.Force, by))
         {
             Check = body => NameRule.Check("candidate", body.Candidate),
         }),
         Post(new Command<TargetBody>("hand-over", HttpJson.Of<TargetBody>(), ReasonRule.Optional,
-            "Moves the leadership to the target, or to the best other candidate.",
+            "Hands the leadership over to the target, or to the best other candidate.",
             HandOver)
         {
             Check = body => NameRule.Check("target", body.Target),
         }),
         Post(new Command<ResignBody>("resign", HttpJson.Of<ResignBody>(), ReasonRule.Required,
-            "Lets the leader release, without naming a successor.",
+            "Makes the leader resign without naming a successor.",
             (name, body, by) => new OperatorCommand.ResignLeader(name, by) { ExpectedTerm = body.ExpectedTerm })),
         Post(new Command<PauseBody>("pause", HttpJson.Of<PauseBody>(), ReasonRule.Required,
-            "Freezes the election: no promotion and no request until it is resumed, or the time is over.",
+            "Suspends promotions and promotion requests until the election is resumed or the duration elapses.",
             (name, body, by) => new OperatorCommand.PauseElection(name, body.DurationMs, by))),
         Post(new Command<PlainBody>("resume", HttpJson.Of<PlainBody>(), ReasonRule.Optional,
-            "Ends a pause.",
+            "Resumes a paused election.",
             (name, _, by) => new OperatorCommand.ResumeElection(name, by))),
         Post(new Command<PolicyBody>("policy", HttpJson.Of<PolicyBody>(), ReasonRule.Required,
-            "Gives the election another policy.",
+            "Sets the election's promotion policy.",
             (name, body, by) => new OperatorCommand.SetPolicy(name, body.Policy, by)
             {
                 ExpectedRevision = body.ExpectedRevision,
@@ -55,36 +55,36 @@ internal sealed class CommandRoutes(OperatorInterface http)
             Check = body => NameRule.Check("policy.name", body.Policy.Name),
         }),
         Post(new Command<TargetBody>("drill", HttpJson.Of<TargetBody>(), ReasonRule.Optional,
-            "Rehearses a failover: a hand-over to the target and back, with both times without a leader measured.",
+            "Rehearses a failover: hands over to the target and back, and measures both vacancies.",
             HandOver)
         {
             IsDrill = true,
             Check = body => NameRule.Check("target", body.Target),
         }),
         Post(new Command<PlainBody>("drain", HttpJson.Of<PlainBody>(), ReasonRule.Required,
-            "Keeps the member from leading: what it leads is handed over.",
+            "Hands over the member's leaderships and makes it ineligible to lead.",
             (name, _, by) => new OperatorCommand.DrainMember(name, by))
         {
             IsAboutMember = true,
         }),
         Post(new Command<PlainBody>("undrain", HttpJson.Of<PlainBody>(), ReasonRule.Optional,
-            "Lets a drained member lead again.",
+            "Makes a drained member eligible to lead again.",
             (name, _, by) => new OperatorCommand.UndrainMember(name, by))
         {
             IsAboutMember = true,
         }),
         ChangeVoters("add", HttpJson.Of<AddBody>(),
-            "Gives a vote to a member that has joined and keeps a data directory.",
+            "Adds a voter. The member must have joined and must have a data directory.",
             (name, body, by) => new OperatorCommand.AddMember(name, by) { Address = body.Address }),
         ChangeVoters("remove", HttpJson.Of<PlainBody>(),
-            "Takes a member's vote. It may run on without one.",
+            "Removes a voter. It can continue to run as a non-voting member.",
             (name, _, by) => new OperatorCommand.RemoveMember(name, by)),
         ChangeVoters("replace", HttpJson.Of<ReplaceBody>(),
-            "Gives the vote of a member that is gone to one that has joined.",
+            "Replaces a lost voter with a member that has joined.",
             (name, body, by) => new OperatorCommand.ReplaceMember(name, body.Next, by) { Address = body.Address },
             body => NameRule.Check("next", body.Next)),
         ChangeVoters("move", HttpJson.Of<MoveBody>(),
-            "Tells all members at which address a member that votes is from now on.",
+            "Changes a voter's address on all members.",
             (name, body, by) => new OperatorCommand.MoveMember(name, body.Address, by)),
     ];
 

@@ -4,12 +4,12 @@ using Microsoft.AspNetCore.Http;
 
 namespace Failover.AspNetCore.Acting;
 
-/// <summary>The key by which a repetition of a command is recognised.</summary>
+/// <summary>The key that identifies retries of a command.</summary>
 internal static class IdempotencyKey
 {
     public const string Header = "Idempotency-Key";
 
-    /// <summary>The request's key, or a new one.</summary>
+    /// <summary>Returns the request's key, or a new key if it has none.</summary>
     public static string Read(HttpRequest request)
     {
         if (!request.Headers.TryGetValue(Header, out var values))

@@ -4,10 +4,10 @@ using Microsoft.AspNetCore.Http;
 
 namespace Failover.AspNetCore.Acting;
 
-/// <summary>What a name of an election, member or policy may look like.</summary>
+/// <summary>Validates election, member and policy names.</summary>
 internal static class NameRule
 {
-    /// <summary>Refuses what cannot be a name.</summary>
+    /// <summary>Rejects an invalid name.</summary>
     public static void Check(string field, string? name)
     {
         if (name is not null && !NameSyntax.IsValid(name))

@@ -1,4 +1,4 @@
 namespace Failover.AspNetCore.Acting;
 
-/// <summary>The body of a request whose route says everything.</summary>
+/// <summary>The body of a request that has no parameters.</summary>
 internal sealed record NoBody;

@@ -5,6 +5,6 @@ namespace Failover.AspNetCore.Acting;
 /// <summary>The body of a pause.</summary>
 internal sealed record PauseBody : ActBody
 {
-    [Description("For how long, in milliseconds; null until resumed.")]
+    [Description("The duration in milliseconds; null to pause until resumed.")]
     public long? DurationMs { get; init; }
 }

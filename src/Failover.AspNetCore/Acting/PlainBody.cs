@@ -1,4 +1,4 @@
 namespace Failover.AspNetCore.Acting;
 
-/// <summary>The body of a command that needs no more than its route says.</summary>
+/// <summary>The body of a command that has only the common fields.</summary>
 internal sealed record PlainBody : ActBody;

@@ -2,18 +2,18 @@ using System.ComponentModel;
 
 namespace Failover.AspNetCore.Acting;
 
-/// <summary>The body of a change of policy.</summary>
+/// <summary>The body of a policy change.</summary>
 internal sealed record PolicyBody : ActBody
 {
-    [Description("The new policy, as a whole: what is left out gets its default.")]
+    [Description("The complete new policy. Omitted fields are set to their defaults.")]
     public required PromotionPolicy Policy { get; init; }
 
     [Description(
-        "The revision of the policy that the operator has seen: a change of any other is refused. Null to change whichever it is.")]
+        "The expected current revision of the policy. The command is rejected if the revision differs. Null skips the check.")]
     public int? ExpectedRevision { get; init; }
 
     [Description(
-        "Whether the policy follows the members' settings from now on: 'policy' counts until all of them say the same. " +
-        "Otherwise it stays until an operator changes it.")]
+        "Whether the policy follows the members' settings from now on. If true, 'policy' applies until all members are configured " +
+        "with the same policy. If false, it applies until an operator changes it.")]
     public bool FollowsSettings { get; init; }
 }

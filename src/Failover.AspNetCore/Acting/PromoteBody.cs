@@ -8,9 +8,9 @@ internal sealed record PromoteBody : ActBody
     [Description("The member to promote.")]
     public required string Candidate { get; init; }
 
-    [Description("The term that the operator has seen: that of the leader or, in a vacancy, of the last.")]
+    [Description("The expected term: the current leader's or, during a vacancy, the last leader's.")]
     public required long ExpectedTerm { get; init; }
 
-    [Description("Override what keeps the candidate from leading, a live leader included.")]
+    [Description("Overrides the candidate's ineligibility, and deposes a live leader.")]
     public bool Force { get; init; }
 }

@@ -6,7 +6,7 @@ internal enum ReasonRule
     /// <summary>Never.</summary>
     Optional,
 
-    /// <summary>When it overrides something.</summary>
+    /// <summary>When the command is forced.</summary>
     WithForce,
 
     /// <summary>Always.</summary>

@@ -6,10 +6,10 @@ using Microsoft.AspNetCore.Http;
 
 namespace Failover.AspNetCore.Acting;
 
-/// <summary>Writes into the log and the audit trail what was refused to somebody who may act.</summary>
+/// <summary>Logs and audits malformed commands from authorized operators.</summary>
 internal sealed class RefusalLog(OperatorInterface http)
 {
-    /// <summary>Records a refusal, under a key of its own.</summary>
+    /// <summary>Records a rejected command under a new idempotency key.</summary>
     public async Task RecordAsync(HttpContext context, Caller caller, string verb, string? election, Problem problem)
     {
         http.Logger.Malformed(caller.Actor!, caller.Method, caller.Address, verb, problem.Detail);

@@ -2,12 +2,12 @@ using System.ComponentModel;
 
 namespace Failover.AspNetCore.Acting;
 
-/// <summary>The body of the command that gives the vote of one member to another.</summary>
+/// <summary>The body of the command that replaces a voter.</summary>
 internal sealed record ReplaceBody : ActBody
 {
-    [Description("The member that votes from now on; it must have joined.")]
+    [Description("The new voter. It must have joined the cluster.")]
     public required string Next { get; init; }
 
-    [Description("Where the other members dial that one, as host:port; null for the address at which it is now.")]
+    [Description("The address at which other members connect to the new voter, as host:port; null for its current address.")]
     public string? Address { get; init; }
 }

@@ -5,7 +5,6 @@ namespace Failover.AspNetCore.Acting;
 /// <summary>The body of a resignation.</summary>
 internal sealed record ResignBody : ActBody
 {
-    [Description(
-        "The term of the leadership that the operator has seen: when another has begun, this is refused. Null to mean whichever it is.")]
+    [Description("The expected current term. The command is rejected if another term has started. Null skips the check.")]
     public long? ExpectedTerm { get; init; }
 }

@@ -4,12 +4,12 @@ using Microsoft.AspNetCore.Http;
 
 namespace Failover.AspNetCore.Acting;
 
-/// <summary>What a text for the audit trail may contain: one line, in the order in which it is shown.</summary>
+/// <summary>Validates text for the audit trail: a single line without control or bidirectional formatting characters.</summary>
 internal static class TextRule
 {
     /// <summary>
-    /// The reason as one line, or null where there is none. Refuses one that is missing where it is needed, or that cannot be shown as it
-    /// is.
+    /// Returns the reason as a single line, or null if there is none. Rejects a missing required reason, and one that is too long or
+    /// contains control characters.
     /// </summary>
     public static string? ReadReason(string? text, bool isRequired)
     {
@@ -30,7 +30,7 @@ internal static class TextRule
                 $"'reason' contains a control character (U+{(int)reason.First(letter => !PlainText.IsPlain(letter)):X4}); leave it out");
     }
 
-    /// <summary>A text from outside, cut short and made plain so that it can be repeated in the answer and in the log.</summary>
+    /// <summary>Truncates and sanitizes untrusted text, so that it can be included in a response or a log message.</summary>
     public static string Quote(string text)
     {
         const int most = 60;

@@ -5,15 +5,15 @@ using Microsoft.Net.Http.Headers;
 
 namespace Failover.AspNetCore.Answers;
 
-/// <summary>Writes JSON answers, with headers that keep them out of caches, frames and type guessing.</summary>
+/// <summary>Writes JSON responses, with headers that prevent caching, framing and MIME sniffing.</summary>
 internal static class Answer
 {
-    /// <summary>After how many seconds to ask again where nobody leads or coordinates: a failover is a matter of one or two.</summary>
+    /// <summary>The retry delay in seconds. A failover of a leader or the coordinator takes a second or two.</summary>
     private const string RetryAfter = "1";
 
     private const string DocumentPolicy = "default-src 'none'; frame-ancestors 'none'";
 
-    /// <summary>Sets the headers that every answer has.</summary>
+    /// <summary>Sets the headers common to all responses.</summary>
     public static void SetHeaders(HttpResponse response)
     {
         response.Headers.CacheControl = "no-store";
@@ -30,11 +30,11 @@ internal static class Answer
         }
     }
 
-    /// <summary>Answers 200 with a value.</summary>
+    /// <summary>Writes a 200 response with a JSON value.</summary>
     public static Task JsonAsync<T>(HttpContext context, T value, JsonTypeInfo<T> type) =>
         WriteAsync(context, value, type, "application/json");
 
-    /// <summary>Answers with a problem.</summary>
+    /// <summary>Writes a problem details response.</summary>
     public static Task ProblemAsync(HttpContext context, Problem problem)
     {
         context.Response.StatusCode = problem.Status;

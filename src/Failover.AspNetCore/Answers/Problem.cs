@@ -1,8 +1,6 @@
 namespace Failover.AspNetCore.Answers;
 
-/// <summary>
-/// What is answered instead of what was asked for (RFC 9457), with the parts of an <see cref="OperatorResult"/> that there are.
-/// </summary>
+/// <summary>A problem details response (RFC 9457), extended with the applicable fields of an <see cref="OperatorResult"/>.</summary>
 internal sealed record Problem
 {
     /// <summary>The kind of problem, in a few words.</summary>
@@ -11,24 +9,24 @@ internal sealed record Problem
     /// <summary>The status code.</summary>
     public required int Status { get; init; }
 
-    /// <summary>What is wrong here, and what to do.</summary>
+    /// <summary>The cause and the fix.</summary>
     public required string Detail { get; init; }
 
-    /// <summary>How the command ended.</summary>
+    /// <summary>The outcome of the command.</summary>
     public OperatorOutcome? Outcome { get; init; }
 
-    /// <summary>The field, header or parameter that is wrong.</summary>
+    /// <summary>The invalid field, header or parameter.</summary>
     public string? Field { get; init; }
 
     /// <summary>The command's idempotency key.</summary>
     public string? Key { get; init; }
 
-    /// <summary>The election it was about.</summary>
+    /// <summary>The affected election.</summary>
     public string? Election { get; init; }
 
-    /// <summary>The term that came of it, or 0.</summary>
+    /// <summary>The resulting term, or 0.</summary>
     public long? Term { get; init; }
 
-    /// <summary>The promotion request it was about, or 0.</summary>
+    /// <summary>The affected promotion request, or 0.</summary>
     public long? Request { get; init; }
 }

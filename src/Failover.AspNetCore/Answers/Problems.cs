@@ -2,10 +2,10 @@ using Microsoft.AspNetCore.Http;
 
 namespace Failover.AspNetCore.Answers;
 
-/// <summary>Which problem has which status and title.</summary>
+/// <summary>Maps outcomes to status codes and titles.</summary>
 internal static class Problems
 {
-    /// <summary>A command that did not end with <see cref="OperatorOutcome.Done"/>.</summary>
+    /// <summary>Creates the problem for a command whose outcome is not <see cref="OperatorOutcome.Done"/>.</summary>
     public static Problem Of(OperatorResult result) => Create(StatusOf(result.Outcome), result.Message) with
     {
         Outcome = result.Outcome,
@@ -16,7 +16,7 @@ internal static class Problems
         Request = result.Request,
     };
 
-    /// <summary>A problem by its status.</summary>
+    /// <summary>Creates a problem for a status code.</summary>
     public static Problem Create(int status, string detail) => new()
     {
         Status = status,
@@ -25,7 +25,7 @@ internal static class Problems
         Outcome = OutcomeOf(status),
     };
 
-    /// <summary>The outage for callers who are not authenticated: its cause names members and addresses.</summary>
+    /// <summary>Describes an outage to anonymous callers. It omits the cause, which names members and addresses.</summary>
     public static string DescribeUnknownLeader(string election) =>
         $"the leader of '{election}' is unknown, because this member is not connected to a majority of the voters";
 
@@ -53,17 +53,17 @@ internal static class Problems
 
     private static string TitleOf(int status) => status switch
     {
-        StatusCodes.Status400BadRequest => "Not well-formed",
+        StatusCodes.Status400BadRequest => "Invalid request",
         StatusCodes.Status401Unauthorized => "Not authenticated",
         StatusCodes.Status403Forbidden => "Not allowed",
         StatusCodes.Status404NotFound => "Not found",
         StatusCodes.Status405MethodNotAllowed => "Method not allowed",
-        StatusCodes.Status409Conflict => "Does not fit the present state",
-        StatusCodes.Status412PreconditionFailed => "The state has moved on",
-        StatusCodes.Status413PayloadTooLarge => "Too large",
-        StatusCodes.Status415UnsupportedMediaType => "Not JSON",
+        StatusCodes.Status409Conflict => "Conflict with the current state",
+        StatusCodes.Status412PreconditionFailed => "The state has changed",
+        StatusCodes.Status413PayloadTooLarge => "Request body too large",
+        StatusCodes.Status415UnsupportedMediaType => "Unsupported media type",
         StatusCodes.Status429TooManyRequests => "Too many requests",
-        StatusCodes.Status503ServiceUnavailable => "Not available now",
+        StatusCodes.Status503ServiceUnavailable => "Temporarily unavailable",
         StatusCodes.Status504GatewayTimeout => "Outcome unknown",
         _ => "The request failed",
     };

@@ -1,14 +1,14 @@
 namespace Failover.AspNetCore.Answers;
 
-/// <summary>Ends the handling of a request with a problem.</summary>
+/// <summary>Aborts a request with a problem details response.</summary>
 internal sealed class Refusal(Problem problem) : Exception(problem.Detail)
 {
-    /// <summary>Refuses with that status.</summary>
+    /// <summary>Creates a rejection with the given status code.</summary>
     public Refusal(int status, string detail, string? field = null)
         : this(Problems.Create(status, detail) with { Field = field })
     {
     }
 
-    /// <summary>What is answered.</summary>
+    /// <summary>The response body.</summary>
     public Problem Problem { get; } = problem;
 }

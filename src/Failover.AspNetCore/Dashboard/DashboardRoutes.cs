@@ -5,19 +5,19 @@ using Microsoft.AspNetCore.Http;
 namespace Failover.AspNetCore.Dashboard;
 
 /// <summary>
-/// Serves the embedded files, to whom the policy for reading admits. Pages may load what lies beside them and talk to this interface, and
-/// nothing else: no inline script or style, no frame around them, no other host.
+/// Serves the embedded files to callers that satisfy the view policy. Pages may only load same-origin resources and call the management
+/// API: inline scripts and styles, framing and other hosts are blocked.
 /// </summary>
 internal static class DashboardRoutes
 {
-    /// <summary>What a page may do.</summary>
+    /// <summary>The content security policy for pages.</summary>
     public const string ContentSecurityPolicy =
         "default-src 'none'; script-src 'self'; style-src 'self'; img-src 'self'; font-src 'self'; connect-src 'self'; " +
         "base-uri 'none'; form-action 'none'; frame-ancestors 'none'";
 
     private const string Root = "/";
 
-    /// <summary>The routes: one for each file, and the prefix itself for the first page.</summary>
+    /// <summary>Returns one route per file, plus the prefix itself for the index page.</summary>
     public static IEnumerable<FailoverRoute> All(IReadOnlyList<DashboardFile> files) => files.SelectMany(file =>
         file.Path == DashboardFiles.Index ? [Of("/" + file.Path, file), Of(Root, file)] : new[] { Of("/" + file.Path, file) });
 
@@ -35,8 +35,8 @@ internal static class DashboardRoutes
             : SendAsync(context, file),
     };
 
-    // Without the last slash, what the page refers to would be looked for beside the prefix. The address is relative, since a proxy may
-    // have taken the beginning of the path away, and temporary: browsers keep a permanent one for longer than an installation may last.
+    // Without a trailing slash, the page's relative URLs would resolve outside the prefix. The redirect is relative because a proxy may
+    // have stripped the start of the path, and temporary because browsers may cache a permanent one beyond the life of a deployment.
     private static Task RedirectAsync(HttpContext context)
     {
         var path = context.Request.PathBase.Add(context.Request.Path).ToUriComponent();
@@ -54,7 +54,7 @@ internal static class DashboardRoutes
         headers["Cross-Origin-Opener-Policy"] = "same-origin";
         headers["Cross-Origin-Resource-Policy"] = "same-origin";
 
-        // Kept, but asked for each time: a later version of the member has other files under the same names.
+        // Cached but always revalidated, because a later version serves different files under the same names.
         headers.CacheControl = "no-cache";
         headers.ETag = file.Tag;
         if (context.Request.Headers.IfNoneMatch.Contains(file.Tag))

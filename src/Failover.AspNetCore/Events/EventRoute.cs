@@ -7,7 +7,7 @@ using Microsoft.Net.Http.Headers;
 
 namespace Failover.AspNetCore.Events;
 
-/// <summary>The stream of what happens, as server-sent events.</summary>
+/// <summary>Streams status changes and audit records as server-sent events.</summary>
 internal sealed class EventRoute(OperatorInterface http)
 {
     private const string Resume = "Last-Event-ID";
@@ -22,11 +22,11 @@ internal sealed class EventRoute(OperatorInterface http)
         Audience = Audience.View,
         Id = "getEvents",
         Summary = "Server-sent events: 'status' (a ClusterStatus, at the start and after each change) and 'audit' (an AuditRecord). " +
-            $"Each id is the number of the last audit record sent; with {Resume} the stream goes on after it, at any member.",
+            $"Each id is the number of the last audit record sent. Send it as {Resume} to resume the stream on any member.",
         Answer = typeof(string),
         AnswerContentType = "text/event-stream",
         Problems = [400, 503],
-        Query = [new QueryParameter("after", true, $"Where to begin, if there is no {Resume}. Default: with what is new.")],
+        Query = [new QueryParameter("after", true, $"The record number to start after, if {Resume} is absent. Default: new records only.")],
         IsStream = true,
         Handle = HandleAsync,
     };

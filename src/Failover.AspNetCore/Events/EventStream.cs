@@ -7,8 +7,8 @@ using Microsoft.AspNetCore.Http.Features;
 namespace Failover.AspNetCore.Events;
 
 /// <summary>
-/// One reader's stream. The next state is asked for when the last one has been sent, so a slow reader skips states; it skips no audit
-/// record that the cluster still keeps, and that it may see.
+/// One client's event stream. The next status is requested only after the previous one has been sent, so a slow client skips status
+/// updates. It never skips an audit record that is still retained and visible to it.
 /// </summary>
 internal sealed class EventStream(OperatorInterface http, Sight sight, HttpResponse response, long? after) : IAsyncDisposable
 {
@@ -21,13 +21,13 @@ internal sealed class EventStream(OperatorInterface http, Sight sight, HttpRespo
     private Task? _beat;
     private long? _last = after;
 
-    /// <summary>Sends until the end is asked for, or the reader is gone.</summary>
-    /// <param name="ending">Ends the stream; cancelled here too, when sending fails.</param>
+    /// <summary>Sends events until the stream is cancelled or the client disconnects.</summary>
+    /// <param name="ending">Ends the stream. This method also cancels it if a send fails.</param>
     public async Task RunAsync(CancellationTokenSource ending)
     {
         response.HttpContext.Features.Get<IHttpResponseBodyFeature>()?.DisableBuffering();
 
-        // For proxies that would otherwise collect the events.
+        // Disables response buffering in reverse proxies such as nginx.
         response.Headers["X-Accel-Buffering"] = "no";
         await using var states = http.Operations.WatchAsync(ending.Token).GetAsyncEnumerator(ending.Token);
         var next = states.MoveNextAsync().AsTask();
@@ -43,7 +43,7 @@ internal sealed class EventStream(OperatorInterface http, Sight sight, HttpRespo
         }
         catch (OperationCanceledException) when (ending.IsCancellationRequested)
         {
-            // The host stops, the stream is old enough, or the reader has gone.
+            // The host is stopping, the stream has reached its maximum duration, or the client has disconnected.
         }
         finally
         {
@@ -82,7 +82,7 @@ internal sealed class EventStream(OperatorInterface http, Sight sight, HttpRespo
                 _writer.Write("audit", record.Number, record, FailoverJson.Default.AuditRecord);
             }
 
-            // With what is left out: a reader that comes back goes on after it.
+            // Includes filtered records, so that a reconnecting client resumes after them.
             _last = records[^1].Number;
             await SendAsync(cancellationToken);
         }

@@ -7,22 +7,22 @@ using System.Text.Json.Serialization.Metadata;
 namespace Failover.AspNetCore.Events;
 
 /// <summary>Writes server-sent events (WHATWG HTML, section 9.2) into memory.</summary>
-/// <remarks>.NET's <c>SseFormatter</c> writes no comments, and those keep a silent stream alive.</remarks>
+/// <remarks>.NET's <c>SseFormatter</c> cannot write comments, which are needed to keep an idle stream alive.</remarks>
 internal sealed class EventWriter
 {
     private readonly ArrayBufferWriter<byte> _buffer = new();
 
-    /// <summary>What was written since the last <see cref="Clear"/>.</summary>
+    /// <summary>The bytes written since the last <see cref="Clear"/>.</summary>
     public ReadOnlyMemory<byte> Written => _buffer.WrittenMemory;
 
-    /// <summary>Forgets what was written.</summary>
+    /// <summary>Empties the buffer.</summary>
     public void Clear() => _buffer.ResetWrittenCount();
 
-    /// <summary>Tells the reader how long to wait before it connects again.</summary>
+    /// <summary>Writes the client's reconnection delay.</summary>
     public void WriteRetry(TimeSpan delay) =>
         WriteText(string.Create(CultureInfo.InvariantCulture, $"retry: {delay.TotalMilliseconds:F0}\n\n"));
 
-    /// <summary>Writes a comment, which readers ignore.</summary>
+    /// <summary>Writes a comment, which clients ignore.</summary>
     public void WriteComment(string text) => WriteText($": {text}\n\n");
 
     /// <summary>Writes an event.</summary>

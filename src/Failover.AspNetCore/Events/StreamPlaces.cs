@@ -5,7 +5,7 @@ using Microsoft.AspNetCore.Http;
 namespace Failover.AspNetCore.Events;
 
 /// <summary>
-/// How many event streams may be open: at this member and, where that is set, for one caller, who does not keep the others out then.
+/// Limits the number of open event streams per member and, optionally, per caller, so that one caller cannot use them all.
 /// </summary>
 internal sealed class StreamPlaces(FailoverHttpOptions options)
 {
@@ -13,8 +13,8 @@ internal sealed class StreamPlaces(FailoverHttpOptions options)
     private readonly Dictionary<string, int> _callers = new(StringComparer.Ordinal);
     private int _open;
 
-    /// <summary>Takes a place, which is free again when the result is disposed of.</summary>
-    /// <exception cref="Refusal">There is none.</exception>
+    /// <summary>Acquires a slot, which is released when the result is disposed.</summary>
+    /// <exception cref="Refusal">A limit has been reached.</exception>
     public IDisposable Take(Caller caller)
     {
         lock (_lock)
@@ -23,7 +23,7 @@ internal sealed class StreamPlaces(FailoverHttpOptions options)
             {
                 throw new Refusal(
                     StatusCodes.Status503ServiceUnavailable,
-                    $"this member has {options.MaxEventStreams} event streams open, and takes no more; ask another, or later");
+                    $"this member has reached its limit of {options.MaxEventStreams} open event streams; retry, or use another member");
             }
 
             var own = _callers.GetValueOrDefault(caller.Key);
@@ -31,7 +31,7 @@ internal sealed class StreamPlaces(FailoverHttpOptions options)
             {
                 throw new Refusal(
                     StatusCodes.Status429TooManyRequests,
-                    $"you have {own} event streams open at this member, and may have no more; close one first");
+                    $"you have reached your limit of {own} open event streams on this member; close one first");
             }
 
             _open++;

@@ -4,16 +4,16 @@ using Microsoft.AspNetCore.Http;
 
 namespace Microsoft.AspNetCore.Builder;
 
-/// <summary>Lets an endpoint refuse the requests of a leader that was replaced.</summary>
+/// <summary>Adds fencing to an endpoint, so that it rejects requests from a former leader.</summary>
 public static class RequireTermExtensions
 {
     /// <summary>
-    /// Admits a request only with the header <see cref="HttpFence.Header"/>, and only if no higher term was seen; otherwise it answers 428
-    /// (Precondition Required) or 412 (Precondition Failed). One request at a time is admitted: the next waits until the handler has
-    /// returned.
+    /// Requires each request to carry a term in the <see cref="HttpFence.Header"/> header. The endpoint returns 428 (Precondition Required)
+    /// if the header is missing or invalid, and 412 (Precondition Failed) if a higher term has been seen. Requests are serialized: each
+    /// waits until the previous handler has returned.
     /// </summary>
     /// <param name="endpoint">The endpoint.</param>
-    /// <param name="path">The file that remembers the term, as in <see cref="FileFence"/>. Endpoints may share it.</param>
+    /// <param name="path">The file that stores the highest term, as in <see cref="FileFence"/>. Endpoints may share it.</param>
     public static RouteHandlerBuilder RequireTerm(this RouteHandlerBuilder endpoint, string path)
     {
         ArgumentNullException.ThrowIfNull(endpoint);

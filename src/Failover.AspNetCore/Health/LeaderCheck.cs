@@ -4,7 +4,7 @@ using Microsoft.Extensions.Diagnostics.HealthChecks;
 
 namespace Failover.AspNetCore.Health;
 
-/// <summary>Whether this member leads an election, for what sends traffic to the leader only.</summary>
+/// <summary>Checks whether this member leads an election, for load balancers that route only to the leader.</summary>
 internal sealed class LeaderCheck(IServiceProvider services, string election) : IHealthCheck
 {
     /// <inheritdoc/>

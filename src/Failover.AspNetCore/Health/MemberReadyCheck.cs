@@ -3,7 +3,7 @@ using Microsoft.Extensions.Diagnostics.HealthChecks;
 
 namespace Failover.AspNetCore.Health;
 
-/// <summary>Whether the member takes part: it has a session whose lease runs.</summary>
+/// <summary>Checks whether the member has a session with a valid lease.</summary>
 internal sealed class MemberReadyCheck(IFailoverOperations operations) : IHealthCheck
 {
     /// <inheritdoc/>
@@ -15,6 +15,6 @@ internal sealed class MemberReadyCheck(IFailoverOperations operations) : IHealth
                 CultureInfo.InvariantCulture, $"member {status.Member} has a session, and a lease for {status.LeaseRemainingMs:F0} ms"))
             : new HealthCheckResult(
                 context.Registration.FailureStatus,
-                $"member {status.Member} has no session; coordinator: {status.Coordinator ?? "none that it knows"}"));
+                $"member {status.Member} has no session; coordinator: {status.Coordinator ?? "unknown"}"));
     }
 }

@@ -9,8 +9,8 @@ using Microsoft.AspNetCore.WebUtilities;
 
 namespace Failover.AspNetCore.OpenApi;
 
-/// <summary>Describes the routes as an OpenAPI 3.1 document. Made of the same table by which they are mapped.</summary>
-/// <remarks>So it is there without a package and a registration. The application's own document leaves these routes out.</remarks>
+/// <summary>Generates an OpenAPI 3.1 document from the same route table that is used to map the endpoints.</summary>
+/// <remarks>It needs no extra package or registration. The application's own OpenAPI document excludes these endpoints.</remarks>
 internal static class OpenApiDocument
 {
     private static readonly string Version = typeof(OpenApiDocument).Assembly
@@ -18,7 +18,7 @@ internal static class OpenApiDocument
 
     /// <summary>Creates the document.</summary>
     /// <param name="routes">The routes.</param>
-    /// <param name="prefix">Where they are mapped.</param>
+    /// <param name="prefix">The path prefix of the routes.</param>
     public static JsonObject Create(IReadOnlyList<FailoverRoute> routes, string prefix)
     {
         var book = new SchemaBook();
@@ -29,7 +29,7 @@ internal static class OpenApiDocument
                 path.Select(route => KeyValuePair.Create(route.Method.ToLowerInvariant(), (JsonNode?)Operation(route, book))));
         }
 
-        // Not the answer of a route by itself: what the stream carries.
+        // The event stream carries these types, but its response schema does not refer to them.
         _ = book.Of(typeof(ClusterStatus));
         _ = book.Of(typeof(AuditRecord));
         return new JsonObject
@@ -39,8 +39,8 @@ internal static class OpenApiDocument
             {
                 ["title"] = "Failover",
                 ["version"] = Version,
-                ["description"] = "Any member answers; what changes something is passed to the coordinator, and takes effect once. " +
-                    "Who may read and act is decided by the application's own authentication.",
+                ["description"] = "Any member can serve a request. Commands are forwarded to the coordinator and applied at most once. " +
+                    "Access is controlled by the application's authentication and authorization policies.",
             },
             ["paths"] = paths,
             ["components"] = new JsonObject { ["schemas"] = book.Schemas },
@@ -83,7 +83,7 @@ internal static class OpenApiDocument
             yield return Parameter(
                 IdempotencyKey.Header,
                 "header",
-                "1 to 100 visible ASCII characters, by which a repetition is recognised. Made up, if missing.",
+                "1 to 100 visible ASCII characters that identify retries of a command. Generated if omitted.",
                 isInteger: false,
                 isRequired: false);
         }
@@ -105,7 +105,7 @@ internal static class OpenApiDocument
 
     private static JsonObject Responses(FailoverRoute route, SchemaBook book)
     {
-        var done = new JsonObject { ["description"] = "Done." };
+        var done = new JsonObject { ["description"] = "Success." };
         if (route.Answer is { } answer)
         {
             done["content"] = Content(route.AnswerContentType, book.Of(answer));

@@ -5,16 +5,16 @@ using Microsoft.AspNetCore.Http;
 
 namespace Failover.AspNetCore.OpenApi;
 
-/// <summary>Serves the description of the other routes.</summary>
+/// <summary>Serves the OpenAPI document.</summary>
 internal static class OpenApiRoute
 {
     private const string Pattern = "/openapi.json";
 
     /// <summary>The route.</summary>
-    /// <param name="routes">What it describes.</param>
+    /// <param name="routes">The routes to describe.</param>
     public static FailoverRoute For(IReadOnlyList<FailoverRoute> routes)
     {
-        // Everybody may ask for it, as often as they like, and it takes a while to write.
+        // Cached, because the endpoint is anonymous and not rate-limited, and the document is expensive to generate.
         var last = Tuple.Create("", Array.Empty<byte>());
         return new()
         {

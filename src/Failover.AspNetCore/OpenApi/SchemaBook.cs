@@ -7,10 +7,10 @@ using Failover.Serialization;
 
 namespace Failover.AspNetCore.OpenApi;
 
-/// <summary>The JSON schemas of the interface's types, made from the very descriptions by which they are written and read.</summary>
+/// <summary>Generates JSON schemas for the API's types from the metadata that is used to serialize them.</summary>
 internal sealed class SchemaBook
 {
-    // Types of their own name in the document; everything else stands where it is used.
+    // These types become named components; all others are inlined.
     private static readonly HashSet<Type> Named =
     [
         typeof(ClusterStatus), typeof(ElectionStatus), typeof(MemberStatus), typeof(PromotionRequest), typeof(AuditRecord),
@@ -21,10 +21,10 @@ internal sealed class SchemaBook
 
     private readonly SortedDictionary<string, JsonNode> _schemas = new(StringComparer.Ordinal);
 
-    /// <summary>The schemas that were referred to so far, by name.</summary>
+    /// <summary>The schemas referenced so far, by name.</summary>
     public JsonObject Schemas => new(_schemas.Select(schema => KeyValuePair.Create(schema.Key, (JsonNode?)schema.Value)));
 
-    /// <summary>A schema for a body or an answer: a reference, where the type has a name.</summary>
+    /// <summary>Returns the schema of a request or response body, as a reference if the type is a named component.</summary>
     public JsonNode Of(Type type)
     {
         if (ElementOf(type) is { } element)
@@ -48,7 +48,7 @@ internal sealed class SchemaBook
             return;
         }
 
-        // Present before its parts are looked at, which may refer to it.
+        // A placeholder stops the recursion if a property refers back to this type.
         _schemas[type.Name] = true;
         var options = type.Assembly == typeof(SchemaBook).Assembly ? HttpJson.Default.Options : FailoverJson.Default.Options;
         _schemas[type.Name] = options.GetTypeInfo(type).GetJsonSchemaAsNode(new JsonSchemaExporterOptions

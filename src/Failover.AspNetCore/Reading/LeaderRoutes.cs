@@ -6,7 +6,7 @@ using Microsoft.AspNetCore.Http;
 
 namespace Failover.AspNetCore.Reading;
 
-/// <summary>What load balancers and applications ask: does this member lead, and if not, who?</summary>
+/// <summary>Anonymous endpoints that let load balancers and applications find the leader.</summary>
 internal sealed class LeaderRoutes(OperatorInterface http)
 {
     /// <summary>The routes.</summary>
@@ -15,13 +15,13 @@ internal sealed class LeaderRoutes(OperatorInterface http)
         Get(
             "/elections/{name}/is-leader",
             "isLeader",
-            "200 where this member leads now (its lease runs), 503 elsewhere.",
+            "Returns 200 if this member is the leader and its lease is valid, and 503 otherwise.",
             null,
             IsLeaderAsync),
         Get(
             "/elections/{name}/leader",
             "getLeader",
-            "The current leader; 503 while there is none, or while this member is not connected to a majority.",
+            "Returns the current leader, or 503 if there is none or this member is not connected to a majority.",
             typeof(LeaderInfo),
             LeaderAsync),
     ];
@@ -49,7 +49,7 @@ internal sealed class LeaderRoutes(OperatorInterface http)
         }
 
         _ = FindLeader(context, name);
-        return Answer.ProblemAsync(context, NotNow(name, $"this member does not lead '{name}' now"));
+        return Answer.ProblemAsync(context, NotNow(name, $"this member is not the leader of '{name}'"));
     }
 
     private Task LeaderAsync(HttpContext context)
@@ -57,7 +57,7 @@ internal sealed class LeaderRoutes(OperatorInterface http)
         var name = RequestValues.ReadName(context);
         return FindLeader(context, name) is { } leader
             ? Answer.JsonAsync(context, leader, FailoverJson.Default.LeaderInfo)
-            : Answer.ProblemAsync(context, NotNow(name, $"nobody leads '{name}' now"));
+            : Answer.ProblemAsync(context, NotNow(name, $"'{name}' has no leader"));
     }
 
     private bool IsEnrolled(string name) => http.Elections.Names.Contains(name);
@@ -70,7 +70,7 @@ internal sealed class LeaderRoutes(OperatorInterface http)
             throw new Refusal(NotNow(name, Problems.DescribeUnknownLeader(name)));
         }
 
-        // An election of other members is known to the cluster, though not registered at this one.
+        // An election that only other members have registered is still part of the cluster status.
         return local is not null ? local.Current.Leader
             : http.Operations.Status.Elections.FirstOrDefault(election => election.Name == name) is { } election ? election.Leader
             : throw new Refusal(StatusCodes.Status404NotFound, $"there is no election '{name}'", RequestValues.Name);

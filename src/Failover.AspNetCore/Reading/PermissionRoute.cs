@@ -5,7 +5,7 @@ using Microsoft.AspNetCore.Http;
 
 namespace Failover.AspNetCore.Reading;
 
-/// <summary>Says what the caller may do.</summary>
+/// <summary>Returns the caller's permissions.</summary>
 internal sealed class PermissionRoute(OperatorInterface http)
 {
     /// <summary>The route.</summary>
@@ -15,14 +15,14 @@ internal sealed class PermissionRoute(OperatorInterface http)
         Pattern = "/permissions",
         Audience = Audience.View,
         Id = "getPermissions",
-        Summary = "What you may see and operate.",
+        Summary = "Returns what you may view and operate.",
         Answer = typeof(Permissions),
         Handle = async (context, caller) => await Answer.JsonAsync(context, await FindAsync(context, caller), HttpJson.Of<Permissions>()),
     };
 
     private async Task<Permissions> FindAsync(HttpContext context, Caller caller)
     {
-        // Before the policy for acting is asked, which may authenticate the caller in another way.
+        // Read this first: evaluating the operate policy may authenticate the caller with a different scheme.
         var seen = await http.See(caller).StatusAsync();
         var operated = await http.Gate.FindOperatedAsync(context);
         List<string> elections = [];

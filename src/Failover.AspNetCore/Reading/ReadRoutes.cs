@@ -7,7 +7,7 @@ using Microsoft.AspNetCore.Http;
 
 namespace Failover.AspNetCore.Reading;
 
-/// <summary>What may be read, as this member has it: of each only what the caller may see.</summary>
+/// <summary>The read-only endpoints. They return this member's view of the cluster, filtered for the caller.</summary>
 internal sealed class ReadRoutes(OperatorInterface http)
 {
     private const int UsualRecords = 100;
@@ -19,7 +19,7 @@ internal sealed class ReadRoutes(OperatorInterface http)
     /// <summary>The routes.</summary>
     public IEnumerable<FailoverRoute> All() =>
     [
-        Get("/status", "getStatus", "The cluster, as this member has it.", typeof(ClusterStatus),
+        Get("/status", "getStatus", "This member's view of the cluster.", typeof(ClusterStatus),
             async (context, sight) => await Answer.JsonAsync(context, await sight.StatusAsync(), Json.ClusterStatus)),
         Get("/elections", "getElections", "All elections that you may see.", typeof(IReadOnlyList<ElectionStatus>),
             async (context, sight) =>
@@ -30,14 +30,14 @@ internal sealed class ReadRoutes(OperatorInterface http)
         {
             Problems = [400, 404],
         },
-        Get("/elections/{name}/explain", "explain", "Why this leader, why not each other candidate, why not now. The coordinator answers.",
+        Get("/elections/{name}/explain", "explain", "The coordinator's explanation of the leader or vacancy, and of each candidate.",
             typeof(Explanation), ExplainAsync) with { Problems = [400, 404, 503] },
         Get("/members", "getMembers", "All members.", typeof(IReadOnlyList<MemberStatus>),
             async (context, sight) => await Answer.JsonAsync(context, (await sight.StatusAsync()).Members, Json.IReadOnlyListMemberStatus)),
-        Get("/requests", "getRequests", "The promotion requests that wait for a decision.", typeof(IReadOnlyList<PromotionRequest>),
+        Get("/requests", "getRequests", "The pending promotion requests.", typeof(IReadOnlyList<PromotionRequest>),
             async (context, sight) =>
                 await Answer.JsonAsync(context, OpenRequests(await sight.StatusAsync()), Json.IReadOnlyListPromotionRequest)),
-        GetRecords("/audit", "getAudit", "Kept records of the audit trail, oldest first.", sight => sight.ReadAuditAsync),
+        GetRecords("/audit", "getAudit", "The retained audit records, oldest first.", sight => sight.ReadAuditAsync),
         GetRecords("/audit/decisions", "getDecisions",
             "The audit records that operators caused, oldest first. The latest 1000 are retained, however many automatic records follow.",
             sight => sight.ReadDecisionsAsync),
@@ -51,9 +51,9 @@ internal sealed class ReadRoutes(OperatorInterface http)
             Problems = [400],
             Query =
             [
-                new QueryParameter("after", true, "The number of the last known record. Default: 0, for all that are kept."),
-                new QueryParameter("limit", true, "How many to return at most, from 1 to 1000. Default: 100."),
-                new QueryParameter("election", false, "Only records of that election."),
+                new QueryParameter("after", true, "The record number to start after. Default: 0, for all retained records."),
+                new QueryParameter("limit", true, "The maximum number of records, from 1 to 1000. Default: 100."),
+                new QueryParameter("election", false, "Returns only the records of this election."),
             ],
         };
 

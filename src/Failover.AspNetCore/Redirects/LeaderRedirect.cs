@@ -5,17 +5,17 @@ using Microsoft.AspNetCore.Http;
 
 namespace Failover.AspNetCore.Redirects;
 
-/// <summary>Lets the leader answer, and sends to it from everywhere else.</summary>
+/// <summary>Runs the endpoint on the leader, and redirects to the leader from every other member.</summary>
 /// <remarks>
-/// Two members whose logs are not equally far could send a request to and fro. So each redirect carries the term of the leadership it
-/// points to, and a member that does not lead redirects only towards a later one: terms rise, so this ends.
+/// Two members at different log positions could redirect a request back and forth. Each redirect therefore carries the term of its target,
+/// and a non-leader redirects again only to a higher term. Terms only increase, so no loop can form.
 /// </remarks>
 internal sealed class LeaderRedirect(string election, RequestDelegate next)
 {
-    /// <summary>The query parameter with the term; it is gone before the application sees the request.</summary>
+    /// <summary>The query parameter that carries the term. It is removed before the endpoint runs.</summary>
     public const string TermParameter = "failover-term";
 
-    /// <summary>Answers one request.</summary>
+    /// <summary>Handles one request.</summary>
     public Task InvokeAsync(HttpContext context)
     {
         var here = context.RequestServices.GetElection(election);
@@ -31,12 +31,12 @@ internal sealed class LeaderRedirect(string election, RequestDelegate next)
         }
 
         var now = here.Current;
-        return now.Leader is not { } leader ? RefuseAsync(context, $"nobody leads '{election}' now")
-            : now.IsSelf ? RefuseAsync(context, $"this member is named as leader of '{election}', and may not act now")
+        return now.Leader is not { } leader ? RefuseAsync(context, $"'{election}' has no leader")
+            : now.IsSelf ? RefuseAsync(context, $"this member is the recorded leader of '{election}', but cannot currently act as leader")
             : sentForTerm >= now.Term ? RefuseAsync(
-                context, $"'{election}' changes hands now: the member that sent here knows no later leader than this one does")
+                context, $"the leader of '{election}' is changing: this member knows of no newer leader than the one in the redirect")
             : AddressOf(leader) is not { } address ? RefuseAsync(
-                context, $"the leader of '{election}', {leader.Member}, advertises no HTTP address: set AdvertisedAddress there")
+                context, $"the leader of '{election}', {leader.Member}, advertises no HTTP address: set AdvertisedAddress on that member")
             : RedirectAsync(context, address, now.Term);
     }
 
@@ -45,7 +45,7 @@ internal sealed class LeaderRedirect(string election, RequestDelegate next)
 
     private static Task RedirectAsync(HttpContext context, Uri address, long term)
     {
-        // An address with a path is the application's base; without one, this application's base is the leader's too.
+        // A path in the advertised address is the leader's path base. Without one, assume that it has the same path base as this member.
         var request = context.Request;
         var path = address.AbsolutePath == "/" ? request.PathBase.Add(request.Path) : new PathString(request.Path);
         var query = request.QueryString.Add(TermParameter, term.ToString(CultureInfo.InvariantCulture));
@@ -69,7 +69,7 @@ internal sealed class LeaderRedirect(string election, RequestDelegate next)
             return 0;
         }
 
-        // Taken out of the text, so that the rest stays as it was written.
+        // Edit the raw query string, so that the other parameters keep their original encoding.
         var rest = request.QueryString.Value!.TrimStart('?').Split('&')
             .Where(part => !part.StartsWith(TermParameter + "=", StringComparison.OrdinalIgnoreCase));
         var query = string.Join('&', rest);

@@ -2,12 +2,12 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace Failover.AspNetCore.Routing;
 
-/// <summary>Finds elections as the application does.</summary>
+/// <summary>Resolves elections in the same way as the application does.</summary>
 internal static class ElectionServices
 {
     /// <summary>
-    /// The election that the application gets under that name: a test may have put another one in its place. Throws
-    /// <see cref="ArgumentException"/> where there is none.
+    /// Returns the election that is registered under a name, which may be a test double. Throws <see cref="ArgumentException"/> if there is
+    /// none.
     /// </summary>
     public static ILeaderElection GetElection(this IServiceProvider services, string name) =>
         services.GetKeyedService<ILeaderElection>(name) ?? services.GetRequiredService<ILeaderElectionFactory>().Get(name);

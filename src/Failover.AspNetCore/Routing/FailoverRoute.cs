@@ -3,10 +3,10 @@ using Microsoft.AspNetCore.Http;
 
 namespace Failover.AspNetCore.Routing;
 
-/// <summary>One route: how it is mapped, guarded, answered and described.</summary>
+/// <summary>Defines how one endpoint is mapped, authorized, handled and documented.</summary>
 internal sealed record FailoverRoute
 {
-    /// <summary>The method; GET also answers HEAD where <see cref="AnswersHead"/> says so.</summary>
+    /// <summary>The HTTP method. See also <see cref="AnswersHead"/>.</summary>
     public required string Method { get; init; }
 
     /// <summary>The pattern below the prefix.</summary>
@@ -18,48 +18,48 @@ internal sealed record FailoverRoute
     /// <summary>Whether its path names a member.</summary>
     public bool IsAboutMember => Pattern.StartsWith($"/members/{{{RequestValues.Name}}}", StringComparison.Ordinal);
 
-    /// <summary>Whether it is for those who may operate every election, whatever its path names.</summary>
+    /// <summary>Whether the caller must be allowed to operate every election, regardless of the name in the path.</summary>
     public bool ConcernsAllElections { get; init; }
 
-    /// <summary>Who may use it.</summary>
+    /// <summary>The required authorization.</summary>
     public required Audience Audience { get; init; }
 
-    /// <summary>A unique name, in camel case.</summary>
+    /// <summary>The unique OpenAPI operation id, in camel case.</summary>
     public required string Id { get; init; }
 
-    /// <summary>What it does, in one sentence.</summary>
+    /// <summary>The OpenAPI summary.</summary>
     public required string Summary { get; init; }
 
-    /// <summary>Answers an admitted request.</summary>
+    /// <summary>Handles an authorized request.</summary>
     public required Func<HttpContext, Caller, Task> Handle { get; init; }
 
-    /// <summary>Whether it answers HEAD too, for load balancers.</summary>
+    /// <summary>Whether the endpoint also accepts HEAD, which load balancers use.</summary>
     public bool AnswersHead { get; init; }
 
     /// <summary>The type of the body, or null.</summary>
     public Type? Body { get; init; }
 
-    /// <summary>The type of the answer, or null for none.</summary>
+    /// <summary>The type of the response body, or null if there is none.</summary>
     public Type? Answer { get; init; }
 
-    /// <summary>Whether it changes the cluster, so that a key must make its repetition harmless.</summary>
+    /// <summary>Whether the endpoint changes the cluster, and therefore needs an idempotency key to make retries safe.</summary>
     public bool IsCommand => Answer == typeof(OperatorResult) || Answer == typeof(BalanceReport);
 
-    /// <summary>The content type of the answer.</summary>
+    /// <summary>The content type of the response.</summary>
     public string AnswerContentType { get; init; } = "application/json";
 
-    /// <summary>What the query may have.</summary>
+    /// <summary>The accepted query parameters.</summary>
     public IReadOnlyList<QueryParameter> Query { get; init; } = [];
 
-    /// <summary>Which problems it may answer with, beside those of admission and of failures.</summary>
+    /// <summary>The endpoint's error status codes, excluding those for authorization, rate limits and internal errors.</summary>
     public IReadOnlyList<int> Problems { get; init; } = [];
 
-    /// <summary>All of them.</summary>
+    /// <summary>All error status codes.</summary>
     public IEnumerable<int> AllProblems => Problems.Concat(Audience == Audience.Open ? [500] : [401, 403, 429, 500]).Distinct().Order();
 
-    /// <summary>Whether a browser shows it, and may be sent to a page where people sign in; an interface answers 401 instead.</summary>
+    /// <summary>Whether this is a browser page, which may redirect to a sign-in page. API endpoints return 401 instead.</summary>
     public bool IsPage { get; init; }
 
-    /// <summary>Whether it lasts: the application's request timeouts do not end it.</summary>
+    /// <summary>Whether the response is a long-lived stream, which is exempt from the application's request timeouts.</summary>
     public bool IsStream { get; init; }
 }

@@ -7,7 +7,7 @@ using Microsoft.Extensions.Options;
 
 namespace Failover.AspNetCore.Routing;
 
-/// <summary>What the routes work with. One for each call of <c>MapFailover</c>.</summary>
+/// <summary>The dependencies that the endpoints share. Each call to <c>MapFailover</c> creates one instance.</summary>
 internal sealed class OperatorInterface
 {
     private readonly IServiceProvider _services;
@@ -29,10 +29,10 @@ internal sealed class OperatorInterface
     /// <summary>The settings.</summary>
     public FailoverHttpOptions Options { get; }
 
-    /// <summary>Who is admitted.</summary>
+    /// <summary>Authorizes requests.</summary>
     public Gate Gate { get; }
 
-    /// <summary>How much a caller may ask.</summary>
+    /// <summary>The per-caller rate limits.</summary>
     public RateLimits Limits { get; }
 
     /// <summary>The application's clock.</summary>
@@ -44,15 +44,15 @@ internal sealed class OperatorInterface
     /// <summary>The log.</summary>
     public ILogger Logger { get; }
 
-    /// <summary>The cluster, for operators.</summary>
+    /// <summary>The cluster's management operations.</summary>
     public IFailoverOperations Operations => _services.GetRequiredService<IFailoverOperations>();
 
-    /// <summary>The cluster as a caller may see it.</summary>
+    /// <summary>Returns a view of the cluster, filtered for a caller.</summary>
     public Sight See(Caller caller) => new(Operations, caller.Elections);
 
     /// <summary>The elections of this host.</summary>
     public ILeaderElectionFactory Elections => _services.GetRequiredService<ILeaderElectionFactory>();
 
-    /// <summary>One of them.</summary>
+    /// <summary>Returns an election of this host by name.</summary>
     public ILeaderElection Election(string name) => _services.GetElection(name);
 }

@@ -1,7 +1,7 @@
 namespace Failover.AspNetCore.Routing;
 
-/// <summary>A parameter that a route takes from the query.</summary>
+/// <summary>A query parameter of an endpoint.</summary>
 /// <param name="Name">Its name.</param>
-/// <param name="IsInteger">Whether it is an integer; a text otherwise.</param>
-/// <param name="Description">What it means, with default and range.</param>
+/// <param name="IsInteger">Whether it is an integer instead of a string.</param>
+/// <param name="Description">Its OpenAPI description, including the default and range.</param>
 internal sealed record QueryParameter(string Name, bool IsInteger, string Description);

@@ -6,23 +6,21 @@ using Microsoft.AspNetCore.Http;
 namespace Failover.AspNetCore.Routing;
 
 /// <summary>
-/// How much one caller may ask of a member: a script that runs wild must neither push the history out of the audit trail nor keep the
-/// others out. What load balancers ask is cheap, and not counted.
+/// Per-caller rate limits, so that a runaway script can neither evict the audit history nor starve other callers. Load balancer probes are
+/// cheap and are not counted.
 /// </summary>
 internal sealed class RateLimits(FailoverHttpOptions options) : IDisposable
 {
     private const int SecondsOfAMinute = 60;
 
-    /// <summary>
-    /// How long a request waits for its turn at most: a script that sends one after the other is slowed down, and not refused.
-    /// </summary>
+    /// <summary>The maximum queueing time. A script that sends requests sequentially is throttled instead of rejected.</summary>
     private const int SecondsToWait = 5;
 
     private readonly PartitionedRateLimiter<Caller> _reads = Create(options.MaxReadsPerMinute);
     private readonly PartitionedRateLimiter<Caller> _commands = Create(options.MaxCommandsPerMinute);
 
-    /// <summary>Counts a request. One too many waits for its turn, and is refused where many wait already.</summary>
-    /// <exception cref="Refusal">They do.</exception>
+    /// <summary>Counts a request. A request over the limit is queued, or rejected if the queue is full.</summary>
+    /// <exception cref="Refusal">The queue is full.</exception>
     public async ValueTask CountAsync(Audience audience, Caller caller, CancellationToken cancellationToken)
     {
         if (audience == Audience.Open)
@@ -37,7 +35,7 @@ internal sealed class RateLimits(FailoverHttpOptions options) : IDisposable
             var most = isCommand ? $"{options.MaxCommandsPerMinute} commands" : $"{options.MaxReadsPerMinute} requests";
             throw new Refusal(
                 StatusCodes.Status429TooManyRequests,
-                $"you have sent more than {most} in a minute to this member; nothing was done, ask again in a moment");
+                $"you have sent more than {most} in a minute to this member; the request was not executed, so retry it shortly");
         }
     }
 

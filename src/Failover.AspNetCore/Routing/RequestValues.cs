@@ -6,10 +6,10 @@ using Microsoft.AspNetCore.Routing;
 
 namespace Failover.AspNetCore.Routing;
 
-/// <summary>Reads what is in the path and the query, and refuses what is not known or not well-formed.</summary>
+/// <summary>Reads path and query values, and rejects unknown or malformed ones.</summary>
 internal static class RequestValues
 {
-    /// <summary>The parameter of the patterns that are about one election or member.</summary>
+    /// <summary>The route parameter that names an election or a member.</summary>
     public const string Name = "name";
 
     /// <summary>The name in the path.</summary>
@@ -20,7 +20,7 @@ internal static class RequestValues
         return name;
     }
 
-    /// <summary>Refuses parameters that the route does not know: <c>?dryRun=true</c> must not be taken for granted.</summary>
+    /// <summary>Rejects unknown query parameters, so that <c>?dryRun=true</c> is not ignored while the command runs for real.</summary>
     public static void CheckQuery(HttpRequest request, params ReadOnlySpan<string> known)
     {
         foreach (var name in request.Query.Keys)
@@ -34,7 +34,7 @@ internal static class RequestValues
         }
     }
 
-    /// <summary>An integer of the query, in a range.</summary>
+    /// <summary>Reads an integer query parameter and checks its range.</summary>
     public static long ReadInteger(HttpRequest request, string name, long otherwise, long least, long most = long.MaxValue)
     {
         if (!request.Query.TryGetValue(name, out var values))
@@ -48,7 +48,7 @@ internal static class RequestValues
             : throw Refuse(name, $"'{name}' must be an integer from {least}{(most == long.MaxValue ? "" : $" to {most}")}");
     }
 
-    /// <summary>A name of the query, or null.</summary>
+    /// <summary>Reads a name from the query, or returns null if it is absent.</summary>
     public static string? ReadOptionalName(HttpRequest request, string field)
     {
         if (!request.Query.TryGetValue(field, out var values) || values is [""])

@@ -10,11 +10,11 @@ namespace Failover.AspNetCore.Routing;
 /// <summary>Maps the table of routes.</summary>
 internal static class RouteMapper
 {
-    // Instead of the application's fallback policy, which may be for other people, or name another way to sign in: the gate decides. What
-    // the application adds to the group (RequireAuthorization) counts beside it.
+    // Replaces the application's fallback policy, which may be meant for other users or name another authentication scheme; Gate does the
+    // authorization. Policies that the application adds to the group (RequireAuthorization) still apply.
     private static readonly AuthorizationPolicy LeftToTheGate = new AuthorizationPolicyBuilder().RequireAssertion(_ => true).Build();
 
-    // After the routes themselves, and before a fallback of the application, which would answer a misspelt command with a page.
+    // Ordered after the real endpoints but before the application's fallback, which would return a page for a misspelled command.
     private const int OtherMethods = 1;
     private const int OtherPaths = 2;
 
@@ -64,13 +64,13 @@ internal static class RouteMapper
     {
         Answer.SetHeaders(context.Response);
         context.Response.Headers.Allow = allowed;
-        return Answer.ProblemAsync(context, Problems.Create(StatusCodes.Status405MethodNotAllowed, $"here only {allowed} is answered"));
+        return Answer.ProblemAsync(context, Problems.Create(StatusCodes.Status405MethodNotAllowed, $"this endpoint allows only {allowed}"));
     }
 
     private static Task RefusePathAsync(HttpContext context)
     {
         Answer.SetHeaders(context.Response);
         return Answer.ProblemAsync(
-            context, Problems.Create(StatusCodes.Status404NotFound, "there is nothing here; openapi.json lists what there is"));
+            context, Problems.Create(StatusCodes.Status404NotFound, "no endpoint matches this path; see openapi.json for the endpoints"));
     }
 }

@@ -4,7 +4,9 @@ using Microsoft.AspNetCore.Http;
 
 namespace Failover.AspNetCore.Routing;
 
-/// <summary>What happens to every request: headers, admission, the answer; and what goes wrong becomes a problem.</summary>
+/// <summary>
+/// Runs every request through headers, authorization, rate limits and its handler, and converts errors to problem details.
+/// </summary>
 internal sealed class RoutePipeline(OperatorInterface http)
 {
     private readonly SubjectGuard _subjects = new(http);
@@ -30,12 +32,12 @@ internal sealed class RoutePipeline(OperatorInterface http)
             }
             else
             {
-                NoteNotAdmitted(context, route, context.Response.StatusCode, "the application's authentication answered");
+                NoteNotAdmitted(context, route, context.Response.StatusCode, "the application's authentication scheme sent the response");
             }
         }
         catch (OperationCanceledException) when (context.RequestAborted.IsCancellationRequested)
         {
-            // Nobody is there to be answered.
+            // The client has disconnected.
         }
         catch (Exception error) when (!context.Response.HasStarted)
         {
@@ -57,12 +59,12 @@ internal sealed class RoutePipeline(OperatorInterface http)
             http.Logger.Failed(error, route.Method, route.Pattern);
             problem = Problems.Create(
                 StatusCodes.Status500InternalServerError,
-                "the member failed to answer; its log says why. What was asked may have been done");
+                "an internal error occurred; see the member's log. The request may have been executed");
         }
         else if (problem.Status == StatusCodes.Status403Forbidden
             || (problem.Status == StatusCodes.Status404NotFound && route.Audience == Audience.Operate))
         {
-            // The second is for an election that the caller may not see.
+            // A 404 for a command may mean that the election is hidden from the caller.
             NoteNotAdmitted(context, route, problem.Status, problem.Detail);
         }
 

@@ -64,7 +64,7 @@ public sealed class DevelopmentModeTests
         foreach (var response in new[] { await host.GetAsync(View, (header, value)), await host.PostAsync(Act, "{}", (header, value)) })
         {
             var problem = await OperatorHost.ReadProblemAsync(response, HttpStatusCode.Forbidden);
-            Assert.Contains("Development mode does not admit the request: it", problem.GetProperty("detail").GetString(), StringComparison.Ordinal);
+            Assert.Contains("Development mode does not allow the request: it", problem.GetProperty("detail").GetString(), StringComparison.Ordinal);
         }
 
         Assert.Empty(host.Operations.Asked);

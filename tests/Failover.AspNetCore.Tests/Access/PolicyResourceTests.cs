@@ -77,7 +77,7 @@ public sealed class PolicyResourceTests
 
         var problem = await OperatorHost.ReadProblemAsync(
             await host.PostAsync("/failover/alerts/test", "{}", (TestScheme.Header, "name=customer")), HttpStatusCode.Forbidden);
-        Assert.Equal("the application's policy Failover.Operate admits you to no election", problem.GetProperty("detail").GetString());
+        Assert.Equal("the application's policy Failover.Operate does not grant you access to any election", problem.GetProperty("detail").GetString());
     }
 
     [Fact]
