@@ -1,17 +1,17 @@
 namespace Failover.Shared;
 
-/// <summary>How long the texts of an operator's command may be, in characters.</summary>
+/// <summary>The maximum lengths of the fields of an operator command, in characters.</summary>
 internal static class CommandLimits
 {
-    /// <summary>Who asks.</summary>
+    /// <summary>The operator's name.</summary>
     public const int Actor = 200;
 
-    /// <summary>The key by which a repetition is recognised.</summary>
+    /// <summary>The idempotency key.</summary>
     public const int Key = 100;
 
-    /// <summary>Why.</summary>
+    /// <summary>The reason for the command.</summary>
     public const int Reason = 1_024;
 
-    /// <summary>Where a member is: the longest host name, a colon and a port.</summary>
+    /// <summary>A member's address: the longest host name, a colon and a port.</summary>
     public const int Address = 260;
 }

@@ -1,6 +1,6 @@
 namespace Failover.Shared;
 
-/// <summary>How many of something there are, in words that fit the number.</summary>
+/// <summary>Formats a count with a singular or plural noun.</summary>
 internal static class CountText
 {
     /// <summary>For example <c>1 approval</c> or <c>2 approvals</c>.</summary>

@@ -1,6 +1,8 @@
 namespace Failover.Shared;
 
-/// <summary>What a name of a cluster, member, election or policy may look like: it becomes part of paths, keys and metrics.</summary>
+/// <summary>
+/// The syntax of cluster, member, election and policy names. It is restricted because they appear in paths, keys and metrics.
+/// </summary>
 internal static class NameSyntax
 {
     public const int MaxLength = 100;

@@ -4,34 +4,34 @@ using System.Text.RegularExpressions;
 namespace Failover.Shared;
 
 /// <summary>
-/// What a text for the audit trail may contain: one line, in the order in which it is shown. Compiled into each project that takes such
-/// texts.
+/// Validates and sanitizes text for the audit trail: a single line without control or bidirectional formatting characters. Compiled into
+/// each project that accepts such text.
 /// </summary>
 internal static partial class PlainText
 {
     private const int MaxMasked = 200;
 
     /// <summary>
-    /// Makes a line of what was copied from a ticket, a table or a mail: each tab or line break, with the white space around it, becomes
-    /// one blank. A text without any stays as it is.
+    /// Converts pasted text to a single line: each tab or line break, with the white space around it, becomes one space. Text without tabs
+    /// or line breaks is returned unchanged.
     /// </summary>
     public static string OneLine(string text) => text.Any(IsBreak)
         ? WhiteSpace().Replace(text, blanks => blanks.Value.Any(IsBreak) ? " " : blanks.Value).Trim()
         : text;
 
-    /// <summary>Whether a text has no characters that break lines, command a terminal, or turn the direction of others.</summary>
+    /// <summary>Whether the text is free of line breaks, control characters and bidirectional formatting characters.</summary>
     public static bool IsPlain(string text) => text.All(IsPlain);
 
-    /// <summary>Whether a character is not one of those.</summary>
+    /// <summary>Whether a character is allowed in plain text.</summary>
     public static bool IsPlain(char letter) => !char.IsControl(letter)
         && char.GetUnicodeCategory(letter) is not (UnicodeCategory.LineSeparator or UnicodeCategory.ParagraphSeparator)
         && letter is not ((>= '\u202a' and <= '\u202e') or (>= '\u2066' and <= '\u2069'));
 
-    /// <summary>A text that strangers chose, for a message: short, and with a question mark in the place of each such character.</summary>
+    /// <summary>Truncates untrusted text for use in a message, and replaces each disallowed character with a question mark.</summary>
     public static string Masked(string text) =>
         string.Concat(text.Take(MaxMasked).Select(letter => IsPlain(letter) ? letter : '?')) + (text.Length > MaxMasked ? "…" : "");
 
-    /// <summary>Whether a text is visible ASCII throughout, as a key and the value of a header must be.</summary>
+    /// <summary>Whether the text consists only of visible ASCII characters, as keys and header values must.</summary>
     public static bool IsVisibleAscii(string text) => text.All(letter => letter is > ' ' and <= '~');
 
     private static bool IsBreak(char letter) => letter is (>= '\t' and <= '\r') or '\u0085' or '\u2028' or '\u2029';
@@ -39,7 +39,7 @@ internal static partial class PlainText
     [GeneratedRegex(@"\s+", RegexOptions.CultureInvariant)]
     private static partial Regex WhiteSpace();
 
-    /// <summary>The text, or its beginning where it is longer than that.</summary>
+    /// <summary>Truncates the text to a maximum length, including the ellipsis.</summary>
     public static string Shorten(string text, int most)
     {
         if (text.Length <= most)
@@ -47,7 +47,7 @@ internal static partial class PlainText
             return text;
         }
 
-        // Half a character could not be written.
+        // Do not split a surrogate pair: an unpaired surrogate cannot be encoded.
         var kept = char.IsHighSurrogate(text[most - 2]) ? most - 2 : most - 1;
         return $"{text[..kept]}…";
     }

@@ -1,17 +1,17 @@
 namespace Failover.Shared;
 
-/// <summary>What a promotion policy may ask for.</summary>
+/// <summary>The limits of a promotion policy's settings.</summary>
 internal static class PolicyLimits
 {
-    /// <summary>How many distinct operators may have to approve.</summary>
+    /// <summary>The maximum number of required approvals.</summary>
     public const int Approvals = 5;
 
-    /// <summary>How many automatic promotions may be allowed in a window.</summary>
+    /// <summary>The maximum number of automatic promotions that a policy can allow per window.</summary>
     public const int Promotions = 30;
 
-    /// <summary>The shortest window, and the shortest time in which a request may time out.</summary>
+    /// <summary>The minimum for the window and for the request timeout.</summary>
     public static readonly TimeSpan ShortestTime = TimeSpan.FromSeconds(1);
 
-    /// <summary>The longest of both.</summary>
+    /// <summary>The maximum for the window and for the request timeout.</summary>
     public static readonly TimeSpan LongestTime = TimeSpan.FromDays(7);
 }

@@ -1,9 +1,9 @@
 namespace Failover.Shared;
 
-/// <summary>The causes of vacancies in words. Programs get the names of <see cref="VacancyCause"/>.</summary>
+/// <summary>Human-readable vacancy causes. Machine-readable output uses the names of <see cref="VacancyCause"/>.</summary>
 internal static class VacancyText
 {
-    /// <summary>What ended a leadership, or kept it from beginning.</summary>
+    /// <summary>Describes why a leadership ended or has not started.</summary>
     public static string Of(VacancyCause cause) => cause switch
     {
         VacancyCause.FirstElection => "first election",
@@ -19,7 +19,7 @@ internal static class VacancyText
         _ => cause.ToString(),
     };
 
-    /// <summary>Why a seat is vacant now: what was released has not been handed over to anybody yet.</summary>
+    /// <summary>Describes an ongoing vacancy. A handover is reported as "released", because there is no successor yet.</summary>
     public static string WhileVacant(VacancyCause cause) => cause switch
     {
         VacancyCause.FirstElection => "no leader yet",
@@ -27,7 +27,7 @@ internal static class VacancyText
         _ => Of(cause),
     };
 
-    /// <summary>The same, with what was said when the seat became vacant.</summary>
+    /// <summary>Describes an ongoing vacancy, including the reason that was recorded when it began.</summary>
     public static string WhileVacant(VacancyCause cause, string? reason) =>
         reason is null ? WhileVacant(cause) : $"{WhileVacant(cause)}: {reason.TrimEnd('.')}";
 }

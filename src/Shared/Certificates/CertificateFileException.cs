@@ -1,8 +1,8 @@
 namespace Failover.Shared;
 
-/// <summary>Certificates cannot be read. The message goes on where the name of the setting or option ends.</summary>
+/// <summary>A certificate or key cannot be read. The message is written to follow the name of the setting or option.</summary>
 internal sealed class CertificateFileException(CertificatePart part, string message, Exception? inner = null) : Exception(message, inner)
 {
-    /// <summary>What is to be corrected.</summary>
+    /// <summary>The input that must be corrected.</summary>
     public CertificatePart Part { get; } = part;
 }

@@ -3,17 +3,17 @@ using System.Security.Cryptography.X509Certificates;
 
 namespace Failover.Shared;
 
-/// <summary>Reads certificates and keys in the forms in which people, authorities and scripts leave them.</summary>
+/// <summary>Reads certificates and keys in the formats that users, CAs and scripts commonly produce.</summary>
 internal static class CertificateFiles
 {
-    /// <summary>What Windows, and .NET on every system, say of a wrong password.</summary>
+    /// <summary>The HRESULT for a wrong password, which .NET uses on every platform.</summary>
     private const int WrongPassword = unchecked((int)0x80070056);
 
-    /// <summary>A certificate with its private key, and the others of the same file.</summary>
+    /// <summary>Reads a certificate with its private key, and any other certificates in the same file.</summary>
     /// <param name="path">PEM in any order, DER, or PKCS #12.</param>
-    /// <param name="keyPath">PEM; null when the key is in the file of the certificate.</param>
-    /// <param name="password">Of the key or the PKCS #12 file; null or empty for none.</param>
-    /// <exception cref="CertificateFileException">They cannot be read, or do not belong together.</exception>
+    /// <param name="keyPath">A PEM file, or null if the key is in the certificate file.</param>
+    /// <param name="password">The password of the key or the PKCS #12 file; null or empty for none.</param>
+    /// <exception cref="CertificateFileException">A file cannot be read, or the key does not match the certificate.</exception>
     public static (X509Certificate2 Certificate, X509Certificate2Collection Others) ReadWithKey(
         string path, string? keyPath, string? password)
     {
@@ -34,10 +34,10 @@ internal static class CertificateFiles
             }
         }
 
-        throw new CertificateFileException(CertificatePart.Key, $"this key does not belong to the certificate in '{path}'.");
+        throw new CertificateFileException(CertificatePart.Key, $"this key does not match the certificate in '{path}'.");
     }
 
-    /// <summary>All certificates of a file in PEM or DER form.</summary>
+    /// <summary>Reads all certificates from a PEM or DER file.</summary>
     /// <exception cref="CertificateFileException">There are none, or they cannot be read.</exception>
     public static X509Certificate2Collection ReadAll(string path) => CertificatesOf(PemFile.Read(path, CertificatePart.Certificate));
 
@@ -71,12 +71,12 @@ internal static class CertificateFiles
             return certificates.Count > 0 ? certificates : throw new CertificateFileException(
                 CertificatePart.Certificate,
                 file.Blocks.Count > 0
-                    ? $"holds no certificate, but {string.Join(", ", file.Blocks.Select(block => block.Label))}."
-                    : "holds no certificate in PEM form ('-----BEGIN CERTIFICATE-----').");
+                    ? $"contains no certificate, only {string.Join(", ", file.Blocks.Select(block => block.Label))}."
+                    : "contains no certificate in PEM format ('-----BEGIN CERTIFICATE-----').");
         }
         catch (CryptographicException error)
         {
-            throw new CertificateFileException(CertificatePart.Certificate, $"holds a damaged certificate: {error.Message}", error);
+            throw new CertificateFileException(CertificatePart.Certificate, $"contains a corrupt certificate: {error.Message}", error);
         }
     }
 
@@ -88,10 +88,10 @@ internal static class CertificateFiles
             throw new CertificateFileException(
                 CertificatePart.Key,
                 file.Text.Contains("Proc-Type: 4,ENCRYPTED", StringComparison.Ordinal)
-                    ? "the key is encrypted in an old way; 'openssl pkcs8 -topk8 -in OLD -out NEW' writes it in the present one."
+                    ? "the key uses legacy PEM encryption; convert it with 'openssl pkcs8 -topk8 -in OLD -out NEW'."
                     : isWithCertificate
-                        ? "is missing: the file of the certificate holds no private key."
-                        : "holds no private key in PEM form ('-----BEGIN PRIVATE KEY-----').");
+                        ? "is missing: the certificate file contains no private key."
+                        : "contains no private key in PEM format ('-----BEGIN PRIVATE KEY-----').");
         }
 
         var isEncrypted = label == "ENCRYPTED PRIVATE KEY";
@@ -123,8 +123,8 @@ internal static class CertificateFiles
         }
 
         throw isEncrypted
-            ? new CertificateFileException(CertificatePart.Password, "does not open the private key.")
-            : new CertificateFileException(CertificatePart.Key, "holds a private key that is damaged, or neither RSA nor EC.");
+            ? new CertificateFileException(CertificatePart.Password, "does not decrypt the private key.")
+            : new CertificateFileException(CertificatePart.Key, "contains a private key that is corrupt, or is neither RSA nor EC.");
     }
 
     private static X509Certificate2? TryJoin(X509Certificate2 certificate, AsymmetricAlgorithm key)
@@ -151,17 +151,17 @@ internal static class CertificateFiles
             throw error.HResult == WrongPassword
                 ? new CertificateFileException(
                     CertificatePart.Password,
-                    string.IsNullOrEmpty(password) ? "is missing: the file is encrypted." : "does not open the file.")
+                    string.IsNullOrEmpty(password) ? "is missing: the file is encrypted." : "does not decrypt the file.")
                 : new CertificateFileException(CertificatePart.Certificate, $"cannot be read: {error.Message}", error);
         }
 
         var own = content.FirstOrDefault(certificate => certificate.HasPrivateKey)
-            ?? throw new CertificateFileException(CertificatePart.Certificate, "holds no private key.");
+            ?? throw new CertificateFileException(CertificatePart.Certificate, "contains no private key.");
         content.Remove(own);
         return (own, content);
     }
 
-    /// <summary>Windows does not use a key for connections that it has never stored.</summary>
+    /// <summary>Windows cannot use an ephemeral key for TLS, so the certificate is re-imported there through PKCS #12.</summary>
     private static X509Certificate2 Usable(X509Certificate2 certificate)
     {
         if (!OperatingSystem.IsWindows())

@@ -1,12 +1,12 @@
 namespace Failover.Shared;
 
-/// <summary>What a user gave, and what may be wrong with it.</summary>
+/// <summary>Identifies the input that a certificate error refers to.</summary>
 internal enum CertificatePart
 {
-    /// <summary>The file with the certificate.</summary>
+    /// <summary>The certificate file.</summary>
     Certificate,
 
-    /// <summary>The file with its private key.</summary>
+    /// <summary>The private key file.</summary>
     Key,
 
     /// <summary>The password of the key.</summary>

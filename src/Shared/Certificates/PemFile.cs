@@ -3,7 +3,7 @@ using System.Text;
 
 namespace Failover.Shared;
 
-/// <summary>A file that may hold PEM, in whatever encoding an editor or a shell has left it.</summary>
+/// <summary>A file that may contain PEM, in any text encoding that editors and shells commonly write.</summary>
 internal sealed class PemFile
 {
     private const string Begin = "-----BEGIN ";
@@ -12,7 +12,7 @@ internal sealed class PemFile
     {
         Content = content;
 
-        // Files that were joined have a byte-order mark, or the end of the last line, right before a block, which then would not count.
+        // In concatenated files, a byte-order mark or an unterminated line may directly precede a block, which the parser would then skip.
         Text = Decode(content).Replace('\uFEFF', '\n').Replace(Begin, $"\n{Begin}", StringComparison.Ordinal);
         for (var rest = Text; PemEncoding.TryFind(rest, out var fields); rest = rest[fields.Location.End..])
         {
@@ -20,16 +20,16 @@ internal sealed class PemFile
         }
     }
 
-    /// <summary>The bytes as they are.</summary>
+    /// <summary>The raw bytes.</summary>
     public byte[] Content { get; }
 
     /// <summary>The file as text.</summary>
     public string Text { get; }
 
-    /// <summary>What it holds: for each block its label, such as <c>CERTIFICATE</c>, and the block.</summary>
+    /// <summary>The PEM blocks, each with its label, such as <c>CERTIFICATE</c>.</summary>
     public List<(string Label, string Text)> Blocks { get; } = [];
 
-    /// <summary>Whether the file is text with blocks; else it may be in another form.</summary>
+    /// <summary>Whether the file contains a PEM header. If not, it may be DER or PKCS #12.</summary>
     public bool IsPem => Text.Contains(Begin, StringComparison.Ordinal);
 
     /// <exception cref="CertificateFileException">The file cannot be read.</exception>
@@ -57,7 +57,7 @@ internal sealed class PemFile
         }
     }
 
-    /// <summary>Windows' own tools write UTF-16, with a byte-order mark or without one.</summary>
+    /// <summary>Windows tools write UTF-16, with or without a byte-order mark.</summary>
     private static string Decode(byte[] content)
     {
         var usual = content switch

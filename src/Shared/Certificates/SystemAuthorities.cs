@@ -2,12 +2,12 @@ using System.Security.Cryptography.X509Certificates;
 
 namespace Failover.Shared;
 
-/// <summary>The authorities that the operating system trusts.</summary>
+/// <summary>Certificate validation against the operating system's trusted CAs.</summary>
 internal static class SystemAuthorities
 {
     /// <summary>
-    /// How a client checks a server's certificate without fetching what that names; null for .NET's way. On Windows that is the better one:
-    /// the same switch would keep the system from completing its authorities, most of which it fetches when they are first needed.
+    /// A chain policy that validates a server certificate without downloading from the URLs in it. Null (the .NET default) on Windows,
+    /// where disabling downloads would also block the on-demand installation of most root CAs.
     /// </summary>
     public static X509ChainPolicy? WithoutDownloads => OperatingSystem.IsWindows() ? null : new()
     {

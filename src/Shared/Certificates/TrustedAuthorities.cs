@@ -4,18 +4,18 @@ using System.Security.Cryptography.X509Certificates;
 namespace Failover.Shared;
 
 /// <summary>
-/// The authorities that somebody listed, each trusted for itself: also one that another has certified, and not that other. Nothing is
-/// downloaded. Safe to use from any thread.
+/// A configured set of certificate authorities (CAs). Each is a trust anchor: listing an intermediate CA does not trust its issuer. Nothing
+/// is downloaded. Thread-safe.
 /// </summary>
-/// <param name="certificates">Their certificates.</param>
+/// <param name="certificates">The CA certificates.</param>
 internal sealed class TrustedAuthorities(X509Certificate2Collection certificates)
 {
-    /// <summary>What is said of a chain that ends with an authority which another has certified.</summary>
+    /// <summary>The status flags of a chain that ends at an intermediate CA.</summary>
     private const X509ChainStatusFlags Unfinished = X509ChainStatusFlags.PartialChain | X509ChainStatusFlags.UntrustedRoot;
 
     /// <summary>
-    /// How .NET shall look at a peer's certificate before it asks the code that decides: not at all, if it could. It would download what
-    /// the certificate names, and for up to 15 s.
+    /// The policy for the chain that .NET always builds before it calls the validation callback. By default it would download from the URLs
+    /// in the peer's certificate, which can take up to 15 s.
     /// </summary>
     public static X509ChainPolicy NoDownloads => new()
     {
@@ -28,16 +28,16 @@ internal sealed class TrustedAuthorities(X509Certificate2Collection certificates
 
     private HashSet<string> Thumbprints => [.. Certificates.Select(certificate => certificate.Thumbprint)];
 
-    /// <summary>Whether both hold the same certificates.</summary>
+    /// <summary>Whether both sets contain the same certificates.</summary>
     public bool IsSameAs(TrustedAuthorities other) => Thumbprints.SetEquals(other.Thumbprints);
 
-    /// <summary>These authorities and others.</summary>
+    /// <summary>Returns the union of both sets.</summary>
     public TrustedAuthorities And(TrustedAuthorities others) => new([.. Certificates, .. others.Certificates]);
 
-    /// <summary>Why a certificate proves nothing; null when one of the authorities vouches for it now.</summary>
+    /// <summary>Returns the reason why a certificate is not trusted, or null if it currently has a valid chain to one of the CAs.</summary>
     /// <param name="certificate">The certificate.</param>
-    /// <param name="sent">What came with it, among them those between it and its authority.</param>
-    /// <param name="use">What it must be for; null for anything.</param>
+    /// <param name="sent">The certificates that were sent with it, including intermediates.</param>
+    /// <param name="use">The required extended key usage, or null for any.</param>
     public string? FindProblem(X509Certificate2 certificate, X509Certificate2Collection sent, Oid? use = null)
     {
         try
@@ -63,14 +63,14 @@ internal sealed class TrustedAuthorities(X509Certificate2Collection certificates
         }
     }
 
-    /// <summary>The certificate, and those that lead from it to the authority; null where it was not issued there.</summary>
+    /// <summary>Returns the chain from the certificate to the CA, or null if it does not chain to that CA.</summary>
     private static List<X509ChainElement>? PathTo(
         X509Certificate2 authority, X509Certificate2 certificate, X509Certificate2Collection sent, Oid? use)
     {
         using var chain = new X509Chain { ChainPolicy = NoDownloads };
 
-        // One at a time: of several with the same name, a chain may take the wrong one, and fail. Old authorities have nothing but their
-        // names to tell them apart.
+        // Try one CA at a time: if several have the same name, the chain builder may pick the wrong one and fail. Older CA certificates
+        // have no key identifier to distinguish them.
         chain.ChainPolicy.CustomTrustStore.Add(authority);
         chain.ChainPolicy.ExtraStore.Add(authority);
         foreach (var other in sent.Where(other => !other.SubjectName.RawData.AsSpan().SequenceEqual(authority.SubjectName.RawData)))
@@ -93,16 +93,16 @@ internal sealed class TrustedAuthorities(X509Certificate2Collection certificates
     private static bool Has(X509ChainElement element, X509ChainStatusFlags flag) =>
         element.ChainElementStatus.Any(status => status.Status.HasFlag(flag));
 
-    /// <summary>What is wrong with a certificate; null if nothing is.</summary>
+    /// <summary>Describes the problem with a chain element, or returns null if it is valid.</summary>
     private static string? Describe(X509ChainElement element, int index)
     {
         var certificate = element.Certificate;
-        var name = index == 0 ? "the certificate" : $"the authority {Name(certificate.SubjectName)}";
+        var name = index == 0 ? "the certificate" : $"the CA {Name(certificate.SubjectName)}";
         return Has(element, X509ChainStatusFlags.NotTimeValid)
-            ? $"{name} is valid from {certificate.NotBefore.ToUniversalTime():u} to {certificate.NotAfter.ToUniversalTime():u} only"
+            ? $"{name} is only valid from {certificate.NotBefore.ToUniversalTime():u} to {certificate.NotAfter.ToUniversalTime():u}"
             : element.ChainElementStatus
                 .Where(status => (status.Status & ~Unfinished) != X509ChainStatusFlags.NoError)
-                .Select(status => $"{name} is refused: {status.StatusInformation.Trim()}")
+                .Select(status => $"{name} is invalid: {status.StatusInformation.Trim()}")
                 .FirstOrDefault();
     }
 
@@ -111,10 +111,10 @@ internal sealed class TrustedAuthorities(X509Certificate2Collection certificates
         var issuer = Name(certificate.IssuerName);
         var known = Certificates.Select(authority => Name(authority.SubjectName)).Distinct(StringComparer.Ordinal).ToList();
         return known.Contains(issuer)
-            ? $"the certificate was issued by another authority that is called {issuer}, too"
-            : $"the certificate was issued by {issuer}, and trusted is only {string.Join(" or ", known)}";
+            ? $"the certificate was issued by a different CA that is also named {issuer}"
+            : $"the certificate was issued by {issuer}, but only {string.Join(" or ", known)} is trusted";
     }
 
-    /// <summary>Strangers choose their names, and this one ends in logs.</summary>
+    /// <summary>Sanitizes a name, because it is untrusted input that ends up in logs.</summary>
     private static string Name(X500DistinguishedName name) => PlainText.Masked(name.Name);
 }

@@ -1,23 +1,23 @@
 namespace Failover.Shared;
 
-/// <summary>Records refused commands in the audit trail, where they would be missed: the replicated log never saw them.</summary>
+/// <summary>Audits commands that were rejected before they reached the replicated log, which would otherwise leave no record.</summary>
 internal sealed class RefusalRecorder(Operations.IFailoverOperations operations, TimeProvider timeProvider)
 {
-    /// <summary>How long an operator who misspelt something waits for the record while there is no coordinator.</summary>
+    /// <summary>The maximum time by which the error response is delayed while there is no coordinator to write the record.</summary>
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(1);
 
-    /// <summary>Records that a command was refused.</summary>
-    /// <param name="verb">The command, as operators call it.</param>
-    /// <param name="election">The election it was about, or null.</param>
-    /// <param name="field">What is wrong with it, or null.</param>
-    /// <param name="message">What the operator was told.</param>
-    /// <param name="by">Who sent it.</param>
-    /// <param name="cancellationToken">Ends the wait. The record may still be written.</param>
-    /// <returns>Why it was not recorded, as far as that is known; null when it was.</returns>
+    /// <summary>Records that a command was rejected.</summary>
+    /// <param name="verb">The command's name.</param>
+    /// <param name="election">The affected election, or null.</param>
+    /// <param name="field">The invalid field, or null.</param>
+    /// <param name="message">The error that was returned to the operator.</param>
+    /// <param name="by">The sender.</param>
+    /// <param name="cancellationToken">Cancels the wait. The record may still be written.</param>
+    /// <returns>The reason why the record may not have been written, or null on success.</returns>
     public async Task<string?> RecordAsync(
         string verb, string? election, string? field, string message, Operations.OperatorNote by, CancellationToken cancellationToken)
     {
-        // Under a key of its own: the corrected command may come under the same one.
+        // Use a new idempotency key, because the corrected command may reuse the original one.
         var note = new Operations.OperatorCommand.NoteRefusal(
             verb, election, field, message, by with { Key = $"refusal-{Guid.NewGuid():N}", Reason = null, Digest = null });
         using var patience = new CancellationTokenSource(Patience, timeProvider);
@@ -27,7 +27,7 @@ internal sealed class RefusalRecorder(Operations.IFailoverOperations operations,
             var result = await operations.ExecuteAsync(note, ending.Token);
             return result.Outcome is Operations.OperatorOutcome.Unavailable or Operations.OperatorOutcome.Unknown ? result.Message : null;
         }
-#pragma warning disable CA1031 // Whatever goes wrong here, the operator gets the refusal itself.
+#pragma warning disable CA1031 // The operator must receive the original error even if recording it fails.
         catch (Exception error)
 #pragma warning restore CA1031
         {

@@ -49,7 +49,7 @@ public sealed class TlsTests : IDisposable
 
         Assert.Equal(3, await tool.RunAsync("status", "--cacert", _certificates.ClientFile));
 
-        Assert.Contains("issued by CN=test authority, and trusted is only CN=alice", tool.Error.Text.ReplaceLineEndings(" "), StringComparison.Ordinal);
+        Assert.Contains("issued by CN=test authority, but only CN=alice is trusted", tool.Error.Text.ReplaceLineEndings(" "), StringComparison.Ordinal);
     }
 
     [Theory]

@@ -130,8 +130,8 @@ public sealed class CertsTests : IDisposable
     [InlineData("encrypted", "ca.key is encrypted.")]
     [InlineData("no-authority", "Members would refuse what")]
     [InlineData("expired", "has expired")]
-    [InlineData("other-key", "this key does not belong to the certificate")]
-    [InlineData("text", "holds no certificate in PEM form")]
+    [InlineData("other-key", "this key does not match the certificate")]
+    [InlineData("text", "contains no certificate in PEM format")]
     public async Task An_authority_that_cannot_issue_certificates_is_told_in_a_sentence(string kind, string message)
     {
         using var key = WriteAuthority(kind, kind == "expired" ? TimeSpan.FromDays(-3) : TimeSpan.FromMinutes(-1));

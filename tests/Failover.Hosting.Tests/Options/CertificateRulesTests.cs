@@ -35,14 +35,14 @@ public sealed class CertificateRulesTests : IDisposable
 
     [Theory]
     [InlineData("n1.crt", "encrypted.key", "ca.crt", null, "Tls:Password = (not set): is missing: the private key is encrypted.")]
-    [InlineData("n1.crt", "encrypted.key", "ca.crt", "wrong", "Tls:Password = '***': does not open the private key.")]
-    [InlineData("n1.crt", "ca.crt", "ca.crt", null, "Tls:Key = '{0}ca.crt': holds no private key in PEM form ('-----BEGIN PRIVATE KEY-----').")]
-    [InlineData("n1.crt", "n1.key", "n1.key", null, "Tls:Authority = '{0}n1.key': holds no certificate, but PRIVATE KEY.")]
-    [InlineData("n1.key", "n1.key", "ca.crt", null, "Tls:Certificate = '{0}n1.key': holds no certificate, but PRIVATE KEY.")]
+    [InlineData("n1.crt", "encrypted.key", "ca.crt", "wrong", "Tls:Password = '***': does not decrypt the private key.")]
+    [InlineData("n1.crt", "ca.crt", "ca.crt", null, "Tls:Key = '{0}ca.crt': contains no private key in PEM format ('-----BEGIN PRIVATE KEY-----').")]
+    [InlineData("n1.crt", "n1.key", "n1.key", null, "Tls:Authority = '{0}n1.key': contains no certificate, only PRIVATE KEY.")]
+    [InlineData("n1.key", "n1.key", "ca.crt", null, "Tls:Certificate = '{0}n1.key': contains no certificate, only PRIVATE KEY.")]
     [InlineData(
         "n1.crt", "n1.key", "other.crt", null,
         "Tls:Certificate = '{0}n1.crt': the other members would reject it: " +
-        "the certificate was issued by CN=Test authority, and trusted is only CN=Other.")]
+        "the certificate was issued by CN=Test authority, but only CN=Other is trusted.")]
     public void What_is_wrong_is_said_of_its_setting(string certificate, string key, string authority, string? password, string problem) =>
         Assert.Equal(
             [$"Failover:{problem.Replace("{0}", _folder + Path.DirectorySeparatorChar, StringComparison.Ordinal)}"],

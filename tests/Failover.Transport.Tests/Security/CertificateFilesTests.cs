@@ -109,20 +109,20 @@ public sealed class CertificateFilesTests : IDisposable
         var certificate = Write("a.crt", Pem);
 
         Assert.Equal(
-            $"Key: this key does not belong to the certificate in '{certificate}'.",
+            $"Key: this key does not match the certificate in '{certificate}'.",
             Complaint(certificate, Write("other.key", other.ExportPkcs8PrivateKeyPem())));
-        Assert.Equal("Key: holds no private key in PEM form ('-----BEGIN PRIVATE KEY-----').", Complaint(certificate, certificate));
-        Assert.Equal("Key: is missing: the file of the certificate holds no private key.", Complaint(certificate, null));
+        Assert.Equal("Key: contains no private key in PEM format ('-----BEGIN PRIVATE KEY-----').", Complaint(certificate, certificate));
+        Assert.Equal("Key: is missing: the certificate file contains no private key.", Complaint(certificate, null));
         Assert.StartsWith("Key: Could not find file", Complaint(certificate, Path.Combine(_folder, "none.key")), StringComparison.Ordinal);
         Assert.StartsWith(
-            "Key: the key is encrypted in an old way;",
+            "Key: the key uses legacy PEM encryption;",
             Complaint(certificate, Write("old.key", "-----BEGIN EC PRIVATE KEY-----\nProc-Type: 4,ENCRYPTED\n\nAAAA\n-----END EC PRIVATE KEY-----")),
             StringComparison.Ordinal);
     }
 
     [Fact]
     public void A_file_without_a_certificate_says_what_it_has() => Assert.Equal(
-        "Certificate: holds no certificate, but PRIVATE KEY.", Complaint(Write("a.key", _key.ExportPkcs8PrivateKeyPem()), null));
+        "Certificate: contains no certificate, only PRIVATE KEY.", Complaint(Write("a.key", _key.ExportPkcs8PrivateKeyPem()), null));
 
     private static CertificatePart? Blamed(Func<object> read)
     {

@@ -19,7 +19,7 @@ public sealed class TrustedAuthoritiesTests
         Assert.Null(trusted.FindProblem(old.Issue("a"), []));
         Assert.Null(trusted.FindProblem(next.Issue("a"), []));
         Assert.Equal(
-            "the certificate was issued by another authority that is called CN=Test authority, too",
+            "the certificate was issued by a different CA that is also named CN=Test authority",
             trusted.FindProblem(stranger.Issue("a"), [stranger.Root]));
     }
 
@@ -32,7 +32,7 @@ public sealed class TrustedAuthoritiesTests
         Assert.Null(trusted.FindProblem(ours.Issue("a"), []));
         Assert.Null(trusted.FindProblem(ours.Issue("a"), [ours.Root, _root.Root]));
         Assert.Equal(
-            "the certificate was issued by CN=Theirs, and trusted is only CN=Ours",
+            "the certificate was issued by CN=Theirs, but only CN=Ours is trusted",
             trusted.FindProblem(theirs.Issue("a"), [theirs.Root, _root.Root]));
         Assert.NotNull(trusted.FindProblem(_root.Issue("a"), [_root.Root]));
     }
@@ -72,7 +72,7 @@ public sealed class TrustedAuthoritiesTests
 
     [Fact]
     public void An_expired_certificate_is_named_as_such() => Assert.Matches(
-        "^the certificate is valid from .* to .* only$",
+        "^the certificate is only valid from .* to .*$",
         new TrustedAuthorities([_root.Root]).FindProblem(_root.Issue(TimeSpan.FromDays(-1), "a"), []));
 
     [Fact]
