@@ -2,20 +2,20 @@ using Failover.Elections;
 
 namespace Failover.Promotion;
 
-/// <summary>Which leaderships may move so that all are spread evenly, and where to, as the log has it. Pure.</summary>
+/// <summary>Determines from the replicated state which leaderships may be moved for balancing, and to which members. Pure.</summary>
 internal static class BalanceRules
 {
-    /// <summary>Why this election stays as it is, whoever leads it; or null.</summary>
+    /// <summary>Why the election is excluded from balancing regardless of its leader, or null.</summary>
     public static string? WhyLeftOut(ClusterState state, ElectionState election) =>
         election.Pause is not null ? "paused"
-        : election.HandOver is not null ? "a hand-over is under way"
+        : election.HandOver is not null ? "a handover is in progress"
         : election.ChosenBy is { } actor ? $"{actor} chose the leader"
         : !ApprovalRules.AsksOperators(election.Policy) || FindAllowed(state, election).Any() ? null
-        : election.Policy.Name is PromotionPolicy.OperatorApprovedName or PromotionPolicy.WithinLimitsName ? "operators approve who leads"
-        : $"the policy '{election.Policy.Name}' decides who leads";
+        : election.Policy.Name is PromotionPolicy.OperatorApprovedName or PromotionPolicy.WithinLimitsName ? "promotions require approval"
+        : $"the policy '{election.Policy.Name}' chooses the leader";
 
     /// <summary>
-    /// Who may as well lead it: those with the highest priority of all that can lead now. Nobody where the election stays as it is.
+    /// Returns the eligible members with the highest priority, any of which may lead the election. Empty if the leadership must not move.
     /// </summary>
     public static IReadOnlyCollection<string> FindHolders(ClusterState state, ElectionState election)
     {
@@ -31,7 +31,7 @@ internal static class BalanceRules
         return [.. able.Where(candidate => candidate.Priority == highest).Select(candidate => candidate.Member)];
     }
 
-    /// <summary>The other candidates that can lead now, and that its policy would promote without asking.</summary>
+    /// <summary>The other eligible candidates that the policy would promote without approval.</summary>
     private static IEnumerable<Candidate> FindAllowed(ClusterState state, ElectionState election)
     {
         var released = election with { Leader = null, Cause = VacancyCause.HandedOver };

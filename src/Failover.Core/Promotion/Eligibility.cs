@@ -4,20 +4,17 @@ using Failover.Shared;
 
 namespace Failover.Promotion;
 
-/// <summary>
-/// Whether a member may lead an election, and if not, why: the one answer for ranking, promotion, status and explanations.
-/// </summary>
+/// <summary>Determines whether a member may lead an election, and why not. Shared by ranking, promotion, status and explanations.</summary>
 internal static class Eligibility
 {
     /// <summary>
-    /// What keeps the member from leading, or null. What force overrides comes last, so that force never hides what it cannot override.
+    /// Returns why the member cannot lead, or null. Reasons that force can override are checked last, so that they never hide one that it
+    /// cannot.
     /// </summary>
     /// <param name="state">The replicated state.</param>
     /// <param name="election">The election.</param>
     /// <param name="member">The member.</param>
-    /// <param name="facts">
-    /// What the coordinator knows beyond the log; null where only the log counts, since every member must find the same.
-    /// </param>
+    /// <param name="facts">The coordinator's local facts, or null if every member must reach the same result from the log alone.</param>
     public static Ineligibility? Check(ClusterState state, ElectionState election, string member, ICandidateFacts? facts = null)
     {
         if (state.SessionOf(member) is not { } session)

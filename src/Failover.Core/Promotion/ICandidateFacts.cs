@@ -2,7 +2,7 @@ using Failover.Sessions;
 
 namespace Failover.Promotion;
 
-/// <summary>What the coordinator knows of candidates beyond the log: it changes with every connection and renewal.</summary>
+/// <summary>The coordinator's candidate data that is not in the log, because it changes with every connection and renewal.</summary>
 internal interface ICandidateFacts
 {
     /// <summary>Why this session cannot be promoted now although the log allows it, or null.</summary>
@@ -14,6 +14,6 @@ internal interface ICandidateFacts
     /// <summary>How many elections the member leads.</summary>
     int LeadershipsOf(string member);
 
-    /// <summary>The member that coordinates.</summary>
+    /// <summary>The name of the coordinator.</summary>
     string Coordinator { get; }
 }

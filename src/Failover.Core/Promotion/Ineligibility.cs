@@ -1,11 +1,11 @@
 namespace Failover.Promotion;
 
 /// <summary>Why a member may not lead an election now.</summary>
-/// <param name="Reason">What keeps it from leading.</param>
-/// <param name="Detail">Who drained it, or why it is unfit or quarantined.</param>
+/// <param name="Reason">The kind of ineligibility.</param>
+/// <param name="Detail">Who drained the member, or why it is unhealthy or quarantined.</param>
 internal sealed record Ineligibility(IneligibilityReason Reason, string? Detail = null)
 {
-    /// <summary>Whether it is a matter of judgement, which an operator may override by force.</summary>
+    /// <summary>Whether an operator may override the reason by force.</summary>
     public bool CanForce => Reason is IneligibilityReason.Unfit or IneligibilityReason.Drained or IneligibilityReason.Quarantined;
 
     /// <summary>The reason as a sentence about the member.</summary>

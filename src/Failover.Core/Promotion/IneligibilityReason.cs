@@ -1,13 +1,13 @@
 namespace Failover.Promotion;
 
-/// <summary>What keeps a member from leading an election.</summary>
+/// <summary>Why a member cannot lead an election.</summary>
 internal enum IneligibilityReason
 {
     NotACandidate,
     NoSession,
     Deposed,
 
-    /// <summary>An earlier process of the member enrolled it; the present one has not yet.</summary>
+    /// <summary>An earlier process of the member registered for the election, but the current one has not yet.</summary>
     NotEnrolled,
 
     /// <summary>Its session has no channel to the coordinator.</summary>
@@ -15,10 +15,10 @@ internal enum IneligibilityReason
     SessionIsClosing,
     ShuttingDown,
 
-    /// <summary>It has yet to say that a confirmation of the coordinator arrived (rule 8).</summary>
+    /// <summary>It has not acknowledged any confirmation from the coordinator yet (rule 8).</summary>
     NotConfirmed,
 
-    /// <summary>It says nothing of the latest confirmations (rule 8).</summary>
+    /// <summary>It has not acknowledged a recent confirmation (rule 8).</summary>
     NotHearing,
     Unfit,
     Drained,

@@ -1,30 +1,30 @@
 namespace Failover.Promotion;
 
-/// <summary>
-/// Spreads leaderships as evenly as those who may hold them allow, with the fewest moves. Pure.
-/// </summary>
+/// <summary>Distributes leaderships as evenly as possible among the permitted members, with the fewest moves. Pure.</summary>
 /// <remarks>
-/// It is the cheapest flow of elections to members, where each further leadership of a member costs more than the last, and a move costs
-/// less than that. One leadership after the other goes along the cheapest path from a member to another: directly, or by way of members
-/// that pass one on. When no path makes it cheaper, there is no better spread.
+/// This is a minimum-cost flow from elections to members. Each additional leadership of a member costs more than the previous one, and a
+/// move costs less than that difference. Each step moves one leadership along the cheapest path between two members, either directly or
+/// through members that each pass one on. The distribution is optimal when no path lowers the cost.
 /// </remarks>
 internal sealed class LeadershipSpread
 {
     private const int Impossible = int.MaxValue / 4;
 
-    /// <summary>What a move costs for an election: away from its leader, between others, or back to its leader.</summary>
+    /// <summary>The cost of moving an election away from its leader, between two other members, or back to its leader.</summary>
     private static readonly int[] Costs = [1, 0, -1];
 
     private readonly string[] _members;
     private readonly IReadOnlyList<Seat> _seats;
 
-    /// <summary>Where each election is now, and where it was; -1 for a leader that must not keep it.</summary>
+    /// <summary>The member to which each election is assigned. <c>_home</c> holds its original leader, or -1 if it must move.</summary>
     private readonly int[] _at;
     private readonly int[] _home;
     private readonly int[][] _holders;
     private readonly int[] _loads;
 
-    /// <summary>The elections that may go from one member to another, by what that costs. Some have left since.</summary>
+    /// <summary>
+    /// The elections that can move between two members, indexed by source, target and cost. Stale items are removed lazily.
+    /// </summary>
     private readonly Stack<int>[,,] _movable;
 
     private LeadershipSpread(IReadOnlyList<Seat> seats)
@@ -43,7 +43,7 @@ internal sealed class LeadershipSpread
         }
     }
 
-    /// <summary>The moves that lead to the most even spread, in the order of the elections; none where it is as even as it can be.</summary>
+    /// <summary>Returns the moves that produce the most even distribution, in election order. Empty if it is already optimal.</summary>
     public static IReadOnlyList<SeatMove> Plan(IReadOnlyList<Seat> seats)
     {
         var spread = new LeadershipSpread(seats);
@@ -82,7 +82,7 @@ internal sealed class LeadershipSpread
             {
                 if (source != target && lengths[source, target] < Impossible)
                 {
-                    // No path is longer than there are members, so an evener spread is worth any.
+                    // A path costs at most the number of members, so this weight makes a more even load outweigh any path.
                     var worth = (_loads[target] - _loads[source] + 1L) * (_members.Length + 1L) + lengths[source, target];
                     if (worth < best)
                     {
@@ -104,7 +104,7 @@ internal sealed class LeadershipSpread
         return best < 0;
     }
 
-    /// <summary>The cheapest way from each member to each other, and its first step (Floyd and Warshall).</summary>
+    /// <summary>Computes the cheapest path between every pair of members, and its first step (Floyd-Warshall).</summary>
     private (int[,] Lengths, int[,] Next) FindPaths()
     {
         var count = _members.Length;
@@ -136,7 +136,7 @@ internal sealed class LeadershipSpread
         return (lengths, next);
     }
 
-    /// <summary>The cheapest election that may go from one member to another, or null.</summary>
+    /// <summary>Finds the cheapest election to move from one member to another, or null.</summary>
     private (Stack<int> Stack, int Cost)? Find(int from, int to)
     {
         for (var cost = Costs.Length - 1; cost >= 0; cost--)

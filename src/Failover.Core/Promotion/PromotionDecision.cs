@@ -2,7 +2,7 @@ using Failover.Sessions;
 
 namespace Failover.Promotion;
 
-/// <summary>What is to be done about a vacancy.</summary>
+/// <summary>How to handle a vacancy.</summary>
 internal abstract record PromotionDecision
 {
     private PromotionDecision()
@@ -12,14 +12,14 @@ internal abstract record PromotionDecision
     /// <summary>Promote this session now.</summary>
     public sealed record Promote(SessionId Session, int AllowedBy = 0) : PromotionDecision;
 
-    /// <summary>Ask operators whether to promote this session.</summary>
+    /// <summary>Request operator approval to promote this session.</summary>
     public sealed record Ask(SessionId Session, string Why) : PromotionDecision;
 
-    /// <summary>Leave the seat vacant until something changes.</summary>
-    /// <param name="Reason">Why.</param>
-    /// <param name="IsFinal">Whether operators need not be asked either.</param>
+    /// <summary>Leave the election vacant until something changes.</summary>
+    /// <param name="Reason">Why no candidate is promoted.</param>
+    /// <param name="IsFinal">Whether an open promotion request should also be closed.</param>
     public sealed record Wait(string Reason, bool IsFinal = false) : PromotionDecision;
 
-    /// <summary>Ask the application's own policy first.</summary>
+    /// <summary>Invoke the custom policy first.</summary>
     public sealed record Consult : PromotionDecision;
 }

@@ -2,11 +2,11 @@ using Failover.Elections;
 
 namespace Failover.Promotion;
 
-/// <summary>Decides, for our own policies, who is promoted into a vacancy or proposed to operators. Pure.</summary>
+/// <summary>Decides, under the built-in policies, which candidate is promoted or proposed for approval. Pure.</summary>
 internal static class PromotionRules
 {
     /// <summary>
-    /// The eligible candidates in the order in which they are tried: in a hand-over its target first or, without one, the old leader last.
+    /// Returns the eligible candidates in the order to try. A handover puts its target first or, if it has none, the old leader last.
     /// </summary>
     public static IReadOnlyList<RankedCandidate> InOrder(ElectionState election, Ranking ranking) =>
         election.HandOver is { IsResignation: false } handOver
@@ -38,7 +38,7 @@ internal static class PromotionRules
         return IsOurs(election.Policy) ? Propose(state, election, candidates, null) : new PromotionDecision.Consult();
     }
 
-    /// <summary>Asks operators about the best candidate that was not rejected before.</summary>
+    /// <summary>Proposes the best candidate that has not been passed over.</summary>
     public static PromotionDecision Propose(
         ClusterState state,
         ElectionState election,

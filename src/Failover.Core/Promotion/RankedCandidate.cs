@@ -2,5 +2,5 @@ using Failover.Sessions;
 
 namespace Failover.Promotion;
 
-/// <summary>A candidate that may be promoted now, with what ranks it.</summary>
+/// <summary>An eligible candidate and the values by which it is ranked.</summary>
 internal sealed record RankedCandidate(SessionId Session, int Priority, long Position, int Leaderships);

@@ -3,11 +3,11 @@ using Failover.Elections;
 namespace Failover.Promotion;
 
 /// <summary>
-/// The candidates of an election, best first: by priority, then reported position, then fewest leaderships, then not the
-/// coordinator (so that one crash does not cost two elections), then name.
+/// The candidates of an election, ranked by priority, then reported position, then fewest leaderships, then not being the coordinator (so
+/// that one crash does not affect both roles), then name.
 /// </summary>
-/// <param name="Eligible">Those that may be promoted now, best first.</param>
-/// <param name="Excluded">The others, each with its reason.</param>
+/// <param name="Eligible">The candidates that may be promoted now, best first.</param>
+/// <param name="Excluded">The other candidates, each with its reason.</param>
 internal sealed record Ranking(IReadOnlyList<RankedCandidate> Eligible, IReadOnlyList<Exclusion> Excluded)
 {
     public static Ranking Of(ClusterState state, ElectionState election, ICandidateFacts facts)
@@ -33,7 +33,7 @@ internal sealed record Ranking(IReadOnlyList<RankedCandidate> Eligible, IReadOnl
         return new Ranking(eligible, excluded);
     }
 
-    /// <summary>Every candidate, for people: the eligible ones by rank, then the others with the reason.</summary>
+    /// <summary>Lists all candidates for display: the eligible ones by rank, then the others with their reasons.</summary>
     public IReadOnlyList<CandidateReport> Report(ClusterState state, ElectionState election, ICandidateFacts facts) =>
     [
         .. Eligible.Select((candidate, index) => Describe(state, election, candidate.Session.Member, facts) with

@@ -1,7 +1,9 @@
 namespace Failover.Promotion;
 
-/// <summary>A led election, as the spread of leaderships sees it.</summary>
-/// <param name="Election">The election.</param>
-/// <param name="Leader">The member that leads it.</param>
-/// <param name="Holders">The members that may as well lead it; empty where it stays as it is. Without its leader it must move.</param>
+/// <summary>An election that has a leader, as input to balancing.</summary>
+/// <param name="Election">The name of the election.</param>
+/// <param name="Leader">Its current leader.</param>
+/// <param name="Holders">
+/// The members that may lead it. If empty, the leadership stays; otherwise it must move unless the leader is included.
+/// </param>
 internal sealed record Seat(string Election, string Leader, IReadOnlyCollection<string> Holders);

@@ -1,4 +1,4 @@
 namespace Failover.Promotion;
 
-/// <summary>A leadership that is to change hands.</summary>
+/// <summary>A planned move of a leadership.</summary>
 internal sealed record SeatMove(string Election, string From, string To);

@@ -143,7 +143,7 @@ internal sealed class FakeOperations : IFailoverOperations
         return Task.FromResult(new BalanceReport
         {
             Moves = [new BalanceMove(Samples.Election, 7, "n1", "n2") { Outcome = OperatorOutcome.Conflict, Problem = "it is paused" }],
-            LeftOut = [new BalanceExclusion("operators approve who leads", ["billing"])],
+            LeftOut = [new BalanceExclusion("promotions require approval", ["billing"])],
             IsDryRun = dryRun,
         });
     }

@@ -18,7 +18,7 @@ public sealed class BalanceTests
         Assert.Equal(["""{"reason":"n1 is back"}""", """{"reason":"n1 is back"}"""], member.Acts.Select(act => act.Body));
         Assert.Single(member.Acts.Select(act => act.Key).Distinct());
         Assert.Contains("Done: 2 hand-overs.", tool.Out.Text, StringComparison.Ordinal);
-        Assert.Contains("Left out (operators approve who leads): billing.", tool.Out.Text, StringComparison.Ordinal);
+        Assert.Contains("Left out (promotions require approval): billing.", tool.Out.Text, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -84,6 +84,6 @@ public sealed class BalanceTests
         Reply.Json(new BalanceReport { Moves = moves, LeftOut = [], IsDryRun = true }, FailoverJson.Default.BalanceReport);
 
     private static Microsoft.AspNetCore.Http.RequestDelegate Answer(int remaining, params BalanceMove[] moves) => Reply.Json(
-        new BalanceReport { Moves = moves, Remaining = remaining, LeftOut = [new BalanceExclusion("operators approve who leads", ["billing"])] },
+        new BalanceReport { Moves = moves, Remaining = remaining, LeftOut = [new BalanceExclusion("promotions require approval", ["billing"])] },
         FailoverJson.Default.BalanceReport);
 }

@@ -33,7 +33,7 @@ public sealed class BalanceRulesTests
         AssertLeftOut(chosen, "ann chose the leader");
         AssertLeftOut(ThreeCandidates().Apply(new Command.PromoteByOperator("e", 0, Id("b"), false, Operator("ann", "p"))), "ann chose the leader");
         AssertLeftOut(ThreeCandidates().Lead("a").Apply(new Command.SetPause("e", By("k"), null)), "paused");
-        AssertLeftOut(ThreeCandidates().Lead("a").Apply(new Command.BeginHandOver("e", 1, "b", Operator("ann", "h"))), "a hand-over is under way");
+        AssertLeftOut(ThreeCandidates().Lead("a").Apply(new Command.BeginHandOver("e", 1, "b", Operator("ann", "h"))), "a handover is in progress");
 
         // It is over with that leadership.
         AssertHolders(chosen.Apply(new Command.Vacate("e", 2, VacancyCause.LeaseExpired, null, 0)).Lead("a"), "a", "b", "c");
@@ -45,9 +45,9 @@ public sealed class BalanceRulesTests
     [Fact]
     public void Where_operators_approve_it_does_not_go_around_them()
     {
-        AssertLeftOut(LedByA(Approved()), "operators approve who leads");
-        AssertLeftOut(LedByA(new PromotionPolicy { Name = "mine" }), "the policy 'mine' decides who leads");
-        AssertLeftOut(LedByA(new PromotionPolicy { Name = PromotionPolicy.WithinLimitsName, WithinLabel = "zone" }), "operators approve who leads");
+        AssertLeftOut(LedByA(Approved()), "promotions require approval");
+        AssertLeftOut(LedByA(new PromotionPolicy { Name = "mine" }), "the policy 'mine' chooses the leader");
+        AssertLeftOut(LedByA(new PromotionPolicy { Name = PromotionPolicy.WithinLimitsName, WithinLabel = "zone" }), "promotions require approval");
         AssertHolders(LedByA(new PromotionPolicy { Name = PromotionPolicy.WithinLimitsName, MostPromotions = 3 }), "a", "b", "c");
     }
 
