@@ -33,7 +33,7 @@ public sealed class ActingTests(Chromium chromium, AutomaticCluster shared) : IA
         await Expect(page.Dialog).ToContainTextAsync($"{leader} stops what it does as leader and releases; then the next one leads in term {term + 1}.");
         await page.ChooseAsync("To", target);
         await page.ReasonAsync("new memory for the old one");
-        await page.TryAsync($"Would be done: {leader} is asked to release dispatcher, then {target} leads in term {term + 1}.");
+        await page.TryAsync($"Would be done: {leader} releases dispatcher, then {target} leads in term {term + 1}.");
         await Expect(page.Election).ToContainTextAsync($"{leader} leads");
         await page.DoAsync("Hand over", $"{target} leads dispatcher in term {term + 1}.");
 
@@ -83,7 +83,7 @@ public sealed class ActingTests(Chromium chromium, AutomaticCluster shared) : IA
 
         await page.AskAsync("drain", leader);
         await page.ReasonAsync("new kernel");
-        await page.TryAsync($"Would be done: {leader} is drained; it leads dispatcher, and would release that.");
+        await page.TryAsync($"Would be done: {leader} is drained and releases dispatcher.");
         await page.DoAsync("Drain", $"{leader} is drained");
         await Expect(page.Member(leader)).ToContainTextAsync("Drained by anonymous: new kernel");
         await Expect(page.Election).ToContainTextAsync($"term {term + 1}");

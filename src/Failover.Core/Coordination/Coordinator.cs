@@ -5,9 +5,9 @@ using Failover.Sessions;
 namespace Failover.Coordination;
 
 /// <summary>
-/// Decides, where Raft leads, which sessions are open and who leads what (rules 2 to 4 and 6 to 9). Hands each input to the part that it
-/// concerns; then compares what is with what should be, and proposes the difference, one entry at a time. Pure: time comes in, outputs go
-/// out. Not thread-safe.
+/// Runs on the Raft leader and decides which sessions are open and which member leads each election (rules 2 to 4 and 6 to 9). It
+/// dispatches each input to a component, then reconciles the actual state with the desired state, proposing one entry at a time. Pure: the
+/// caller supplies the time and executes the outputs. Not thread-safe.
 /// </summary>
 internal sealed class Coordinator
 {
@@ -17,7 +17,7 @@ internal sealed class Coordinator
     private readonly StepDownPolicy _stepDown;
     private readonly ProcessWatch _processes;
 
-    /// <summary>What is known while this member coordinates; null while it does not.</summary>
+    /// <summary>The state of the current Raft term, or null while this member is not the coordinator.</summary>
     private CoordinatorTerm? _term;
 
     public Coordinator(CoordinatorSettings settings)
@@ -27,37 +27,37 @@ internal sealed class Coordinator
         _processes = new ProcessWatch(settings, _outbox);
     }
 
-    /// <summary>Whether Raft leads here.</summary>
+    /// <summary>Whether this member is the Raft leader.</summary>
     public bool IsLeading => _term is not null;
 
-    /// <summary>Whether other members vote by now than those that elected this coordinator: it is about to give up.</summary>
+    /// <summary>Whether the voter set has changed since this coordinator was elected, so that it is about to step down.</summary>
     public bool IsOver => _term is { Context.IsOver: true };
 
-    /// <summary>The Raft term in which this member coordinates; null while it does not.</summary>
+    /// <summary>The Raft term in which this member is the coordinator, or null if it is not.</summary>
     public long? RaftTerm => _term?.Context.RaftTerm;
 
-    /// <summary>When the coordinator wants <see cref="Tick"/> to be called, if nothing happens before; null for never.</summary>
+    /// <summary>When to call <see cref="Tick"/> if no other input arrives first, or null if nothing is scheduled.</summary>
     public TimeSpan? WakeAt => _term?.Context.WakeAt;
 
     /// <summary>When the oldest input that is not completely processed arrived; null if there is none. Set it before each call.</summary>
     public TimeSpan? UnreadSince { get; set; }
 
-    /// <summary>How many commands an entry takes. The driver lowers it on a slow machine; see <see cref="EntrySizer"/>.</summary>
+    /// <summary>The maximum number of commands per entry. The driver lowers it on a slow machine; see <see cref="EntrySizer"/>.</summary>
     public int CommandsPerEntry { get; set; } = EntryPlan.MaxCommands;
 
-    /// <summary>Takes what is to be done.</summary>
+    /// <summary>Returns and clears the pending outputs.</summary>
     public IReadOnlyList<CoordinatorOutput> TakeOutputs() => _outbox.Take();
 
     /// <summary>
-    /// Raft leads here in that term, and the state has every entry of earlier terms. Since <paramref name="missedSince"/> this member has
-    /// missed a coordinator; null if it did not, or never had one.
+    /// Starts coordinating. This member must be the Raft leader in the given term, and the state must include all entries of earlier terms.
+    /// <paramref name="missedSince"/> is when this member lost the previous coordinator, or null if it did not lose one.
     /// </summary>
     public void StartCoordinating(long raftTerm, ClusterState state, TimeSpan now, TimeSpan? missedSince = null)
     {
         if (_term is not null)
         {
-            // What belongs to an earlier Raft term does not count in this one, even if nobody said that it had ended.
-            StopCoordinating("a later Raft term began");
+            // Discard the state of the earlier Raft term, even if the end of that term was never reported.
+            StopCoordinating("a later Raft term started");
         }
 
         _term = new CoordinatorTerm(new TermContext(_settings, _links, _outbox, raftTerm, state, now), _processes);
@@ -71,7 +71,7 @@ internal sealed class Coordinator
         Decide(_term);
     }
 
-    /// <summary>Raft no longer leads here.</summary>
+    /// <summary>Stops coordinating, because this member is no longer the Raft leader.</summary>
     public void StopCoordinating(string reason)
     {
         foreach (var link in _links.All)
@@ -88,7 +88,7 @@ internal sealed class Coordinator
         _term = null;
     }
 
-    /// <summary>An entry was applied here, whoever coordinates.</summary>
+    /// <summary>Handles an applied entry. Called on every member, not only on the coordinator.</summary>
     public void Applied(ClusterState state, IReadOnlyList<ClusterEvent> events, TimeSpan now)
     {
         _processes.Follow(state);
@@ -111,7 +111,7 @@ internal sealed class Coordinator
         Decide(term);
     }
 
-    /// <summary>A proposal was applied, or failed: then whether it will be committed is not known.</summary>
+    /// <summary>Handles the result of a proposal. A failed proposal may still be committed later.</summary>
     public void Proposed(long proposal, bool applied, TimeSpan now)
     {
         if (At(now) is { } term && term.InFlight == proposal)
@@ -122,7 +122,7 @@ internal sealed class Coordinator
         }
     }
 
-    /// <summary>A round of Raft has passed, or could not.</summary>
+    /// <summary>Handles the success or failure of a Raft round trip.</summary>
     public void RoundTripEnded(long id, bool proved, TimeSpan now)
     {
         if (At(now) is { } term && term.Proof.RoundTripEnded(id, proved))
@@ -131,7 +131,7 @@ internal sealed class Coordinator
         }
     }
 
-    /// <summary>The application's policy has decided, or failed: then an operator decides, and sees why.</summary>
+    /// <summary>Handles the verdict of a custom policy. If the policy failed, the verdict requires approval and gives the cause.</summary>
     public void Consulted(long id, PromotionVerdict verdict, TimeSpan now)
     {
         if (At(now) is { } term)
@@ -142,7 +142,7 @@ internal sealed class Coordinator
         }
     }
 
-    /// <summary>This member runs without the application that has the policy.</summary>
+    /// <summary>Records that a custom policy is unavailable, because this member runs without the application that registers it.</summary>
     public void MissesPolicy(string policy, TimeSpan now)
     {
         if (At(now) is { } term)
@@ -153,7 +153,7 @@ internal sealed class Coordinator
         }
     }
 
-    /// <summary>An address was dialled.</summary>
+    /// <summary>Handles the result of a probe.</summary>
     public void Probed(long id, ProbeAnswer answer, TimeSpan now)
     {
         var isOfWatch = _processes.Probed(id, answer);
@@ -172,10 +172,10 @@ internal sealed class Coordinator
         }
     }
 
-    /// <summary>The idle connection to a process has ended, and not by this member's doing. Whoever coordinates.</summary>
+    /// <summary>Handles the closing of a watch connection by the other side. Called even if this member is not the coordinator.</summary>
     public void WatchEnded(ProcessAddress process, TimeSpan now) => _processes.Ended(process, now);
 
-    /// <summary>A message arrived on a channel.</summary>
+    /// <summary>Handles a message from a member.</summary>
     public void Received(int channel, SessionMessage message, TimeSpan now)
     {
         if (message is SessionMessage.Hello hello)
@@ -198,7 +198,7 @@ internal sealed class Coordinator
         }
     }
 
-    /// <summary>A channel closed, from either side.</summary>
+    /// <summary>Handles a channel that either side has closed.</summary>
     public void Disconnected(int channel, TimeSpan now)
     {
         if (_links.Remove(channel) is not null && At(now) is { } term)
@@ -207,7 +207,7 @@ internal sealed class Coordinator
         }
     }
 
-    /// <summary>Time has passed.</summary>
+    /// <summary>Processes the deadlines that are due.</summary>
     public void Tick(TimeSpan now)
     {
         if (At(now) is { } term)
@@ -229,12 +229,12 @@ internal sealed class Coordinator
 
     private void Greeted(Link link, TimeSpan now)
     {
-        // A process speaks on one channel; an older one may be dead without either side having seen it.
+        // A process uses one channel at a time. An older one may be dead without either side having noticed.
         var ofProcess = _links.All.Where(other => other.Session.Process == link.Session.Process);
         foreach (var older in ofProcess.Where(other => other.Channel != link.Channel).ToArray())
         {
             _links.Remove(older.Channel);
-            _outbox.Add(new CoordinatorOutput.CloseChannel(older.Channel, "its process uses another channel now"));
+            _outbox.Add(new CoordinatorOutput.CloseChannel(older.Channel, "the process opened a newer channel"));
         }
 
         _links.Set(link);
@@ -277,7 +277,7 @@ internal sealed class Coordinator
         }
     }
 
-    /// <summary>Sees to what is due, and proposes the difference between what is and what should be.</summary>
+    /// <summary>Processes due work, and proposes the commands that lead from the actual state to the desired state.</summary>
     private void Decide(CoordinatorTerm term)
     {
         var context = term.Context;
@@ -326,7 +326,7 @@ internal sealed class Coordinator
         context.Output(new CoordinatorOutput.Propose(term.InFlight.Value, context.RaftTerm, plan.Commands));
     }
 
-    /// <summary>One pass over the elections that may need something: what is over, releases that are due, vacancies to fill.</summary>
+    /// <summary>Makes one pass over the elections that may need work: expired timers, due releases and vacancies.</summary>
     private static void VisitElections(CoordinatorTerm term, EntryPlan plan)
     {
         var state = plan.State;
@@ -367,7 +367,10 @@ internal sealed class Coordinator
         term.Visits.End(hasVisited: visits > 0);
     }
 
-    /// <summary>Many enrolments take several entries. A seat is filled as if they took one: from all candidates, by their policy.</summary>
+    /// <summary>
+    /// A large set of registrations spans several entries. Wait for them, so that the vacancy is filled from all candidates and under their
+    /// policy.
+    /// </summary>
     private static bool WaitsForEnrolments(CoordinatorTerm term, ElectionState election) =>
         election.IsVacant
         && term.Reports.HasWaitingEnrolments

@@ -4,26 +4,28 @@ using Failover.Sessions;
 
 namespace Failover.Coordination;
 
-/// <summary>What the coordinator wants done. The driver does it in this order.</summary>
+/// <summary>An action that the coordinator requests. The driver executes the actions in order.</summary>
 internal abstract record CoordinatorOutput
 {
     private CoordinatorOutput()
     {
     }
 
-    /// <summary>Append these commands as one entry in that Raft term, and say how it went.</summary>
+    /// <summary>Append the commands as one entry in the given Raft term, and report the result.</summary>
     public sealed record Propose(long Proposal, long RaftTerm, ImmutableArray<Command> Commands) : CoordinatorOutput;
 
-    /// <summary>Prove with a round of Raft that this member leads in that Raft term, and say whether it does (rule 2).</summary>
-    /// <param name="Id">The number of the question.</param>
-    /// <param name="RaftTerm">The Raft term.</param>
-    /// <param name="IsUrgent">Whether the round is to begin now; otherwise the next heartbeat is one.</param>
+    /// <summary>
+    /// Verify with a Raft round trip that this member is still the leader in the Raft term, and report the result (rule 2).
+    /// </summary>
+    /// <param name="Id">Identifies the request.</param>
+    /// <param name="RaftTerm">The Raft term to verify.</param>
+    /// <param name="IsUrgent">Whether to start the round trip now instead of using the next heartbeat.</param>
     public sealed record RaftRoundTrip(long Id, long RaftTerm, bool IsUrgent) : CoordinatorOutput;
 
-    /// <summary>Dial a member, and say what it answers.</summary>
-    /// <param name="Id">The number of the question.</param>
-    /// <param name="Member">Whom to dial.</param>
-    /// <param name="EndPoint">Where: this very IP address and port (rule 6), or null for the member's configured address (rule 4).</param>
+    /// <summary>Probe a member and report its response.</summary>
+    /// <param name="Id">Identifies the request.</param>
+    /// <param name="Member">The member to probe.</param>
+    /// <param name="EndPoint">The exact IP address and port (rule 6), or null for the member's configured address (rule 4).</param>
     public sealed record Probe(long Id, string Member, string? EndPoint = null) : CoordinatorOutput;
 
     /// <summary>Probe members at the addresses that a membership change would record, and report a finding for each.</summary>
@@ -33,19 +35,19 @@ internal abstract record CoordinatorOutput
     public sealed record ProbeAddresses(long Id, ImmutableSortedDictionary<string, string> Addresses, ImmutableArray<string> Members)
         : CoordinatorOutput;
 
-    /// <summary>Hold an idle connection to a process, there and nowhere else, and say each time when it ends (rule 6).</summary>
+    /// <summary>Keep an idle connection to a process at exactly this address, and report each time it closes (rule 6).</summary>
     public sealed record Watch(ProcessAddress Process) : CoordinatorOutput;
 
-    /// <summary>Hold that connection no longer.</summary>
+    /// <summary>Stop watching the process.</summary>
     public sealed record Unwatch(ProcessAddress Process) : CoordinatorOutput;
 
     /// <summary>Send a message on a channel.</summary>
     public sealed record Send(int Channel, SessionMessage Message) : CoordinatorOutput;
 
-    /// <summary>Give up the leadership of Raft, if it is still that of this Raft term.</summary>
+    /// <summary>Step down as Raft leader, if the given Raft term is still current.</summary>
     public sealed record StepDown(long RaftTerm) : CoordinatorOutput;
 
-    /// <summary>Ask the application's policy of that name, and say what it decides or why it did not.</summary>
+    /// <summary>Invoke the named custom policy, and report its verdict or failure.</summary>
     public sealed record Consult(long Id, string Policy, PromotionContext Context) : CoordinatorOutput;
 
     public sealed record CloseChannel(int Channel, string Reason) : CoordinatorOutput;

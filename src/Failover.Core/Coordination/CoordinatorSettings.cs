@@ -2,13 +2,13 @@ using Failover.Sessions;
 
 namespace Failover.Coordination;
 
-/// <summary>What a coordinator needs to know; validated before it gets here.</summary>
+/// <summary>The coordinator's settings, already validated.</summary>
 internal sealed record CoordinatorSettings
 {
     /// <summary>The member this coordinator runs on.</summary>
     public required string Self { get; init; }
 
-    /// <summary>The members that vote by the settings; see <see cref="Elections.ClusterState.VotersOr"/>.</summary>
+    /// <summary>The configured voters; see <see cref="Elections.ClusterState.VotersOr"/>.</summary>
     public required IReadOnlyCollection<string> Members { get; init; }
 
     /// <summary>Returns the address that this member's settings have for a member, or null.</summary>
@@ -30,38 +30,38 @@ internal sealed record CoordinatorSettings
     /// <summary>How long a new election waits for the other configured members before its first promotion.</summary>
     public TimeSpan FirstLeaderWait { get; init; } = TimeSpan.FromMilliseconds(500);
 
-    /// <summary>How long a new coordinator waits for the open sessions to come back before it promotes.</summary>
+    /// <summary>How long a new coordinator waits for open sessions to reconnect before it promotes.</summary>
     public TimeSpan SettleTime { get; init; } = TimeSpan.FromMilliseconds(200);
 
-    /// <summary>How long a leader may take to release in a hand-over.</summary>
+    /// <summary>How long a leader may take to release in a handover.</summary>
     public TimeSpan HandOverTimeout { get; init; } = TimeSpan.FromSeconds(60);
 
     /// <summary>
-    /// How long the members may take to look for an old leader before a promotion request is opened without what they see.
+    /// How long to wait for the voters to probe the old leader before a promotion request is opened without their results.
     /// </summary>
     public TimeSpan LookTimeout { get; init; } = TimeSpan.FromMilliseconds(300);
 
-    /// <summary>How often the members look again while a promotion request is open.</summary>
+    /// <summary>How often the voters repeat that probe while a promotion request is open.</summary>
     public TimeSpan LookInterval { get; init; } = TimeSpan.FromSeconds(1);
 
-    /// <summary>How long a revision of a promotion request stands at least, whatever changes.</summary>
+    /// <summary>The minimum time between revisions of a promotion request.</summary>
     public TimeSpan RevisionTime { get; init; } = TimeSpan.FromMilliseconds(250);
 
-    /// <summary>How long a leader that an operator let resign is not a candidate.</summary>
+    /// <summary>How long a leader is quarantined after an operator makes it resign.</summary>
     public TimeSpan ResignationQuarantine { get; init; } = TimeSpan.FromSeconds(10);
 
-    /// <summary>How long a coordinator that also leads waits before it first steps down in favour of a member that does not lead.</summary>
+    /// <summary>How long a coordinator that also leads an election waits before it first steps down for a member that leads none.</summary>
     public TimeSpan FirstStepDownDelay { get; init; } = TimeSpan.FromSeconds(10);
 
-    /// <summary>The longest such delay; it doubles with each try.</summary>
+    /// <summary>The maximum step-down delay. The delay doubles with each attempt.</summary>
     public TimeSpan LongestStepDownDelay { get; init; } = TimeSpan.FromMinutes(5);
 
     /// <summary>How long to wait before proposing again after a proposal failed.</summary>
     public TimeSpan ProposalRetryDelay { get; init; } = TimeSpan.FromMilliseconds(50);
 
-    /// <summary>How long a leader that is replaced by force may take to release before its renewals are no longer confirmed.</summary>
+    /// <summary>How long a leader has to release in a forced promotion before its renewals are no longer confirmed.</summary>
     public TimeSpan ForceDelay => Timing.Lease * (1 + Timing.ClockRateTolerance);
 
-    /// <summary>What this member says about its own lease.</summary>
+    /// <summary>The lease settings that this member announces.</summary>
     public LeaseRules LeaseRules => LeaseRules.Of(Timing.Lease, Timing.ClockRateTolerance, !ConfirmCrashes);
 }

@@ -5,7 +5,7 @@ using Failover.Coordination.Vacancies;
 
 namespace Failover.Coordination;
 
-/// <summary>The parts of a coordinator. Each owns what it knows, can be read alone, and is forgotten with the Raft term.</summary>
+/// <summary>The coordinator's components for one Raft term. Each owns its state, which is discarded when the term ends.</summary>
 internal sealed class CoordinatorTerm
 {
     public CoordinatorTerm(TermContext context, ProcessWatch processes)
@@ -66,9 +66,9 @@ internal sealed class CoordinatorTerm
 
     public ElectionExplainer Explainer { get; }
 
-    /// <summary>The proposal that is under way; decisions wait for it.</summary>
+    /// <summary>The proposal in flight. No decision is made until it completes.</summary>
     public long? InFlight { get; set; }
 
-    /// <summary>After a proposal failed, the next is made at this time.</summary>
+    /// <summary>The earliest time to retry after a failed proposal.</summary>
     public TimeSpan ProposeAfter { get; set; }
 }

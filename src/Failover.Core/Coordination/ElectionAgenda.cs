@@ -3,8 +3,8 @@ using Failover.Elections;
 namespace Failover.Coordination;
 
 /// <summary>
-/// Which elections may need something, and how many each member leads. Most elections are led and want nothing: with thousands of them only those
-/// that have changed are worth a look.
+/// Tracks which elections may need work, and how many elections each member leads. Most elections have a leader and are idle, so only those
+/// that changed are examined, which keeps thousands of elections cheap.
 /// </summary>
 internal sealed class ElectionAgenda(Timers timers)
 {
@@ -12,14 +12,14 @@ internal sealed class ElectionAgenda(Timers timers)
     private readonly Dictionary<string, string> _leaders = [];
     private readonly SortedDictionary<string, ElectionState> _open = new(StringComparer.Ordinal);
 
-    /// <summary>Those that were open only for a timer, which is forgotten now.</summary>
+    /// <summary>Elections that were on the agenda only for a timer that has since been removed.</summary>
     private readonly List<string> _done = [];
 
-    /// <summary>The members that may be asked to release whatever they lead.</summary>
+    /// <summary>Drained or unhealthy members, which may be asked to release their leaderships.</summary>
     private HashSet<string> _asked = [];
     private ClusterState _seen = ClusterState.Initial;
 
-    /// <summary>The elections to visit, in the order of their names.</summary>
+    /// <summary>Returns the elections to visit, ordered by name.</summary>
     public IReadOnlyCollection<ElectionState> Of(ClusterState state)
     {
         LookIfChanged(state);
@@ -33,7 +33,7 @@ internal sealed class ElectionAgenda(Timers timers)
         return _leaderships;
     }
 
-    /// <summary>An election was visited, and may need nothing more.</summary>
+    /// <summary>Schedules a visited election for removal from the agenda if it needs no more work.</summary>
     public void Visited(ElectionState election)
     {
         if (!IsOpen(election))
@@ -60,8 +60,7 @@ internal sealed class ElectionAgenda(Timers timers)
         }
     }
 
-    /// <param name="name">The name of an election.</param>
-    /// <param name="election">Null where it was only planned.</param>
+    /// <summary>Updates the agenda for one election. The election is null if it was planned but never committed.</summary>
     private void Look(string name, ElectionState? election)
     {
         if (_leaders.Remove(name, out var former) && --_leaderships[former] == 0)

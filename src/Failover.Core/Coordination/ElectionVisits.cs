@@ -5,36 +5,36 @@ using Failover.Elections;
 namespace Failover.Coordination;
 
 /// <summary>
-/// Remembers which elections were visited in vain: a visit comes to the same end until the election, what is known of the candidates, or
-/// the time has changed. Else thousands of empty seats would be looked at with each message of a member.
+/// Remembers the elections whose last visit planned nothing. The result stays the same until the election or the candidate facts change, or
+/// a deadline passes. Without this cache, every member message would cause thousands of vacancies to be examined.
 /// </summary>
 internal sealed class ElectionVisits(TermContext context, Timers timers, CandidateFacts candidates)
 {
-    /// <summary>How many elections a round visits at most. Renewals are heard before the next.</summary>
+    /// <summary>The maximum number of elections visited per round. Renewals are processed between rounds.</summary>
     public const int MostPerRound = 1_000;
 
-    /// <summary>So many states that are over may be remembered beside the present ones.</summary>
+    /// <summary>The maximum number of stale election states to cache in addition to the current ones.</summary>
     private const int MostOutdated = 10_000;
 
-    /// <summary>The elections, in the very state in which nothing was to be done.</summary>
+    /// <summary>The election states, compared by reference, that needed no work.</summary>
     private readonly HashSet<object> _settled = new(ReferenceEqualityComparer.Instance);
 
-    /// <summary>What those visits rested on beside the election itself.</summary>
+    /// <summary>The other inputs on which those visits depended.</summary>
     private List<long> _basis = [];
     private List<long> _newBasis = [];
     private object? _members;
     private long _news;
 
-    /// <summary>When some of them come to another end, whatever else happens; null for never.</summary>
+    /// <summary>When a cached result expires even if no input changes, or null for never.</summary>
     private TimeSpan? _until;
 
-    /// <summary>What else woke the coordinator, while a round is under way.</summary>
+    /// <summary>The wake time that other components requested, saved for the duration of a round.</summary>
     private TimeSpan? _otherWake;
 
-    /// <summary>The election before which the last round broke off; null if it came to its end.</summary>
+    /// <summary>The election at which the last round was interrupted, or null if the round completed.</summary>
     private string? _next;
 
-    /// <summary>Something was learnt that decisions may rest on, and that is neither in the log nor about a member's connection.</summary>
+    /// <summary>Invalidates the cache after a change that is visible neither in the log nor in the members' connections.</summary>
     public void Learn() => _news++;
 
     /// <summary>Begins a round.</summary>
@@ -54,8 +54,8 @@ internal sealed class ElectionVisits(TermContext context, Timers timers, Candida
         context.ResetWake();
     }
 
-    /// <summary>Goes on where the last round broke off, so that the last elections have their turn however often the first are due.</summary>
-    /// <param name="elections">In the order of their names.</param>
+    /// <summary>Resumes where the last round was interrupted, so that busy elections early in the order cannot starve later ones.</summary>
+    /// <param name="elections">The elections, ordered by name.</param>
     public IEnumerable<ElectionState> InTurn(IReadOnlyCollection<ElectionState> elections)
     {
         (var first, _next) = (_next, null);
@@ -64,16 +64,16 @@ internal sealed class ElectionVisits(TermContext context, Timers timers, Candida
         bool IsEarlier(ElectionState election) => string.CompareOrdinal(election.Name, first) < 0;
     }
 
-    /// <summary>The round has no room for this election: the next follows at once, and begins with it.</summary>
+    /// <summary>Interrupts a full round. The next round starts immediately with this election.</summary>
     public void BreakOff(ElectionState election) => (_next, _otherWake) = (election.Name, context.Now);
 
-    /// <summary>Whether a visit may come to another end than the last.</summary>
+    /// <summary>Whether a visit may have a different result than the previous one.</summary>
     public bool IsDue(ElectionState election) => !_settled.Contains(election);
 
-    /// <summary>A visit led to nothing.</summary>
+    /// <summary>Records that a visit planned nothing.</summary>
     public void Settle(ElectionState election) => _settled.Add(election);
 
-    /// <summary>Ends a round: the coordinator wakes when the end of a visit may change.</summary>
+    /// <summary>Ends a round, and schedules a wake-up for when the result of a visit may change.</summary>
     /// <param name="hasVisited">Whether any election was visited.</param>
     public void End(bool hasVisited)
     {

@@ -4,22 +4,22 @@ using Failover.Serialization;
 
 namespace Failover.Coordination;
 
-/// <summary>The entry that is being put together, and the state that it leads to: later decisions build on earlier ones.</summary>
+/// <summary>The entry under construction and the state that it produces, so that later decisions build on earlier ones.</summary>
 internal sealed class EntryPlan(ClusterState state, string coordinator)
 {
-    /// <summary>How many commands an entry holds at most; the rest follow in the next.</summary>
+    /// <summary>The maximum number of commands in an entry. The rest go into the next entry.</summary>
     public const int MaxCommands = 500;
 
-    /// <summary>After this many bytes the rest follows in the next, too: the log takes four times as much.</summary>
+    /// <summary>The size at which an entry is full. The log accepts entries four times as large.</summary>
     private const int MaxBytes = 1024 * 1024;
 
-    /// <summary>What a promotion takes at most: it has two names. Most commands are promotions, and measuring each would take longer.</summary>
+    /// <summary>An upper bound for a promotion, which holds two names. Most commands are promotions, and encoding each is slow.</summary>
     private const int PromotionBytes = 512;
 
     private readonly List<Command> _commands = [];
     private int _bytes;
 
-    /// <summary>How many commands this entry takes; at most <see cref="MaxCommands"/>.</summary>
+    /// <summary>The command limit for this entry; at most <see cref="MaxCommands"/>.</summary>
     public int Limit { get; init; } = MaxCommands;
 
     public ClusterState State { get; private set; } = state;

@@ -3,15 +3,15 @@ using Failover.Sessions;
 
 namespace Failover.Coordination;
 
-/// <summary>What members say to the coordinator, and which of its parts each message is for.</summary>
+/// <summary>Dispatches member messages to the coordinator's components.</summary>
 internal static class MemberMessages
 {
-    /// <summary>Hands a message to the part that it concerns; true when it may change what should be decided.</summary>
+    /// <summary>Dispatches a message. Returns true if it may affect a decision.</summary>
     public static bool Take(CoordinatorTerm term, Link link, SessionMessage message)
     {
         if (message is SessionMessage.Enrolments or SessionMessage.Position && term.Admission.MayConfirm(link))
         {
-            // These come in bursts, and the next renewal may be waiting behind them in the socket, where the driver cannot see it.
+            // These arrive in bursts, and the next renewal may be queued behind them in the socket, where the driver cannot see it.
             term.Leases.Heard(link.Id);
         }
 

@@ -1,6 +1,6 @@
 namespace Failover.Coordination;
 
-/// <summary>What a coordinator wants done, in order, and the numbers by which it knows the answers.</summary>
+/// <summary>The coordinator's ordered outputs, and the source of the ids that match responses to requests.</summary>
 internal sealed class Outbox
 {
     private readonly List<CoordinatorOutput> _outputs = [];
@@ -8,7 +8,7 @@ internal sealed class Outbox
 
     public void Add(CoordinatorOutput output) => _outputs.Add(output);
 
-    /// <summary>Never given twice, not in a later Raft term either.</summary>
+    /// <summary>Returns an id that is never reused, even in a later Raft term.</summary>
     public long NextId() => ++_lastId;
 
     public IReadOnlyList<CoordinatorOutput> Take()

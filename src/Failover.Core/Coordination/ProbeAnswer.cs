@@ -1,9 +1,10 @@
 namespace Failover.Coordination;
 
-/// <summary>What came of dialling a member.</summary>
-/// <param name="Refused">The host refused: nothing listens where the member's process had answered.</param>
-/// <param name="Process">The process that answered as that member, or null.</param>
+/// <summary>The result of probing a member.</summary>
+/// <param name="Refused">Whether the connection was refused, which means that nothing listens at the address.</param>
+/// <param name="Process">The process that responded under the member's name, or null.</param>
 /// <param name="EndPoint">
-/// The IP address and port at which it answered; null where a later refusal there would not prove its end, as behind a proxy.
+/// The IP address and port at which it responded. Null if a later refused connection there would not prove a crash, for example behind a
+/// proxy.
 /// </param>
 internal readonly record struct ProbeAnswer(bool Refused, Guid? Process, string? EndPoint = null);

@@ -1,7 +1,4 @@
 namespace Failover.Coordination;
 
-/// <summary>A member's process, and where it had answered.</summary>
-/// <param name="Member">The name of the member.</param>
-/// <param name="Process">The random id of the process.</param>
-/// <param name="EndPoint">The IP address and port.</param>
+/// <summary>A member's process, identified by its random id, and the IP address and port at which it responded.</summary>
 internal sealed record ProcessAddress(string Member, Guid Process, string EndPoint);

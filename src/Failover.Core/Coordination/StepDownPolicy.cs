@@ -4,35 +4,35 @@ using Failover.Sessions;
 namespace Failover.Coordination;
 
 /// <summary>
-/// A coordinator that also leads would be missed twice in one crash: Raft would have to elect before anybody is promoted. So it
-/// gives up coordinating while another member, which leads nothing, could do it. No leadership changes by that, as long as Raft elects
-/// quickly: where its rounds are slow, because the machines or the network are busy, or where the election before took long, the next could
-/// outlast the leases. It could, too, where every member that is left is needed for it; and then nobody could be promoted without this
-/// member anyway.
+/// Moves the coordinator role off a member that leads an election. If such a member crashes, a Raft election must finish before a successor
+/// can be promoted, so the coordinator steps down when a voter that leads nothing could take over.
 /// </summary>
+/// <remarks>
+/// Stepping down leaves leaderships intact only if the Raft election finishes before the leases expire. It is therefore postponed after
+/// slow round trips or a slow Raft election. It is skipped if the other connected voters are not a majority: the election could be slow,
+/// and no successor could be promoted without this member anyway.
+/// </remarks>
 internal sealed class StepDownPolicy(CoordinatorSettings settings)
 {
     /// <summary>
-    /// For this many times as long as a coordinator was missed, elections may still be slow: members that elected in vain are more patient
-    /// for a while (docs/design/raft.md), and so is the election that stepping down begins.
+    /// After a slow Raft election, stepping down waits this multiple of the time without a coordinator. Voters keep longer timeouts for a
+    /// while after failed elections (docs/design/raft.md), so the next election would also be slow.
     /// </summary>
     private const int CalmPerMissed = 40;
 
-    /// <summary>
-    /// The last delay. It outlives the Raft term: should another member not be elected, the next try is made later than this one.
-    /// </summary>
+    /// <summary>The backoff delay. It outlives the Raft term, so that the next attempt waits longer if this member is re-elected.</summary>
     private TimeSpan _delay = TimeSpan.Zero;
 
     private TimeSpan _calm;
     private bool _hasSteppedDown;
 
-    /// <summary>Since when this coordinator leads something, and the others suffice to elect another; or null.</summary>
+    /// <summary>Since when this coordinator has led an election while the other voters could elect a replacement, or null.</summary>
     private TimeSpan? _usefulSince;
 
-    /// <summary>A coordinator that is missed for longer was not elected at once.</summary>
+    /// <summary>A Raft election counts as slow if there was no coordinator for longer than this.</summary>
     private TimeSpan SlowElection => settings.Timing.Lease / 4;
 
-    /// <summary>A Raft term begins here; there was no coordinator for that long before.</summary>
+    /// <summary>Starts a Raft term, given how long there was no coordinator before it.</summary>
     public void BeginTerm(TimeSpan missed)
     {
         var calm = missed > SlowElection ? missed * CalmPerMissed : TimeSpan.Zero;
@@ -40,13 +40,13 @@ internal sealed class StepDownPolicy(CoordinatorSettings settings)
         (_hasSteppedDown, _usefulSince) = (false, null);
     }
 
-    /// <summary>Steps down where that helps, and could not be noticed.</summary>
-    /// <param name="context">The Raft term.</param>
-    /// <param name="candidates">What is known of the other members.</param>
-    /// <param name="slowAt">When Raft was last slow; null for never.</param>
+    /// <summary>Steps down if that is useful and is not expected to affect any leadership.</summary>
+    /// <param name="context">The current Raft term.</param>
+    /// <param name="candidates">The facts about the other members.</param>
+    /// <param name="slowAt">When a Raft round trip was last slow, or null if none was.</param>
     public void StepDownIfUseful(TermContext context, CandidateFacts candidates, TimeSpan? slowAt)
     {
-        // The connection of a frozen member stands after its session has ended; it elects nobody.
+        // A hung member's connection stays open after its session has ended, but that member cannot vote.
         Link[] alive = [.. context.Links.Welcome.Where(link => context.State.IsOpen(link.Id))];
         var others = LinkTable.CountVoters(alive) - 1;
         var isUseful = candidates.LeadershipsOf(settings.Self) > 0 && others >= Roster.QuorumOf(context.Voters.Count);
@@ -69,7 +69,7 @@ internal sealed class StepDownPolicy(CoordinatorSettings settings)
         context.Output(new CoordinatorOutput.StepDown(context.RaftTerm));
     }
 
-    /// <summary>Members that lead nothing stand for election first (docs/design/raft.md).</summary>
+    /// <summary>Voters that lead nothing start a Raft election first (docs/design/raft.md).</summary>
     private static bool CouldCoordinate(Link link, CandidateFacts candidates) =>
         !link.Session.IsJoined && candidates.LeadershipsOf(link.Id.Member) == 0 && candidates.FindUnheard(link.Id) is null;
 

@@ -2,13 +2,12 @@ using Failover.Elections;
 
 namespace Failover.Coordination;
 
-/// <summary>In which order members stand for election when a coordinator is known to coordinate no more (docs/design/raft.md).</summary>
+/// <summary>The order in which voters start a Raft election once the coordinator is known to be gone (docs/design/raft.md).</summary>
 internal static class Succession
 {
     /// <summary>
-    /// How many of the others stand before this member: first those with an open session that lead nothing, as a coordinator that also
-    /// leads would be missed twice in one crash; then those with one; then the rest. All members that know the same entries come to the
-    /// same order.
+    /// Returns how many voters precede this one. Voters with an open session that lead nothing come first, so that one crash does not
+    /// affect both roles. Other voters with a session follow, then the rest. Members with the same state compute the same order.
     /// </summary>
     public static int RankOf(string self, string lost, IEnumerable<string> members, ClusterState state)
     {

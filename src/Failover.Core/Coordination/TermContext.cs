@@ -4,7 +4,7 @@ using Failover.Sessions;
 
 namespace Failover.Coordination;
 
-/// <summary>What the parts of a coordinator share in one Raft term: what they decide on, and where they put what is to be done.</summary>
+/// <summary>The inputs and the outbox that the coordinator's components share during one Raft term.</summary>
 internal sealed class TermContext(
     CoordinatorSettings settings, LinkTable links, Outbox outbox, long raftTerm, ClusterState state, TimeSpan now)
 {
@@ -16,38 +16,38 @@ internal sealed class TermContext(
 
     public long RaftTerm { get; } = raftTerm;
 
-    /// <summary>Since when this member coordinates.</summary>
+    /// <summary>When this member became the coordinator.</summary>
     public TimeSpan Since { get; } = now;
 
-    /// <summary>The time of the input that is being taken.</summary>
+    /// <summary>The time of the input being processed.</summary>
     public TimeSpan Now { get; set; } = now;
 
     /// <inheritdoc cref="Coordinator.UnreadSince" />
     public TimeSpan? UnreadSince { get; set; }
 
-    /// <summary>The state with every entry that was applied here.</summary>
+    /// <summary>The state after all locally applied entries.</summary>
     public ClusterState State { get; set; } = state;
 
-    /// <summary>Whether the members that elected this coordinator no longer are those that vote. Then it decides nothing more.</summary>
+    /// <summary>Whether the voter set has changed since this coordinator was elected. If so, it makes no more decisions.</summary>
     public bool IsOver => State.Generation != _generation;
 
-    /// <summary>When something is due that does not depend on an input; null for never.</summary>
+    /// <summary>The next scheduled wake-up, or null if there is none.</summary>
     public TimeSpan? WakeAt { get; private set; }
 
-    /// <summary>The names of the members that vote.</summary>
+    /// <summary>The names of the voters.</summary>
     public IReadOnlyCollection<string> Voters => State.VotersOr(Settings.Members);
 
-    /// <summary>The sessions that the log has as open, by member.</summary>
+    /// <summary>The sessions that are open in the log, ordered by member.</summary>
     public IEnumerable<SessionState> OpenSessions =>
         State.Members.Values.Where(member => member.Session is not null).Select(member => member.Session!);
 
-    /// <summary>Wants to look again at that time, or before.</summary>
+    /// <summary>Schedules a wake-up no later than the given time.</summary>
     public void Wake(TimeSpan at) => WakeAt = WakeAt is { } earlier && earlier < at ? earlier : at;
 
-    /// <summary>Forgets all such times: who still waits says so again.</summary>
+    /// <summary>Clears the wake-up time. Components that are still waiting must schedule it again.</summary>
     public void ResetWake() => WakeAt = null;
 
-    /// <summary>A number that is greater than all before: it tells what came first.</summary>
+    /// <summary>Returns an increasing id, which also orders events.</summary>
     public long NextId() => outbox.NextId();
 
     public void Output(CoordinatorOutput output) => outbox.Add(output);

@@ -2,12 +2,12 @@ using Failover.Elections;
 
 namespace Failover.Coordination;
 
-/// <summary>What a timer is about.</summary>
-/// <param name="Kind">What ends.</param>
-/// <param name="Election">The election.</param>
-/// <param name="Subject">The member or the operator's key, where one is needed to tell it from others.</param>
-/// <param name="Number">The term, or the number of the request.</param>
-/// <param name="Revision">The revision of the request, or of the policy that counted.</param>
+/// <summary>Identifies a timer.</summary>
+/// <param name="Kind">What the timer measures.</param>
+/// <param name="Election">The name of the election.</param>
+/// <param name="Subject">The member or operator command key, if one is needed to distinguish timers.</param>
+/// <param name="Number">The term or the request number.</param>
+/// <param name="Revision">The revision of the request or of the policy.</param>
 internal readonly record struct TimerKey(TimerKind Kind, string Election, string? Subject = null, long Number = 0, int Revision = 0)
 {
     public static TimerKey FirstLeader(ElectionState election) => new(TimerKind.FirstLeader, election.Name);
@@ -31,7 +31,7 @@ internal readonly record struct TimerKey(TimerKind Kind, string Election, string
     public static TimerKey RequestRevision(ElectionState election, PromotionRequest request) =>
         new(TimerKind.RequestRevision, election.Name, Number: request.Number, Revision: request.Revision);
 
-    /// <summary>Whether the election still has what this is about.</summary>
+    /// <summary>Whether the timer's subject still exists in the election.</summary>
     public bool IsAbout(ElectionState election) => Kind switch
     {
         TimerKind.FirstLeader => election.Term == 0,

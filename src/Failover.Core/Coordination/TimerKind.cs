@@ -1,29 +1,29 @@
 namespace Failover.Coordination;
 
-/// <summary>What ends after a while.</summary>
+/// <summary>The periods that the coordinator times.</summary>
 internal enum TimerKind
 {
-    /// <summary>The wait of a new election for its candidates.</summary>
+    /// <summary>A new election's wait for its candidates.</summary>
     FirstLeader,
 
-    /// <summary>The time in which a member is not a candidate.</summary>
+    /// <summary>A member's quarantine.</summary>
     Quarantine,
 
     /// <summary>An operator's pause.</summary>
     Pause,
 
-    /// <summary>The window in which an automatic promotion counts.</summary>
+    /// <summary>The window in which an automatic promotion counts toward the policy's limit.</summary>
     CountedPromotion,
 
-    /// <summary>The time in which a hand-over must be done.</summary>
+    /// <summary>The timeout of a handover.</summary>
     HandOver,
 
-    /// <summary>The time in which a leader that is replaced by force may release.</summary>
+    /// <summary>The time that a leader has to release in a forced promotion.</summary>
     ForcedRelease,
 
-    /// <summary>The time in which operators may decide on a promotion request.</summary>
+    /// <summary>The timeout of a promotion request.</summary>
     Request,
 
-    /// <summary>The time for which a revision of a promotion request stands, whatever changes.</summary>
+    /// <summary>The minimum time between revisions of a promotion request.</summary>
     RequestRevision,
 }

@@ -3,14 +3,14 @@ using Failover.Elections;
 namespace Failover.Coordination;
 
 /// <summary>
-/// What ends after a while: each counts from when this coordinator first saw what it is about, so late rather than early. Times are those
-/// of its own clock; a new coordinator counts from the beginning.
+/// The coordinator's election timers. Each starts when this coordinator first sees its subject, so it may fire late but never early. Timers
+/// use the local clock, and a new coordinator restarts them.
 /// </summary>
 internal sealed class Timers(TermContext context)
 {
     private readonly Dictionary<string, Dictionary<TimerKey, Timer>> _byElection = new(StringComparer.Ordinal);
 
-    /// <summary>When the next timer ends, of those that still run; null for never.</summary>
+    /// <summary>When the next running timer elapses, or null if none is running.</summary>
     public TimeSpan? NextDue
     {
         get
@@ -28,10 +28,10 @@ internal sealed class Timers(TermContext context)
         }
     }
 
-    /// <summary>Whether any timer of that election was started and not forgotten.</summary>
+    /// <summary>Whether the election has any timer, running or elapsed.</summary>
     public bool HasAny(string election) => _byElection.ContainsKey(election);
 
-    /// <summary>Begins to count. A timer that runs goes on, and ends that long after its beginning.</summary>
+    /// <summary>Starts a timer. An existing timer keeps its start time and takes the new duration.</summary>
     public void Start(TimerKey key, TimeSpan duration)
     {
         if (!_byElection.TryGetValue(key.Election, out var timers))
@@ -43,11 +43,11 @@ internal sealed class Timers(TermContext context)
         timers[key] = new Timer(since, since + duration);
     }
 
-    /// <summary>Whether a timer was started, and its time is over.</summary>
+    /// <summary>Whether the timer exists and has elapsed.</summary>
     public bool HasElapsed(TimerKey key) =>
         _byElection.TryGetValue(key.Election, out var timers) && timers.TryGetValue(key, out var timer) && context.Now >= timer.End;
 
-    /// <summary>Drops the timers of an election whose subject is over.</summary>
+    /// <summary>Removes the election's timers whose subjects no longer exist.</summary>
     public void Forget(ElectionState election)
     {
         if (!_byElection.TryGetValue(election.Name, out var timers))

@@ -1,6 +1,6 @@
 namespace Failover.Sessions;
 
-/// <summary>A leadership this member acts on.</summary>
+/// <summary>An active leadership of this member.</summary>
 /// <param name="Term">Its term.</param>
-/// <param name="Release">What will be said to the coordinator when it is released; null while nobody asked for that.</param>
+/// <param name="Release">The message to send to the coordinator after the release, or null if no release was requested.</param>
 internal sealed record ActingLeadership(long Term, SessionMessage.Released? Release);

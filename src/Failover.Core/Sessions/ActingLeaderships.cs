@@ -3,27 +3,27 @@ using Failover.Shared;
 
 namespace Failover.Sessions;
 
-/// <summary>The leaderships on which this process acts, and those that it released while the log still names it.</summary>
+/// <summary>This process's active leaderships, and those that it has released but that the log still assigns to it.</summary>
 internal sealed class ActingLeaderships(MemberSettings settings, CoordinatorChannel channel, Action<SessionOutput> output)
 {
     private readonly SortedDictionary<string, ActingLeadership> _acting = new(StringComparer.Ordinal);
     private readonly SortedDictionary<string, SessionMessage.Released> _released = new(StringComparer.Ordinal);
 
-    /// <summary>Releases that were asked for before the promotion itself was applied here.</summary>
+    /// <summary>Release requests that arrived before this member applied the promotion.</summary>
     private readonly SortedDictionary<string, SessionMessage.Release> _askedEarly = new(StringComparer.Ordinal);
 
-    /// <summary>Leaderships that are over while the process may still run their services, although it must not outlive them.</summary>
+    /// <summary>Ended leaderships whose services may still be running and must stop before a new session opens.</summary>
     private readonly HashSet<(string Election, long Term)> _finishing = [];
 
-    /// <summary>Whether nothing is held, and the log knows of every release.</summary>
+    /// <summary>Whether no leadership is active and every release is in the log.</summary>
     public bool IsEmpty => _acting.Count + _released.Count == 0;
 
-    /// <summary>Whether services may still run that must end before the process has another session.</summary>
+    /// <summary>Whether services may still be running that must stop before a new session opens.</summary>
     public bool IsFinishing => _finishing.Count > 0;
 
     public bool Has(string election, long term) => _acting.TryGetValue(election, out var acting) && acting.Term == term;
 
-    /// <summary>The log names this session as the leader. While the member stops, the leadership is released at once.</summary>
+    /// <summary>Starts a leadership that the log assigns to this session. If the member is stopping, releases it immediately.</summary>
     public void Begin(string election, long term, VacancyCause cause, bool isStopping)
     {
         var known = (_acting.TryGetValue(election, out var acting) && acting.Term >= term)
@@ -45,7 +45,8 @@ internal sealed class ActingLeaderships(MemberSettings settings, CoordinatorChan
         output(new SessionOutput.LeadershipBegan(election, term));
         if (cause is not (VacancyCause.FirstElection or VacancyCause.CrashConfirmed or VacancyCause.LeaseExpired))
         {
-            // The coordinator measures the time since the release. Without one it has no use for this, least of all by the thousand.
+            // The coordinator uses this to measure the gap since the release. Skip it if there was no release, because a failover can
+            // affect thousands of elections.
             channel.SendIfOpen(new SessionMessage.Began(election, term));
         }
 
@@ -55,7 +56,7 @@ internal sealed class ActingLeaderships(MemberSettings settings, CoordinatorChan
         }
     }
 
-    /// <summary>The log no longer names this session as the leader in that term.</summary>
+    /// <summary>Ends a leadership that the log no longer assigns to this session.</summary>
     public void Vacated(string election, long term, string reason)
     {
         if (_released.TryGetValue(election, out var released) && released.Term == term)
@@ -70,14 +71,14 @@ internal sealed class ActingLeaderships(MemberSettings settings, CoordinatorChan
         }
     }
 
-    /// <summary>Ends what the state, which a snapshot has replaced, does not have.</summary>
+    /// <summary>Ends the leaderships that are missing from the state, for example after a snapshot has replaced it.</summary>
     public void CompareWith(ClusterState state, SessionId session)
     {
         foreach (var (election, acting) in _acting.ToArray())
         {
             if (!IsNamed(state, session, election, acting.Term))
             {
-                Vacated(election, acting.Term, "another term was found in the log");
+                Vacated(election, acting.Term, "the log no longer names this member as leader in this term");
             }
         }
 
@@ -90,7 +91,7 @@ internal sealed class ActingLeaderships(MemberSettings settings, CoordinatorChan
         }
     }
 
-    /// <summary>The coordinator asks for a release.</summary>
+    /// <summary>Handles a release request from the coordinator.</summary>
     public void AskedToRelease(SessionMessage.Release release)
     {
         if (_released.TryGetValue(release.Election, out var released) && released.Term == release.Term)
@@ -103,12 +104,12 @@ internal sealed class ActingLeaderships(MemberSettings settings, CoordinatorChan
         }
         else if (settings.Enrolments.Any(enrolment => enrolment.Election == release.Election))
         {
-            // The promotion itself may not have been applied here yet.
+            // This member may not have applied the promotion yet.
             _askedEarly[release.Election] = release;
         }
     }
 
-    /// <summary>Asks the application to release; after that the coordinator is sent this.</summary>
+    /// <summary>Asks the application to release, and stores the message to send to the coordinator afterwards.</summary>
     public void AskRelease(SessionMessage.Released release)
     {
         if (_acting.TryGetValue(release.Election, out var acting) && acting.Term == release.Term && acting.Release is null)
@@ -118,7 +119,7 @@ internal sealed class ActingLeaderships(MemberSettings settings, CoordinatorChan
         }
     }
 
-    /// <summary>Asks the application to release everything, since the member stops.</summary>
+    /// <summary>Asks the application to release all leaderships, because the member is stopping.</summary>
     public void AskReleaseOfAll()
     {
         foreach (var (election, acting) in _acting.ToArray())
@@ -127,7 +128,7 @@ internal sealed class ActingLeaderships(MemberSettings settings, CoordinatorChan
         }
     }
 
-    /// <summary>The application has released a leadership; false if this member no longer acted on it.</summary>
+    /// <summary>Handles a release by the application. Returns false if the leadership was no longer active.</summary>
     public bool Released(string election, long term)
     {
         if (!_acting.TryGetValue(election, out var acting) || acting.Term != term)
@@ -143,10 +144,10 @@ internal sealed class ActingLeaderships(MemberSettings settings, CoordinatorChan
         return true;
     }
 
-    /// <summary>The services of a leadership have ended; true if those were the last that had to.</summary>
+    /// <summary>Records that a leadership's services have stopped. Returns true if they were the last to block a new session.</summary>
     public bool Finished(string election, long term) => _finishing.Remove((election, term)) && _finishing.Count == 0;
 
-    /// <summary>Says again what was released, on a new channel.</summary>
+    /// <summary>Resends the pending releases on a new channel.</summary>
     public void SendReleased()
     {
         foreach (var released in _released.Values)
@@ -155,7 +156,7 @@ internal sealed class ActingLeaderships(MemberSettings settings, CoordinatorChan
         }
     }
 
-    /// <summary>The session is over, and whatever was held under it.</summary>
+    /// <summary>Ends all leaderships, because the session has ended.</summary>
     public void EndAll(string reason)
     {
         foreach (var (election, acting) in _acting)

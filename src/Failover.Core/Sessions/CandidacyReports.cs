@@ -3,8 +3,8 @@ using System.Collections.Immutable;
 namespace Failover.Sessions;
 
 /// <summary>
-/// What the coordinator learns of this member as a candidate: its enrolments, and the positions that the application reports. Those go out
-/// with the next renewal, so that reporting often costs nothing.
+/// Sends this member's registrations and positions to the coordinator. Changed positions are sent with the next renewal, so frequent
+/// reports add no traffic.
 /// </summary>
 internal sealed class CandidacyReports(MemberSettings settings, CoordinatorChannel channel)
 {

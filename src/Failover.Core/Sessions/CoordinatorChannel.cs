@@ -1,6 +1,6 @@
 namespace Failover.Sessions;
 
-/// <summary>The channel to the member that coordinates: dials it, dials again, and gives up what is silent.</summary>
+/// <summary>The channel to the coordinator. Connects, retries after failures, and reconnects after a period of silence.</summary>
 internal sealed class CoordinatorChannel(MemberSettings settings, Action<SessionOutput> output)
 {
     private Phase _phase = Phase.Idle;
@@ -17,22 +17,22 @@ internal sealed class CoordinatorChannel(MemberSettings settings, Action<Session
         Open,
     }
 
-    /// <summary>The member that coordinates; null while none is known to.</summary>
+    /// <summary>The current coordinator, or null if none is known.</summary>
     public string? Coordinator { get; private set; }
 
-    /// <summary>Since when the channel to the last coordinator is lost; null while one is open, and before the first.</summary>
+    /// <summary>When the channel to the last coordinator was lost. Null while a channel is open, and before the first one opens.</summary>
     public TimeSpan? LostSince { get; private set; }
 
-    /// <summary>Whether the coordinator has welcomed this session.</summary>
+    /// <summary>Whether the coordinator has accepted this session.</summary>
     public bool IsOpen => _phase == Phase.Open;
 
-    /// <summary>Whether there is a channel, on which the coordinator has yet to welcome this session.</summary>
+    /// <summary>Whether the channel is connected but the handshake has not completed.</summary>
     public bool IsGreeting => _phase == Phase.Greeting;
 
-    /// <summary>When to dial again, if nothing happens before; null for never.</summary>
+    /// <summary>When to retry the connection, or null if no retry is scheduled.</summary>
     public TimeSpan? RetryAt => _retryAt;
 
-    /// <summary>When the channel is given up, if nothing is heard before; null while there is none.</summary>
+    /// <summary>When the channel times out unless a message arrives, or null if there is no channel.</summary>
     public TimeSpan? SilentAt => IsGreeting || IsOpen ? _heardAt + settings.SilenceLimit : null;
 
     /// <summary>
@@ -41,10 +41,10 @@ internal sealed class CoordinatorChannel(MemberSettings settings, Action<Session
     /// </summary>
     public TimeSpan? UnreadSince { get; set; }
 
-    /// <summary>Whether that channel is the one to the coordinator.</summary>
+    /// <summary>Whether the given channel is the current one to the coordinator.</summary>
     public bool IsOn(int number) => (IsGreeting || IsOpen) && number == _number;
 
-    /// <summary>Another member coordinates, or nobody is known to.</summary>
+    /// <summary>Switches to a new coordinator, or to none.</summary>
     public void Follow(string? coordinator, TimeSpan now)
     {
         NoteLoss(now);
@@ -53,7 +53,7 @@ internal sealed class CoordinatorChannel(MemberSettings settings, Action<Session
         Dial();
     }
 
-    /// <summary>A dial of that member succeeded; false if this channel is no longer wanted.</summary>
+    /// <summary>Handles a successful connection. Returns false if the channel is no longer needed.</summary>
     public bool Dialled(string member, int number)
     {
         if (_phase != Phase.Dialling || member != Coordinator)
@@ -74,7 +74,7 @@ internal sealed class CoordinatorChannel(MemberSettings settings, Action<Session
         }
     }
 
-    /// <summary>The channel closed, from either side.</summary>
+    /// <summary>Handles a channel that either side has closed.</summary>
     public void Lost(int number, TimeSpan now)
     {
         if (IsOn(number))
@@ -84,10 +84,10 @@ internal sealed class CoordinatorChannel(MemberSettings settings, Action<Session
         }
     }
 
-    /// <summary>Something came on the channel.</summary>
+    /// <summary>Records that a message arrived.</summary>
     public void Heard(TimeSpan now) => _heardAt = now;
 
-    /// <summary>This session is to be greeted, on a new channel or after another session.</summary>
+    /// <summary>Starts a handshake, on a new channel or for a new session.</summary>
     public void BeginGreeting(TimeSpan now) => (_phase, _heardAt) = (Phase.Greeting, now);
 
     public void Open() => (_phase, LostSince) = (Phase.Open, null);
@@ -98,13 +98,13 @@ internal sealed class CoordinatorChannel(MemberSettings settings, Action<Session
         Retry(now);
     }
 
-    /// <summary>Gives up a silent channel, and dials when that is due.</summary>
+    /// <summary>Replaces a channel that has timed out, and retries the connection when that is due.</summary>
     public void Tick(TimeSpan now)
     {
         if (now >= SilentAt && !(UnreadSince < SilentAt))
         {
             NoteLoss(now);
-            Drop($"nothing heard for {settings.SilenceLimit.TotalMilliseconds:F0} ms");
+            Drop($"no message received for {settings.SilenceLimit.TotalMilliseconds:F0} ms");
             Dial();
         }
 
@@ -116,7 +116,9 @@ internal sealed class CoordinatorChannel(MemberSettings settings, Action<Session
 
     public void Send(SessionMessage message) => output(new SessionOutput.Send(_number, message));
 
-    /// <summary>Sends what is said again after the next welcome, if there is no channel now.</summary>
+    /// <summary>
+    /// Sends the message if the session is open, and otherwise drops it. Callers resend after the next handshake if needed.
+    /// </summary>
     public void SendIfOpen(SessionMessage message)
     {
         if (IsOpen)
@@ -125,7 +127,7 @@ internal sealed class CoordinatorChannel(MemberSettings settings, Action<Session
         }
     }
 
-    /// <summary>Closes the channel for good.</summary>
+    /// <summary>Closes the channel permanently.</summary>
     public void Close(string reason)
     {
         _isClosed = true;

@@ -1,14 +1,14 @@
 namespace Failover.Sessions;
 
 /// <summary>
-/// What a member was configured with, as far as the others rely on it to know when it no longer acts. Its greeting says so, and the session
-/// keeps it: members may be configured differently for a while.
+/// The settings of a member from which others determine when it must have stopped acting. They are sent in the handshake and stored with
+/// the session, because members may temporarily have different settings.
 /// </summary>
-/// <param name="LeaseMs">How long it may act after it sent a renewal, in milliseconds.</param>
-/// <param name="ClockRateTolerance">By what fraction its clock's rate may differ from another's.</param>
+/// <param name="LeaseMs">How long the member may act after sending a renewal, in milliseconds.</param>
+/// <param name="ClockRateTolerance">The fraction by which its clock rate may differ from another member's.</param>
 internal sealed record LeaseRules(int LeaseMs, double ClockRateTolerance)
 {
-    /// <summary>Whether nothing but the end of its lease proves the end of its process.</summary>
+    /// <summary>Whether only lease expiry proves that the process has ended.</summary>
     public bool ExpiryOnly { get; init; }
 
     public TimeSpan Lease => TimeSpan.FromMilliseconds(LeaseMs);
@@ -17,7 +17,7 @@ internal sealed record LeaseRules(int LeaseMs, double ClockRateTolerance)
         new((int)Math.Ceiling(lease.TotalMilliseconds), clockRateTolerance) { ExpiryOnly = expiryOnly };
 
     /// <summary>
-    /// Rule 3: after this time without a renewal its lease has run out by every clock. The greater of both tolerances counts.
+    /// Rule 3: the time without a renewal after which the lease has expired on every clock. Uses the greater of the two tolerances.
     /// </summary>
     public TimeSpan ExpiryTimeFor(LeaseRules coordinator) =>
         Lease * (1 + Math.Clamp(Math.Max(ClockRateTolerance, coordinator.ClockRateTolerance), 0, 1));

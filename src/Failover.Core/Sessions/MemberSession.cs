@@ -4,8 +4,8 @@ using Failover.Shared;
 namespace Failover.Sessions;
 
 /// <summary>
-/// A member's side of its session: renews it with the coordinator, and decides when leaderships of this process begin and end (rules 1, 5
-/// and 8). Pure: time comes in, outputs go out. Not thread-safe.
+/// The member's side of a session. Renews the lease with the coordinator, and decides when this process's leaderships begin and end (rules
+/// 1, 5 and 8). Pure: the caller supplies the time and executes the outputs. Not thread-safe.
 /// </summary>
 internal sealed class MemberSession
 {
@@ -22,7 +22,7 @@ internal sealed class MemberSession
     private StoppingPhase _stopping;
     private TimeSpan? _renewAt;
 
-    /// <summary>Whether a renewal was confirmed on the present channel.</summary>
+    /// <summary>Whether a renewal has been confirmed on the current channel.</summary>
     private bool _isConfirmed;
 
     public MemberSession(MemberSettings settings)
@@ -36,23 +36,23 @@ internal sealed class MemberSession
         Id = new SessionId(settings.Member, 1);
     }
 
-    /// <summary>The session that is open, or that this member tries to open.</summary>
+    /// <summary>The session that is open or being opened.</summary>
     public SessionId Id { get; private set; }
 
-    /// <summary>Whether the coordinator has welcomed this session on the present channel.</summary>
+    /// <summary>Whether the coordinator has accepted this session on the current channel.</summary>
     public bool IsOpen => _channel.IsOpen;
 
-    /// <summary>Since when the channel to the last coordinator is lost; null while one is open, and before the first.</summary>
+    /// <summary>When the channel to the last coordinator was lost. Null while a channel is open, and before the first one opens.</summary>
     public TimeSpan? LostSince => _channel.LostSince;
 
-    /// <summary>When the session wants <see cref="Tick"/> to be called, if nothing happens before; null for never.</summary>
+    /// <summary>When to call <see cref="Tick"/> if no other input arrives first, or null if nothing is scheduled.</summary>
     public TimeSpan? WakeAt =>
         new[] { _lease.StopAt, _channel.RetryAt, IsOpen ? _renewAt : null, _channel.SilentAt }.Min();
 
     /// <inheritdoc cref="CoordinatorChannel.UnreadSince" />
     public TimeSpan? UnreadSince { get => _channel.UnreadSince; set => _channel.UnreadSince = value; }
 
-    /// <summary>Takes what is to be done.</summary>
+    /// <summary>Returns and clears the pending outputs.</summary>
     public IReadOnlyList<SessionOutput> TakeOutputs()
     {
         SessionOutput[] taken = [.. _outputs];
@@ -60,15 +60,15 @@ internal sealed class MemberSession
         return taken;
     }
 
-    /// <summary>Whether that channel is the one to the coordinator.</summary>
+    /// <summary>Whether the given channel is the current one to the coordinator.</summary>
     public bool IsOn(int channel) => _channel.IsOn(channel);
 
     /// <summary>
-    /// Rule 5: whether this member may act as leader in that term. The applied state names its session, and its lease is running.
+    /// Rule 5: whether this member may act as leader in the term, because the applied state names its session and its lease is valid.
     /// </summary>
     public bool ActsIn(string election, long term, TimeSpan now) => _lease.IsRunning(now) && _leaderships.Has(election, term);
 
-    /// <summary>Raft says who coordinates, or null while nobody is known to.</summary>
+    /// <summary>Sets the coordinator that Raft reports, or null if none is known.</summary>
     public void CoordinatorIs(string? member, TimeSpan now)
     {
         if (_channel.Coordinator != member)
@@ -78,7 +78,7 @@ internal sealed class MemberSession
         }
     }
 
-    /// <summary>A dial of that member succeeded; it may be one that is no longer wanted.</summary>
+    /// <summary>Handles a successful connection, which may no longer be needed.</summary>
     public void Dialled(string member, int channel, TimeSpan now)
     {
         if (_channel.Dialled(member, channel))
@@ -108,7 +108,7 @@ internal sealed class MemberSession
                 break;
             case SessionMessage.Outdated outdated when outdated.LastIncarnation >= Id.Incarnation:
                 Id = Id with { Incarnation = outdated.LastIncarnation };
-                EndSession("the coordinator had closed it", now);
+                EndSession("the coordinator closed the session", now);
                 break;
             case SessionMessage.NotWelcome refusal:
                 Output(new SessionOutput.Refused(refusal.Reason));
@@ -139,15 +139,15 @@ internal sealed class MemberSession
         }
     }
 
-    /// <summary>New state was applied: with the events that led to it, or without where a snapshot replaced it.</summary>
+    /// <summary>Handles newly applied state. The events are null if a snapshot replaced the state.</summary>
     public void Applied(ClusterState state, IReadOnlyList<ClusterEvent>? events, TimeSpan now)
     {
         var isAnother = _state.Origin is { } origin && origin != state.Origin;
         _state = state;
         if (isAnother)
         {
-            // What this member leads, it leads in a cluster that is gone.
-            EndSession("the cluster has begun anew", now);
+            // This member's leaderships belong to a cluster that no longer exists.
+            EndSession("the cluster was reinitialized", now);
         }
         else if (state.Find(Id) is { Deposed: { } why })
         {
@@ -168,12 +168,12 @@ internal sealed class MemberSession
         ContinueStopping();
     }
 
-    /// <summary>Time has passed.</summary>
+    /// <summary>Processes the deadlines that are due.</summary>
     public void Tick(TimeSpan now)
     {
         if (_lease.HasLapsed(now))
         {
-            EndSession("the lease ran out", now);
+            EndSession("the lease expired", now);
         }
 
         _channel.Tick(now);
@@ -183,7 +183,7 @@ internal sealed class MemberSession
         }
     }
 
-    /// <summary>Why this member is unfit to lead, or null. The coordinator learns it at once.</summary>
+    /// <summary>Sets why this member is unhealthy, or null if it is healthy. A change is sent to the coordinator immediately.</summary>
     public void SetFitness(string? unfit, TimeSpan now)
     {
         if (_unfit != unfit)
@@ -196,11 +196,11 @@ internal sealed class MemberSession
     /// <summary>Reports a position with the next renewal.</summary>
     public void SetPosition(string election, long position) => _candidacy.SetPosition(election, position);
 
-    /// <summary>Asks the application to release a leadership, and the coordinator, after that, to promote another.</summary>
+    /// <summary>Asks the application to release a leadership, and then the coordinator to promote a successor.</summary>
     public void Resign(string election, long term, VacancyCause cause, string? reason, int quarantineMs) =>
         _leaderships.AskRelease(new SessionMessage.Released(election, term, cause, reason, quarantineMs));
 
-    /// <summary>The application no longer acts in that term.</summary>
+    /// <summary>Records that the application has stopped acting in the term.</summary>
     public void Released(string election, long term, TimeSpan now)
     {
         if (_leaderships.Finished(election, term) && _channel.IsGreeting)
@@ -214,7 +214,7 @@ internal sealed class MemberSession
         }
     }
 
-    /// <summary>Releases everything, then says goodbye; <see cref="SessionOutput.Stopped"/> follows.</summary>
+    /// <summary>Releases all leaderships, then sends a goodbye message. <see cref="SessionOutput.Stopped"/> follows.</summary>
     public void Stop(TimeSpan now)
     {
         if (_stopping == StoppingPhase.None)
@@ -226,10 +226,10 @@ internal sealed class MemberSession
         }
     }
 
-    /// <summary>Ends the session at once: the lease was seen to lapse, or the listener failed (rule 6).</summary>
+    /// <summary>Ends the session immediately, because the lease was found expired or the listener failed (rule 6).</summary>
     public void Abandon(string reason, TimeSpan now) => EndSession(reason, now);
 
-    /// <summary>Ends the session at once, and asks for no other: this process ends.</summary>
+    /// <summary>Ends the session immediately without requesting another, because the process is exiting.</summary>
     public void Close(string reason, TimeSpan now)
     {
         if (_stopping == StoppingPhase.None)
@@ -240,19 +240,23 @@ internal sealed class MemberSession
         EndSession(reason, now);
     }
 
-    /// <summary>Sends an operator command, again after every reconnection, until it is answered or forgotten.</summary>
+    /// <summary>Sends an operator command, and resends it after every reconnection until it completes or is canceled.</summary>
     public void Ask(OperatorCommand command) => _questions.Add(command);
 
-    /// <summary>Asks the coordinator to explain an election, again after every reconnection, until it is answered or forgotten.</summary>
+    /// <summary>
+    /// Requests an explanation of an election, and resends the query after every reconnection until it completes or is canceled.
+    /// </summary>
     public void Ask(SessionMessage.Query query) => _questions.Add(query);
 
     public void Forget(string key) => _questions.Forget(key);
 
-    /// <summary>What this member saw when it looked at another.</summary>
+    /// <summary>Reports the result of probing another member.</summary>
     public void Saw(string member, Reachability address, Guid? process) =>
         _channel.SendIfOpen(new SessionMessage.Seen(member, address, HeardMsAgo: null) { Process = process });
 
-    /// <summary>The application's policy has decided. Another coordinator than the one that asked would not know what about.</summary>
+    /// <summary>
+    /// Sends a custom policy's verdict, but only on the requesting channel, because another coordinator would not know the id.
+    /// </summary>
     public void Decided(int channel, long id, PromotionVerdict verdict)
     {
         if (IsOn(channel))
@@ -261,7 +265,7 @@ internal sealed class MemberSession
         }
     }
 
-    /// <summary>Renews now; <see cref="SessionOutput.LeaseConfirmed"/> follows when a quorum confirmed it.</summary>
+    /// <summary>Renews immediately. <see cref="SessionOutput.LeaseConfirmed"/> follows once a majority has confirmed the renewal.</summary>
     public void Confirm(long request, TimeSpan now)
     {
         _lease.RequestConfirmation(request);
@@ -275,7 +279,7 @@ internal sealed class MemberSession
         _channel.BeginGreeting(now);
         if (_leaderships.IsFinishing)
         {
-            // A new session would end the one before at once, and another member be promoted beside the services that still run.
+            // A new session would close the previous one immediately, and a successor could be promoted while the services still run.
             return;
         }
 
@@ -304,7 +308,7 @@ internal sealed class MemberSession
         _questions.SendAll();
         if (_stopping == StoppingPhase.SaidGoodbye)
         {
-            // It was lost with the channel before, or the session would be closed.
+            // The goodbye message was lost with the previous channel; otherwise the session would be closed.
             _channel.SendIfOpen(new SessionMessage.Goodbye());
         }
 
@@ -326,7 +330,7 @@ internal sealed class MemberSession
 
         if (!_isConfirmed)
         {
-            // The coordinator promotes nobody who may not hear it (rule 8): let it know at once that this channel works.
+            // Rule 8: a member is eligible only after it acknowledges a confirmation, so renew immediately to do that.
             _isConfirmed = true;
             CompareWithState(now);
             Renew(now);
@@ -367,7 +371,7 @@ internal sealed class MemberSession
             && !_state.IsOpen(Id)
             && _state.LastIncarnationOf(Id.Member) >= Id.Incarnation)
         {
-            EndSession("closed, as a snapshot shows", now);
+            EndSession("a snapshot shows that the session was closed", now);
             return;
         }
 
@@ -386,7 +390,7 @@ internal sealed class MemberSession
         }
     }
 
-    /// <summary>Whatever was held under this session is over; the next one is another life of this member.</summary>
+    /// <summary>Ends the session and all its leaderships. The next session has a new incarnation.</summary>
     private void EndSession(string reason, TimeSpan now)
     {
         _leaderships.EndAll(reason);
@@ -427,7 +431,7 @@ internal sealed class MemberSession
         if (_stopping != StoppingPhase.Done)
         {
             _stopping = StoppingPhase.Done;
-            _channel.Close("the member stops");
+            _channel.Close("the member is stopping");
             Output(new SessionOutput.Stopped());
         }
     }

@@ -3,7 +3,7 @@ using Failover.Elections;
 
 namespace Failover.Sessions;
 
-/// <summary>What a member's session needs to know; validated before it gets here.</summary>
+/// <summary>The settings of a member's session, already validated.</summary>
 internal sealed record MemberSettings
 {
     public required string Member { get; init; }
@@ -11,7 +11,7 @@ internal sealed record MemberSettings
     /// <summary>A random id of this process.</summary>
     public required Guid Process { get; init; }
 
-    /// <summary>Whether this member starts without a vote.</summary>
+    /// <summary>Whether this member starts as a non-voting member.</summary>
     public bool IsJoined { get; init; }
 
     /// <summary>See <see cref="SessionState.CanVote"/>.</summary>
@@ -24,26 +24,26 @@ internal sealed record MemberSettings
 
     public IReadOnlyDictionary<string, string> Labels { get; init; } = ReadOnlyDictionary<string, string>.Empty;
 
-    /// <summary>What this member is a candidate for; empty for a witness.</summary>
+    /// <summary>The elections for which this member is a candidate. Empty for a witness.</summary>
     public ImmutableArray<Enrolment> Enrolments { get; init; } = [];
 
     public required Timing Timing { get; init; }
 
-    /// <summary>Whether nothing but the end of its lease proves the end of this process.</summary>
+    /// <summary>Whether only lease expiry proves that this process has ended.</summary>
     public bool LeaseExpiryOnly { get; init; }
 
-    /// <summary>The elections whose leader services do not outlive their leadership: the process ends first.</summary>
+    /// <summary>The elections whose leader services must not outlive their leadership, even if the process has to exit.</summary>
     public IReadOnlySet<string> EndsWithServicesOf { get; init; } = ReadOnlySet<string>.Empty;
 
-    /// <summary>How long to wait before dialling or greeting again after that failed.</summary>
+    /// <summary>How long to wait before retrying a failed connection or handshake.</summary>
     public TimeSpan RetryDelay { get; init; } = TimeSpan.FromMilliseconds(50);
 
-    /// <summary>After this long without an answer the channel is given up and dialled again.</summary>
+    /// <summary>How long the channel may be silent before the member reconnects.</summary>
     public TimeSpan SilenceLimit => Timing.Lease / 2;
 
     public LeaseRules LeaseRules => LeaseRules.Of(Timing.Lease, Timing.ClockRateTolerance, LeaseExpiryOnly);
 
-    /// <summary>What this member says of a session when it greets the coordinator.</summary>
+    /// <summary>Creates the session description that is sent in the handshake.</summary>
     public SessionState Describe(SessionId session, bool isJoined, string? unfit) => new()
     {
         Id = session,

@@ -2,7 +2,7 @@ using System.Text.Json.Serialization;
 
 namespace Failover.Sessions;
 
-/// <summary>What the log knows of a member.</summary>
+/// <summary>The replicated state of a member.</summary>
 internal sealed record MemberState
 {
     public required string Name { get; init; }
@@ -13,10 +13,10 @@ internal sealed record MemberState
     /// <summary>The open session, or null.</summary>
     public SessionState? Session { get; init; }
 
-    /// <summary>Set while an operator keeps this member from leading anything.</summary>
+    /// <summary>The operator's note while the member is drained, or null.</summary>
     public OperatorNote? Drained { get; init; }
 
-    /// <summary>Whether a member without a vote has left, and is remembered only because an operator has drained it.</summary>
+    /// <summary>Whether this is a non-voting member that has left, and is retained only because it is drained.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool HasLeft { get; init; }
 }

@@ -1,7 +1,8 @@
 namespace Failover.Sessions;
 
 /// <summary>
-/// What was asked of the coordinator through this member: it is sent again after every reconnection, until it is answered or forgotten.
+/// The commands and queries sent to the coordinator through this member. They are resent after every reconnection until they complete or
+/// are canceled.
 /// </summary>
 internal sealed class PendingQuestions(CoordinatorChannel channel)
 {
@@ -10,7 +11,7 @@ internal sealed class PendingQuestions(CoordinatorChannel channel)
 
     public void Add(OperatorCommand command)
     {
-        // Of two that share a key the first counts; both are answered with it.
+        // If two commands share a key, the first is kept, and its result completes both.
         _commands.TryAdd(command.By.Key, command);
         channel.SendIfOpen(new SessionMessage.Ask(command));
     }
@@ -21,7 +22,7 @@ internal sealed class PendingQuestions(CoordinatorChannel channel)
         channel.SendIfOpen(query);
     }
 
-    /// <summary>The coordinator answers a command; false if nobody waits for it here.</summary>
+    /// <summary>Completes a command. Returns false if it was not pending.</summary>
     public bool Answered(OperatorResult result) => _commands.Remove(result.Key);
 
     public void Explained(string key) => _queries.Remove(key);

@@ -1,17 +1,17 @@
 namespace Failover.Sessions;
 
 /// <summary>
-/// Rule 1: which renewals are not confirmed yet, and how long a confirmation lets this member act: from the sending of the renewal, not
-/// from its answer.
+/// Rule 1: tracks the unconfirmed renewals and the lease. The lease counts from when a renewal was sent, not from when its confirmation
+/// arrived.
 /// </summary>
 internal sealed class RenewalTracker(MemberSettings settings)
 {
     private readonly Queue<(long Number, TimeSpan SentAt)> _unconfirmed = [];
 
-    /// <summary>Who waits for the confirmation of which renewal.</summary>
+    /// <summary>The confirmation requests, each with the renewal that it waits for.</summary>
     private readonly List<(long Number, long Request)> _requests = [];
 
-    /// <summary>Until when the lease runs; null before the first confirmation of a session.</summary>
+    /// <summary>When the lease expires, or null before the session's first confirmation.</summary>
     public TimeSpan? Until { get; private set; }
 
     /// <summary>The number of the newest renewal; never reused, not even by a later session of this process.</summary>
@@ -23,7 +23,7 @@ internal sealed class RenewalTracker(MemberSettings settings)
 
     public bool HasLapsed(TimeSpan now) => Until is not null && !IsRunning(now);
 
-    /// <summary>When the member must have stopped acting, unless a confirmation comes first.</summary>
+    /// <summary>When the member must stop acting, unless a confirmation arrives first.</summary>
     public TimeSpan? StopAt => Until - settings.Timing.SafetyMargin;
 
     public long Send(TimeSpan now)
@@ -32,7 +32,7 @@ internal sealed class RenewalTracker(MemberSettings settings)
         return Number;
     }
 
-    /// <summary>Takes a confirmation; false when it confirms nothing that is still waiting.</summary>
+    /// <summary>Applies a confirmation. Returns false if it covers no pending renewal.</summary>
     public bool Confirm(long number)
     {
         TimeSpan? sentAt = null;
@@ -52,13 +52,13 @@ internal sealed class RenewalTracker(MemberSettings settings)
         return true;
     }
 
-    /// <summary>Whether somebody waits for a confirmation.</summary>
+    /// <summary>Whether a caller is waiting for a confirmation.</summary>
     public bool HasRequests => _requests.Count > 0;
 
-    /// <summary>Somebody waits for the confirmation of the next renewal.</summary>
+    /// <summary>Registers a request that completes when the next renewal is confirmed.</summary>
     public void RequestConfirmation(long request) => _requests.Add((Number + 1, request));
 
-    /// <summary>Takes the requests that the last confirmation has answered.</summary>
+    /// <summary>Removes and returns the requests that the last confirmation completed.</summary>
     public IReadOnlyList<long> TakeConfirmedRequests()
     {
         long[] answered = [.. _requests.Where(waiting => waiting.Number <= LastConfirmed).Select(waiting => waiting.Request)];

@@ -2,9 +2,9 @@ using System.Text.Json.Serialization;
 
 namespace Failover.Sessions;
 
-/// <summary>One life of one member at the cluster.</summary>
-/// <param name="Member">The member's configured name.</param>
-/// <param name="Incarnation">Rises with each session of that member, from 1.</param>
+/// <summary>Identifies a session: one continuous membership of a process in the cluster.</summary>
+/// <param name="Member">The name of the member.</param>
+/// <param name="Incarnation">The sequence number of the session. It starts at 1 and increases with each session of the member.</param>
 [method: JsonConstructor]
 public readonly record struct SessionId(string Member, long Incarnation)
 {

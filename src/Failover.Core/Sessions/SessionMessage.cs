@@ -4,7 +4,7 @@ using Failover.Elections;
 
 namespace Failover.Sessions;
 
-/// <summary>What a member and the coordinator say to each other. A channel delivers messages in order, or closes.</summary>
+/// <summary>A message between a member and the coordinator. A channel either delivers messages in order or closes.</summary>
 [JsonPolymorphic(TypeDiscriminatorPropertyName = "say")]
 [JsonDerivedType(typeof(Hello), "hello")]
 [JsonDerivedType(typeof(Enrolments), "enrol")]
@@ -33,10 +33,10 @@ internal abstract record SessionMessage
     {
     }
 
-    /// <summary>From a member, first on a channel: I am this session; open it if it is new, or go on with it.</summary>
+    /// <summary>From a member: the handshake, sent first on a channel. Opens a new session or resumes an existing one.</summary>
     public sealed record Hello(SessionState Session) : SessionMessage
     {
-        /// <summary>The <see cref="ClusterState.Origin"/> of the state that a member without a vote follows; null from others.</summary>
+        /// <summary>The <see cref="ClusterState.Origin"/> of the state that a non-voting member follows. Null for voters.</summary>
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
         public string? Origin { get; init; }
 
@@ -46,89 +46,90 @@ internal abstract record SessionMessage
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
         public string? ClusterAddress { get; init; }
 
-        /// <summary>Whether it answers a <see cref="Consult"/>. An earlier release would close the channel instead.</summary>
+        /// <summary>
+        /// Whether the member supports <see cref="Consult"/>. An earlier release would close the channel on that message.
+        /// </summary>
         public bool HasPolicies { get; init; }
     }
 
-    /// <summary>From a member, after it was welcomed: what it is a candidate for.</summary>
+    /// <summary>From a member, after the handshake: the elections for which it is a candidate.</summary>
     public sealed record Enrolments(ImmutableArray<Enrolment> Items) : SessionMessage
     {
-        /// <summary>
-        /// Whether the member has said all. An earlier release never says so: it does not know that a policy follows the settings.
-        /// </summary>
+        /// <summary>Whether this is the last batch. Earlier releases, in which policies do not follow the settings, never set it.</summary>
         public bool IsLast { get; init; }
     }
 
-    /// <summary>From a member: prolong my lease.</summary>
-    /// <param name="Number">Rises with each renewal of the session.</param>
+    /// <summary>From a member: a request to renew its lease.</summary>
+    /// <param name="Number">Increases with each renewal of the session.</param>
     /// <param name="LastConfirmed">The number of the last confirmation received (rule 8), or 0.</param>
-    /// <param name="Unfit">Why the member is unfit to lead, or null.</param>
+    /// <param name="Unfit">Why the member is unhealthy, or null.</param>
     /// <param name="Leaving">Whether the member is shutting down.</param>
-    /// <param name="Urgent">Whether somebody waits for the confirmation; otherwise it may come together with others.</param>
+    /// <param name="Urgent">Whether a caller is waiting for the confirmation. Otherwise it may be batched with others.</param>
     public sealed record Renew(long Number, long LastConfirmed, string? Unfit, bool Leaving, bool Urgent) : SessionMessage;
 
-    /// <summary>From a member: I no longer act in this term, and never will again.</summary>
+    /// <summary>From a member: it has permanently stopped acting in this term.</summary>
     public sealed record Released(string Election, long Term, VacancyCause Cause, string? Reason, int QuarantineMs) : SessionMessage;
 
-    /// <summary>From a member: how far it has got with what the election is about; a higher position is a better successor.</summary>
+    /// <summary>From a member: its position in the election. A higher position makes it a better successor.</summary>
     public sealed record Position(string Election, long Value) : SessionMessage;
 
-    /// <summary>From a member: this session no longer acts. The channel closes next.</summary>
+    /// <summary>From a member: the session has stopped acting, and the channel is about to close.</summary>
     public sealed record Goodbye : SessionMessage;
 
-    /// <summary>From a member: do this for an operator. Repeated, with the same key, until answered.</summary>
+    /// <summary>From a member: an operator command. Resent with the same key until a result arrives.</summary>
     public sealed record Ask(OperatorCommand Command) : SessionMessage;
 
     /// <summary>
-    /// From a member: explain that election as it is after the entry of that index, which the member has applied. Repeated until answered.
+    /// From a member: a request to explain an election as of the given index, which the member has applied. Resent until a response
+    /// arrives.
     /// </summary>
     public sealed record Query(string Key, string Election, long Index) : SessionMessage;
 
-    /// <summary>From a member: I act in this term. For measurement only.</summary>
+    /// <summary>From a member: it has started acting in this term. Used only for measurement.</summary>
     public sealed record Began(string Election, long Term) : SessionMessage;
 
-    /// <summary>From a member: what it saw of another when it looked.</summary>
+    /// <summary>From a member: the result of probing another member.</summary>
     public sealed record Seen(string Member, Reachability Address, double? HeardMsAgo) : SessionMessage
     {
-        /// <summary>The process that answered, or null.</summary>
+        /// <summary>The process that responded, or null.</summary>
         public Guid? Process { get; init; }
     }
 
-    /// <summary>From a member: what its application's policy decided when the coordinator asked that.</summary>
+    /// <summary>From a member: the verdict of the custom policy that the coordinator asked it to evaluate.</summary>
     public sealed record Decided(long Id, PromotionVerdictKind Kind, string? Member, string? Reason) : SessionMessage;
 
-    /// <summary>From the coordinator: your session is open.</summary>
+    /// <summary>From the coordinator: the session is open.</summary>
     public sealed record Welcome(SessionId Id) : SessionMessage;
 
-    /// <summary>From the coordinator: that incarnation is over; greet again with a greater one than this.</summary>
+    /// <summary>From the coordinator: the session has ended. The member must repeat the handshake with a higher incarnation.</summary>
     public sealed record Outdated(long LastIncarnation) : SessionMessage;
 
-    /// <summary>From the coordinator: I do not open a session for you, because of this. Try again later.</summary>
+    /// <summary>From the coordinator: the session is rejected for the given reason. The member retries later.</summary>
     public sealed record NotWelcome(string Reason) : SessionMessage;
 
-    /// <summary>From the coordinator: a quorum agreed, after you sent your renewal, that I still coordinate (rule 2).</summary>
+    /// <summary>From the coordinator: after the renewal arrived, a majority confirmed that it is still the coordinator (rule 2).</summary>
     public sealed record Confirmed(long Number) : SessionMessage;
 
-    /// <summary>From the coordinator: stop acting in this term, and say so.</summary>
+    /// <summary>From the coordinator: a request to stop acting in this term and report the release.</summary>
     public sealed record Release(string Election, long Term, VacancyCause Cause, string Reason) : SessionMessage;
 
-    /// <summary>From the coordinator: what came of the operator command with that key.</summary>
+    /// <summary>From the coordinator: the result of an operator command.</summary>
     public sealed record Answer(OperatorResult Result) : SessionMessage;
 
-    /// <summary>From the coordinator: why the election is as it is; null where there is none of that name.</summary>
+    /// <summary>From the coordinator: the explanation of an election, or null if the election does not exist.</summary>
     public sealed record Explained(string Key, Explanation? Explanation) : SessionMessage;
 
-    /// <summary>From the coordinator: dial that member's address, and say what you see of it.</summary>
+    /// <summary>From the coordinator: a request to probe a member and report the result.</summary>
     public sealed record Look(string Member) : SessionMessage
     {
-        /// <summary>Where it had answered, if it is no configured member; null for its configured address.</summary>
+        /// <summary>The endpoint at which a non-voting member last responded, or null to use the configured address.</summary>
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
         public string? EndPoint { get; init; }
     }
 
-    /// <summary>From the coordinator: ask your application's policy of that name, which I do not have.</summary>
+    /// <summary>From the coordinator: a request to evaluate a custom policy that the coordinator lacks.</summary>
     public sealed record Consult(long Id, string Policy, PromotionContext Context) : SessionMessage;
 
-    /// <summary>From the coordinator: I no longer coordinate in that Raft term. The channel closes next.</summary>
+    /// <summary>From the coordinator: it is no longer the coordinator in this Raft term, and the channel is about to close.</summary>
     public sealed record Ceased(long RaftTerm) : SessionMessage;
 }

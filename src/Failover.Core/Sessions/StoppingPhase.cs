@@ -1,15 +1,15 @@
 namespace Failover.Sessions;
 
-/// <summary>How far a member is on its way out.</summary>
+/// <summary>The progress of a member's shutdown.</summary>
 internal enum StoppingPhase
 {
-    /// <summary>It does not stop.</summary>
+    /// <summary>The member is not stopping.</summary>
     None,
 
-    /// <summary>The application is asked to release what this member leads.</summary>
+    /// <summary>The application has been asked to release all leaderships.</summary>
     Releasing,
 
-    /// <summary>Everything is released, and the coordinator is to close the session.</summary>
+    /// <summary>All leaderships are released, and the member is waiting for the coordinator to close the session.</summary>
     SaidGoodbye,
     Done,
 }

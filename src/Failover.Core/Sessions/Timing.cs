@@ -1,9 +1,12 @@
 namespace Failover.Sessions;
 
-/// <summary>The times that all parts of a member share, made once from its options. They depend on each other, so they stay together.</summary>
+/// <summary>
+/// The timing settings that all components of a member share. They are derived once from the options, and kept together because they depend
+/// on each other.
+/// </summary>
 internal sealed record Timing
 {
-    /// <summary>What the options say unless a setting changes it.</summary>
+    /// <summary>The timing that results from the default options.</summary>
     public static Timing Default { get; } = new();
 
     /// <summary>How long a member may act after its last confirmed renewal was sent.</summary>
@@ -18,18 +21,18 @@ internal sealed record Timing
     /// <summary>How often members renew their sessions.</summary>
     public TimeSpan RenewalInterval { get; init; } = TimeSpan.FromMilliseconds(250);
 
-    /// <summary>How long a member misses the coordinator at least before it campaigns.</summary>
+    /// <summary>The minimum time without contact from the coordinator before a voter starts a Raft election.</summary>
     public TimeSpan LowerElectionTimeout { get; init; } = TimeSpan.FromMilliseconds(150);
 
-    /// <summary>The longest such time; each try draws between the two.</summary>
+    /// <summary>The maximum election timeout. Each attempt uses a random value between the two bounds.</summary>
     public TimeSpan UpperElectionTimeout { get; init; } = TimeSpan.FromMilliseconds(300);
 
-    /// <summary>How long an answer may take at least.</summary>
+    /// <summary>The minimum timeout for a response.</summary>
     public TimeSpan RequestTimeout { get; init; } = TimeSpan.FromMilliseconds(50);
 
-    /// <summary>How long a connection may take at first; longer for a member that turns out to be far away.</summary>
+    /// <summary>The initial connection timeout. It grows for a member with high latency.</summary>
     public TimeSpan ConnectTimeout { get; init; } = TimeSpan.FromMilliseconds(50);
 
-    /// <summary>How often a coordinator sends heartbeats, which its members answer.</summary>
+    /// <summary>How often the coordinator sends heartbeats.</summary>
     public TimeSpan HeartbeatInterval => LowerElectionTimeout / 2;
 }

@@ -54,7 +54,7 @@ public sealed class JoinedSessionTests
         Greet(coordinator, Joined with { Id = new SessionId("x", 7), Process = Guid.NewGuid() }, channel: 10);
 
         var refusal = Assert.IsType<SessionMessage.NotWelcome>(coordinator.Take<CoordinatorOutput.Send>()!.Message);
-        Assert.Contains("another process called 'x' has a session", refusal.Reason, StringComparison.Ordinal);
+        Assert.Contains("another process named 'x' has a session", refusal.Reason, StringComparison.Ordinal);
         Assert.Equal(Joined.Process, coordinator.Log.State.SessionOf("x")!.Process);
     }
 
@@ -65,7 +65,8 @@ public sealed class JoinedSessionTests
 
         Greet(coordinator, StateBuilder.Session("b", 7) with { IsJoined = true });
 
-        Assert.Contains("is a member that votes", Assert.Single(Said<SessionMessage.NotWelcome>(coordinator)).Reason, StringComparison.Ordinal);
+        Assert.Contains(
+            "is the name of a voter", Assert.Single(Said<SessionMessage.NotWelcome>(coordinator)).Reason, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -75,7 +76,7 @@ public sealed class JoinedSessionTests
 
         coordinator.Receive("x", new SessionMessage.Hello(Joined) { Origin = "another" }, Channel);
 
-        Assert.Contains("data is gone", Assert.Single(Said<SessionMessage.NotWelcome>(coordinator)).Reason, StringComparison.Ordinal);
+        Assert.Contains("reinitialized", Assert.Single(Said<SessionMessage.NotWelcome>(coordinator)).Reason, StringComparison.Ordinal);
     }
 
     [Fact]

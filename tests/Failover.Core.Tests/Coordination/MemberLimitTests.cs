@@ -166,7 +166,7 @@ public sealed class MemberLimitTests
         Assert.InRange(sent, 10_000, 40_000);
         var refusal = coordinator.SentTo<SessionMessage.Answer>("b").First().Result;
         Assert.Equal((OperatorOutcome.Unavailable, true), (refusal.Outcome, refusal.IsDryRun));
-        Assert.Contains("too many commands from b wait", refusal.Message, StringComparison.Ordinal);
+        Assert.Contains("too many commands from b are pending", refusal.Message, StringComparison.Ordinal);
 
         // Not so for what waits already, and is sent again after a reconnection, nor for another member.
         coordinator.Clear();

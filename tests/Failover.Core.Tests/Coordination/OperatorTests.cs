@@ -119,7 +119,7 @@ public sealed class OperatorTests
 
         // What force has overridden does not count again; what an operator says later does.
         Assert.StartsWith(
-            "would be done: b is drained; it leads e, and would release that",
+            "would be done: b is drained and releases e",
             coordinator.Ask(new OperatorCommand.DrainMember("b", Operator("ann", "4")) { DryRun = true }).Message,
             StringComparison.Ordinal);
         Assert.True(coordinator.Ask(new OperatorCommand.DrainMember("b", Operator("ann", "5"))).Done);
@@ -218,14 +218,14 @@ public sealed class OperatorTests
         var coordinator = CoordinatorHarness.Settled(LedByA(Approved()));
 
         Assert.Equal(
-            "would be done: a is asked to release e, then b leads in term 2",
+            "would be done: a releases e, then b leads in term 2",
             coordinator.Ask(new OperatorCommand.HandOverLeadership("e", null, Operator("ann", "k")) { DryRun = true }).Message);
         Assert.Equal(
-            "would be done: a is drained; it leads e, and would release that; nobody will lead e until an operator approves: hand over first",
+            "would be done: a is drained and releases e; e will have no leader until an operator approves, so hand over first",
             coordinator.Ask(new OperatorCommand.DrainMember("a", Operator("ann", "k")) { DryRun = true }).Message);
         Assert.Equal("a is drained; nobody leads e until an operator approves", coordinator.Ask(new OperatorCommand.DrainMember("a", Operator("ann", "k2"))).Message);
         Assert.Equal(
-            "would be done: a is asked to release e; then its policy operator-approved decides",
+            "would be done: a releases e, then the policy operator-approved determines the successor",
             coordinator.Ask(new OperatorCommand.ResignLeader("e", Operator("ann", "k")) { DryRun = true }).Message);
     }
 
@@ -275,7 +275,7 @@ public sealed class OperatorTests
         coordinator.Ask(new OperatorCommand.Approve("e", 1, 1, null, false, Operator("ann", "k")));
         var explanation = Explain(coordinator, "e")!;
 
-        Assert.Equal("Nobody leads after term 1 (crash confirmed: its process has ended, and no longer answers): request 1 waits for 1 more approval: every change of leader needs approval.", explanation.Summary);
+        Assert.Equal("No leader after term 1 (crash confirmed: its process has ended, and no longer answers): request 1 is waiting for 1 more approval: every change of leader needs approval.", explanation.Summary);
         Assert.Contains("Request 1, revision 1, proposes b; approved by ann.", explanation.Details);
         Assert.Contains(explanation.Candidates, candidate => candidate is { Member: "a", Excluded: "it has no session" });
         Assert.Null(Explain(coordinator, "none"));
@@ -291,7 +291,7 @@ public sealed class OperatorTests
 
         coordinator.Coordinator.Applied(coordinator.Log.State, coordinator.Log.Events, coordinator.Now);
         var explanation = Assert.Single(coordinator.SentTo<SessionMessage.Explained>("b")).Explanation!;
-        Assert.Contains("Nobody leads after term 1", explanation.Summary, StringComparison.Ordinal);
+        Assert.Contains("No leader after term 1", explanation.Summary, StringComparison.Ordinal);
         coordinator.Clear();
         coordinator.CommitAll();
         Assert.Empty(coordinator.SentTo<SessionMessage.Explained>("b"));
@@ -302,7 +302,7 @@ public sealed class OperatorTests
     {
         var explanation = Explain(CoordinatorHarness.Settled(LedByA(new PromotionPolicy { Name = PromotionPolicy.WithinLimitsName, MostPromotions = 3 })), "e")!;
 
-        Assert.Equal("a leads in term 1: it was promoted into the vacancy (first election), and its session is open.", explanation.Summary);
+        Assert.Equal("a leads in term 1: it was promoted to fill the vacancy (first election), and its session is open.", explanation.Summary);
         Assert.Contains("0 of at most 3 automatic promotions were made within 10 min.", explanation.Details);
     }
 

@@ -48,7 +48,7 @@ public sealed class RequestEvidenceTests
         Assert.Equal(coordinator.Log.Request.EvidenceDigest, EvidenceDigest.Of(evidence with { IsOldLeaderReplaced = false }));
         coordinator.Clear();
         coordinator.Receive("b", new SessionMessage.Query("q", "e", 0));
-        Assert.Contains("a#1 is gone; a new process answers at its address and will join.", coordinator.SentTo<SessionMessage.Explained>("b").Single().Explanation!.Details);
+        Assert.Contains("a#1 is gone; a new process responds at its address and will join.", coordinator.SentTo<SessionMessage.Explained>("b").Single().Explanation!.Details);
     }
 
     [Fact]

@@ -68,8 +68,8 @@ public sealed class SessionEndTests
 
     [Theory]
     [InlineData(true, false, "refuses connections")]
-    [InlineData(false, false, "does not answer")]
-    [InlineData(false, true, "two processes use one name")]
+    [InlineData(false, false, "does not respond")]
+    [InlineData(false, true, "two processes use the same name")]
     public void Rule4_no_session_is_opened_for_a_process_that_is_not_at_its_address(bool refused, bool another, string reason)
     {
         var coordinator = CoordinatorHarness.Settled();

@@ -21,10 +21,10 @@ public sealed class VoterChangeTests
         Assert.Equal($"would be done: a, c vote, and neither may fail; {Now}", Try(coordinator, by => new OperatorCommand.RemoveMember("b", by)));
         Assert.Equal($"would be done: a, c, x vote, and 1 of 3 may fail; {Now}; {AtX}", Try(coordinator, by => new OperatorCommand.ReplaceMember("b", "x", by)));
         Assert.Equal(
-            "would be done: b begins with another data directory; as now, a, b, c vote, and 1 of 3 may fail",
+            "would be done: b starts with a new data directory; the voters are unchanged: a, b, c vote, and 1 of 3 may fail",
             Try(coordinator, by => new OperatorCommand.ReplaceMember("b", "b", by)));
         Assert.Equal(
-            "would be done: as now, a, b, c vote, and 1 of 3 may fail; b is recorded at host9:7101",
+            "would be done: the voters are unchanged: a, b, c vote, and 1 of 3 may fail; b is recorded at host9:7101",
             Try(coordinator, by => new OperatorCommand.MoveMember("b", "host9:7101", by)));
         Assert.Null(coordinator.Log.State.Voters);
     }

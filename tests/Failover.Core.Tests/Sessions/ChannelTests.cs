@@ -86,9 +86,9 @@ public sealed class ChannelTests
     {
         _member.Session.CoordinatorIs("c", _member.Now);
         _member.Session.Dialled("c", 1, _member.Now);
-        _member.Receive(new SessionMessage.NotWelcome("two processes use one name"));
+        _member.Receive(new SessionMessage.NotWelcome("two processes use the same name"));
 
-        Assert.Equal("two processes use one name", Assert.Single(_member.Outputs().OfType<SessionOutput.Refused>()).Reason);
+        Assert.Equal("two processes use the same name", Assert.Single(_member.Outputs().OfType<SessionOutput.Refused>()).Reason);
         Assert.Equal(_member.At(50).Now, _member.Session.WakeAt);
     }
 

@@ -4,10 +4,10 @@ using Failover.Elections;
 
 namespace Failover.Coordination.Leaderships;
 
-/// <summary>Ends what lasts a while: quarantines, pauses, the windows of policies, hand-overs.</summary>
+/// <summary>Expires quarantines, pauses, policy windows and handovers.</summary>
 internal sealed class ElectionDeadlines(TermContext context, Timers timers, CandidateFacts candidates, OperatorRequests operators)
 {
-    /// <summary>Timers run only for what is in the log: what is merely planned may never happen.</summary>
+    /// <summary>Starts timers only for committed state, because a planned change may never be committed.</summary>
     public void Visit(EntryPlan plan, string name)
     {
         if (context.State.Elections.TryGetValue(name, out var election))
@@ -74,7 +74,7 @@ internal sealed class ElectionDeadlines(TermContext context, Timers timers, Cand
         }
     }
 
-    /// <summary>The election after what is planned so far, which may have ended something already.</summary>
+    /// <summary>The election after the commands planned so far, which may already have ended a pause or handover.</summary>
     private static ElectionState Planned(EntryPlan plan, ElectionState election) => plan.State.Elections[election.Name];
 
     private void EndHandOver(EntryPlan plan, ElectionState election, HandOver handOver)
@@ -90,7 +90,7 @@ internal sealed class ElectionDeadlines(TermContext context, Timers timers, Cand
                     return;
                 }
 
-                // Rule 7: no renewal of a leader that does not release is confirmed from now on.
+                // Rule 7: the leader did not release, so stop confirming its renewals.
                 plan.Add(new Command.Depose(leader, election.Name, handOver.By));
             }
         }

@@ -5,28 +5,29 @@ using Failover.Sessions;
 
 namespace Failover.Coordination.Leaderships;
 
-/// <summary>Asks leaders to release, takes what they release, and measures the gap until the next leader acts.</summary>
+/// <summary>Requests releases from leaders, records their releases, and measures the gap until the next leader starts.</summary>
 internal sealed class LeadershipReleases(TermContext context, ICandidateFacts candidates)
 {
-    /// <summary>The terms whose leaders were asked to release, by election, and the channel on which they were asked.</summary>
+    /// <summary>The term whose release was requested and the channel that carried the request, by election.</summary>
     private readonly Dictionary<string, (long Term, int Channel)> _asked = [];
 
     /// <summary>The terms that their leaders released, by election.</summary>
     private readonly SortedDictionary<string, (SessionId From, SessionMessage.Released Message)> _released = new(StringComparer.Ordinal);
 
-    /// <summary>When the release of a term was heard first, by election.</summary>
+    /// <summary>When the release of a term was received, by election.</summary>
     private readonly Dictionary<string, (long Term, TimeSpan At)> _releasedAt = [];
 
-    /// <summary>The time between a release and the word that the next leader acts, by election.</summary>
+    /// <summary>The time from a release until the next leader reported that it had started, by election.</summary>
     private readonly Dictionary<string, (long Term, TimeSpan Gap)> _gaps = [];
 
     /// <summary>
-    /// How long the seat was without an acting leader before its present term, or null if this coordinator missed either end.
+    /// How long the election had no active leader before its current term, or null if this coordinator did not observe both ends of the
+    /// gap.
     /// </summary>
     public TimeSpan? GapBefore(ElectionState election) =>
         _gaps.TryGetValue(election.Name, out var gap) && gap.Term == election.Term ? gap.Gap : null;
 
-    /// <summary>A leader says that it acts.</summary>
+    /// <summary>Records that a leader has started.</summary>
     public void Began(string election, long term)
     {
         if (_releasedAt.TryGetValue(election, out var released) && released.Term == term - 1)
@@ -36,18 +37,18 @@ internal sealed class LeadershipReleases(TermContext context, ICandidateFacts ca
         }
     }
 
-    /// <summary>A leader has released.</summary>
+    /// <summary>Queues a leader's release for the log.</summary>
     public void Released(SessionId from, SessionMessage.Released message)
     {
         _releasedAt[message.Election] = (message.Term, context.Now);
         if (!_released.TryGetValue(message.Election, out var known) || known.Message.Term <= message.Term)
         {
-            // A release that was taken long ago is repeated after a reconnection; it must not hide a newer one.
+            // An old release may be resent after a reconnection, and must not replace a newer one.
             _released[message.Election] = (from, message with { Reason = MemberLimits.Shorten(message.Reason) });
         }
     }
 
-    /// <summary>A leadership has ended.</summary>
+    /// <summary>Clears the release state of a leadership that has ended.</summary>
     public void Vacated(string election, long term)
     {
         _asked.Remove(election);
@@ -68,7 +69,7 @@ internal sealed class LeadershipReleases(TermContext context, ICandidateFacts ca
 
             if (plan.State.Elections.GetValueOrDefault(message.Election) is not { } election || election.Term < message.Term)
             {
-                // The member has applied its promotion earlier than this coordinator.
+                // The member applied its promotion before this coordinator did.
                 continue;
             }
 
@@ -81,11 +82,11 @@ internal sealed class LeadershipReleases(TermContext context, ICandidateFacts ca
     }
 
     /// <summary>
-    /// A leader is asked to release for a hand-over, when its member is drained and another could lead, or when it is unfit.
+    /// Requests a release if a handover is in progress, the leader is unhealthy, or it is drained and a successor exists.
     /// </summary>
     public void AskIfDue(string name)
     {
-        // Asked only for what is in the log already: a plan may still fail.
+        // Use only committed state, because the planned entry may still fail.
         if (context.State.Elections.GetValueOrDefault(name) is not { Leader: { } leader } election
             || WhyRelease(election, leader) is not var (cause, reason)
             || context.Links.Of(leader) is not { } link)
@@ -123,8 +124,8 @@ internal sealed class LeadershipReleases(TermContext context, ICandidateFacts ca
     }
 
     /// <summary>
-    /// Whether a leader was promoted by force although its member was drained: the same drain does not end its leadership then. The audit
-    /// trail knows the order; where it is too old for that, nobody has drained the member lately.
+    /// Whether the member was already drained when it was promoted by force, in which case that drain does not end its leadership. The
+    /// audit trail gives the order. If it no longer holds either record, the member has not been drained recently.
     /// </summary>
     private bool WasDrainedBefore(ElectionState election, SessionId leader) =>
         context.State.Audit.EarlierDecisions.Concat(context.State.Audit.Records).LastOrDefault(record =>

@@ -4,18 +4,18 @@ using Failover.Sessions;
 
 namespace Failover.Coordination.Members;
 
-/// <summary>What this coordinator knows of candidates beyond the log: whom it hears, their positions, and how much each leads.</summary>
+/// <summary>Candidate data that is not in the log: connectivity, reported positions and leadership counts.</summary>
 internal sealed class CandidateFacts(TermContext context, CrashDetector crashes) : ICandidateFacts
 {
     private readonly Dictionary<(string Election, string Member), long> _positions = [];
 
-    /// <summary>How many elections each member leads, in the state that is being decided on.</summary>
+    /// <summary>How many elections each member leads, including planned promotions.</summary>
     private readonly Dictionary<string, int> _leaderships = [];
 
     /// <inheritdoc/>
     public string Coordinator => context.Settings.Self;
 
-    /// <summary>When a new coordinator stops waiting for sessions that have yet to come to it.</summary>
+    /// <summary>When a new coordinator stops waiting for sessions to reconnect.</summary>
     public TimeSpan GatheredAt => context.Since + context.Settings.SettleTime;
 
     /// <inheritdoc/>
@@ -37,7 +37,7 @@ internal sealed class CandidateFacts(TermContext context, CrashDetector crashes)
 
     public void ReportPosition(string election, string member, long position) => _positions[(election, member)] = position;
 
-    /// <summary>A member without a vote has left, and may never come back.</summary>
+    /// <summary>Removes the positions of a non-voting member that has left and may never return.</summary>
     public void Forget(string member)
     {
         foreach (var position in _positions.Keys.Where(position => position.Member == member).ToArray())
@@ -46,7 +46,7 @@ internal sealed class CandidateFacts(TermContext context, CrashDetector crashes)
         }
     }
 
-    /// <summary>Begins with what the log has; what is planned is added to it.</summary>
+    /// <summary>Resets the counts to those in the log. Planned promotions are added afterwards.</summary>
     public void SetLeaderships(IReadOnlyDictionary<string, int> leaderships)
     {
         _leaderships.Clear();
@@ -59,8 +59,8 @@ internal sealed class CandidateFacts(TermContext context, CrashDetector crashes)
     public void AddLeadership(string member) => _leaderships[member] = LeadershipsOf(member) + 1;
 
     /// <summary>
-    /// Rule 8: a member can be promoted only if it knows that a renewal which came since then was confirmed. This member's own may be
-    /// older.
+    /// Rule 8: a member can be promoted only if it has acknowledged the confirmation of a renewal received since this time. The
+    /// coordinator's own session is allowed an older one.
     /// </summary>
     public TimeSpan HearingSince(Link link)
     {
@@ -68,7 +68,7 @@ internal sealed class CandidateFacts(TermContext context, CrashDetector crashes)
         return context.Now - (link.Id.Member == context.Settings.Self ? lease * 3 / 4 : lease / 2);
     }
 
-    /// <summary>Whether this coordinator is new, and not every candidate that has a session has come to it yet.</summary>
+    /// <summary>Whether this coordinator is new and still waiting for a candidate with an open session to reconnect.</summary>
     public bool IsGathering(ClusterState state, ElectionState election) =>
         context.Now < GatheredAt
         && state.Members.Values.Any(member => member.Session is { } session

@@ -4,23 +4,23 @@ using Failover.Sessions;
 namespace Failover.Coordination.Members;
 
 /// <summary>
-/// Rules 4 and 6: closes the sessions whose end is certain, because their members said goodbye or their processes have crashed. Knows which
-/// sessions are being closed.
+/// Rules 4 and 6: closes sessions that have certainly ended, after a goodbye message or a confirmed crash, and tracks which sessions are
+/// closing.
 /// </summary>
 internal sealed class CrashDetector(TermContext context, LeaseExpiry leases, ProcessWatch processes)
 {
-    /// <summary>The sessions that said goodbye, by member.</summary>
+    /// <summary>The sessions that sent a goodbye message, by member.</summary>
     private readonly SortedDictionary<string, SessionId> _goodbyes = new(StringComparer.Ordinal);
 
-    /// <summary>The sessions whose closing was proposed: none of their renewals is confirmed from then on (rule 3).</summary>
+    /// <summary>The sessions whose closing has been proposed. Their renewals are no longer confirmed (rule 3).</summary>
     private readonly HashSet<SessionId> _closing = [];
 
     public bool IsClosing(SessionId session) => _closing.Contains(session);
 
     /// <summary>
-    /// Rule 4: whether a member's older session may close because its newer one opens. So it may if both are of one process, or of the only
-    /// member that votes: its data directory serves one process at a time. Another process at the same address says nothing of one that may be cut off,
-    /// since the address may have moved; but where that one leads nothing, it does not act either.
+    /// Rule 4: whether a member's new session may replace its older one. This is safe if both belong to one process, or to the only voter,
+    /// whose data directory admits one process at a time. A new process at the same address does not prove that the old one has ended,
+    /// because the address may have moved during a partition, so that case also requires that the old session leads nothing.
     /// </summary>
     public bool MayReplace(SessionState older, SessionState newer, ClusterState state) =>
         older.Process == newer.Process
@@ -31,7 +31,7 @@ internal sealed class CrashDetector(TermContext context, LeaseExpiry leases, Pro
 
     public void SaidGoodbye(SessionId session) => _goodbyes[session.Member] = session;
 
-    /// <summary>Closes the sessions whose end is certain.</summary>
+    /// <summary>Closes the sessions that have certainly ended.</summary>
     public void CloseEnded(EntryPlan plan)
     {
         foreach (var id in _goodbyes.Values.ToArray())
@@ -48,7 +48,7 @@ internal sealed class CrashDetector(TermContext context, LeaseExpiry leases, Pro
         }
     }
 
-    /// <summary>These commands are proposed.</summary>
+    /// <summary>Marks the sessions that the proposed commands close.</summary>
     public void Proposing(IEnumerable<Command> commands)
     {
         foreach (var command in commands)
@@ -59,13 +59,13 @@ internal sealed class CrashDetector(TermContext context, LeaseExpiry leases, Pro
             }
             else if (command is Command.OpenSession open && context.State.SessionOf(open.Session.Id.Member) is { } older)
             {
-                // Opening closes the member's older session.
+                // Opening a session closes the member's older one.
                 _closing.Add(older.Id);
             }
         }
     }
 
-    /// <summary>A session was closed.</summary>
+    /// <summary>Removes the state of a closed session.</summary>
     public void Forget(SessionId session)
     {
         _closing.Remove(session);
@@ -75,7 +75,7 @@ internal sealed class CrashDetector(TermContext context, LeaseExpiry leases, Pro
         }
     }
 
-    /// <summary>The settings of both members must allow to confirm it, and nothing may speak for a session that still has a channel.</summary>
+    /// <summary>Both members must have crash confirmation enabled, and the session must have no open channel.</summary>
     private bool HasCrashed(SessionState session) =>
         leases.LeaseOf(session) is not { ExpiryOnly: true }
         && processes.HasCrashed(session, context.Now)

@@ -3,25 +3,25 @@ using Failover.Sessions;
 namespace Failover.Coordination.Members;
 
 /// <summary>
-/// Rule 2: a renewal is confirmed when a quorum has said, after it came, that it knows of no later Raft term than this coordinator's: then the
-/// next coordinator begins after that. Every round of Raft asks them. A renewal for which somebody waits has one of its own, others wait for
-/// the next.
+/// Rule 2: a renewal is confirmed only when, after its arrival, a majority has reported no later Raft term than this coordinator's. The
+/// next coordinator therefore starts after the renewal arrived. Every Raft round trip provides this proof: an urgent renewal starts one
+/// immediately, and other renewals wait for the next.
 /// </summary>
 internal sealed class LeadershipProof(TermContext context, SessionAdmission admission)
 {
-    /// <summary>The renewals that wait to be confirmed, in the order in which they came.</summary>
+    /// <summary>The unconfirmed renewals, in arrival order.</summary>
     private readonly List<WaitingRenewal> _renewals = [];
 
-    /// <summary>The questions whether this member still leads that are under way, by number: each covers what had come before it.</summary>
+    /// <summary>The start times of the round trips in flight, by id. Each covers the renewals that arrived before it.</summary>
     private readonly SortedDictionary<long, TimeSpan> _questions = [];
 
-    /// <summary>When Raft last took too long to confirm renewals, or could not.</summary>
+    /// <summary>When a round trip last failed or was slow.</summary>
     public TimeSpan? SlowAt { get; private set; }
 
-    /// <summary>A round of Raft takes longer than this only where an election could take longer than a lease.</summary>
+    /// <summary>If a round trip takes longer than this, a Raft election could outlast a lease.</summary>
     private TimeSpan SlowRound => (context.Settings.Timing.Lease / 20) + context.Settings.Timing.HeartbeatInterval;
 
-    /// <summary>A round of Raft has passed, or could not. False if nobody waits for it.</summary>
+    /// <summary>Handles the result of a round trip. Returns false if its id is unknown.</summary>
     public bool RoundTripEnded(long id, bool proved)
     {
         if (!_questions.Remove(id, out var askedAt))
@@ -43,7 +43,7 @@ internal sealed class LeadershipProof(TermContext context, SessionAdmission admi
         return true;
     }
 
-    /// <summary>Lets a renewal wait.</summary>
+    /// <summary>Queues a renewal for confirmation.</summary>
     public void Enqueue(Link link, SessionMessage.Renew renewal)
     {
         var isUrgent = MakeRoom(link) is { IsUrgent: true } || renewal.Urgent;
@@ -51,7 +51,7 @@ internal sealed class LeadershipProof(TermContext context, SessionAdmission admi
         Prove();
     }
 
-    /// <summary>Sees to it that every renewal that waits gets its confirmation.</summary>
+    /// <summary>Starts a round trip if the queued renewals need one.</summary>
     public void Prove()
     {
         _renewals.RemoveAll(renewal => !admission.MayConfirm(renewal.Link));
@@ -66,8 +66,8 @@ internal sealed class LeadershipProof(TermContext context, SessionAdmission admi
     }
 
     /// <summary>
-    /// Where too many renewals of a channel wait, the last of them makes room for the next, whose confirmation covers it. Returns it, or
-    /// null.
+    /// If the channel has too many queued renewals, removes and returns the last, which the next renewal's confirmation also covers.
+    /// Otherwise returns null.
     /// </summary>
     private WaitingRenewal? MakeRoom(Link link)
     {

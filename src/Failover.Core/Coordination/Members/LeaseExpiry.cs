@@ -4,24 +4,24 @@ using Failover.Sessions;
 namespace Failover.Coordination.Members;
 
 /// <summary>
-/// Rule 3: a session without a renewal for so long that its own lease has run out, whatever this coordinator's is, is closed. Knows when
-/// each session was heard, and what its member said about its lease.
+/// Rule 3: closes a session that has not renewed for so long that its lease must have expired. The member's lease duration applies, not the
+/// coordinator's. Tracks each session's last renewal and announced lease settings.
 /// </summary>
 internal sealed class LeaseExpiry(TermContext context)
 {
-    /// <summary>When each open session was last heard to renew, while it may be confirmed.</summary>
+    /// <summary>When the last confirmable renewal of each open session was received.</summary>
     private readonly Dictionary<SessionId, TimeSpan> _heardAt = [];
 
-    /// <summary>The sessions that this coordinator opened and has not heard from since. They hold no lease, and so lead nothing.</summary>
+    /// <summary>The sessions that this coordinator opened and that have not renewed yet. They hold no lease, so they cannot lead.</summary>
     private readonly HashSet<SessionId> _new = [];
 
-    /// <summary>What members said about their leases, by open session. The log may not have it yet.</summary>
+    /// <summary>The announced lease settings, by open session. They may not be in the log yet.</summary>
     private readonly Dictionary<SessionId, LeaseRules> _leases = [];
 
-    /// <summary>The latest session of each member that has ended here, and when it was last heard: the newest, in the order of their ends.</summary>
+    /// <summary>Each member's most recently closed session and its last renewal time. Bounded, and ordered by closing time.</summary>
     private readonly OrderedDictionary<string, (SessionState Session, TimeSpan HeardAt)> _ended = new(StringComparer.Ordinal);
 
-    /// <summary>An open session goes on with this coordinator.</summary>
+    /// <summary>Records that an open session has connected to this coordinator.</summary>
     public void Greeted(Link link)
     {
         _heardAt.TryAdd(link.Id, context.Now);
@@ -37,7 +37,7 @@ internal sealed class LeaseExpiry(TermContext context)
         }
     }
 
-    /// <summary>A session was opened.</summary>
+    /// <summary>Starts tracking a new session.</summary>
     public void Opened(SessionId session)
     {
         _heardAt[session] = context.Now;
@@ -51,7 +51,7 @@ internal sealed class LeaseExpiry(TermContext context)
         _new.Remove(session);
     }
 
-    /// <summary>A session was closed.</summary>
+    /// <summary>Moves a closed session to the history of ended sessions.</summary>
     public void Forget(SessionState session)
     {
         if (_heardAt.Remove(session.Id, out var heardAt))
@@ -68,14 +68,14 @@ internal sealed class LeaseExpiry(TermContext context)
         _leases.Remove(session.Id);
     }
 
-    /// <summary>What is known here of a session that has ended, if it was the last one of its member.</summary>
+    /// <summary>Returns an ended session and its last renewal time, if it was its member's most recent one.</summary>
     public (SessionState Session, TimeSpan HeardAt)? FindEnded(SessionId session) =>
         _ended.TryGetValue(session.Member, out var last) && last.Session.Id == session ? last : null;
 
-    /// <summary>What the member of an open session said about its lease, or null.</summary>
+    /// <summary>The lease settings that an open session announced, or null.</summary>
     public LeaseRules? LeaseOf(SessionState session) => _leases.GetValueOrDefault(session.Id) ?? session.Lease;
 
-    /// <summary>Closes what was silent for the whole wait, counted from the beginning of this Raft term at the earliest.</summary>
+    /// <summary>Closes expired sessions. The expiry time counts from the start of this Raft term at the earliest.</summary>
     public void CloseExpired(EntryPlan plan)
     {
         foreach (var session in context.OpenSessions)
@@ -96,9 +96,7 @@ internal sealed class LeaseExpiry(TermContext context)
         }
     }
 
-    /// <summary>
-    /// Lets the log know what was learned of leases since their sessions were opened, perhaps by a coordinator that did not ask.
-    /// </summary>
+    /// <summary>Records lease settings that the log lacks, for example because an older coordinator opened the session.</summary>
     public void Record(EntryPlan plan)
     {
         foreach (var (id, told) in _leases)
@@ -110,7 +108,7 @@ internal sealed class LeaseExpiry(TermContext context)
         }
     }
 
-    /// <summary>A member that does not say how long its lease is may have the longest that any member has.</summary>
+    /// <summary>A member that announces no lease duration is assumed to have the longest of any member.</summary>
     private TimeSpan ExpiryTimeOf(SessionState session)
     {
         var own = context.Settings.LeaseRules;

@@ -2,7 +2,7 @@ using Failover.Sessions;
 
 namespace Failover.Coordination.Members;
 
-/// <summary>A channel on which a member's session speaks to this coordinator.</summary>
+/// <summary>The coordinator's end of a channel to a member's session.</summary>
 internal sealed class Link(int channel, SessionState session)
 {
     private readonly Queue<(long Number, TimeSpan ReceivedAt)> _confirmed = [];
@@ -14,29 +14,27 @@ internal sealed class Link(int channel, SessionState session)
 
     public SessionId Id => Session.Id;
 
-    /// <summary>The origin of the state that its member follows; null where it did not say.</summary>
+    /// <summary>The origin of the state that the member follows, or null if it sent none.</summary>
     public string? Origin { get; init; }
 
     /// <summary>See <see cref="SessionMessage.Hello.ClusterAddress"/>.</summary>
     public string? ClusterAddress { get; init; }
 
-    /// <summary>Whether its member can be asked what the application's own policy decides.</summary>
+    /// <summary>Whether the member can evaluate custom policies for the coordinator.</summary>
     public bool HasPolicies { get; init; }
 
-    /// <summary>Whether the session is open in the log and was welcomed on this channel.</summary>
+    /// <summary>Whether the session is open in the log and was accepted on this channel.</summary>
     public bool IsWelcome { get; set; }
 
     public bool IsLeaving { get; set; }
 
-    /// <summary>Whether its member has said in which elections it is a candidate, and with which settings.</summary>
+    /// <summary>Whether the member has sent all its registrations and their settings.</summary>
     public bool HasEnrolled { get; set; }
 
-    /// <summary>
-    /// Questions of its member about entries that this coordinator has not applied yet; at most <see cref="MemberLimits.Queries"/>.
-    /// </summary>
+    /// <summary>Queries that wait for entries this coordinator has not applied yet; at most <see cref="MemberLimits.Queries"/>.</summary>
     public List<SessionMessage.Query> Queries { get; } = [];
 
-    /// <summary>When the newest renewal that the member knows to be confirmed had been received; null before the first (rule 8).</summary>
+    /// <summary>The arrival time of the newest renewal whose confirmation the member acknowledged, or null (rule 8).</summary>
     public TimeSpan? ConfirmedBackAt { get; private set; }
 
     public void SentConfirmation(long number, TimeSpan receivedAt)
@@ -44,20 +42,15 @@ internal sealed class Link(int channel, SessionState session)
         _confirmed.Enqueue((number, receivedAt));
         if (_confirmed.Count > MemberLimits.Confirmations)
         {
-            // That it was received would say nothing by now.
+            // The oldest confirmation is too stale for its acknowledgement to prove anything.
             _confirmed.Dequeue();
         }
     }
 
-    /// <summary>
-    /// Whether the member is known to hear this coordinator (rule 8): what it says of confirmations is not older than that.
-    /// </summary>
+    /// <summary>Rule 8: whether the member has acknowledged the confirmation of a renewal that arrived since the given time.</summary>
     public bool Hears(TimeSpan since) => ConfirmedBackAt >= since;
 
-    /// <summary>
-    /// Takes what a renewal says of the last confirmation received; true when the member is now known to hear this coordinator, and was not
-    /// before.
-    /// </summary>
+    /// <summary>Records the acknowledgement that a renewal carries. Returns true if it changes <see cref="Hears"/> to true.</summary>
     public bool NoteConfirmedBack(long lastConfirmed, TimeSpan since)
     {
         var before = Hears(since);

@@ -2,17 +2,17 @@ using Failover.Sessions;
 
 namespace Failover.Coordination.Members;
 
-/// <summary>The channels on which members speak to this coordinator, in the order in which they came.</summary>
+/// <summary>The members' channels to this coordinator, in the order in which they were opened.</summary>
 internal sealed class LinkTable
 {
     private readonly SortedDictionary<int, Link> _links = [];
 
-    /// <summary>The same by member, for each candidate of each election asks; null after a change.</summary>
+    /// <summary>An index by member, because every candidate of every election needs a lookup. Null after a change.</summary>
     private Dictionary<string, Link[]>? _byMember;
 
     public IEnumerable<Link> All => _links.Values;
 
-    /// <summary>The channels whose sessions are open and were welcomed.</summary>
+    /// <summary>The channels whose sessions have been accepted.</summary>
     public IEnumerable<Link> Welcome => _links.Values.Where(link => link.IsWelcome);
 
     public void Set(Link link)
@@ -35,10 +35,10 @@ internal sealed class LinkTable
         _links.Clear();
     }
 
-    /// <summary>Whether that channel is still in use, for that very greeting.</summary>
+    /// <summary>Whether the link is still current: its channel is open and has had no later handshake.</summary>
     public bool Has(Link link) => Find(link.Channel) == link;
 
-    /// <summary>The channel of an open session, or null while it has none.</summary>
+    /// <summary>The channel of an open session, or null if it has none.</summary>
     public Link? Of(SessionId session)
     {
         _byMember ??= All.GroupBy(link => link.Id.Member).ToDictionary(links => links.Key, links => links.ToArray());
@@ -53,7 +53,7 @@ internal sealed class LinkTable
         return null;
     }
 
-    /// <summary>How many members that vote these channels belong to.</summary>
+    /// <summary>Counts the distinct voters among the links.</summary>
     public static int CountVoters(IEnumerable<Link> links) =>
         links.Where(link => !link.Session.IsJoined).Select(link => link.Id.Member).Distinct(StringComparer.Ordinal).Count();
 }

@@ -4,29 +4,29 @@ using Failover.Shared;
 
 namespace Failover.Coordination.Members;
 
-/// <summary>What members say of themselves and the log does not have yet: where they stand, and whether they are fit to lead.</summary>
+/// <summary>Buffers the registrations and health reports that members have sent but that are not in the log yet.</summary>
 internal sealed class MemberReports(TermContext context)
 {
     /// <summary>
-    /// How many enrolments an entry holds, of all sessions together. No renewal is confirmed while an entry is planned or applied, so each
-    /// must take a small part of a lease.
+    /// The maximum number of registrations per entry, across all sessions. No renewal is confirmed while an entry is planned or applied, so
+    /// an entry must take only a small fraction of a lease.
     /// </summary>
     public const int EnrolmentsPerEntry = 1_000;
 
     private const int EnrolmentsPerCommand = 250;
 
-    /// <summary>What the log does not have yet, by session.</summary>
+    /// <summary>The pending registrations, by session.</summary>
     private readonly Dictionary<SessionId, EnrolmentQueue> _enrolments = [];
 
-    /// <summary>Why enrolments of a session were left out; told once.</summary>
+    /// <summary>Why registrations of a session were dropped. Reported once per session.</summary>
     private readonly Dictionary<SessionId, string> _leftOut = [];
 
     private readonly Dictionary<SessionId, string?> _fitness = [];
 
-    /// <summary>Whether any enrolment had no room in the entry that is being planned.</summary>
+    /// <summary>Whether any registration did not fit into the entry being planned.</summary>
     public bool HasWaitingEnrolments { get; private set; }
 
-    /// <summary>Takes where a member wants to be a candidate. Of two enrolments in one election the later counts.</summary>
+    /// <summary>Queues a member's registrations. A later registration replaces an earlier one for the same election.</summary>
     public void Enrol(SessionId session, IEnumerable<Enrolment> enrolments)
     {
         if (!_enrolments.TryGetValue(session, out var own))
@@ -51,14 +51,14 @@ internal sealed class MemberReports(TermContext context)
         }
     }
 
-    /// <summary>Whether there is an election of that name, or will be as soon as the log has what members said.</summary>
+    /// <summary>Whether the election exists, or will exist once the pending registrations are committed.</summary>
     public bool IsKnown(string election) =>
         context.State.Elections.ContainsKey(election) || _enrolments.Values.Any(own => own.Has(election));
 
-    /// <summary>Whether an enrolment in that election had no room in an entry yet.</summary>
+    /// <summary>Whether a registration for the election has not fit into an entry yet.</summary>
     public bool HasWaitingEnrolment(string election) => _enrolments.Values.Any(own => own.IsWaiting(election));
 
-    /// <summary>A member says why it is unfit, or with null that it is fit; true when the log says otherwise.</summary>
+    /// <summary>Records why a member is unhealthy, or null if it is healthy. Returns true if this differs from the log.</summary>
     public bool ReportFitness(SessionId session, string? unfit)
     {
         unfit = MemberLimits.Shorten(unfit);
@@ -72,7 +72,7 @@ internal sealed class MemberReports(TermContext context)
         return true;
     }
 
-    /// <summary>A session was closed.</summary>
+    /// <summary>Removes the reports of a closed session.</summary>
     public void Forget(SessionId session)
     {
         _enrolments.Remove(session);
@@ -82,7 +82,8 @@ internal sealed class MemberReports(TermContext context)
 
     public void Record(EntryPlan plan)
     {
-        // In equal shares: members name their elections in the same order, so the first are led while the last still wait.
+        // Give each session an equal share. Members register elections in the same order, so the first elections get leaders while the last
+        // are still queued.
         var share = Math.Max(1, EnrolmentsPerEntry / Math.Max(1, _enrolments.Count));
         foreach (var (id, own) in _enrolments)
         {
@@ -101,7 +102,7 @@ internal sealed class MemberReports(TermContext context)
         HasWaitingEnrolments = _enrolments.Values.Any(own => own.HasWaiting);
         foreach (var (id, why) in _leftOut)
         {
-            // In the audit trail, once for each session: from then on the key is known.
+            // The fixed key limits this to one audit record per session.
             var by = new OperatorNote(id.Member, Reason: null, $"enrolments-of-{id}", OperatorNote.Application);
             if (!plan.Add(new Command.Refuse(Election: null, by, why) { Verb = "enrol" }))
             {
@@ -133,7 +134,7 @@ internal sealed class MemberReports(TermContext context)
         }
     }
 
-    /// <summary>Takes the next enrolments that the state lacks, and has room for.</summary>
+    /// <summary>Dequeues the next registrations that are missing from the state, dropping those that exceed the election limit.</summary>
     private List<Enrolment> TakeMissing(ClusterState state, SessionState session, EnrolmentQueue own, int most)
     {
         List<Enrolment> missing = [];

@@ -2,13 +2,17 @@ using Failover.Elections;
 
 namespace Failover.Coordination.Members;
 
-/// <summary>Lets the policy of an election follow the members' settings, once every member has announced the same (docs/design/coordinator.md).</summary>
+/// <summary>
+/// Updates an election's policy from the settings once all members announce the same policy (docs/design/coordinator.md).
+/// </summary>
 internal sealed class PolicySettings(TermContext context, MemberReports reports)
 {
-    /// <summary>Whether all that was announced is in the log, and no policy has to follow it. Elections are many, and this is rare.</summary>
+    /// <summary>
+    /// Whether all policies are up to date with the announced settings. Avoids scanning every election for a rare change.
+    /// </summary>
     private bool _isSettled;
 
-    /// <summary>A member has announced its settings, or a policy was changed.</summary>
+    /// <summary>Requests a new check, after a member has announced its settings or a policy has changed.</summary>
     public void Look() => _isSettled = false;
 
     public void Follow(EntryPlan plan)
@@ -34,7 +38,7 @@ internal sealed class PolicySettings(TermContext context, MemberReports reports)
         _isSettled = plan.IsEmpty;
     }
 
-    /// <summary>A member that is away may come back with other settings, and says nothing of them until then.</summary>
+    /// <summary>Waits for every voter, because a disconnected one may return with different settings.</summary>
     private bool HasEveryMemberEnrolled(ClusterState state) => context.Voters.All(
         member => state.SessionOf(member) is { } session && context.Links.Of(session.Id) is { HasEnrolled: true });
 

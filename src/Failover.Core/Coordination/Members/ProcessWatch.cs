@@ -4,24 +4,24 @@ using Failover.Sessions;
 namespace Failover.Coordination.Members;
 
 /// <summary>
-/// Rule 6: knows which processes have crashed. Every member that votes holds an idle connection to the process of each other member's session, whoever
-/// coordinates, because the next coordinator may have to judge a crash that happened before.
+/// Rule 6: detects crashed processes. Every voter keeps an idle connection to each other member's process, because a future coordinator may
+/// have to confirm a crash that happened before it was elected.
 /// </summary>
 /// <remarks>
-/// Nobody sends anything on such a connection, so whoever has the address of the process now knows nothing of it: its end comes from the
-/// host on which the process ran. Something in between may have ended it all the same, so a dial afterwards must find that the process is
-/// gone. That dial alone would prove nothing, for the address may have moved to another host.
+/// Nothing is sent on a watch connection, so a host that takes over the address cannot reset it; only the original host or an intermediary
+/// can close it. To rule out the intermediary, a subsequent probe must find the process gone. The probe alone would prove nothing, because
+/// the address may have moved to another host.
 /// </remarks>
 internal sealed class ProcessWatch(CoordinatorSettings settings, Outbox outbox)
 {
     private readonly Dictionary<ProcessAddress, Findings> _processes = [];
 
-    /// <summary>Who is being dialled after the end of a connection, by the number of the question.</summary>
+    /// <summary>The processes being probed after their connections closed, by probe id.</summary>
     private readonly Dictionary<long, ProcessAddress> _dials = [];
 
     private IReadOnlyDictionary<string, MemberState>? _members;
 
-    /// <summary>Watches the processes that have a session in that state, and no others.</summary>
+    /// <summary>Watches exactly the processes that have a session in the given state.</summary>
     public void Follow(ClusterState state)
     {
         if (ReferenceEquals(_members, state.Members))
@@ -45,7 +45,7 @@ internal sealed class ProcessWatch(CoordinatorSettings settings, Outbox outbox)
         }
     }
 
-    /// <summary>The connection to a process has ended.</summary>
+    /// <summary>Probes a process whose watch connection has closed.</summary>
     public void Ended(ProcessAddress process, TimeSpan now)
     {
         if (_processes.TryGetValue(process, out var findings))
@@ -56,7 +56,7 @@ internal sealed class ProcessWatch(CoordinatorSettings settings, Outbox outbox)
         }
     }
 
-    /// <summary>An address was dialled. False if it was not for this.</summary>
+    /// <summary>Handles the result of a probe. Returns false if the probe was not started here.</summary>
     public bool Probed(long id, ProbeAnswer answer)
     {
         if (!_dials.Remove(id, out var process))
@@ -74,7 +74,8 @@ internal sealed class ProcessWatch(CoordinatorSettings settings, Outbox outbox)
 
             if (!findings.IsGone)
             {
-                // Whatever is silent may have ended the connection of a process that lives, and the address may move before the next dial.
+                // No response: an intermediary may have closed the connection to a live process, and the address may move before the next
+                // probe.
                 findings.EndedAt = null;
             }
         }
@@ -82,20 +83,20 @@ internal sealed class ProcessWatch(CoordinatorSettings settings, Outbox outbox)
         return true;
     }
 
-    /// <summary>Whether the process of that session has crashed for certain.</summary>
+    /// <summary>Whether the session's process is confirmed to have crashed.</summary>
     public bool HasCrashed(SessionState session, TimeSpan now) =>
         FindAddress(session) is { } process
         && _processes.TryGetValue(process, out var findings)
         && findings.IsGone
         && findings.EndCounts(now, settings.Timing.Lease);
 
-    /// <summary>Where to watch the process of a session; null where nothing but its lease proves its end.</summary>
+    /// <summary>The address at which to watch a session's process, or null if only lease expiry can prove its end.</summary>
     private ProcessAddress? FindAddress(SessionState session) =>
         settings.ConfirmCrashes && session is { EndPoint: { } endPoint, Lease: not { ExpiryOnly: true } } && session.Id.Member != settings.Self
             ? new ProcessAddress(session.Id.Member, session.Process, endPoint)
             : null;
 
-    /// <summary>Dials where the process had answered, never the configured address as it resolves now.</summary>
+    /// <summary>Probes the endpoint at which the process responded. The configured address may resolve to another host by now.</summary>
     private void Dial(ProcessAddress process, Findings findings)
     {
         var id = outbox.NextId();
@@ -104,21 +105,23 @@ internal sealed class ProcessWatch(CoordinatorSettings settings, Outbox outbox)
         outbox.Add(new CoordinatorOutput.Probe(id, process.Member, process.EndPoint));
     }
 
-    /// <summary>What is known of a process.</summary>
+    /// <summary>The observations about one process.</summary>
     private sealed class Findings
     {
-        /// <summary>When its connection ended; null while it has not, or where a dial afterwards did not find the process gone.</summary>
+        /// <summary>When the connection closed. Null if it has not closed, or if the subsequent probe got no response.</summary>
         public TimeSpan? EndedAt { get; set; }
 
-        /// <summary>The number of the latest dial while it is under way. An earlier one says nothing of a later end.</summary>
+        /// <summary>
+        /// The id of the latest probe while it is in flight. An earlier probe proves nothing about a later disconnection.
+        /// </summary>
         public long? Dial { get; set; }
 
-        /// <summary>Whether the latest dial since that end found somebody else there, or nobody.</summary>
+        /// <summary>Whether the latest probe since the disconnection was refused or reached a different process.</summary>
         public bool IsGone { get; set; }
 
         /// <summary>
-        /// Whether the end of the connection still counts. One that something in between ended may be that of a process which lives, and
-        /// the longer ago that is, the likelier its address has moved.
+        /// Whether the disconnection is recent enough to be evidence. An intermediary may have disconnected a live process, and the older
+        /// the disconnection, the more likely it is that the address has moved.
         /// </summary>
         public bool EndCounts(TimeSpan now, TimeSpan lease) => now - EndedAt <= lease;
     }

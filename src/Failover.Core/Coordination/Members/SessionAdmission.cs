@@ -5,35 +5,35 @@ using Failover.Sessions;
 namespace Failover.Coordination.Members;
 
 /// <summary>
-/// Rule 4: an open session goes on; a new one is opened after its member's address was dialled, and that very process has answered. A member
-/// without a vote need not answer.
+/// Rule 4: resumes open sessions, and opens a new one only after a probe of the member's address has reached the same process. A non-voting
+/// member does not have to respond to the probe.
 /// </summary>
 internal sealed class SessionAdmission(TermContext context, LeaseExpiry leases, CrashDetector crashes)
 {
-    /// <summary>The channels whose members' addresses are being dialled, by the number of the question.</summary>
+    /// <summary>The links whose members are being probed, by probe id.</summary>
     private readonly Dictionary<long, Link> _probes = [];
 
-    /// <summary>The sessions that answered at their member's address, and are to be opened, by member.</summary>
+    /// <summary>The verified sessions that are waiting to be opened, by member.</summary>
     private readonly SortedDictionary<string, SessionState> _verified = new(StringComparer.Ordinal);
 
-    /// <summary>Where the processes of open sessions answered this coordinator, if the log did not know.</summary>
+    /// <summary>The endpoints that this coordinator found for open sessions that have none in the log.</summary>
     private readonly Dictionary<SessionId, string> _endPoints = [];
 
-    /// <summary>Why a greeting is not even kept, whoever sends it; or null.</summary>
+    /// <summary>Returns why a handshake exceeds the limits and must be rejected without being stored, or null.</summary>
     public static string? FindExcess(SessionMessage.Hello hello)
     {
         var (id, bytes) = (hello.Session.Id, CoreCodec.Encode(hello).Length);
         if (id.Incarnation is < 1 or > MemberLimits.Incarnation)
         {
-            return $"{id} is no session that '{id.Member}' could have";
+            return $"{id} is not a valid session id for '{id.Member}'";
         }
 
         return bytes > MemberLimits.GreetingBytes
-            ? $"what '{id.Member}' says of itself, its labels for example, takes {bytes} bytes, and may take {MemberLimits.GreetingBytes}"
+            ? $"the handshake of '{id.Member}', which includes its labels, is {bytes} bytes; the limit is {MemberLimits.GreetingBytes}"
             : null;
     }
 
-    /// <summary>A process has said on its channel which session it has, or wants.</summary>
+    /// <summary>Handles a handshake, in which a process resumes its session or requests a new one.</summary>
     public void Greet(Link link)
     {
         var id = link.Id;
@@ -61,18 +61,18 @@ internal sealed class SessionAdmission(TermContext context, LeaseExpiry leases, 
         }
         else if (link.Session is { IsJoined: true, EndPoint: null })
         {
-            // Nobody can dial it: its lease alone says whether it lives.
+            // It has no endpoint to probe, so only its lease shows whether it is alive.
             _verified[id.Member] = link.Session;
         }
         else
         {
             Refuse(
                 link,
-                $"the coordinator '{context.Settings.Self}' dials '{id.Member}' {MemberLimits.Dials} times already, for earlier greetings");
+                $"the coordinator '{context.Settings.Self}' already has {MemberLimits.Dials} probes of '{id.Member}' in progress");
         }
     }
 
-    /// <summary>A member's address was dialled. False if it was not for this.</summary>
+    /// <summary>Handles the result of a probe. Returns false if the probe was not started here.</summary>
     public bool Probed(long id, ProbeAnswer answer)
     {
         if (!_probes.Remove(id, out var link))
@@ -105,7 +105,7 @@ internal sealed class SessionAdmission(TermContext context, LeaseExpiry leases, 
         return true;
     }
 
-    /// <summary>A session was opened: its process is welcome, and older ones learn that they are outdated.</summary>
+    /// <summary>Accepts the process of a newly opened session, and notifies the member's older sessions that they are outdated.</summary>
     public void Opened(SessionState session)
     {
         if (_verified.TryGetValue(session.Id.Member, out var verified)
@@ -127,10 +127,12 @@ internal sealed class SessionAdmission(TermContext context, LeaseExpiry leases, 
         }
     }
 
-    /// <summary>A session was closed.</summary>
+    /// <summary>Removes the state of a closed session.</summary>
     public void Forget(SessionId session) => _endPoints.Remove(session);
 
-    /// <summary>Opening closes the member's older session: so one that may still act runs out first.</summary>
+    /// <summary>
+    /// Opens the verified sessions. Opening closes the member's older session, so one that may still act must expire first.
+    /// </summary>
     public void Open(EntryPlan plan)
     {
         foreach (var session in _verified.Values.ToArray())
@@ -145,7 +147,7 @@ internal sealed class SessionAdmission(TermContext context, LeaseExpiry leases, 
         }
     }
 
-    /// <summary>Lets the log know where processes answered whose sessions were opened by a coordinator that did not say.</summary>
+    /// <summary>Records the endpoints of sessions that were opened without one.</summary>
     public void Record(EntryPlan plan)
     {
         foreach (var (id, endPoint) in _endPoints)
@@ -157,26 +159,26 @@ internal sealed class SessionAdmission(TermContext context, LeaseExpiry leases, 
         }
     }
 
-    /// <summary>Whether renewals on that channel may be confirmed (rules 3 and 7).</summary>
+    /// <summary>Whether renewals on the channel may be confirmed (rules 3 and 7).</summary>
     public bool MayConfirm(Link link) =>
         context.Links.Has(link) && !crashes.IsClosing(link.Id) && context.State.Find(link.Id) is { Deposed: null } && !IsSucceeded(link);
 
-    /// <summary>Whether another process has taken the place of the one behind that channel, and waits for its lease to run out.</summary>
+    /// <summary>Whether another process has replaced the one on this channel and is waiting for its lease to expire.</summary>
     private bool IsSucceeded(Link link) =>
         _verified.TryGetValue(link.Id.Member, out var next)
         && next.Id.Incarnation > link.Id.Incarnation
         && next.Process != link.Session.Process;
 
     /// <summary>
-    /// Why a process gets no session, whoever answers at its address; or null. A member without a vote has no address of its own, so its name
-    /// belongs to whoever has the open session.
+    /// Returns why a process cannot have a session regardless of the probe result, or null. A non-voting member has no configured address,
+    /// so its name belongs to the process that holds the open session.
     /// </summary>
     private string? FindObstacle(Link link)
     {
         var (id, isVoter) = (link.Id, context.Voters.Contains(link.Id.Member));
         if (context.State.Find(id)?.Process == link.Session.Process)
         {
-            // It may not have heard yet that it got a vote, or lost it.
+            // The process may not have learned yet that it was added to or removed from the voter set.
             return null;
         }
 
@@ -189,17 +191,17 @@ internal sealed class SessionAdmission(TermContext context, LeaseExpiry leases, 
 
         if (isVoter)
         {
-            return $"'{id.Member}' is a member that votes: whoever joins has a name of its own";
+            return $"'{id.Member}' is the name of a voter; give the joining process a different name";
         }
 
         if (link.Origin is not null && link.Origin != context.State.Origin)
         {
-            return $"'{id.Member}' still follows a cluster whose data is gone";
+            return $"'{id.Member}' still holds state from before the cluster was reinitialized";
         }
 
         return context.State.SessionOf(id.Member) is { } open && open.Process != link.Session.Process
-            ? $"another process called '{id.Member}' has a session. If that one has just ended, this one follows it in a moment; else "
-                + "give each process a name of its own"
+            ? $"another process named '{id.Member}' has a session. If it has just exited, this process will replace it shortly; "
+                + "otherwise, give each process a unique name"
             : null;
     }
 
@@ -207,7 +209,7 @@ internal sealed class SessionAdmission(TermContext context, LeaseExpiry leases, 
         link.Session is not { IsJoined: true, EndPoint: null }
         && _probes.Values.Count(asked => asked.Id.Member == link.Id.Member) < MemberLimits.Dials;
 
-    /// <summary>Asks who answers at the address of a member that has a channel here: the configured one, if it has one.</summary>
+    /// <summary>Probes a voter at its configured address, or a non-voting member at the endpoint of its session.</summary>
     private void Probe(Link link)
     {
         var probe = context.NextId();
@@ -230,7 +232,7 @@ internal sealed class SessionAdmission(TermContext context, LeaseExpiry leases, 
     private string DescribeRefusal(string member, ProbeAnswer answer) => (answer.Refused, answer.Process) switch
     {
         (true, _) => $"the configured address of '{member}' refuses connections from the coordinator '{context.Settings.Self}'",
-        (_, null) => $"the configured address of '{member}' does not answer the coordinator '{context.Settings.Self}'",
-        _ => $"another process answers at the configured address of '{member}': two processes use one name",
+        (_, null) => $"the configured address of '{member}' does not respond to the coordinator '{context.Settings.Self}'",
+        _ => $"another process responds at the configured address of '{member}': two processes use the same name",
     };
 }

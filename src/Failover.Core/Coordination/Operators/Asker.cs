@@ -1,8 +1,8 @@
 namespace Failover.Coordination.Operators;
 
-/// <summary>A member that waits for the answer to an operator's command.</summary>
-/// <param name="Member">The member.</param>
-/// <param name="Channel">Where it gets the answer.</param>
-/// <param name="Command">What it asked.</param>
-/// <param name="Bytes">What that takes here, about.</param>
+/// <summary>A member that is waiting for the result of an operator command.</summary>
+/// <param name="Member">The member's name.</param>
+/// <param name="Channel">The channel on which to send the result.</param>
+/// <param name="Command">The command that it sent.</param>
+/// <param name="Bytes">The approximate memory that the command uses.</param>
 internal sealed record Asker(string Member, int Channel, OperatorCommand Command, int Bytes);

@@ -4,30 +4,30 @@ using Failover.Sessions;
 
 namespace Failover.Coordination.Operators;
 
-/// <summary>The operator commands that wait for an answer, by key; of each member only so many (<see cref="MemberLimits"/>).</summary>
+/// <summary>The pending operator commands by key, with a size limit per member (<see cref="MemberLimits"/>).</summary>
 internal sealed class CommandQueue
 {
-    /// <summary>What a command takes here beside its texts.</summary>
+    /// <summary>The estimated memory overhead of a command, in addition to its encoded size.</summary>
     private const int BytesPerCommand = 1_024;
 
     private readonly SortedDictionary<string, PendingCommand> _pending = new(StringComparer.Ordinal);
 
-    /// <summary>What the commands of each member take.</summary>
+    /// <summary>The total size of each member's pending commands.</summary>
     private readonly Dictionary<string, int> _bytes = new(StringComparer.Ordinal);
 
-    /// <summary>What waits, as it is now.</summary>
+    /// <summary>A snapshot of the pending commands.</summary>
     public IReadOnlyList<KeyValuePair<string, PendingCommand>> All => [.. _pending];
 
-    /// <summary>The waiting command with that key, or null.</summary>
+    /// <summary>The pending command with the given key, or null.</summary>
     public OperatorCommand? Find(string key) => _pending.GetValueOrDefault(key)?.Command;
 
-    /// <summary>Takes a command in, or says why not.</summary>
+    /// <summary>Queues a command. Returns a rejection if it exceeds a limit, or null.</summary>
     public OperatorResult? Add(Link link, OperatorCommand command)
     {
         var bytes = SizeOf(command);
         if (bytes > MemberLimits.CommandBytes && command is OperatorCommand.NoteRefusal note)
         {
-            // It may repeat what an operator typed, at any length.
+            // The note may quote operator input of any length.
             command = note with { Message = MemberLimits.Shorten(note.Message)!, Field = MemberLimits.Shorten(note.Field) };
             bytes = SizeOf(command);
         }
@@ -37,7 +37,7 @@ internal sealed class CommandQueue
             return Refuse(
                 command,
                 OperatorOutcome.Invalid,
-                $"the command takes {bytes} bytes, and may take {MemberLimits.CommandBytes}: shorten its texts");
+                $"the command is {bytes} bytes, but the limit is {MemberLimits.CommandBytes}; shorten its text fields");
         }
 
         var (member, key) = (link.Id.Member, command.By.Key);
@@ -48,7 +48,7 @@ internal sealed class CommandQueue
             return Refuse(
                 command,
                 OperatorOutcome.Unavailable,
-                $"too many commands from {member} wait for an answer; nothing was done, ask again in a moment");
+                $"too many commands from {member} are pending; this one was not executed, so retry it shortly");
         }
 
         pending.Set(new Asker(member, link.Channel, command, bytes));
@@ -57,7 +57,7 @@ internal sealed class CommandQueue
         return null;
     }
 
-    /// <summary>Takes out who waits for the answer to that key.</summary>
+    /// <summary>Removes a command and returns the members that are waiting for its result.</summary>
     public IReadOnlyList<Asker> Remove(string key)
     {
         if (!_pending.Remove(key, out var pending))
@@ -75,7 +75,7 @@ internal sealed class CommandQueue
 
     private static int SizeOf(OperatorCommand command) => BytesPerCommand + CoreCodec.Encode(new SessionMessage.Ask(command)).Length;
 
-    /// <summary>An answer that the log does not have. Members wait for the log, unless they are told that nothing was changed.</summary>
+    /// <summary>Creates a result that is not in the log. It is marked as a dry run, or the member would wait for a log entry.</summary>
     private static OperatorResult Refuse(OperatorCommand command, OperatorOutcome outcome, string message) =>
         new(command.By.Key, outcome, message, command.About) { IsDryRun = true, Digest = command.By.Digest };
 }

@@ -5,12 +5,12 @@ using Failover.Shared;
 
 namespace Failover.Coordination.Operators;
 
-/// <summary>What becomes of an operator's command: commands for the log, among them refusals, or nothing for now. Keeps nothing.</summary>
+/// <summary>Translates an operator command into log commands, which may be rejections, or into none if it must wait. Stateless.</summary>
 internal sealed class CommandTranslator(TermContext context, CandidateFacts candidates, AddressProbes probes)
 {
     private readonly VoterChange _voters = new(context, new AddressVerification(context, probes));
 
-    /// <summary>The log commands for an operator's; none where it is under way already.</summary>
+    /// <summary>Returns the log commands for an operator command, or none if it is already in progress or must wait.</summary>
     public IEnumerable<Command> Translate(ClusterState state, OperatorCommand command)
     {
         if (command.About is { } election && command is not OperatorCommand.NoteRefusal && !state.Elections.ContainsKey(election))
@@ -33,7 +33,7 @@ internal sealed class CommandTranslator(TermContext context, CandidateFacts cand
         };
     }
 
-    /// <summary>The refusal of a command.</summary>
+    /// <summary>Creates the log command that rejects an operator command.</summary>
     public static Command.Refuse Refuse(
         OperatorCommand command, OperatorOutcome outcome, string message, string? field = null, long request = 0) =>
         new(command.About, command.By, message) { Outcome = outcome, Verb = command.VerbName, Field = field, Request = request };
@@ -42,7 +42,7 @@ internal sealed class CommandTranslator(TermContext context, CandidateFacts cand
         ? "none yet"
         : string.Join(", ", state.Elections.Keys.Take(10)) + (state.Elections.Count > 10 ? " …" : "");
 
-    /// <summary>The refusal of a command about a member that is neither configured nor there, or null.</summary>
+    /// <summary>Returns a rejection if the member is neither a voter nor known to the cluster, or null.</summary>
     private Command.Refuse? FindUnknown(OperatorCommand command, string member) =>
         context.Voters.Contains(member) || context.State.Members.ContainsKey(member)
         ? null
@@ -104,7 +104,7 @@ internal sealed class CommandTranslator(TermContext context, CandidateFacts cand
             return [stale];
         }
 
-        // First: whether a candidate could lead is no answer while somebody does.
+        // Check this first, because eligibility is irrelevant while the election has a leader.
         if (election.Leader is { } leader && (!command.Force || leader.Member == command.Candidate))
         {
             var taken = leader.Member == command.Candidate
@@ -135,17 +135,17 @@ internal sealed class CommandTranslator(TermContext context, CandidateFacts cand
             : [new Command.BeginHandOver(command.Election, election.Term, command.Candidate, command.By) { Force = true }];
     }
 
-    /// <summary>The refusal of a command that was meant for another term than the present one, or null.</summary>
+    /// <summary>Returns a rejection if the command expects a term other than the current one, or null.</summary>
     private static Command.Refuse? WhyStale(ElectionState election, OperatorCommand command, long? expectedTerm) =>
         expectedTerm is { } term && term != election.Term
             ? Refuse(command, OperatorOutcome.Stale, $"{election.Name} has moved on: {DecisionRules.Describe(election)}", "expectedTerm")
             : null;
 
-    /// <summary>A member that a new coordinator has not heard yet may be eligible in a moment: the answer waits for that.</summary>
+    /// <summary>Whether the command should wait, because the member may be about to reconnect to this new coordinator.</summary>
     private bool MayComeYet(ClusterState state, ElectionState election, string member) =>
         state.SessionOf(member) is { } session && candidates.FindUnheard(session.Id) is not null && candidates.IsGathering(state, election);
 
-    /// <summary>Why a member cannot be promoted by that operator, or null.</summary>
+    /// <summary>Why the operator cannot promote the member, or null.</summary>
     private string? Ineligible(ClusterState state, ElectionState election, string member, bool force, OperatorNote by)
     {
         if (Ranking.Of(state, election, candidates).FindExclusion(member) is not { } exclusion)
@@ -176,7 +176,7 @@ internal sealed class CommandTranslator(TermContext context, CandidateFacts cand
         : election.HandOver is { } other ? $"a hand-over of {election.Name} is under way, asked for by {other.By.Actor}"
         : null;
 
-    /// <summary>Why one operator alone cannot move that leadership, or null.</summary>
+    /// <summary>Why a single operator cannot move the leadership, or null.</summary>
     private static string? WhyNotMovable(ElectionState election) => !ApprovalRules.OneOperatorDecides(election)
         ? $"the policy of {election.Name} asks for {election.Policy.Approvals} operators: "
             + "let the leader resign, then approve the promotion request"
@@ -240,7 +240,7 @@ internal sealed class CommandTranslator(TermContext context, CandidateFacts cand
             : WhyNotWithinLimits(state, election, successors);
     }
 
-    /// <summary>A leader does not release because an application asks, if its successor would then have to wait for an operator.</summary>
+    /// <summary>An application cannot start a handover if the successor would then have to wait for approval.</summary>
     private static string? WhyNotWithinLimits(ClusterState state, ElectionState election, IReadOnlyList<RankedCandidate> successors)
     {
         if (election.Policy.Name != PromotionPolicy.WithinLimitsName)

@@ -8,7 +8,7 @@ using Failover.Shared;
 
 namespace Failover.Coordination.Operators;
 
-/// <summary>Says why an election is as it is, for people. Keeps nothing.</summary>
+/// <summary>Builds a human-readable explanation of an election's state. Stateless.</summary>
 internal sealed class ElectionExplainer(
     TermContext context,
     ElectionAgenda agenda,
@@ -18,8 +18,8 @@ internal sealed class ElectionExplainer(
     VacancyEvidence evidence)
 {
     /// <summary>
-    /// A member may have applied an entry before its coordinator has: an answer that it knows to be outdated would not help, so the
-    /// question waits. Not where too many do, or where no entry will change the answer, as there is no election of such a name.
+    /// Handles a query. A member may apply an entry before the coordinator does, so the query waits for that entry to avoid a stale
+    /// response. It does not wait if too many queries are queued, or if its key or election name is invalid.
     /// </summary>
     public void Ask(Link link, SessionMessage.Query query)
     {
@@ -36,7 +36,7 @@ internal sealed class ElectionExplainer(
         }
     }
 
-    /// <summary>Answers what waited for the entries that were applied.</summary>
+    /// <summary>Responds to the queued queries whose entries have now been applied.</summary>
     public void AnswerWaiting(Link link)
     {
         foreach (var query in link.Queries.Where(query => query.Index <= context.State.Index).ToArray())
@@ -75,19 +75,19 @@ internal sealed class ElectionExplainer(
     {
         if (election.Leader is { } leader)
         {
-            var how = election.IsForced ? ", by force" : "";
+            var how = election.IsForced ? " by force" : "";
             return $"{leader.Member} leads in term {election.Term}: "
-                + $"it was promoted{how} into the vacancy ({VacancyText.Of(election.Cause)}), and its session is open.";
+                + $"it was promoted{how} to fill the vacancy ({VacancyText.Of(election.Cause)}), and its session is open.";
         }
 
-        var why = vacancies.WhyVacant(election.Name) ?? "the next is being promoted";
-        return $"Nobody leads after term {election.Term} ({VacancyText.WhileVacant(election.Cause, election.Reason)}): {why}.";
+        var why = vacancies.WhyVacant(election.Name) ?? "a successor is being promoted";
+        return $"No leader after term {election.Term} ({VacancyText.WhileVacant(election.Cause, election.Reason)}): {why}.";
     }
 
     private IEnumerable<string> Details(ElectionState election, Ranking ranking)
     {
         yield return election.Policy.Name == PromotionPolicy.AutomaticName
-            ? "Its policy promotes the best candidate at once."
+            ? "Its policy promotes the best candidate automatically."
             : $"Its policy is {election.Policy.Name}, with {CountText.Of(election.Policy.Approvals, "approval")}.";
         if (election.Policy is { Name: PromotionPolicy.WithinLimitsName, MostPromotions: { } most })
         {
@@ -108,14 +108,14 @@ internal sealed class ElectionExplainer(
 
         if (election.IsVacant && evidence.IsReplaced(election.Last?.Leader))
         {
-            yield return $"{election.Last!.Leader} is gone; a new process answers at its address and will join.";
+            yield return $"{election.Last!.Leader} is gone; a new process responds at its address and will join.";
         }
 
         if (election.Request is { } request)
         {
-            var proposed = request.Candidate?.Member ?? "nobody";
+            var proposed = request.Candidate?.Member ?? "no candidate";
             var approvers = request.Approvals.Count == 0
-                ? "nobody"
+                ? "no operator"
                 : string.Join(", ", request.Approvals.Select(approval => approval.By.Actor));
             yield return $"Request {request.Number}, revision {request.Revision}, proposes {proposed}; approved by {approvers}.";
         }
@@ -127,7 +127,7 @@ internal sealed class ElectionExplainer(
 
         if (election.IsVacant && ranking.Eligible.Count == 0)
         {
-            yield return "No candidate is eligible; each one's reason is listed.";
+            yield return "No candidate is eligible; the candidate list gives the reasons.";
         }
     }
 }

@@ -6,14 +6,14 @@ using Failover.Shared;
 
 namespace Failover.Coordination.Operators;
 
-/// <summary>What operators ask. Each command is answered once it is in the log, and its repetition gets the same answer.</summary>
+/// <summary>Processes operator commands. A result is sent once it is in the log, and a retried command gets the same result.</summary>
 internal sealed class OperatorRequests(TermContext context, CandidateFacts candidates, AddressProbes probes)
 {
     private readonly CommandTranslator _translator = new(context, candidates, probes);
 
     private readonly CommandQueue _queue = new();
 
-    /// <summary>A member passes a command on. What it may not is answered at once.</summary>
+    /// <summary>Queues a command that a member forwarded. A command that exceeds a limit is rejected immediately.</summary>
     public void Add(Link link, OperatorCommand command)
     {
         if (_queue.Add(link, command) is { } refusal)
@@ -25,10 +25,10 @@ internal sealed class OperatorRequests(TermContext context, CandidateFacts candi
     /// <inheritdoc cref="CommandQueue.Find"/>
     public OperatorCommand? Find(string key) => _queue.Find(key);
 
-    /// <summary>The log has an answer.</summary>
+    /// <summary>Sends a committed result to the members that are waiting for it.</summary>
     public void Answered(OperatorResult result) => Answer(result.Key, result);
 
-    /// <summary>Plans what is asked, and answers what needs no entry.</summary>
+    /// <summary>Plans the pending commands, and completes those that need no log entry.</summary>
     public void Handle(EntryPlan plan)
     {
         foreach (var (key, pending) in _queue.All)
@@ -69,7 +69,7 @@ internal sealed class OperatorRequests(TermContext context, CandidateFacts candi
             ? [CommandTranslator.Refuse(pending.Command, OperatorOutcome.Conflict, rejection)]
             : _translator.Translate(state, pending.Command);
 
-    /// <summary>What would come of a command, by trying it on a copy of the state.</summary>
+    /// <summary>Performs a dry run by applying the command to a copy of the state.</summary>
     private OperatorResult Rehearse(ClusterState state, PendingCommand pending)
     {
         var command = pending.Command;
@@ -117,7 +117,7 @@ internal sealed class OperatorRequests(TermContext context, CandidateFacts candi
         if (began.HandOver.IsResignation)
         {
             var policy = state.Elections[began.Election].Policy.Name;
-            return $"{began.HandOver.From} is asked to release {began.Election}; then its policy {policy} decides";
+            return $"{began.HandOver.From} releases {began.Election}, then the policy {policy} determines the successor";
         }
 
         var election = state.Elections[began.Election] with { HandOver = began.HandOver };
@@ -125,15 +125,15 @@ internal sealed class OperatorRequests(TermContext context, CandidateFacts candi
             ?? PromotionRules.InOrder(election, Ranking.Of(state, election, candidates))
                 .Select(candidate => candidate.Session.Member)
                 .FirstOrDefault();
-        return $"{began.HandOver.From} is asked to release {began.Election}, then {next} leads in term {began.Term + 1}";
+        return $"{began.HandOver.From} releases {began.Election}, then {next} leads in term {began.Term + 1}";
     }
 
-    /// <summary>The answer itself comes only when the next members have taken over.</summary>
+    /// <summary>Describes a membership change, which has no result of its own until the new voter set takes over.</summary>
     private static string DescribeVoters(OperatorCommand command, Command.ChangeVoters change) => command switch
     {
-        OperatorCommand.MoveMember => $"as now, {VoterRules.Describe(change.Before)}",
+        OperatorCommand.MoveMember => $"the voters are unchanged: {VoterRules.Describe(change.Before)}",
         OperatorCommand.ReplaceMember replace when replace.Next == replace.Member =>
-            $"{replace.Member} begins with another data directory; as now, {VoterRules.Describe(change.Before)}",
+            $"{replace.Member} starts with a new data directory; the voters are unchanged: {VoterRules.Describe(change.Before)}",
         _ => $"{VoterRules.Describe(change.Next.Names)}; now {VoterRules.Describe(change.Before)}",
     };
 
@@ -147,11 +147,13 @@ internal sealed class OperatorRequests(TermContext context, CandidateFacts candi
         var led = state.Elections.Values.Where(election => election.Leader?.Member == member).Select(election => election.Name).ToArray();
         if (led.Length == 0)
         {
-            return $"{member} is drained; it leads nothing";
+            return $"{member} is drained; it leads no elections";
         }
 
         var waiting = OperatorRules.LeftVacantBy(state, member);
-        return $"{member} is drained; it leads {OperatorRules.List(led)}, and would release that"
-            + (waiting.Count == 0 ? "" : $"; nobody will lead {OperatorRules.List(waiting)} until an operator approves: hand over first");
+        return $"{member} is drained and releases {OperatorRules.List(led)}"
+            + (waiting.Count == 0
+                ? ""
+                : $"; {OperatorRules.List(waiting)} will have no leader until an operator approves, so hand over first");
     }
 }

@@ -1,26 +1,27 @@
 namespace Failover.Coordination.Operators;
 
 /// <summary>
-/// Operator commands of one key that wait for an answer: the same one through two members, or two that share a key by mistake.
+/// The pending operator commands that share a key: one command sent through several members, or different commands that reuse a key by
+/// mistake.
 /// </summary>
 internal sealed class PendingCommand
 {
     private readonly List<Asker> _askers = [];
 
-    /// <summary>Who waits, and for what.</summary>
+    /// <summary>The waiting members and their commands.</summary>
     public IReadOnlyList<Asker> Askers => _askers;
 
-    /// <summary>The command that is done: the first.</summary>
+    /// <summary>The first command, which is the one that is executed.</summary>
     public OperatorCommand Command => _askers[0].Command;
 
     /// <summary>The member that sent <see cref="Command"/>.</summary>
     public string Sender => _askers[0].Member;
 
-    /// <summary>That member, if it asked for the same before; or null.</summary>
+    /// <summary>The member's earlier request for the same command, or null.</summary>
     public Asker? Find(string member, OperatorCommand command) =>
         _askers.Find(asker => asker.Member == member && asker.Command.By.Digest == command.By.Digest);
 
-    /// <summary>A member asks: besides others, or again, perhaps on another channel.</summary>
+    /// <summary>Adds a request, or replaces the member's earlier one, which may have used another channel.</summary>
     public void Set(Asker asker)
     {
         if (Find(asker.Member, asker.Command) is { } before)

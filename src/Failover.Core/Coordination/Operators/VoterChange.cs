@@ -5,15 +5,17 @@ using Failover.Sessions;
 namespace Failover.Coordination.Operators;
 
 /// <summary>
-/// Finds the next list of members that vote, where it can take over: a majority of it must be here now. For between the two lists nothing is
-/// decided, and only the next can go on.
+/// Plans a membership change. A majority of the next voter set must be connected, because once the current set has ended, only the next one
+/// can commit entries.
 /// </summary>
 internal sealed class VoterChange(TermContext context, AddressVerification addresses)
 {
-    /// <summary>More would only make each decision slower.</summary>
+    /// <summary>More voters would only slow down every commit.</summary>
     private const int MostVoters = 15;
 
-    /// <summary>The command for the log, a refusal, or null while the change is under way or depends on who is still to come.</summary>
+    /// <summary>
+    /// Returns the log command, a rejection, or null while the change is in progress or waiting for members to reconnect.
+    /// </summary>
     public Command? Plan(ClusterState state, OperatorCommand.ChangeMember command)
     {
         if (state.Voters is { IsSettled: false } present)
@@ -99,8 +101,8 @@ internal sealed class VoterChange(TermContext context, AddressVerification addre
     }
 
     /// <summary>
-    /// Lets a member come back with an empty data directory. It has not voted under the next list, so nothing that it promised is broken; and
-    /// what it alone had acknowledged with another is on the majority that ends the present list without it.
+    /// Lets a voter return with an empty data directory. It has not voted in the next voter set, so losing its Raft state is safe. Every
+    /// entry that it acknowledged is also stored on the majority that ends the current voter set without it.
     /// </summary>
     private (IReadOnlyList<Voter>? Next, Command.Refuse? Refusal) Renew(
         ClusterState state, OperatorCommand command, Voter known, string? address, ImmutableArray<Voter> others)
@@ -134,7 +136,7 @@ internal sealed class VoterChange(TermContext context, AddressVerification addre
             : (null, Refuse(command, problem, session is null ? OperatorOutcome.NotFound : OperatorOutcome.Conflict, field));
     }
 
-    /// <summary>Why the next list could not take over, or null.</summary>
+    /// <summary>Why the next voter set could not take over, or null.</summary>
     private string? FindMissing(ClusterState state, IReadOnlyList<Voter> next)
     {
         var names = next.Select(voter => voter.Name).ToArray();
@@ -161,8 +163,8 @@ internal sealed class VoterChange(TermContext context, AddressVerification addre
         member == context.Settings.Self || (state.SessionOf(member) is { } session && context.Links.Of(session.Id) is not null);
 
     /// <summary>
-    /// Whether a member has a session, but has not come to this new coordinator yet: it may be alive or not, which shows within a lease. The
-    /// command waits for that.
+    /// Whether a member has a session but has not reconnected to this new coordinator yet. The command waits, because it takes at most one
+    /// lease to find out whether the member is alive.
     /// </summary>
     private bool MayComeYet(ClusterState state, string member)
     {

@@ -2,7 +2,7 @@ using Failover.Sessions;
 
 namespace Failover.Coordination.Vacancies;
 
-/// <summary>What must stay the same for an approval to remain valid. Two of these are equal where it did.</summary>
+/// <summary>The facts on which an approval depends. The approval remains valid while they compare equal.</summary>
 internal sealed record ApprovalBasis(
     SessionId? Candidate, string Why, SessionId? OldLeader, bool LeaseHasRunOut, Reachability OldLeaderAddress, bool IsOldLeaderReplaced)
 {

@@ -6,20 +6,20 @@ using Failover.Sessions;
 
 namespace Failover.Coordination.Vacancies;
 
-/// <summary>A question to the application's own policy, and what it was about: when that changes, the answer no longer counts.</summary>
-/// <param name="Id">Its number.</param>
-/// <param name="Term">The term after which the seat was vacant.</param>
+/// <summary>A request to a custom policy, together with its inputs. The verdict is discarded if the inputs change.</summary>
+/// <param name="Id">Identifies the request.</param>
+/// <param name="Term">The term that preceded the vacancy.</param>
 /// <param name="PolicyRevision">The revision of the policy.</param>
-/// <param name="Candidates">Who could be promoted, best first.</param>
+/// <param name="Candidates">The eligible candidates, best first.</param>
 internal sealed record Consultation(long Id, long Term, int PolicyRevision, ImmutableArray<SessionId> Candidates)
 {
-    /// <summary>The channel of the member that was asked; null where this one has the policy itself.</summary>
+    /// <summary>The channel of the member that evaluates the policy, or null if this member does.</summary>
     public Link? Asked { get; init; }
 
-    /// <summary>What it decided, or null while it decides.</summary>
+    /// <summary>The verdict, or null while it is pending.</summary>
     public PromotionVerdict? Answer { get; init; }
 
-    /// <summary>Whether no answer will come, since the channel is gone on which it would.</summary>
+    /// <summary>Whether the channel closed before the verdict arrived.</summary>
     public bool IsLost(LinkTable links) => Answer is null && Asked is { } asked && !links.Has(asked);
 
     public bool IsAbout(ElectionState election, IReadOnlyList<RankedCandidate> candidates) =>

@@ -1,23 +1,23 @@
 namespace Failover.Coordination.Vacancies;
 
-/// <summary>What the members saw when they were asked to look for one of them.</summary>
+/// <summary>The results of asking the voters to probe one member.</summary>
 internal sealed class ReachabilitySurvey(TimeSpan askedAt, int asked)
 {
     private readonly HashSet<string> _doubted = [];
 
     public TimeSpan AskedAt { get; set; } = askedAt;
 
-    /// <summary>How many members have yet to answer.</summary>
+    /// <summary>How many voters have not responded yet.</summary>
     public int Missing { get; private set; } = asked;
 
     public SortedDictionary<string, Sighting> Sightings { get; } = new(StringComparer.Ordinal);
 
-    /// <summary>The process that answered last, to any member; null while none has.</summary>
+    /// <summary>The process that most recently responded to any voter's probe, or null.</summary>
     public Guid? Process { get; set; }
 
     /// <summary>
-    /// Takes what a member saw. Silence after something else is believed the second time: on a busy machine an answer may come too late,
-    /// and each change takes the approvals from a request.
+    /// Records a probe result. A change to no response counts only when it is reported twice, because a busy machine may respond late and
+    /// every change resets the approvals of a request.
     /// </summary>
     public void Note(Sighting sighting)
     {
@@ -34,7 +34,7 @@ internal sealed class ReachabilitySurvey(TimeSpan askedAt, int asked)
         Sightings[sighting.By] = sighting;
     }
 
-    /// <summary>All sightings together: an answer counts more than a refusal, and that more than silence.</summary>
+    /// <summary>The combined result. A response outranks a refused connection, which outranks no response.</summary>
     public Reachability Verdict =>
         Sightings.Values
             .Select(sighting => sighting.Address)

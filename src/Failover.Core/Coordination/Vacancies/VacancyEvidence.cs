@@ -6,14 +6,14 @@ using Failover.Sessions;
 namespace Failover.Coordination.Vacancies;
 
 /// <summary>
-/// What can be known of an old leader and of those who could follow it. Lets the members look for the old leader, repeatedly.
+/// Collects evidence about the old leader and its possible successors, and has the voters probe the old leader periodically.
 /// </summary>
 internal sealed class VacancyEvidence(TermContext context, LeaseExpiry leases, ICandidateFacts candidates)
 {
-    /// <summary>What members saw of old leaders, by the member looked for.</summary>
+    /// <summary>The probe results, by old leader.</summary>
     private readonly SortedDictionary<string, ReachabilitySurvey> _surveys = new(StringComparer.Ordinal);
 
-    /// <summary>Asks all members that vote to look for the old leader, unless they did so a moment ago, or there is none.</summary>
+    /// <summary>Asks the voters to probe the old leader, unless they did so recently or there is no old leader.</summary>
     public void AskMembersToLook(ElectionState election)
     {
         if (election.Last?.Leader.Member is not { } member || IsEnding(election))
@@ -27,7 +27,7 @@ internal sealed class VacancyEvidence(TermContext context, LeaseExpiry leases, I
         }
         else if (context.Now >= survey.AskedAt + context.Settings.LookInterval)
         {
-            // What was seen before stands until it is seen again.
+            // Earlier results remain valid until new ones replace them.
             survey.AskedAt = context.Now;
             SendLooks(election.Last.Leader);
         }
@@ -39,23 +39,23 @@ internal sealed class VacancyEvidence(TermContext context, LeaseExpiry leases, I
         }
     }
 
-    /// <summary>Whether the members have looked for the old leader, or had the time to.</summary>
+    /// <summary>Whether the probes of the old leader have completed or timed out.</summary>
     public bool IsSurveyComplete(ElectionState election) =>
         election.Last?.Leader.Member is not { } member
         || (!IsEnding(election) && _surveys.TryGetValue(member, out var survey) && IsComplete(survey));
 
-    /// <summary>A member has looked for another.</summary>
+    /// <summary>Records a member's probe result.</summary>
     public void Seen(Link link, SessionMessage.Seen seen)
     {
         if (_surveys.TryGetValue(seen.Member, out var survey))
         {
-            // Leaders speak to the coordinator only: when another member last heard of one says nothing.
+            // Leaders communicate only with the coordinator, so another member's last contact time is meaningless.
             survey.Note(new Sighting(link.Id.Member, seen.Address, HeardMsAgo: null));
             survey.Process = seen.Process ?? (seen.Address == Reachability.Answers ? survey.Process : null);
         }
     }
 
-    /// <summary>A leadership of that member has ended: what was seen of it before does not count as evidence now.</summary>
+    /// <summary>Discards the probe results for a member whose leadership has just ended, because they predate the vacancy.</summary>
     public void Forget(string member) => _surveys.Remove(member);
 
     public Evidence Collect(ClusterState state, ElectionState election, Ranking ranking)
@@ -78,7 +78,7 @@ internal sealed class VacancyEvidence(TermContext context, LeaseExpiry leases, I
                         : sighting),
             ],
             Candidates = ranking.Report(state, election, candidates),
-            // The connection of a frozen member stands after its session has ended.
+            // A hung member's connection stays open after its session has ended.
             Connected = LinkTable.CountVoters(context.Links.Welcome.Where(link => state.IsOpen(link.Id))),
             Quorum = Roster.QuorumOf(context.Voters.Count),
             Members = context.Voters.Count,
@@ -86,14 +86,16 @@ internal sealed class VacancyEvidence(TermContext context, LeaseExpiry leases, I
         };
     }
 
-    /// <summary>Whether another process answers where the one behind an ended session had been.</summary>
+    /// <summary>Whether a different process now responds at the address of an ended session.</summary>
     public bool IsReplaced(SessionId? ended) =>
         ended is { } id
         && leases.FindEnded(id) is { } last
         && _surveys.GetValueOrDefault(id.Member)?.Process is { } answering
         && answering != last.Session.Process;
 
-    /// <summary>Whether the end of the leadership is only being proposed: what is seen now would be no evidence of it.</summary>
+    /// <summary>
+    /// Whether the end of the leadership is planned but not committed. A probe now would not be evidence about the vacancy.
+    /// </summary>
     private bool IsEnding(ElectionState election) => context.State.Elections.GetValueOrDefault(election.Name) is { IsVacant: false };
 
     private bool IsComplete(ReachabilitySurvey survey) =>
@@ -107,7 +109,7 @@ internal sealed class VacancyEvidence(TermContext context, LeaseExpiry leases, I
             endPoint = leases.FindEnded(leader)?.Session.EndPoint;
             if (endPoint is null)
             {
-                // It has left, and nobody knows where it was.
+                // The non-voting member has left, and its address is unknown.
                 return 0;
             }
         }

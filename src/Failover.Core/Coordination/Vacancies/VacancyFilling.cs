@@ -7,25 +7,25 @@ using Failover.Shared;
 
 namespace Failover.Coordination.Vacancies;
 
-/// <summary>Fills vacancies: by the election's policy, or by a promotion request on which operators decide.</summary>
+/// <summary>Fills vacancies, either automatically under the election's policy or through a promotion request.</summary>
 internal sealed class VacancyFilling(TermContext context, Timers timers, CandidateFacts candidates, VacancyEvidence evidence)
 {
-    /// <summary>What the applications' own policies said, by election.</summary>
+    /// <summary>The latest request to a custom policy, by election.</summary>
     private readonly Dictionary<string, Consultation> _consultations = [];
 
-    /// <summary>The policies that this member does not have, because it runs without the application.</summary>
+    /// <summary>The custom policies that this member lacks because it runs without the application.</summary>
     private readonly HashSet<string> _missingPolicies = new(StringComparer.Ordinal);
 
-    /// <summary>Why a vacancy is not filled, by election; for explanations.</summary>
+    /// <summary>Why each election is still vacant. Used in explanations.</summary>
     private readonly Dictionary<string, string> _waiting = [];
 
-    /// <summary>Why that vacancy is not filled, or null where nothing is in the way.</summary>
+    /// <summary>Why the election is still vacant, or null if nothing blocks a promotion.</summary>
     public string? WhyVacant(string election) => _waiting.GetValueOrDefault(election);
 
-    /// <summary>The application's policy has decided, or failed: then an operator decides, and sees why.</summary>
-    /// <param name="id">The number of the question.</param>
-    /// <param name="verdict">What it decided.</param>
-    /// <param name="by">The channel of the member that had to ask it; null for this one.</param>
+    /// <summary>Records the verdict of a custom policy. If the policy failed, the verdict requires approval and gives the cause.</summary>
+    /// <param name="id">The id of the request.</param>
+    /// <param name="verdict">The policy's verdict.</param>
+    /// <param name="by">The channel of the member that evaluated the policy, or null for this member.</param>
     public void Consulted(long id, PromotionVerdict verdict, Link? by = null)
     {
         foreach (var (election, consultation) in _consultations.Where(pair => pair.Value.Id == id && pair.Value.Asked == by).ToArray())
@@ -34,7 +34,7 @@ internal sealed class VacancyFilling(TermContext context, Timers timers, Candida
         }
     }
 
-    /// <summary>This member does not have that policy. A candidate has it.</summary>
+    /// <summary>Records that this member lacks the policy, so that a candidate evaluates it instead.</summary>
     public void MissesPolicy(string policy)
     {
         if (_missingPolicies.Add(policy))
@@ -71,7 +71,7 @@ internal sealed class VacancyFilling(TermContext context, Timers timers, Candida
                 Promote(plan, election, promote);
                 break;
             case PromotionDecision.Ask ask:
-                // The policy may have changed since the leader was asked to release: a hand-over does not wait for approvals.
+                // The policy may have changed since the release was requested, and a handover does not wait for approvals.
                 election = GiveUpHandOver(plan, election, $"its successor needs approval: {ask.Why}");
                 AskOperators(plan, election, ranking, ask);
                 break;
@@ -96,7 +96,9 @@ internal sealed class VacancyFilling(TermContext context, Timers timers, Candida
         }
     }
 
-    /// <summary>Better candidates may be on their way: a new election waits for the members, a new coordinator for the sessions.</summary>
+    /// <summary>
+    /// Whether to wait for better candidates: a new election waits for members to register, a new coordinator for them to reconnect.
+    /// </summary>
     private bool IsSettling(ClusterState state, ElectionState election, Ranking ranking) => election.Term == 0
         ? WaitsForFirstLeader(election, ranking) && !timers.HasElapsed(TimerKey.FirstLeader(election))
         : candidates.IsGathering(state, election);
@@ -112,7 +114,9 @@ internal sealed class VacancyFilling(TermContext context, Timers timers, Candida
     private bool WaitsForFirstLeader(ElectionState election, Ranking ranking) =>
         election.Term == 0 && ranking.Eligible.Count < context.Voters.Count;
 
-    /// <summary>Where operators decide, a hand-over ends with its target: nobody else was approved.</summary>
+    /// <summary>
+    /// Unless the policy is automatic, aborts a handover whose target is no longer eligible, because no other member was approved.
+    /// </summary>
     private static ElectionState DropLostHandOver(EntryPlan plan, ElectionState election, Ranking ranking)
     {
         if (election is not { HandOver: { Target: { } target, Force: false }, Policy.Name: not PromotionPolicy.AutomaticName }
@@ -125,7 +129,7 @@ internal sealed class VacancyFilling(TermContext context, Timers timers, Candida
     }
 
     /// <summary>
-    /// A hand-over that cannot promote now ends, and its operator gets the answer; the vacant seat is then filled as any other.
+    /// Aborts a handover that cannot promote now, which completes the operator's command. The vacancy is then filled as usual.
     /// </summary>
     private static ElectionState GiveUpHandOver(EntryPlan plan, ElectionState election, string reason)
     {
@@ -201,7 +205,7 @@ internal sealed class VacancyFilling(TermContext context, Timers timers, Candida
         return consultation with { Asked = asked };
     }
 
-    /// <summary>A request that is open stands meanwhile, as long as its candidate could be promoted.</summary>
+    /// <summary>Keeps an open request unchanged while the policy's verdict is pending, as long as its candidate is eligible.</summary>
     private static PromotionDecision WhileUndecided(ElectionState election, Ranking ranking, string reason) =>
         election.Request is { Candidate: { } proposed } request && ranking.Eligible.Any(candidate => candidate.Session == proposed)
             ? new PromotionDecision.Ask(proposed, request.Why)
@@ -223,10 +227,10 @@ internal sealed class VacancyFilling(TermContext context, Timers timers, Candida
         }
     }
 
-    /// <summary>An open request times out, or gets a new revision when what it rests on has changed.</summary>
+    /// <summary>Times out an open request, or revises it if its basis has changed.</summary>
     private void Review(EntryPlan plan, ElectionState election, Ranking ranking, SessionId? candidate, string why)
     {
-        // Timers run only for what is in the log: what is merely planned may never happen.
+        // Start timers only for committed state, because a planned change may never be committed.
         if (election.Request is not { } request
             || context.State.Elections.GetValueOrDefault(election.Name) is not { } committed
             || committed.Request?.Number != request.Number)
@@ -236,7 +240,7 @@ internal sealed class VacancyFilling(TermContext context, Timers timers, Candida
 
         var given = request.Candidate is { Member: var proposed } ? ApprovalRules.ApprovalsOf(request, proposed) : 0;
         var missing = CountText.Of(request.ApprovalsNeeded - given, "more approval");
-        _waiting[election.Name] = $"request {request.Number} waits for {missing}: {request.Why}";
+        _waiting[election.Name] = $"request {request.Number} is waiting for {missing}: {request.Why}";
         if (election.Policy.RequestTimeoutMs is { } timeout && request is { IsEscalated: false, IsTimedOut: false }
             && committed.PolicyRevision == election.PolicyRevision)
         {
