@@ -39,7 +39,7 @@ public sealed class DataDirectoryTests
         var error = await Assert.ThrowsAsync<DataDirectoryException>(
             () => OpenAsync(settings with { Members = settings.Members.Where(member => member.Key == "m1").ToDictionary() }));
 
-        Assert.Contains("with the members m1, m2, m3, but configured are m1.", error.Message, StringComparison.Ordinal);
+        Assert.Contains("with the members m1, m2, m3, but the configured members are m1.", error.Message, StringComparison.Ordinal);
     }
 
     [Theory]

@@ -86,7 +86,7 @@ public sealed class FoundingTests : IDisposable
     {
         Open("n2").Dispose();
         var error = Assert.Throws<DataDirectoryException>(() => DataDirectory.Open(SettingsOf("n2", ["n2"])));
-        Assert.Contains("has not begun yet", error.Message, StringComparison.Ordinal);
+        Assert.Contains("has not bootstrapped yet", error.Message, StringComparison.Ordinal);
     }
 
     [Fact]

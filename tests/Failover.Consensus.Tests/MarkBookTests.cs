@@ -310,7 +310,7 @@ public sealed class MarkBookTests : IDisposable
     {
         var refusal = Assert.IsType<DataDirectoryException>(error);
         Assert.Contains(Settings.DataDirectory, refusal.Message, StringComparison.Ordinal);
-        Assert.Contains($"member '{member}' remembers more of it", refusal.Message, StringComparison.Ordinal);
+        Assert.Contains($"member '{member}' has recorded a newer storage epoch", refusal.Message, StringComparison.Ordinal);
         Assert.Contains("replace-a-lost-data-directory", refusal.Message, StringComparison.Ordinal);
     }
 

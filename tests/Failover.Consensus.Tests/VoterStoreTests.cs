@@ -78,7 +78,7 @@ public sealed class VoterStoreTests : IAsyncDisposable
 
         Assert.False(Directory.Exists(System.IO.Path.Combine(Path, "raft")));
         var refused = await Assert.ThrowsAsync<DataDirectoryException>(() => _cluster.StartAsync("m1"));
-        Assert.Contains("older than what this member promised", refused.Message, StringComparison.Ordinal);
+        Assert.Contains("was rolled back", refused.Message, StringComparison.Ordinal);
         await GoesOnAsync(position);
     }
 

@@ -107,7 +107,7 @@ public sealed class ClusterTests : IAsyncLifetime
 
         Assert.True(foundOut is null or DataDirectoryException, $"{foundOut}");
         var error = await Assert.ThrowsAsync<DataDirectoryException>(() => _cluster.StartAsync(member));
-        Assert.Contains("is older than what this member promised", error.Message, StringComparison.Ordinal);
+        Assert.Contains("was rolled back", error.Message, StringComparison.Ordinal);
 
         await File.WriteAllTextAsync(Path.Combine(directory, "rejoin"), "", TestContext.Current.CancellationToken);
         await _cluster.StartAsync(member);

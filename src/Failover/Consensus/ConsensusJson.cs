@@ -4,7 +4,7 @@ using Failover.Transport;
 
 namespace Failover.Consensus;
 
-/// <summary>The JSON that this folder writes to disk.</summary>
+/// <summary>JSON serialization for the files in the data directory.</summary>
 [JsonSerializable(typeof(MemberRecord))]
 [JsonSerializable(typeof(Dictionary<string, Mark>))]
 [JsonSerializable(typeof(Dictionary<string, string>))]

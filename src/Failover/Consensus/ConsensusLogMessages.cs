@@ -3,7 +3,7 @@ using Microsoft.Extensions.Logging;
 
 namespace Failover.Consensus;
 
-/// <summary>What this folder writes to the log.</summary>
+/// <summary>Log events of consensus and storage.</summary>
 internal static partial class ConsensusLogMessages
 {
     [LoggerMessage(4000, LogLevel.Information,
@@ -19,13 +19,13 @@ internal static partial class ConsensusLogMessages
     [LoggerMessage(4001, LogLevel.Critical, "The replicated log failed; this member no longer takes part in consensus")]
     public static partial void LogFailed(this ILogger logger, Exception error);
 
-    [LoggerMessage(4004, LogLevel.Warning, "The log did not close within {Limit}; its data directory stays locked until the process ends")]
+    [LoggerMessage(4004, LogLevel.Warning, "The log did not close within {Limit}; its data directory stays locked until the process exits")]
     public static partial void CloseTimedOut(this ILogger logger, TimeSpan limit);
 
     [LoggerMessage(4005, LogLevel.Warning, "The log did not close cleanly")]
     public static partial void CloseFailed(this ILogger logger, Exception error);
 
-    [LoggerMessage(4022, LogLevel.Information, "The members that vote are {Members} now (list {Generation}); this one {Standing}")]
+    [LoggerMessage(4022, LogLevel.Information, "The voters are now {Members} (voter set {Generation}); this member {Standing}")]
     public static partial void TakesOver(this ILogger logger, long generation, string members, string standing);
 
     [LoggerMessage(4023, LogLevel.Warning,
@@ -54,17 +54,19 @@ internal static partial class ConsensusLogMessages
     public static partial void HistorySwitched(this ILogger logger, string change, string member);
 
     [LoggerMessage(4025, LogLevel.Information,
-        "The settings name the members {Configured}, but operators have changed who votes: {Voters}. 'failover members' changes that, the settings do not")]
+        "The configured members are {Configured}, but operators have changed the voters to {Voters}. Use 'failover members' to change " +
+        "the voters; the settings no longer determine them")]
     public static partial void VotersAreOthers(this ILogger logger, string configured, string voters);
 
     [LoggerMessage(4006, LogLevel.Information, "The election timeout is now {Lower} to {Upper}")]
     public static partial void PaceChanged(this ILogger logger, TimeSpan lower, TimeSpan upper);
 
-    [LoggerMessage(4007, LogLevel.Warning, "{Path} does not match its checksum: this member forgets which marks it had seen of the others")]
+    [LoggerMessage(4007, LogLevel.Warning,
+        "{Path} does not match its checksum; the recorded storage epochs of the other members are discarded")]
     public static partial void PeersForgotten(this ILogger logger, string path);
 
     [LoggerMessage(4008, LogLevel.Warning,
-        "{Path} could not be written: the marks that this member has seen of the others are lost if it ends now")]
+        "{Path} could not be written; the recorded storage epochs of the other members are lost if this process exits now")]
     public static partial void PeersNotWritten(this ILogger logger, string path, Exception error);
 
     [LoggerMessage(4009, LogLevel.Information,
@@ -72,18 +74,18 @@ internal static partial class ConsensusLogMessages
     public static partial void CampaigningEarly(this ILogger logger, string coordinator, long raftTerm);
 
     [LoggerMessage(4010, LogLevel.Warning,
-        "This member resigned as coordinator: its driver thread has been blocked for {BusyFor}. " +
-        "Check what writes its log or listens to its metrics, and whether the machine is overloaded")]
+        "This member resigned as coordinator: its driver thread has been blocked for {BusyFor}. Check for a blocking log provider or " +
+        "metrics listener, and whether the machine is overloaded")]
     public static partial void GaveUpHung(this ILogger logger, TimeSpan busyFor);
 
     [LoggerMessage(4014, LogLevel.Warning,
-        "This member resigned as coordinator: a write to the disk of {Directory} has not ended for {BusyFor}")]
+        "This member resigned as coordinator: a write to the disk of {Directory} has been pending for {BusyFor}")]
     public static partial void GaveUpOnDisk(this ILogger logger, string directory, TimeSpan busyFor);
 
     [LoggerMessage(4011, LogLevel.Warning,
-        "The round trip between members takes {RoundTrip} ms, which is long for these settings: a lost coordinator is replaced late. " +
-        "On all members, set Failover:RequestTimeout and Failover:ConnectTimeout to at least {Step}, " +
-        "Failover:ElectionTimeoutLower to {Lower}, Failover:ElectionTimeoutUpper to {Upper} and Failover:LeaseDuration to {Lease}")]
+        "The round trip between members takes {RoundTrip} ms, which is too long for these settings and delays coordinator failover. On " +
+        "all members, set Failover:RequestTimeout and Failover:ConnectTimeout to at least {Step}, Failover:ElectionTimeoutLower to " +
+        "{Lower}, Failover:ElectionTimeoutUpper to {Upper} and Failover:LeaseDuration to {Lease}")]
     public static partial void MembersAreFarApart(
         this ILogger logger,
         int roundTrip,
@@ -96,15 +98,15 @@ internal static partial class ConsensusLogMessages
     public static partial void HistoryTaken(this ILogger logger, string member, long index);
 
     [LoggerMessage(4013, LogLevel.Error,
-        "Member {Member} sent Raft term {PeerRaftTerm}, implausibly far beyond {RaftTerm}; its messages are refused. Stop it, " +
-        "look for the cause, and give it a new data directory as docs/operations/disaster-recovery.md#replace-a-lost-data-directory describes")]
+        "Member {Member} sent Raft term {PeerRaftTerm}, implausibly far beyond {RaftTerm}; its messages are rejected. Stop it, find the " +
+        "cause, and replace its data directory: see docs/operations/disaster-recovery.md#replace-a-lost-data-directory")]
     public static partial void RaftTermRefused(this ILogger logger, string member, long peerRaftTerm, long raftTerm);
 
     [LoggerMessage(4020, LogLevel.Warning,
-        "The disk of {Directory} hangs: {Disk} has not finished a write for {Seconds:0} s, and reports no error. Meanwhile this member " +
-        "cannot vote, coordinate or store anything. Look after the disk, or the server of the volume")]
+        "The disk of {Directory} is unresponsive: {Disk} has not finished a write for {Seconds:0} s, and reports no error. Until it " +
+        "recovers, this member cannot vote, coordinate or store anything. Check the disk, or the server that hosts the volume")]
     public static partial void DiskHangs(this ILogger logger, string directory, string disk, double seconds);
 
-    [LoggerMessage(4021, LogLevel.Information, "The disk of {Directory}, {Disk}, finishes writes again, after {Seconds:0} s")]
+    [LoggerMessage(4021, LogLevel.Information, "The disk of {Directory} ({Disk}) is completing writes again after {Seconds:0} s")]
     public static partial void DiskAnswers(this ILogger logger, string directory, string disk, double seconds);
 }

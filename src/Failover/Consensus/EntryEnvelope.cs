@@ -3,12 +3,11 @@ using System.Buffers.Binary;
 namespace Failover.Consensus;
 
 /// <summary>
-/// Wraps an entry with its length and a checksum that also covers its Raft term, so that a follower can refuse an
-/// entry that a broken connection cut short, and a member an entry that its disk changed.
+/// Wraps an entry with its length and a checksum that also covers its Raft term, to detect truncation in transit and corruption on disk.
 /// </summary>
 internal static class EntryEnvelope
 {
-    /// <summary>The longest entry, in bytes.</summary>
+    /// <summary>The maximum length of an entry in bytes.</summary>
     public const int MaxEntryLength = 4 * 1024 * 1024;
 
     /// <summary>Length and checksum, four bytes each.</summary>

@@ -1,23 +1,23 @@
 namespace Failover.Consensus;
 
 /// <summary>
-/// Detects that the driver's oldest input, or a write to the disk, has waited for too long (docs/design/raft.md). Not thread-safe.
+/// Detects that the driver's oldest input, or a disk write, has been pending for too long (docs/design/raft.md). Not thread-safe.
 /// </summary>
-/// <param name="busySince">When it began with what it is busy with; null while it is idle.</param>
-/// <param name="limit">How long is too long.</param>
-/// <param name="interval">How often this is asked.</param>
-/// <param name="time">Measures between two looks.</param>
+/// <param name="busySince">Returns when the current operation began, or null while idle.</param>
+/// <param name="limit">Returns the timeout.</param>
+/// <param name="interval">The interval between checks.</param>
+/// <param name="time">Measures the time between checks.</param>
 internal sealed class HangWatch(Func<TimeSpan?> busySince, Func<TimeSpan> limit, TimeSpan interval, TimeProvider time)
 {
     private readonly TimeSpan _most = 2 * interval;
     private long _lookedAt = time.GetTimestamp();
     private TimeSpan? _busySince;
 
-    /// <summary>For how long it had been busy with one thing at the last check.</summary>
+    /// <summary>How long the current operation had been pending at the last check.</summary>
     public TimeSpan BusyFor { get; private set; }
 
     /// <summary>
-    /// Checks whether it is too long. The whole process may have been paused between two checks, so no more than two intervals count.
+    /// Checks whether the timeout has elapsed. At most two intervals count per check, because the whole process may have been paused.
     /// </summary>
     public bool IsHung()
     {

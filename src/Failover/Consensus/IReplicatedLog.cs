@@ -1,6 +1,6 @@
 namespace Failover.Consensus;
 
-/// <summary>One ordered, durable log that all members share. Everything else uses Raft through this interface only.</summary>
+/// <summary>The ordered, durable log that all members share. All other code uses Raft only through this interface.</summary>
 internal interface IReplicatedLog : IAsyncDisposable
 {
     /// <summary>
@@ -9,7 +9,7 @@ internal interface IReplicatedLog : IAsyncDisposable
     /// </summary>
     Task StartAsync(CancellationToken cancellationToken);
 
-    /// <summary>The highest Raft term that this member knows; 0 before the start.</summary>
+    /// <summary>The highest Raft term that this member knows; 0 before it starts.</summary>
     long RaftTerm { get; }
 
     /// <summary>Appends an entry, and completes when it is committed and applied to this member's state machine.</summary>
@@ -22,23 +22,24 @@ internal interface IReplicatedLog : IAsyncDisposable
     /// </exception>
     Task<long> ProposeAsync(ReadOnlyMemory<byte> entry, long raftTerm, CancellationToken cancellationToken);
 
-    /// <summary>Proves with a quorum that at some instant after the call this member led in that Raft term.</summary>
+    /// <summary>Confirms with a majority that this member was the leader in the Raft term at some instant after the call.</summary>
     /// <param name="raftTerm">The Raft term.</param>
-    /// <param name="isUrgent">Whether the quorum is asked at once. Otherwise the next heartbeat asks it.</param>
-    /// <param name="cancellationToken">Ends the wait.</param>
-    /// <returns>False when that could not be proved, for whatever reason.</returns>
+    /// <param name="isUrgent">Whether to send a heartbeat immediately instead of waiting for the next one.</param>
+    /// <param name="cancellationToken">Cancels the wait.</param>
+    /// <returns>False if the leadership could not be confirmed, for any reason.</returns>
     Task<bool> ConfirmLeadershipAsync(long raftTerm, bool isUrgent, CancellationToken cancellationToken);
 
-    /// <summary>Gives up the leadership of Raft, if this member holds it, and completes when the observer has been notified.</summary>
+    /// <summary>Resigns if this member is the Raft leader, and completes when the observer has been notified.</summary>
     Task ResignAsync(CancellationToken cancellationToken);
 
     /// <summary>
-    /// The coordinator is known to be gone: another is elected without waiting for the election timeout. Returns at once.
+    /// Starts an election without waiting for the election timeout, because the coordinator is known to be gone. Does not wait.
     /// </summary>
-    /// <param name="coordinator">The one that is gone. Ignored if that is this member.</param>
+    /// <param name="coordinator">The lost coordinator. The call is ignored if that is this member.</param>
     /// <param name="raftTerm">
-    /// The Raft term in which it coordinated; null for the last one in which this member saw it lead. Ignored once that term is over.
+    /// The Raft term in which it coordinated, or null for the last one in which this member saw it lead. The call is ignored if that term
+    /// has ended.
     /// </param>
-    /// <param name="rank">How many of the other members campaign before this one.</param>
+    /// <param name="rank">The number of members that campaign before this one.</param>
     void ReplaceCoordinator(string coordinator, long? raftTerm, int rank);
 }

@@ -1,6 +1,6 @@
 namespace Failover.Consensus;
 
-/// <summary>Hears who coordinates. The calls may come from any thread, and only enqueue: they never block or throw.</summary>
+/// <summary>Receives coordinator changes. Methods may be called on any thread, and must only enqueue: they never block or throw.</summary>
 internal interface IReplicatedLogObserver
 {
     /// <summary>
@@ -20,9 +20,9 @@ internal interface IReplicatedLogObserver
     /// <summary>A member (this one or another) is now known to lead Raft, or null while none is known.</summary>
     void OnCoordinatorChanged(string? member);
 
-    /// <summary>A member sent a Raft term that is implausibly far ahead, and its message was refused.</summary>
+    /// <summary>A member's message was rejected because its Raft term is implausibly far ahead.</summary>
     void OnRaftTermRefused(string member);
 
-    /// <summary>The log failed (a disk error, a broken state): this process must stop acting and end.</summary>
+    /// <summary>The log failed because of a disk error or corrupt state. This process must stop acting and exit.</summary>
     void OnFailed(Exception error);
 }

@@ -1,5 +1,5 @@
 namespace Failover.Consensus;
 
-/// <summary>This member does not lead Raft in the term that was asked for.</summary>
+/// <summary>This member is not the Raft leader in the requested term.</summary>
 internal sealed class NotCoordinatorException(string message, Exception? innerException = null)
     : Exception(message, innerException);

@@ -1,22 +1,22 @@
 namespace Failover.Consensus;
 
 /// <summary>
-/// How patient this member is (docs/design/raft.md). Election timeouts that suit a cluster at rest never elect a coordinator, or depose each within
-/// moments, while processors or disks are too busy for quick answers. So when elections fail, or follow each other, although the others are
-/// there, all timeouts double; and they halve again, step by step, while one coordinator stays.
+/// Adapts the election timeouts to load (docs/design/raft.md). When CPUs or disks are overloaded, timeouts that suit an idle cluster either
+/// never elect a coordinator or depose each one immediately. All timeouts therefore double when elections fail or repeat although a
+/// majority is reachable, and halve step by step while the coordinator is stable.
 /// </summary>
 /// <remarks>
-/// Safety does not rest on these timeouts. <see cref="Tick"/> is called by one thread at a time; reading is safe from any.
+/// Safety does not depend on these timeouts. <see cref="Tick"/> must be called by one thread at a time; reads are thread-safe.
 /// </remarks>
 internal sealed class RaftPace(ConsensusSettings settings)
 {
-    /// <summary>Of timeouts from 150 ms on it makes 1.2 s; a coordinator that is lost is missed for that long.</summary>
+    /// <summary>Turns a 150 ms timeout into 1.2 s, which is then the time needed to detect a lost coordinator.</summary>
     public const int MaxFactor = 8;
 
-    /// <summary>More new Raft terms within <see cref="Window"/> than a lost coordinator explains, which takes one or two.</summary>
+    /// <summary>More new Raft terms within <see cref="Window"/> than the one or two that replacing a lost coordinator takes.</summary>
     private const int TooManyTerms = 4;
 
-    /// <summary>How many of the longest election timeouts without a leader are too many, if a majority is there.</summary>
+    /// <summary>The number of upper election timeouts without a leader after which elections count as failing.</summary>
     private const int PatienceInTimeouts = 4;
 
     private volatile int _factor = 1;
@@ -24,30 +24,30 @@ internal sealed class RaftPace(ConsensusSettings settings)
     private (TimeSpan At, long RaftTerm) _calmSince;
     private TimeSpan? _leaderlessSince;
 
-    /// <summary>How long a burst of elections lasts, at the usual timeouts.</summary>
+    /// <summary>The period over which new Raft terms are counted, before scaling.</summary>
     public static TimeSpan Window { get; } = TimeSpan.FromSeconds(5);
 
     /// <summary>
-    /// How long one coordinator has stayed when the timeouts are halved. Longer, so that the next burst is not asked for.
+    /// How long a coordinator must be stable before the timeouts are halved. Long, to avoid provoking the next burst of elections.
     /// </summary>
     public static TimeSpan Calm { get; } = TimeSpan.FromSeconds(20);
 
-    /// <summary>By how much the timeouts are multiplied now: a power of two.</summary>
+    /// <summary>The current timeout multiplier, a power of two.</summary>
     public int Factor => _factor;
 
-    /// <summary>Whether there has been no leader for so long that something must be done about it.</summary>
+    /// <summary>Whether there has been no leader for so long that elections count as failing.</summary>
     public bool IsLeaderlessTooLong(TimeSpan now) =>
         now - _leaderlessSince >= settings.Timing.UpperElectionTimeout * (PatienceInTimeouts * Factor);
 
     /// <summary>Restarts the wait for a leader.</summary>
     public void RestartWait(TimeSpan now) => _leaderlessSince = now;
 
-    /// <summary>Elections fail although a majority is there.</summary>
+    /// <summary>Doubles the timeouts, because elections fail although a majority is reachable.</summary>
     public void OnElectionsFail() => _factor = Math.Min(_factor * 2, MaxFactor);
 
     /// <summary>Records whether there is a leader, and in which Raft term.</summary>
-    /// <param name="now">The time since any fixed moment.</param>
-    /// <param name="raftTerm">The present Raft term.</param>
+    /// <param name="now">The time since an arbitrary fixed instant.</param>
+    /// <param name="raftTerm">The current Raft term.</param>
     /// <param name="hasLeader">Whether a leader is known.</param>
     public void Tick(TimeSpan now, long raftTerm, bool hasLeader)
     {

@@ -10,14 +10,16 @@ namespace Failover.Consensus;
 /// <param name="time">Bounds the wait of a rival's request.</param>
 internal sealed class Candidacy(RaftNode node, Roster roster, ElectionClock clock, VoteCollector votes, TimeProvider time)
 {
-    /// <summary>How long a rival's request waits for this member's campaign at most, because a shutdown waits for that request.</summary>
+    /// <summary>
+    /// The maximum time that a rival's request waits for this member's campaign. Bounded because shutdown waits for that request.
+    /// </summary>
     private static readonly TimeSpan MaxRivalWait = TimeSpan.FromSeconds(1);
 
     private volatile Campaign? _campaign;
     private volatile Ballot? _won;
     private volatile bool _hasLed;
 
-    /// <summary>Raised when a campaign has ended, and the next one may be due sooner than was known.</summary>
+    /// <summary>Raised when a campaign has ended, because the next one may now be due sooner.</summary>
     public event Action? Ended;
 
     public CampaignTurn Turn { get; } = new();
@@ -25,7 +27,7 @@ internal sealed class Candidacy(RaftNode node, Roster roster, ElectionClock cloc
     /// <summary>The campaign that this member has won, and in which it may lead.</summary>
     public Ballot? Won => _won;
 
-    /// <summary>DotNext has made this member the leader.</summary>
+    /// <summary>Records that DotNext has made this member the leader.</summary>
     public void OnLeading() => _hasLed = true;
 
     /// <summary>Waits for this member's turn, then collects votes. False sends DotNext back to its timer.</summary>
@@ -109,7 +111,7 @@ internal sealed class Candidacy(RaftNode node, Roster roster, ElectionClock cloc
         }
         catch (Exception error) when (error is not OperationCanceledException)
         {
-            // This member has failed, which was reported. For DotNext an exception would be the end of the node.
+            // This member has failed, which is already reported. An exception would permanently stop DotNext's node.
             return false;
         }
         finally

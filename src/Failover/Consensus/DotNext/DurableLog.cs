@@ -7,18 +7,17 @@ using Failover.Diagnostics;
 
 namespace Failover.Consensus;
 
-/// <summary>DotNext's log with the promises that it does not keep by itself (safety rule 10).</summary>
+/// <summary>DotNext's log, with the durability guarantees that it does not provide by itself (safety rule 10).</summary>
 /// <remarks>
-/// <para>The duties, in this order:</para>
 /// <list type="number">
-/// <item>Entries from a coordinator are received whole and checked before the log changes; known ones are left alone.</item>
-/// <item>Before entries that were acknowledged to an earlier coordinator are replaced, the progress record is taken back.</item>
+/// <item>Entries from a coordinator are fully received and verified before the log changes. Known entries are skipped.</item>
+/// <item>The progress record is rolled back before entries that were acknowledged to an earlier coordinator are replaced.</item>
 /// <item>Entries are flushed, then the progress record is written, and only then are they acknowledged or committed
 /// (<see cref="LogFlusher"/>).</item>
-/// <item>Raft terms never fall along the log: an entry of a leadership that is over is not appended.</item>
-/// <item>Raft's own term and vote are in <see cref="Promises"/>, and not in DotNext's file.</item>
+/// <item>Raft terms never decrease along the log: an entry from a leadership that has ended is not appended.</item>
+/// <item>The Raft term and vote are stored by <see cref="Promises"/>, not in DotNext's file.</item>
 /// </list>
-/// <para>The interface is listed again so that DotNext calls the methods here instead of the inherited ones.</para>
+/// <para>The interface is reimplemented so that DotNext calls these methods instead of the inherited ones.</para>
 /// </remarks>
 internal sealed class DurableLog : WriteAheadLog, IPersistentState
 {
@@ -51,7 +50,7 @@ internal sealed class DurableLog : WriteAheadLog, IPersistentState
         DiskFlush.Directory(directory.RaftPath);
     }
 
-    /// <summary>Called after each commit, of a coordinator or a follower. Must not block or throw.</summary>
+    /// <summary>Called after each commit, on a coordinator or a follower. Must not block or throw.</summary>
     public Action? Committed { get; set; }
 
     public long RaftTerm => _promises.RaftTerm;
@@ -59,40 +58,38 @@ internal sealed class DurableLog : WriteAheadLog, IPersistentState
     /// <inheritdoc />
     long IPersistentState.Term => _promises.RaftTerm;
 
-    /// <summary>Whether everything that this process says next is covered by what is on disk.</summary>
+    /// <summary>Whether the current Raft term and vote are persisted, so that messages may be sent.</summary>
     public bool ArePromisesKept => _promises.AreKept;
 
-    /// <summary>Whether this member has voted for that one in its present Raft term.</summary>
+    /// <summary>Whether this member has voted for the given member in the current Raft term.</summary>
     public bool HasVotedFor(in ClusterMemberId member) => _promises.HasVotedFor(member);
 
     /// <summary>How long a flush takes on this disk.</summary>
     public TimeSpan FlushTime => _promises.Clock.Usual;
 
-    /// <summary>Since when the disk has been writing; null while it is not.</summary>
+    /// <summary>When the pending write began; null if there is none.</summary>
     public TimeSpan? WritingSince => _promises.Clock.Since ?? _flusher.Clock.Since;
 
-    /// <summary>What the others have acknowledged, while this member leads and nobody else is known to.</summary>
+    /// <summary>The followers' acknowledgements in this member's leadership; null once another leader is known.</summary>
     public Followers? Followers => _followers;
 
     /// <summary>How many entries have been read to be sent. For tests.</summary>
     public long CopiedEntries => _copier.Copied;
 
-    /// <summary>Whether everything that is in the log is known to be committed.</summary>
+    /// <summary>Whether the whole log is known to be committed.</summary>
     public bool IsCommitted => LastCommittedEntryIndex >= LastEntryIndex;
 
     /// <summary>
-    /// This member was elected, and sends nothing in its new Raft term before this returns. From now on it commits what a majority has
-    /// (docs/design/raft.md). Must not block or throw.
+    /// Called when this member is elected, before it sends anything in the new Raft term. From then on, only entries stored by a majority
+    /// are committed (docs/design/raft.md). Must not block or throw.
     /// </summary>
     public void BeginLeading(Followers followers) => _followers = followers;
 
-    /// <summary>
-    /// Verifies the log's checksums, and only then lets its committed entries be applied. Once, however often it is called.
-    /// </summary>
+    /// <summary>Verifies the log's checksums before its committed entries are applied. Runs only once.</summary>
     public override Task InitializeAsync(CancellationToken token = default) => _initialization ??= VerifyAndReplayAsync(token);
 
-    /// <summary>Returns when what this process says next is covered by what is on disk.</summary>
-    /// <exception cref="IOException">It could not be written; nothing more may be sent.</exception>
+    /// <summary>Persists the current Raft term and vote. Call this before sending a message.</summary>
+    /// <exception cref="IOException">The write failed; nothing more may be sent.</exception>
     public ValueTask KeepPromisesAsync(CancellationToken token) => _promises.KeepAsync(token);
 
     /// <inheritdoc />
@@ -115,24 +112,23 @@ internal sealed class DurableLog : WriteAheadLog, IPersistentState
         return ValueTask.CompletedTask;
     }
 
-    /// <summary>Appends an entry of this member, if it is of the current Raft term.</summary>
-    /// <exception cref="NotCoordinatorException">It is not.</exception>
+    /// <summary>Appends an entry that this member proposes.</summary>
+    /// <exception cref="NotCoordinatorException">The entry is not from the current Raft term.</exception>
     public async ValueTask<long> AppendProposalAsync(BinaryLogEntry entry, CancellationToken token)
     {
         using var turn = await _appendTurn.AcquireAsync(token).ConfigureAwait(false);
         return entry.Term == RaftTerm
             ? await AppendOwnAsync(entry).ConfigureAwait(false)
-            : throw new NotCoordinatorException($"Raft term {entry.Term} is over; it is {RaftTerm} now.");
+            : throw new NotCoordinatorException($"Raft term {entry.Term} has ended; the current Raft term is {RaftTerm}.");
     }
 
     /// <summary>
-    /// Flushes what was appended while it is being replicated; a commit waits for its end. A failure is reported like every other.
+    /// Flushes the log up to the index, concurrently with replication. A commit waits for the flush. Failures are reported as fatal.
     /// </summary>
-    /// <param name="index">The last entry to flush.</param>
     public Task FlushInBackgroundAsync(long index) => RunInBackgroundAsync(() => _flusher.EnsureDurableAsync(index));
 
     /// <summary>
-    /// Commits and applies whatever this member has, though nobody else may have it. Only for one that goes on alone, and before it takes part.
+    /// Commits and applies the whole log, even if no other member has it. Only for recovery, before the member joins the cluster.
     /// </summary>
     public async ValueTask CommitAllAsync()
     {
@@ -140,9 +136,7 @@ internal sealed class DurableLog : WriteAheadLog, IPersistentState
         await WaitForApplyAsync(LastCommittedEntryIndex, CancellationToken.None).ConfigureAwait(false);
     }
 
-    /// <summary>
-    /// Copies entries that are to be sent, up to a few MiB of them; null where a snapshot has replaced the first.
-    /// </summary>
+    /// <summary>Copies up to a few MiB of entries for sending. Returns null if a snapshot has replaced the first one.</summary>
     public ValueTask<IReadOnlyList<BinaryLogEntry>?> CopyAsync(long startIndex, long endIndex, CancellationToken token) =>
         ReadAsync(_copier, startIndex, endIndex, token);
 
@@ -154,7 +148,7 @@ internal sealed class DurableLog : WriteAheadLog, IPersistentState
         (await this.ReadTermsAsync(index, index).ConfigureAwait(false)).LastOrDefault();
 
     /// <summary>
-    /// Notes up to where a member has the log, if that entry is of this leadership, and commits what waited for it.
+    /// Records a member's match index, which must be an entry of this leadership or 0, and commits the entries that waited for it.
     /// </summary>
     public void Stored(Followers followers, string member, long lastIndex)
     {
@@ -165,8 +159,8 @@ internal sealed class DurableLog : WriteAheadLog, IPersistentState
     }
 
     /// <summary>
-    /// Reads what is to be sent. DotNext would hold the log's lock until the receiver has answered: while one receiver is silent the
-    /// clean-up after a snapshot waits for that lock, and everything else waits behind the clean-up.
+    /// Copies the entries before they are sent. DotNext would hold the log's lock until the receiver responds. An unresponsive receiver
+    /// would then block the compaction after a snapshot, and every other operation would queue behind that compaction.
     /// </summary>
     async ValueTask<TResult> IAuditTrail<IRaftLogEntry>.ReadAsync<TResult>(
         ILogEntryConsumer<IRaftLogEntry, TResult> reader,
@@ -184,7 +178,7 @@ internal sealed class DurableLog : WriteAheadLog, IPersistentState
             return await reader.ReadAsync<BinaryLogEntry, IReadOnlyList<BinaryLogEntry>>(entries, null, token).ConfigureAwait(false);
         }
 
-        // The newest: should its file be replaced before it was read, the receiver is sent the next one.
+        // Use the newest snapshot. If its file is replaced before it is read, the receiver gets the next one.
         var snapshot = _machine.Snapshot!;
         return await reader.ReadAsync<ISnapshot, ISnapshot[]>([snapshot], snapshot.Index, token).ConfigureAwait(false);
     }
@@ -208,13 +202,13 @@ internal sealed class DurableLog : WriteAheadLog, IPersistentState
         {
             while (await ReceivedEntries.ReadBatchAsync(entries, token).ConfigureAwait(false) is { Count: > 0 } batch)
             {
-                // From here on a cancelled request does not matter: what has arrived is kept, and not sent again.
+                // Ignore cancellation from here on: received entries are kept, so that they need not be resent.
                 await AppendBatchAsync(batch, startIndex).ConfigureAwait(false);
                 startIndex += batch.Count;
             }
         }
 
-        // Also without entries: the reply to a heartbeat vouches for the entry before it.
+        // Needed even without entries, because a heartbeat's response acknowledges the preceding entry.
         await _flusher.EnsureDurableAsync(startIndex - 1).ConfigureAwait(false);
         Failpoints.Reach(Failpoint.Acknowledging);
     }
@@ -224,7 +218,7 @@ internal sealed class DurableLog : WriteAheadLog, IPersistentState
     {
         if (!entry.IsSnapshot)
         {
-            throw new InvalidDataException("Entries arrive in batches; this is how a snapshot does.");
+            throw new InvalidDataException("Only a snapshot can be appended on its own; entries must be appended in batches.");
         }
 
         RaftTermGuard.EnsurePlausible(entry.Term, RaftTerm);
@@ -233,7 +227,7 @@ internal sealed class DurableLog : WriteAheadLog, IPersistentState
         using var flushTurn = await _flusher.TakeTurnAsync(CancellationToken.None).ConfigureAwait(false);
         if (startIndex <= LastCommittedEntryIndex)
         {
-            // Committed since DotNext looked: what the snapshot has is here.
+            // Committed since DotNext checked, so the log already has everything in the snapshot.
             return;
         }
 
@@ -265,7 +259,7 @@ internal sealed class DurableLog : WriteAheadLog, IPersistentState
     /// <inheritdoc />
     protected override async ValueTask DisposeAsyncCore()
     {
-        // What runs in the background must not touch the memory of a closed log.
+        // Background work must not touch the memory of a closed log.
         using (await _appendTurn.AcquireAsync(CancellationToken.None).ConfigureAwait(false))
         {
             await _flusher.CloseAsync().ConfigureAwait(false);
@@ -285,7 +279,7 @@ internal sealed class DurableLog : WriteAheadLog, IPersistentState
         }
         catch (Exception)
         {
-            // Reported where it happened; or the log is closing.
+            // Already reported at its source, or the log is closing.
         }
     }
 
@@ -300,7 +294,7 @@ internal sealed class DurableLog : WriteAheadLog, IPersistentState
 
     private async Task VerifyAndReplayAsync(CancellationToken token)
     {
-        // DotNext verifies before it first yields, so a fault is known here.
+        // DotNext verifies the log synchronously, so a failure is already visible here.
         var replay = base.InitializeAsync(token);
         if (!replay.IsFaulted)
         {
@@ -318,7 +312,7 @@ internal sealed class DurableLog : WriteAheadLog, IPersistentState
     {
         if (entry.Term < _lastTerm)
         {
-            throw new NotCoordinatorException($"The log has entries of Raft term {_lastTerm}; Raft term {entry.Term} is over.");
+            throw new NotCoordinatorException($"The log has entries of Raft term {_lastTerm}; Raft term {entry.Term} has ended.");
         }
 
         var index = 0L;
@@ -351,8 +345,8 @@ internal sealed class DurableLog : WriteAheadLog, IPersistentState
     }
 
     /// <summary>
-    /// Returns when DotNext has finished with what was committed. Its flusher still runs after a commit: overtaken by a snapshot, it would look
-    /// for the pages of entries that never came, and the log would fail for good.
+    /// Waits until DotNext has applied and flushed all committed entries. Its flusher keeps running after a commit. If a snapshot overtook
+    /// it, it would look for pages of entries that were never received, and the log would fail permanently.
     /// </summary>
     private async ValueTask SettleAsync()
     {
@@ -360,7 +354,7 @@ internal sealed class DurableLog : WriteAheadLog, IPersistentState
         await _machine.FlushAsync().ConfigureAwait(false);
         if (LastEntryIndex > (_machine.Snapshot?.Index ?? 0))
         {
-            // Nothing, appended in the place of the last entry, has that entry flushed again: so there is something to wait for.
+            // An empty append at the last index makes DotNext flush that entry again, which gives us a flush to wait for.
             await AppendAsync(new LogEntryProducer<BinaryLogEntry>(), LastEntryIndex, skipCommitted: true, CancellationToken.None)
                 .ConfigureAwait(false);
             await FlushAsync(CancellationToken.None).ConfigureAwait(false);
@@ -376,7 +370,7 @@ internal sealed class DurableLog : WriteAheadLog, IPersistentState
             return;
         }
 
-        // A member learns of a planned stop by the entry that promotes it.
+        // During a planned stop, the entry that promotes this member is its first sign of the failover.
         TieredCompilationPause.Shared.Begin();
         var fresh = batch[known..];
         startIndex += known;

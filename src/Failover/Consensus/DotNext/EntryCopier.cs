@@ -5,7 +5,7 @@ using DotNext.Net.Cluster.Consensus.Raft;
 namespace Failover.Consensus;
 
 /// <summary>
-/// Copies entries out of the log, so that its lock is not held while they are sent. Null where a snapshot covers the first.
+/// Copies entries out of the log, so that its lock is not held while they are sent. Returns null if a snapshot covers the first.
 /// </summary>
 internal sealed class EntryCopier : ILogEntryConsumer<IRaftLogEntry, IReadOnlyList<BinaryLogEntry>?>
 {

@@ -4,15 +4,15 @@ using Microsoft.Extensions.Logging;
 namespace Failover.Consensus;
 
 /// <summary>
-/// What this member cannot recover from: a failed write, an entry that does not match its checksum, a node that has stopped. The first is
-/// reported; from then on this member sends nothing, so it promises nothing.
+/// Records an unrecoverable error: a failed write, a checksum mismatch or a stopped node. Only the first error is reported. After it this
+/// member sends nothing, so it cannot vote or acknowledge entries.
 /// </summary>
 /// <remarks>Thread-safe.</remarks>
 internal sealed class FatalError(IReplicatedLogObserver observer, ILogger logger)
 {
     private Exception? _error;
 
-    /// <summary>The first one, or null.</summary>
+    /// <summary>The first error, or null.</summary>
     public Exception? Error => Volatile.Read(ref _error);
 
     public bool HasOccurred => Error is not null;
@@ -26,7 +26,7 @@ internal sealed class FatalError(IReplicatedLogObserver observer, ILogger logger
         }
     }
 
-    /// <summary>Throws the refusal of a data directory: it says more than the error of the start that it ended.</summary>
+    /// <summary>Rethrows a data directory error, which is more informative than the startup failure that it caused.</summary>
     public void ThrowRefusal()
     {
         if (Error is DataDirectoryException refusal)

@@ -3,7 +3,7 @@ using DotNext.Net.Cluster.Consensus.Raft;
 
 namespace Failover.Consensus;
 
-/// <summary>Turns DotNext's notifications of leaders into the observer's events, in order.</summary>
+/// <summary>Converts DotNext's leader notifications into ordered observer events.</summary>
 internal sealed class LeadershipWatcher : IAsyncDisposable
 {
     private readonly RaftNode _node;
@@ -26,15 +26,13 @@ internal sealed class LeadershipWatcher : IAsyncDisposable
         _loop = RunAsync();
     }
 
-    /// <summary>
-    /// The leadership that this member holds and that was announced, or null. It may have ended just now: its token shows that.
-    /// </summary>
+    /// <summary>This member's announced leadership, or null. Check its token, because it may have just ended.</summary>
     public RaftLeadership? Held => _held;
 
-    /// <summary>The Raft term of the last leader that was seen, if it was that member; or null.</summary>
+    /// <summary>Returns the Raft term of the last known leader if that was the given member; otherwise null.</summary>
     public long? RaftTermOf(string member) => _seen is { } seen && seen.Name == member ? seen.RaftTerm : null;
 
-    /// <summary>Completes when the observer has been notified of everything that had happened when this was called.</summary>
+    /// <summary>Completes when the observer has been notified of all changes that preceded this call.</summary>
     public Task SettleAsync()
     {
         var told = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
@@ -124,7 +122,7 @@ internal sealed class LeadershipWatcher : IAsyncDisposable
         _observer.OnCeasedCoordinator(raftTerm);
         if (_coordinator == _self)
         {
-            // DotNext names the old leader until it hears of a new one.
+            // DotNext keeps reporting the old leader until it learns of a new one.
             Announce(null);
         }
     }

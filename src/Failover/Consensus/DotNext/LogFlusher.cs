@@ -5,18 +5,13 @@ using Failover.Diagnostics;
 namespace Failover.Consensus;
 
 /// <summary>
-/// Writes the log to disk, and then the progress record that says how far it is there (rule 10). Only what the record covers may be
-/// acknowledged or committed.
+/// Flushes the log, then writes the progress record that states how much of it is durable (safety rule 10). Only entries that the record
+/// covers may be acknowledged or committed.
 /// </summary>
 /// <remarks>
-/// Any failure to write is final: it is reported, and no flush is tried again. Two concurrent waits for a flush would end the process in
-/// DotNext 6.12, so flushes and commits take turns.
+/// A write failure is fatal: it is reported and never retried. Flushes and commits are serialized, because two concurrent waits for a flush
+/// would crash the process in DotNext 6.12.
 /// </remarks>
-/// <param name="directory">Has the progress record.</param>
-/// <param name="log">What is flushed.</param>
-/// <param name="promises">Are on disk before any entry counts.</param>
-/// <param name="freeSpace">How many bytes the disk has left.</param>
-/// <param name="fail">Receives each failure to write.</param>
 internal sealed class LogFlusher(
     DataDirectory directory,
     WriteAheadLog log,
@@ -28,16 +23,16 @@ internal sealed class LogFlusher(
     private (long Data, long Metadata) _durablePages = (-1, -1);
     private bool _isClosed;
 
-    /// <summary>Knows how long a flush of the log takes.</summary>
+    /// <summary>Measures the log's flushes.</summary>
     public WriteClock Clock { get; } = new(TimeProvider.System);
 
-    /// <summary>The last entry that is on disk and on record.</summary>
+    /// <summary>The last entry that is flushed and covered by the progress record.</summary>
     public long DurableIndex => directory.Progress.Current.LastIndex;
 
-    /// <summary>Keeps everybody else from flushing and committing until the result is disposed.</summary>
+    /// <summary>Acquires the flush lock, which blocks other flushes and commits until the result is disposed.</summary>
     public ValueTask<AsyncLock.Scope> TakeTurnAsync(CancellationToken token) => _turn.AcquireAsync(token);
 
-    /// <summary>Returns when the log is on disk and on record up to that entry.</summary>
+    /// <summary>Flushes the log up to the index, and updates the progress record.</summary>
     /// <exception cref="ObjectDisposedException">The log is closed, and the entry may not be on disk.</exception>
     public async ValueTask EnsureDurableAsync(long index)
     {
@@ -65,7 +60,7 @@ internal sealed class LogFlusher(
         }).ConfigureAwait(false);
     }
 
-    /// <summary>Takes the record back to before an entry that is about to be replaced. In turn only.</summary>
+    /// <summary>Rolls the progress record back to before an entry that is about to be replaced. Requires the flush lock.</summary>
     public void Withdraw(long index)
     {
         if (DurableIndex >= index)
@@ -74,7 +69,7 @@ internal sealed class LogFlusher(
         }
     }
 
-    /// <summary>Flushes a snapshot that another member sent, and records it. In turn only.</summary>
+    /// <summary>Flushes and records a received snapshot. Requires the flush lock.</summary>
     public ValueTask InstallAsync(long snapshotIndex) => WriteAsync(async () =>
     {
         await FlushAsync().ConfigureAwait(false);
@@ -100,7 +95,7 @@ internal sealed class LogFlusher(
         }
     }
 
-    /// <summary>Does something that writes to disk, and reports its failure.</summary>
+    /// <summary>Runs a disk write, and reports its failure.</summary>
     public async ValueTask WriteAsync(Func<ValueTask> write)
     {
         try
@@ -114,7 +109,7 @@ internal sealed class LogFlusher(
         }
     }
 
-    /// <summary>Returns when no flush is under way and none can begin, so that the log's memory may be released.</summary>
+    /// <summary>Waits for a pending flush and prevents new ones, so that the log's memory can be released.</summary>
     public async ValueTask CloseAsync()
     {
         using var turn = await TakeTurnAsync(CancellationToken.None).ConfigureAwait(false);

@@ -2,7 +2,7 @@ using Failover.Diagnostics;
 
 namespace Failover.Consensus;
 
-/// <summary>The log of this member, open: its data directory, what entries are applied to, and DotNext's log between them.</summary>
+/// <summary>This member's open log: the data directory, the state machine and DotNext's log.</summary>
 internal sealed class OpenLog : IAsyncDisposable
 {
     private readonly DataDirectory _directory;
@@ -75,7 +75,7 @@ internal sealed class OpenLog : IAsyncDisposable
         }
     }
 
-    /// <summary>Lets another process use the directory. Part of the disposal, for when that cannot be completed.</summary>
+    /// <summary>Unlocks the data directory. Also called on its own when disposal cannot complete.</summary>
     public void ReleaseDirectory()
     {
         _marks.Close();
@@ -95,7 +95,7 @@ internal sealed class OpenLog : IAsyncDisposable
         }
         catch (InvalidDataException error)
         {
-            throw directory.Damaged(newest.Snapshot.Path, "The snapshot is sound, but this version cannot read the state in it.", error);
+            throw directory.Damaged(newest.Snapshot.Path, "The snapshot is intact, but this version cannot read the state in it.", error);
         }
     }
 

@@ -1,17 +1,19 @@
 namespace Failover.Consensus;
 
 /// <summary>
-/// An entry that this member appended and waits for. It travels with the entry through DotNext's log as its context,
-/// so the wait cannot miss the apply.
+/// An entry that this member has appended and is waiting for. It is attached to the entry as its DotNext context, so the waiter cannot miss
+/// the moment when the entry is applied.
 /// </summary>
 internal sealed class PendingProposal(long raftTerm)
 {
     private readonly TaskCompletionSource<long> _completion = new(TaskCreationOptions.RunContinuationsAsynchronously);
 
-    /// <summary>Completes with the entry's index when it was applied here.</summary>
+    /// <summary>Completes with the entry's index when it has been applied locally.</summary>
     public Task<long> Applied => _completion.Task;
 
-    /// <summary>Called for whatever entry was applied at the index: another Raft term there means that ours is gone.</summary>
+    /// <summary>
+    /// Called for the entry that was applied at this index. A different Raft term means that the proposal was overwritten.
+    /// </summary>
     public void OnApplied(LogPosition position)
     {
         if (position.RaftTerm == raftTerm)

@@ -4,12 +4,12 @@ using Failover.Diagnostics;
 namespace Failover.Consensus;
 
 /// <summary>
-/// The Raft term and the vote of this member. DotNext changes them in memory; before anything leaves this process, and before an entry counts
-/// as durable, <see cref="KeepAsync"/> has them on disk, with one flush for all that changed (rule 10).
+/// This member's Raft term and vote. DotNext changes them in memory. <see cref="KeepAsync"/> persists all changes with one flush before any
+/// message is sent and before an entry counts as durable (safety rule 10).
 /// </summary>
 /// <remarks>
-/// Copies for earlier releases, and the mark by which others know this directory (docs/design/storage.md), are written later, and nothing waits for
-/// them. What a crash leaves half copied is completed at the next start. Thread-safe; the usual case, nothing changed, costs a comparison.
+/// The copies for earlier releases and the storage epoch (docs/design/storage.md) are written in the background. A copy that a crash
+/// interrupts is completed at the next start. Thread-safe. If nothing has changed, the cost is one comparison.
 /// </remarks>
 internal sealed class Promises : IAsyncDisposable
 {
@@ -21,8 +21,8 @@ internal sealed class Promises : IAsyncDisposable
     private volatile State _kept;
     private Task _copying = Task.CompletedTask;
 
-    /// <param name="directory">Where they are kept.</param>
-    /// <param name="fail">Receives each failure to write: nothing more may be sent.</param>
+    /// <param name="directory">Stores the Raft term and vote.</param>
+    /// <param name="fail">Receives write failures, after which nothing may be sent.</param>
     public Promises(DataDirectory directory, Action<Exception> fail)
     {
         _directory = directory;
@@ -33,37 +33,37 @@ internal sealed class Promises : IAsyncDisposable
 
     public long RaftTerm => _state.RaftTerm;
 
-    /// <summary>Knows how long a flush takes.</summary>
+    /// <summary>Measures the flushes.</summary>
     public WriteClock Clock { get; } = new(TimeProvider.System);
 
-    /// <summary>Whether everything that was promised is on disk.</summary>
+    /// <summary>Whether the current Raft term and vote are persisted.</summary>
     public bool AreKept => _state == _kept;
 
-    /// <summary>Whether this member may vote for that one in its present Raft term.</summary>
+    /// <summary>Whether this member may vote for the given member in the current Raft term.</summary>
     public bool MayVoteFor(in ClusterMemberId member) => _state.Vote is not { } vote || vote == member;
 
-    /// <summary>Whether this member has voted for that one in its present Raft term.</summary>
+    /// <summary>Whether this member has voted for the given member in the current Raft term.</summary>
     public bool HasVotedFor(in ClusterMemberId member) => _state.Vote == member;
 
-    /// <summary>DotNext calls this, and the others, under its own lock.</summary>
+    /// <summary>DotNext calls this and the other mutators under its own lock.</summary>
     public long Increment(ClusterMemberId vote) => (_state = new State(_state.RaftTerm + 1, vote)).RaftTerm;
 
     public void Raise(long raftTerm, bool forgetVote) => _state = new State(raftTerm, forgetVote ? null : _state.Vote);
 
     public void Vote(ClusterMemberId member) => _state = _state with { Vote = member };
 
-    /// <summary>Finds out how slow this disk is: the first vote has to know.</summary>
+    /// <summary>Measures the disk's flush time, which the first vote's timeout depends on.</summary>
     public async ValueTask MeasureAsync()
     {
         await WriteAsync(_kept).ConfigureAwait(false);
         await WriteAsync(_kept).ConfigureAwait(false);
     }
 
-    /// <summary>Returns when what this member promises now is on disk.</summary>
-    /// <exception cref="IOException">It could not be written; nothing more may be sent.</exception>
+    /// <summary>Persists the current Raft term and vote.</summary>
+    /// <exception cref="IOException">The write failed; nothing more may be sent.</exception>
     public ValueTask KeepAsync(CancellationToken token) => AreKept ? ValueTask.CompletedTask : new ValueTask(WriteChangedAsync(token));
 
-    /// <summary>Completes the copies. DotNext's log has closed by then.</summary>
+    /// <summary>Completes the copies for earlier releases. DotNext's log must be closed first.</summary>
     public async ValueTask DisposeAsync()
     {
         await _copying.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);

@@ -3,15 +3,15 @@ using System.Buffers.Binary;
 namespace Failover.Consensus;
 
 /// <summary>
-/// The file in which DotNext 6.12 keeps how far its log is committed and written. It has no checksum, and DotNext takes
-/// an empty one for an empty log: hence <see cref="LogProgress"/> beside it.
+/// The file in which DotNext 6.12 stores its commit index and last index. It has no checksum, and DotNext treats an empty file as an empty
+/// log, which is why <see cref="LogProgress"/> is stored as well.
 /// </summary>
 internal static class RaftCheckpointFile
 {
     private const int Length = 20;
     private const uint Version = 1;
 
-    /// <summary>Returns what the file says, or null when it is missing or not of the expected form.</summary>
+    /// <summary>Returns the stored indexes, or null if the file is missing or malformed.</summary>
     public static (long CommitIndex, long LastIndex)? Read(string path)
     {
         if (!File.Exists(path))

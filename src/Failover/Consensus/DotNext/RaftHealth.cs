@@ -6,8 +6,8 @@ using Microsoft.Extensions.Logging;
 namespace Failover.Consensus;
 
 /// <summary>
-/// Watches what DotNext does not report: that its node or its log has stopped for good, and that elections fail, or follow each other, because
-/// everything is slow (docs/design/raft.md).
+/// Detects what DotNext does not report: a node or log that has stopped permanently, and elections that fail or repeat because the system
+/// is slow (docs/design/raft.md).
 /// </summary>
 internal sealed class RaftHealth(
     RaftNode node,
@@ -22,8 +22,8 @@ internal sealed class RaftHealth(
     TimeProvider time)
 {
     /// <summary>
-    /// How often to check while there is a leader. Each check costs a dozen thread switches, and a log that has failed acknowledges nothing
-    /// meanwhile.
+    /// The check interval while there is a leader. Each check costs a dozen context switches. A long interval is safe, because a failed log
+    /// acknowledges nothing.
     /// </summary>
     private static readonly TimeSpan CalmInterval = TimeSpan.FromSeconds(1);
 
@@ -33,7 +33,7 @@ internal sealed class RaftHealth(
     private int _timesTooFar;
     private bool _wasUnreachable;
 
-    /// <summary>Runs until <paramref name="stopping"/> is cancelled, or until it has reported that Raft has stopped for good.</summary>
+    /// <summary>Runs until <paramref name="stopping"/> is cancelled, or until it has reported that Raft has stopped permanently.</summary>
     public async Task RunAsync(CancellationToken stopping)
     {
         using var timer = new PeriodicTimer(settings.Timing.UpperElectionTimeout, time);
@@ -83,8 +83,8 @@ internal sealed class RaftHealth(
     }
 
     /// <summary>
-    /// Logs once which settings to raise if a majority is so far away that a member may campaign although the leader lives. One long round
-    /// trip may be due to a busy machine.
+    /// Logs once which settings to raise if the round trip to a majority is so long that a member may campaign against a live leader.
+    /// Requires several samples, because a single one may be due to a busy machine.
     /// </summary>
     private void WarnIfFarApart()
     {
@@ -126,14 +126,14 @@ internal sealed class RaftHealth(
     }
 
     /// <summary>
-    /// DotNext writes the checkpoint and applies entries in the background. When that fails it applies nothing more, and throws only when
-    /// it is asked.
+    /// DotNext writes the checkpoint and applies entries in the background. After a failure there it stops applying entries, and throws
+    /// only on the next call.
     /// </summary>
     private async ValueTask<Exception?> FindLogFailureAsync()
     {
         try
         {
-            // Entry 0 is always applied, so this returns at once, or throws what failed.
+            // Entry 0 is always applied, so this returns immediately or throws the failure.
             await log.WaitForApplyAsync(0, CancellationToken.None).ConfigureAwait(false);
             return null;
         }

@@ -5,7 +5,7 @@ using Microsoft.Extensions.Logging;
 
 namespace Failover.Consensus;
 
-/// <summary>The replicated log, on DotNext's Raft. Thread-safe once started.</summary>
+/// <summary>The replicated log, implemented with DotNext's Raft. Thread-safe once started.</summary>
 internal sealed class RaftLog : IReplicatedLog
 {
     private readonly ConsensusSettings _settings;
@@ -23,14 +23,14 @@ internal sealed class RaftLog : IReplicatedLog
     private OpenLog? _log;
     private volatile Member? _member;
 
-    /// <param name="settings">The cluster as this member sees it.</param>
-    /// <param name="machine">What entries are applied to.</param>
-    /// <param name="observer">Hears who coordinates, and of a failure.</param>
-    /// <param name="port">Opens and accepts the channels on which members speak Raft.</param>
-    /// <param name="probe">Makes a handshake with a member, by name, and does not throw when it fails.</param>
-    /// <param name="marks">Gets the data directory once it is open.</param>
-    /// <param name="logger">Receives what is worth an operator's attention.</param>
-    /// <param name="time">What all limits run on.</param>
+    /// <param name="settings">The cluster settings.</param>
+    /// <param name="machine">The state machine to which entries are applied.</param>
+    /// <param name="observer">Is notified of coordinator changes and failures.</param>
+    /// <param name="port">Opens and accepts Raft channels.</param>
+    /// <param name="probe">Performs a handshake with the named member, without throwing on failure.</param>
+    /// <param name="marks">Receives the data directory once it is open.</param>
+    /// <param name="logger">The logger.</param>
+    /// <param name="time">The clock for all timeouts.</param>
     public RaftLog(
         ConsensusSettings settings,
         IReplicatedStateMachine machine,
@@ -57,22 +57,22 @@ internal sealed class RaftLog : IReplicatedLog
     /// <inheritdoc />
     public long RaftTerm => _log?.Storage.RaftTerm ?? 0;
 
-    /// <summary>Whether nothing of this log runs any more, and its data directory is free.</summary>
+    /// <summary>Whether the log has fully stopped and released its data directory.</summary>
     public bool HasClosed { get; private set; }
 
     /// <summary>The log's storage, once started. For tests.</summary>
     internal DurableLog Storage => _log!.Storage;
 
-    /// <summary>Raft's member, once started. For tests.</summary>
+    /// <summary>The Raft node, once started. For tests.</summary>
     internal RaftNode Node => _member!.Node;
 
-    /// <summary>When this member campaigns. For tests.</summary>
+    /// <summary>The campaign schedule. For tests.</summary>
     internal ElectionClock Clock => _member!.Clock;
 
     /// <summary>Bytes free on the disk of the data directory. Tests lower it.</summary>
     internal Func<string, long> FreeSpace { get; init; } = DiskSpace.Free;
 
-    /// <summary>Watches what this member writes; or null.</summary>
+    /// <summary>Monitors this member's writes, or null.</summary>
     public DiskWatch? Disk { get; init; }
 
     /// <inheritdoc />
@@ -153,7 +153,7 @@ internal sealed class RaftLog : IReplicatedLog
         {
             await proof.WaitAsync(either.Token).ConfigureAwait(false);
 
-            // What others know to be committed may say that this member no longer coordinates (docs/design/membership.md).
+            // A committed entry that is not yet applied here may end this member's role as coordinator (docs/design/membership.md).
             await Storage.WaitForApplyAsync(Storage.LastCommittedEntryIndex, either.Token).ConfigureAwait(false);
         }
         catch (Exception) when (!cancellationToken.IsCancellationRequested)
@@ -162,7 +162,7 @@ internal sealed class RaftLog : IReplicatedLog
             return false;
         }
 
-        // This member is asked last.
+        // Check the local state last, because the leadership may have ended during the waits.
         return ReferenceEquals(LeadershipIn(raftTerm), leadership);
     }
 
@@ -179,7 +179,7 @@ internal sealed class RaftLog : IReplicatedLog
     /// <inheritdoc />
     public void ReplaceCoordinator(string coordinator, long? raftTerm, int rank)
     {
-        // This member lives, whatever became of its session with itself.
+        // Never replace this member: it is alive, even if its session with itself has ended.
         if (coordinator != _settings.Self
             && _member is { } member
             && (raftTerm ?? member.Leadership.RaftTermOf(coordinator)) is { } ended
@@ -200,12 +200,12 @@ internal sealed class RaftLog : IReplicatedLog
             ? held
             : null;
 
-    /// <summary>Creates the parts in order, and takes part in the cluster. They are disposed in reverse.</summary>
+    /// <summary>Creates the components in order and joins the cluster. They are disposed in reverse order.</summary>
     private async Task JoinAsync(DurableLog storage, CancellationToken token)
     {
         if (_settings.Members.Count == 1)
         {
-            // DotNext makes the only member the leader without an election; each of its leaderships gets a Raft term all the same.
+            // DotNext makes a single voter the leader without an election, but each leadership still needs a new Raft term.
             await ((IPersistentState)storage).IncrementTermAsync(RaftMember.IdOf(_settings.Self), token).ConfigureAwait(false);
             await storage.KeepPromisesAsync(token).ConfigureAwait(false);
         }
@@ -230,10 +230,10 @@ internal sealed class RaftLog : IReplicatedLog
         var driver = Watch(() => _observer.BusySince);
         var pulse = Add(new Pulse(node, clock, _settings, _failure, driver, Watch(() => storage.WritingSince), IsReachable, _logger));
 
-        // Before the node starts: the observer may ask for something as soon as this member leads.
+        // Set before the node starts, because the observer may call back as soon as this member leads.
         _member = new Member(node, leadership, clock, pulse);
 
-        // The others learn of a commit now, and not with the next heartbeat.
+        // Notify followers of a commit immediately instead of with the next heartbeat.
         storage.Committed = node.Beat;
         await node.JoinAsync(
             _settings.Members.Select(each => new RaftMember(each.Key, each.Value, node, links.GetValueOrDefault(each.Key), _logger)),
@@ -284,7 +284,7 @@ internal sealed class RaftLog : IReplicatedLog
 
         try
         {
-            // The log closes when nobody can read it any longer.
+            // Close the log last, when nothing can read it any more.
             while (_parts.TryPop(out var part))
             {
                 await part.DisposeAsync().ConfigureAwait(false);
@@ -298,6 +298,6 @@ internal sealed class RaftLog : IReplicatedLog
         }
     }
 
-    /// <summary>The parts that take part in the cluster.</summary>
+    /// <summary>The components that participate in the cluster.</summary>
     private sealed record Member(RaftNode Node, LeadershipWatcher Leadership, ElectionClock Clock, Pulse Pulse);
 }

@@ -8,18 +8,18 @@ using Microsoft.Extensions.Logging;
 
 namespace Failover.Consensus;
 
-/// <summary>One member as another sees it. DotNext speaks to it through this type, and how the messages travel is ours.</summary>
-/// <param name="name">Its name.</param>
-/// <param name="address">Its address, for messages of DotNext only.</param>
-/// <param name="node">The member that this process is.</param>
-/// <param name="link">The way to it; null for this process itself.</param>
+/// <summary>DotNext's proxy for a voter, which sends its requests over our transport.</summary>
+/// <param name="name">The voter's name.</param>
+/// <param name="address">Its address, used only in DotNext's messages.</param>
+/// <param name="node">The local node.</param>
+/// <param name="link">The channel to the voter; null for the local member.</param>
 /// <param name="logger">Receives event 3102.</param>
 internal sealed class RaftMember(string name, EndPoint address, RaftNode node, MemberLink? link, ILogger logger)
     : IRaftClusterMember, IDisposable
 {
     private IRaftClusterMember.ReplicationState _state;
 
-    /// <summary>What this member was sent last, until it has answered.</summary>
+    /// <summary>The last request to this member; incomplete until it responds.</summary>
     private Task _sending = Task.CompletedTask;
 
     /// <summary>Whether the last request is still pending, or has made no progress.</summary>
@@ -36,16 +36,16 @@ internal sealed class RaftMember(string name, EndPoint address, RaftNode node, M
 
     public string Name => name;
 
-    /// <summary>Null for this process itself.</summary>
+    /// <summary>Null for the local member.</summary>
     public MemberLink? Link => link;
 
-    /// <summary>Whether a round would bring this follower something. A stalled one is retried after a heartbeat.</summary>
+    /// <summary>Whether this follower is missing entries. A stalled follower is retried after a heartbeat.</summary>
     public bool NeedsRound => link is { IsOpen: true } && !_isStalled && node.Log.Followers?.StoredBy(name) < node.Log.LastEntryIndex;
 
     /// <inheritdoc />
     public EndPoint EndPoint => address;
 
-    /// <summary>Follows from the name: how a host writes the others' addresses is its own business (docs/design/raft.md).</summary>
+    /// <summary>Derived from the name, because hosts may use different addresses for the same member (docs/design/raft.md).</summary>
     public ClusterMemberId Id { get; } = IdOf(name);
 
     /// <inheritdoc />
@@ -70,7 +70,7 @@ internal sealed class RaftMember(string name, EndPoint address, RaftNode node, M
             return;
         }
 
-        // It vouches for no more than what that member is known to have.
+        // Never send a commit index beyond what the follower is known to have stored.
         var (stored, question) = (followers.StoredBy(name), followers.NextQuestion());
         var commitIndex = Math.Min(stored, node.Log.LastCommittedEntryIndex);
         link!.Ask(
@@ -94,12 +94,12 @@ internal sealed class RaftMember(string name, EndPoint address, RaftNode node, M
     /// <inheritdoc />
     public void Dispose()
     {
-        // The links belong to the log.
+        // The log owns the links.
     }
 
     /// <summary>
-    /// DotNext would like to campaign, and waits for an answer without a limit. One election is held for all members, and this member's own
-    /// answer decides.
+    /// Called when DotNext wants to campaign; it waits for the result without a timeout. The local member runs the election against all
+    /// voters and decides the result, so remote members always accept.
     /// </summary>
     public async Task<Result<PreVoteResult>> PreVoteAsync(long term, long lastLogIndex, long lastLogTerm, CancellationToken token)
     {
@@ -108,7 +108,9 @@ internal sealed class RaftMember(string name, EndPoint address, RaftNode node, M
         return new() { Term = term, Value = isElected ? PreVoteResult.Accepted : PreVoteResult.RejectedByLeader };
     }
 
-    /// <summary>DotNext counts the votes. They were given before, for exactly this Raft term and log, or they do not count.</summary>
+    /// <summary>
+    /// Called when DotNext counts the votes. They were collected earlier, and are valid only for exactly this Raft term and log.
+    /// </summary>
     public Task<Result<bool>> VoteAsync(long term, long lastLogIndex, long lastLogTerm, CancellationToken token) =>
         Task.FromResult(new Result<bool> { Term = term, Value = node.Candidacy.Won == new Ballot(term, lastLogIndex, lastLogTerm) });
 
@@ -149,7 +151,7 @@ internal sealed class RaftMember(string name, EndPoint address, RaftNode node, M
 
         if (answer.Verdict == RaftVerdict.No)
         {
-            // It has lost entries that it had acknowledged.
+            // The follower has lost entries that it had acknowledged.
             node.Log.Stored(followers, name, 0);
         }
 
@@ -219,7 +221,7 @@ internal sealed class RaftMember(string name, EndPoint address, RaftNode node, M
                 node.BeginRoundIfLater(target);
                 if (log.LastCommittedEntryIndex > commitIndex)
                 {
-                    // The others have committed more meanwhile.
+                    // More entries were committed in the meantime.
                     Beat();
                 }
 

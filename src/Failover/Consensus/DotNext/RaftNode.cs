@@ -7,8 +7,8 @@ using Microsoft.Extensions.Logging;
 namespace Failover.Consensus;
 
 /// <summary>
-/// This member in Raft. DotNext keeps the rules; who campaigns, and when, is decided here. DotNext's own timer is short and runs out once:
-/// then it asks for pre-votes, and waits until <see cref="Candidacy.ElectAsync"/> returns. So a campaign can begin at any moment.
+/// The local Raft node. DotNext enforces the Raft rules, and this class decides when to campaign. DotNext's short timer expires once, after
+/// which it requests pre-votes and waits until <see cref="Candidacy.ElectAsync"/> returns. A campaign can therefore begin at any time.
 /// </summary>
 internal sealed class RaftNode : RaftCluster<RaftMember>
 {
@@ -20,14 +20,14 @@ internal sealed class RaftNode : RaftCluster<RaftMember>
     private readonly Dictionary<string, RaftMember> _members = new(StringComparer.Ordinal);
     private readonly TimeProvider _time;
 
-    /// <param name="roster">The members.</param>
+    /// <param name="roster">The voters.</param>
     /// <param name="links">The channels to the other voters.</param>
-    /// <param name="clock">Says when this one campaigns.</param>
-    /// <param name="terms">Refuses Raft terms that are far ahead.</param>
-    /// <param name="failure">After it this member sends nothing.</param>
+    /// <param name="clock">Schedules the campaigns.</param>
+    /// <param name="terms">Rejects Raft terms that are far ahead.</param>
+    /// <param name="failure">Stops all messages after a fatal error.</param>
     /// <param name="mayCampaign">See <see cref="MayCampaign"/>.</param>
     /// <param name="logger">Receives DotNext's warnings and errors.</param>
-    /// <param name="time">Measures how long a majority has been silent.</param>
+    /// <param name="time">Measures the time since a majority last responded.</param>
     public RaftNode(
         Roster roster,
         IReadOnlyCollection<MemberLink> links,
@@ -61,17 +61,17 @@ internal sealed class RaftNode : RaftCluster<RaftMember>
 
     public IdleRounds IdleRounds { get; }
 
-    /// <summary>Whether this member has failed, and sends nothing more.</summary>
+    /// <summary>Whether this member has failed and no longer sends messages.</summary>
     public bool HasFailed => _failure.HasOccurred;
 
-    /// <summary>Whether this member may coordinate: it has the history with which its cluster begins, and others can reach it.</summary>
+    /// <summary>Whether this member may coordinate: it has the cluster's bootstrap history, and other voters can reach it.</summary>
     public bool MayCampaign => _mayCampaign();
 
-    /// <summary>Whether this member leads, or is about to: its first entry may not be committed yet.</summary>
-    /// <remarks>DotNext names a leader that has given up until it hears of the next one.</remarks>
+    /// <summary>Whether this member is the Raft leader, even if its first entry is not committed yet.</summary>
+    /// <remarks>DotNext keeps reporting a leader that has resigned until it learns of the next one.</remarks>
     public bool Leads => Leader is { IsRemote: false } && Log.Followers is { Ended.IsCancellationRequested: false };
 
-    /// <summary>Whether a leader was heard lately, or this member is one that others answer.</summary>
+    /// <summary>Whether a leader's message arrived recently, or this member leads and a majority responded recently.</summary>
     public bool HearsLeader => Leads && Log.Followers is { } followers ? !_clock.IsTooLong(followers.Unproved) : _clock.HearsLeader;
 
     /// <inheritdoc />
@@ -79,7 +79,7 @@ internal sealed class RaftNode : RaftCluster<RaftMember>
 
     private IEnumerable<RaftMember> Others => _members.Values.Where(member => member.IsRemote);
 
-    /// <summary>Takes part in the cluster, with these members from the start.</summary>
+    /// <summary>Starts the node with a fixed set of members.</summary>
     public async Task JoinAsync(IEnumerable<RaftMember> members, CancellationToken token)
     {
         await using (var change = await ChangeConfigurationAsync(token).ConfigureAwait(false))
@@ -95,12 +95,11 @@ internal sealed class RaftNode : RaftCluster<RaftMember>
         StartFollowing();
     }
 
-    /// <summary>It is this member's turn to campaign.</summary>
+    /// <summary>Signals that it is this member's turn to campaign.</summary>
     public void Campaign() => Candidacy.Turn.Begin();
 
     /// <summary>
-    /// Answers a heartbeat of the leader that this member follows; null for everything else. Neither a disk that takes its time nor DotNext's
-    /// lock delays it.
+    /// Responds to a heartbeat from the current leader without waiting for the disk or DotNext's lock. Returns null for any other request.
     /// </summary>
     public RaftAnswer? TryAnswer(string sender, RaftRequest request)
     {
@@ -118,12 +117,12 @@ internal sealed class RaftNode : RaftCluster<RaftMember>
         return new RaftAnswer(beat.RaftTerm, RaftVerdict.Yes);
     }
 
-    /// <summary>Whether DotNext has to see a heartbeat, because it says that more is committed.</summary>
+    /// <summary>Whether a heartbeat advances the commit index, and must therefore be passed to DotNext.</summary>
     public bool IsNews(RaftRequest request) => request is RaftRequest.Append append && append.CommitIndex > Log.LastCommittedEntryIndex;
 
-    /// <summary>Answers another member, once everything that the answer promises is on disk.</summary>
-    /// <exception cref="InvalidDataException">Its Raft term is refused, or what it sent is damaged.</exception>
-    /// <exception cref="IOException">This member has failed, and says nothing more.</exception>
+    /// <summary>Handles a request, and returns the response once the state that it depends on is persisted.</summary>
+    /// <exception cref="InvalidDataException">The request's Raft term is rejected, or its content is corrupt.</exception>
+    /// <exception cref="IOException">This member has failed and no longer responds.</exception>
     public async Task<RaftAnswer> AnswerAsync(string sender, RaftRequest request)
     {
         _terms.Check(sender, request.RaftTerm);
@@ -133,19 +132,19 @@ internal sealed class RaftNode : RaftCluster<RaftMember>
             RaftRequest.Vote vote => await OnVoteAsync(member, vote).ConfigureAwait(false),
             RaftRequest.Append append => await OnAppendAsync(member, append).ConfigureAwait(false),
             RaftRequest.Install install => await OnInstallAsync(member, install).ConfigureAwait(false),
-            _ => throw new InvalidDataException("a Raft message makes no sense"),
+            _ => throw new InvalidDataException("unknown Raft request type"),
         };
         await PrepareAsync(LifecycleToken).ConfigureAwait(false);
         return answer;
     }
 
-    /// <summary>Returns when this member may say something, because what it has promised is on disk.</summary>
-    /// <exception cref="IOException">It must not.</exception>
+    /// <summary>Persists the Raft term and vote, so that this member may send a message.</summary>
+    /// <exception cref="IOException">Nothing may be sent.</exception>
     public ValueTask PrepareAsync(CancellationToken token) => _failure.Error is { } error
-        ? throw new IOException("This member has failed, and sends nothing.", error)
+        ? throw new IOException("This member has failed and no longer sends messages.", error)
         : Log.KeepPromisesAsync(token);
 
-    /// <summary>Sends a heartbeat to all others, if this member leads. Does not wait.</summary>
+    /// <summary>Sends a heartbeat to all followers if this member leads. Does not wait.</summary>
     public void Beat()
     {
         foreach (var member in Others)
@@ -199,7 +198,7 @@ internal sealed class RaftNode : RaftCluster<RaftMember>
         }
     }
 
-    /// <summary>Begins a round if the log goes on after that entry.</summary>
+    /// <summary>Begins a round if the log has entries after the index.</summary>
     public void BeginRoundIfLater(long index)
     {
         if (index < Log.LastEntryIndex)
@@ -209,8 +208,8 @@ internal sealed class RaftNode : RaftCluster<RaftMember>
     }
 
     /// <summary>
-    /// Gives up the leadership if this member holds it, and lets every other member campaign first. Unlike DotNext's public method it never
-    /// asks another member to.
+    /// Resigns if this member leads, and lets all other members campaign first. Unlike DotNext's public method, this never makes a remote
+    /// leader resign.
     /// </summary>
     public async ValueTask<bool> ResignLocallyAsync(CancellationToken token)
     {
@@ -264,15 +263,15 @@ internal sealed class RaftNode : RaftCluster<RaftMember>
         }
     }
 
-    // DotNext calls this under the lock that every change of the Raft term takes, and before it sends anything as the leader. So the term read
-    // here is the leader's, and this must return at once.
+    // DotNext calls this under the lock that guards the Raft term, before it sends anything as the leader. The term read here is therefore
+    // the leader's, and this method must not block.
     private void OnLeaderChanged(RaftCluster<RaftMember> node, RaftMember? leader)
     {
         if (leader is { IsRemote: false })
         {
             Candidacy.OnLeading();
 
-            // The only member of a cluster leads for as long as it runs, and DotNext reports that before it has a token.
+            // A single voter leads for as long as it runs, and DotNext raises this event before its token exists.
             Log.BeginLeading(new Followers(_roster, AuditTrail.Term, _time) { Ended = _roster.Quorum == 1 ? default : ConsensusToken });
             Heard(AuditTrail.Term);
         }
@@ -304,7 +303,7 @@ internal sealed class RaftNode : RaftCluster<RaftMember>
                 break;
             }
 
-            // DotNext gives no vote so soon after a leader's message.
+            // DotNext denies votes shortly after a leader's message.
             await Task.Delay(ElectionTimeout, _time, LifecycleToken).ConfigureAwait(false);
             yields = await Candidacy.YieldsToAsync(candidate.Name, vote).ConfigureAwait(false);
         }
@@ -327,8 +326,9 @@ internal sealed class RaftNode : RaftCluster<RaftMember>
 
     private async Task<RaftAnswer> OnAppendAsync(RaftMember leader, RaftRequest.Append append)
     {
-        // What is committed here every leader has, too, so it need not be compared. Nor could it be where this member's log begins later than
-        // the leader's, as after a change of the list: it would refuse everything, and nobody has an earlier state to send.
+        // Every leader has the entries that are committed here, so they need no comparison. Nor can they be compared if this log begins
+        // later than the leader's, as after a membership change: this member would reject every request, and no member has an earlier state
+        // to send.
         var committed = Log.LastCommittedEntryIndex;
         var fresh = append.PrecedingIndex > 0 && append.PrecedingIndex < committed
             ? append.After(committed, await Log.ReadTermAsync(committed).ConfigureAwait(false))
@@ -360,12 +360,12 @@ internal sealed class RaftNode : RaftCluster<RaftMember>
     {
         if (!SnapshotFormat.TryDecode(install.Snapshot, out var position, out _))
         {
-            throw new InvalidDataException("A snapshot arrived cut short or changed, and was refused.");
+            throw new InvalidDataException("A truncated or corrupt snapshot was received and rejected.");
         }
 
         if (install.RaftTerm >= Log.RaftTerm && position.Index <= Log.LastCommittedEntryIndex)
         {
-            // It came before, and the answer was lost. DotNext would refuse it, and the leader would send it for ever.
+            // A retry after a lost response. DotNext would reject it, and the leader would resend it forever.
             return new RaftAnswer(Log.RaftTerm, RaftVerdict.Yes);
         }
 

@@ -6,7 +6,7 @@ namespace Failover.Consensus;
 /// <summary>The page files of DotNext 6.12's log.</summary>
 internal static class RaftPageFiles
 {
-    /// <summary>The length of a file of entries, in bytes. It cannot change for a log that exists.</summary>
+    /// <summary>The length of a data page in bytes. It cannot change for an existing log.</summary>
     public const int DataPageLength = 1024 * 1024;
 
     private const int MetadataPageLength = 4096;
@@ -14,8 +14,7 @@ internal static class RaftPageFiles
     private static readonly EnumerationOptions Everything = new() { AttributesToSkip = FileAttributes.None, IgnoreInaccessible = false };
 
     /// <summary>
-    /// Fills up short files with zeros. DotNext reads a page into memory that it does not clear, so the missing part would be whatever was
-    /// there before.
+    /// Pads short files with zeros. DotNext reads pages into uninitialized memory, so the missing part would contain garbage.
     /// </summary>
     public static void Complete(string raftPath)
     {
@@ -23,7 +22,7 @@ internal static class RaftPageFiles
         Complete(Path.Combine(raftPath, "metadata"), MetadataPageLength);
     }
 
-    /// <summary>The numbers of the newest files: when they change, there are new names to make durable.</summary>
+    /// <summary>Returns the numbers of the newest pages. When they change, the directories need a flush.</summary>
     public static (long Data, long Metadata) Newest(string raftPath) =>
         (Newest(raftPath, "data"), Newest(raftPath, "metadata"));
 

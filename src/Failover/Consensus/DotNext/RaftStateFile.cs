@@ -4,8 +4,8 @@ using DotNext.Net.Cluster;
 namespace Failover.Consensus;
 
 /// <summary>
-/// The file in which DotNext 6.12 would keep Raft term and vote, as earlier releases of Failover let it. It has no checksum. It is kept up to
-/// date for them, so that an update can be taken back; <see cref="Promises"/> has its own.
+/// The file, without a checksum, in which DotNext 6.12 stored the Raft term and vote for earlier releases of Failover. It is kept up to
+/// date to allow a downgrade; <see cref="Promises"/> uses a separate file.
 /// </summary>
 internal static class RaftStateFile
 {
@@ -30,8 +30,8 @@ internal static class RaftStateFile
         return new Promise(BinaryPrimitives.ReadInt64LittleEndian(content[(1 + ClusterMemberId.Size)..]), vote);
     }
 
-    /// <summary>Writes the file, without a flush.</summary>
-    /// <exception cref="IOException">On Windows, while DotNext's log is open: it keeps the file to itself.</exception>
+    /// <summary>Writes the file without flushing it.</summary>
+    /// <exception cref="IOException">On Windows, DotNext's log is open and holds the file exclusively.</exception>
     public static void Write(string path, Promise promise)
     {
         Span<byte> content = stackalloc byte[Length];

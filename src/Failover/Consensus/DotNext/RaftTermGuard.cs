@@ -1,24 +1,24 @@
 namespace Failover.Consensus;
 
 /// <summary>
-/// Refuses Raft terms that are far beyond this member's. Raft takes over every later term, so one near the end of the numbers would be the
-/// last: after it nobody could be elected (docs/design/raft.md).
+/// Rejects Raft terms that are far beyond this member's. Raft adopts every later term, so a term near the maximum value would prevent all
+/// further elections (docs/design/raft.md).
 /// </summary>
 /// <remarks>Thread-safe.</remarks>
-/// <param name="raftTerm">This member's Raft term.</param>
-/// <param name="refused">Called with the member's name and its Raft term, before the message is refused.</param>
+/// <param name="raftTerm">Returns this member's Raft term.</param>
+/// <param name="refused">Called with the sender's name and Raft term before its message is rejected.</param>
 internal sealed class RaftTermGuard(Func<long> raftTerm, Action<string, long> refused)
 {
     /// <summary>
-    /// Three years of an election every second, for a member that was away or is new. It would take 90 billion messages of as many terms
-    /// each, all of them stored on disk, to come near the end.
+    /// Allows for a new or long-absent member: three years at one election per second. Reaching the maximum value would take 90 billion
+    /// such steps, each persisted to disk.
     /// </summary>
     public const long MaxLead = 100_000_000;
 
     public static bool IsTooFarAhead(long theirs, long own) => theirs > MaxLead && theirs - MaxLead > own;
 
-    /// <summary>Looks at the Raft term in a message of another member.</summary>
-    /// <exception cref="InvalidDataException">It is too far ahead.</exception>
+    /// <summary>Checks the Raft term of another member's message.</summary>
+    /// <exception cref="InvalidDataException">The term is too far ahead.</exception>
     public void Check(string member, long theirs)
     {
         var own = raftTerm();
@@ -29,13 +29,14 @@ internal sealed class RaftTermGuard(Func<long> raftTerm, Action<string, long> re
         }
     }
 
-    /// <summary>Refuses an entry of a Raft term that is too far ahead.</summary>
-    /// <exception cref="InvalidDataException">It is.</exception>
+    /// <summary>Checks the Raft term of an entry.</summary>
+    /// <exception cref="InvalidDataException">The term is too far ahead.</exception>
     public static void EnsurePlausible(long theirs, long own)
     {
         if (IsTooFarAhead(theirs, own))
         {
-            throw new InvalidDataException($"Raft term {theirs} is implausibly far beyond this member's, {own}, and was refused.");
+            throw new InvalidDataException($"Raft term {theirs} was rejected because it is implausibly far beyond this member's Raft " +
+                $"term {own}.");
         }
     }
 }

@@ -5,13 +5,13 @@ using DotNext.Net.Cluster.Consensus.Raft;
 
 namespace Failover.Consensus;
 
-/// <summary>Takes entries off a connection, whole and checked, before any of them touches the log.</summary>
+/// <summary>Fully reads and verifies received entries before any of them is appended to the log.</summary>
 internal static class ReceivedEntries
 {
     private const int BatchLength = EntryEnvelope.MaxEntryLength;
 
-    /// <summary>Reads the next entries, up to a few MiB of them; none when there are no more.</summary>
-    /// <exception cref="InvalidDataException">An entry is cut short or changed.</exception>
+    /// <summary>Reads up to a few MiB of entries. Returns an empty list at the end.</summary>
+    /// <exception cref="InvalidDataException">An entry is truncated or corrupt.</exception>
     public static async ValueTask<List<BinaryLogEntry>> ReadBatchAsync<TEntry>(ILogEntryProducer<TEntry> entries, CancellationToken token)
         where TEntry : IRaftLogEntry
     {
@@ -31,12 +31,12 @@ internal static class ReceivedEntries
     {
         if (entry.IsSnapshot || entry.IsConfiguration || entry.CommandId is not null)
         {
-            throw new InvalidDataException("An entry of a kind that no member writes arrived, and was refused.");
+            throw new InvalidDataException("An entry of an unsupported kind was received and rejected.");
         }
 
         if (entry.Length is < 0 or > EntryEnvelope.HeaderLength + EntryEnvelope.MaxEntryLength)
         {
-            throw new InvalidDataException($"An entry of {entry.Length} bytes arrived, and was refused.");
+            throw new InvalidDataException($"An entry with an invalid length of {entry.Length} bytes was received and rejected.");
         }
 
         var content = new ArrayBufferWriter<byte>(Math.Max(1, (int)(entry.Length ?? 1)));
@@ -47,6 +47,6 @@ internal static class ReceivedEntries
             && (content.WrittenCount == 0 || EntryEnvelope.TryOpen(entry.Term, content.WrittenMemory, out _));
         return isWhole
             ? new BinaryLogEntry { Term = entry.Term, Content = content.WrittenMemory }
-            : throw new InvalidDataException("An entry arrived cut short or changed, and was refused.");
+            : throw new InvalidDataException("A truncated or corrupt entry was received and rejected.");
     }
 }

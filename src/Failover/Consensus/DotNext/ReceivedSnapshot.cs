@@ -3,7 +3,7 @@ using DotNext.Net.Cluster.Consensus.Raft.StateMachine;
 
 namespace Failover.Consensus;
 
-/// <summary>A snapshot as it came from a leader, whole and checked.</summary>
+/// <summary>A complete, verified snapshot received from a leader.</summary>
 internal sealed class ReceivedSnapshot(LogPosition position, ReadOnlyMemory<byte> content) : ISnapshot
 {
     /// <inheritdoc />

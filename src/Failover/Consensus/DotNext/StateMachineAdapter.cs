@@ -5,10 +5,10 @@ using Failover.Diagnostics;
 
 namespace Failover.Consensus;
 
-/// <summary>Applies DotNext's log to our state machine, and makes, keeps and installs its snapshots.</summary>
+/// <summary>Applies DotNext's log to our state machine, and creates, stores and installs its snapshots.</summary>
 /// <remarks>
-/// DotNext calls <see cref="ApplyAsync"/> for one entry at a time, and never while it installs a snapshot. An exception out of
-/// it would make DotNext's log unusable for good; here a failure is reported once, and nothing is applied after it.
+/// DotNext calls <see cref="ApplyAsync"/> for one entry at a time, and never while it installs a snapshot. An exception would make
+/// DotNext's log permanently unusable, so a failure is reported once instead, and nothing is applied after it.
 /// </remarks>
 internal sealed class StateMachineAdapter(
     IReplicatedStateMachine machine,
@@ -41,7 +41,9 @@ internal sealed class StateMachineAdapter(
         }
     }
 
-    /// <summary>Lets entries through. DotNext starts to apply when its log is constructed, before it has verified its checksums.</summary>
+    /// <summary>
+    /// Allows entries to be applied. DotNext starts applying when its log is constructed, before it has verified the checksums.
+    /// </summary>
     public void OnLogVerified() => _verified.TrySetResult();
 
     /// <inheritdoc />
@@ -112,7 +114,7 @@ internal sealed class StateMachineAdapter(
     {
         var position = new LogPosition(entry.Index, entry.Term);
 
-        // A copy: the log's memory is reused once a snapshot covers the entry.
+        // Copy the payload, because the log's memory is reused once a snapshot covers the entry.
         if (!entry.TryGetPayload(out var payload) || !EntryEnvelope.TryOpen(entry.Term, payload.ToArray(), out var content))
         {
             throw new InvalidDataException($"Entry {position.Index} of the log does not match its checksum.");
@@ -147,7 +149,7 @@ internal sealed class StateMachineAdapter(
             var saved = store.Save(position, SnapshotFormat.Encode(position, state.Span));
             Failpoints.Reach(Failpoint.SnapshotSaved);
 
-            // One that a coordinator sent in the meantime is newer.
+            // Keep a newer snapshot that a coordinator may have sent in the meantime.
             lock (_lock)
             {
                 if (_snapshot is not { } current || current.Index <= saved.Index)
@@ -167,7 +169,7 @@ internal sealed class StateMachineAdapter(
         var content = await entry.ToByteArrayAsync(token: token).ConfigureAwait(false);
         if (!SnapshotFormat.TryDecode(content, out var position, out var state) || position.Index != entry.Index)
         {
-            throw new InvalidDataException("A snapshot arrived cut short or changed, and was refused.");
+            throw new InvalidDataException("A truncated or corrupt snapshot was received and rejected.");
         }
 
         await _saving.ConfigureAwait(false);

@@ -3,7 +3,7 @@ using DotNext.Net.Cluster.Consensus.Raft.StateMachine;
 
 namespace Failover.Consensus;
 
-/// <summary>A snapshot on disk, as DotNext sends it to a member that lags: the file as it is, checksum and all.</summary>
+/// <summary>A snapshot on disk. DotNext sends the file unchanged, including its checksum, to a lagging member.</summary>
 internal sealed class StoredSnapshot(string path, LogPosition position, long length) : ISnapshot
 {
     public string Path => path;

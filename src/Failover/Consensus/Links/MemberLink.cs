@@ -4,18 +4,17 @@ using Failover.Transport;
 namespace Failover.Consensus;
 
 /// <summary>
-/// This member's channel to another, for questions of Raft. It is kept open, and opened again when it ends, so that it stands before it is
-/// needed.
+/// The outbound Raft channel to another member. It is kept open and reconnects automatically, so that it is ready when needed.
 /// </summary>
 /// <remarks>
-/// A question waits for as long as the other member answers anything, since its disk may take its time. A channel on which nothing comes for
-/// some round trips and flushes is dead. Thread-safe.
+/// A request keeps waiting while the peer responds to anything, because its disk may be slow. The channel is considered dead if nothing
+/// arrives for several round trips and flushes. Thread-safe.
 /// </remarks>
 internal sealed class MemberLink : IAsyncDisposable
 {
     private static readonly TimeSpan LongestDial = TimeSpan.FromSeconds(2);
 
-    /// <summary>How long after a refused or lost connection the next is tried.</summary>
+    /// <summary>The delay before reconnecting after a refused or lost connection.</summary>
     private static readonly TimeSpan RetryDelay = TimeSpan.FromMilliseconds(50);
 
     private readonly IRaftPort _port;
@@ -26,7 +25,7 @@ internal sealed class MemberLink : IAsyncDisposable
     private readonly RoundTripEstimate _roundTrip = new();
     private readonly Task _running;
 
-    /// <summary>The questions that wait for an answer. Each is told once: the answer, or null when the channel has ended.</summary>
+    /// <summary>The pending requests. Each callback is invoked once, with the response, or with null if the channel has closed.</summary>
     private readonly ConcurrentDictionary<long, Action<RaftAnswer?>> _open = new();
 
     private volatile Connection? _connection;
@@ -36,11 +35,11 @@ internal sealed class MemberLink : IAsyncDisposable
     private long _openedAt;
     private long _last;
 
-    /// <param name="member">The other member.</param>
+    /// <param name="member">The peer's name.</param>
     /// <param name="port">Opens channels.</param>
-    /// <param name="settings">Says how long a connection may take at first.</param>
-    /// <param name="patience">How long an answer may take, besides the way to the other member and back.</param>
-    /// <param name="time">What the limits run on.</param>
+    /// <param name="settings">Supplies the initial connect timeout.</param>
+    /// <param name="patience">Returns the response timeout, excluding the round trip.</param>
+    /// <param name="time">The clock for all timeouts.</param>
     public MemberLink(string member, IRaftPort port, ConsensusSettings settings, Func<TimeSpan> patience, TimeProvider time)
     {
         Member = member;
@@ -59,20 +58,22 @@ internal sealed class MemberLink : IAsyncDisposable
     /// <summary>For how long the channel has been open; zero while it is closed.</summary>
     public TimeSpan OpenFor => IsOpen ? _time.GetElapsedTime(Volatile.Read(ref _openedAt)) : TimeSpan.Zero;
 
-    /// <summary>How long an answer takes that needs no disk.</summary>
+    /// <summary>The response time of a request that needs no disk access.</summary>
     public TimeSpan RoundTrip => _roundTrip.Value;
 
     private TimeSpan Limit => _patience() + (4 * RoundTrip);
 
-    /// <summary>Whether the other member has been asked something, and has said nothing at all for too long.</summary>
+    /// <summary>Whether a request is pending and the peer has sent nothing for too long.</summary>
     private bool IsSilent => Volatile.Read(ref _waitingSince) is not 0 and var since && _time.GetElapsedTime(since) > Limit;
 
-    /// <summary>Asks, and waits for the answer.</summary>
-    /// <param name="request">The question.</param>
-    /// <param name="limit">How long the answer may take, besides the way there and back; null for as long as the other is there.</param>
-    /// <param name="token">Ends the wait.</param>
-    /// <exception cref="IOException">The other member is not there, or its channel ended.</exception>
-    /// <exception cref="TimeoutException">It does not answer.</exception>
+    /// <summary>Sends a request and waits for the response.</summary>
+    /// <param name="request">The request.</param>
+    /// <param name="limit">
+    /// The timeout, excluding the round trip; null to wait while the peer is responsive, up to the snapshot timeout.
+    /// </param>
+    /// <param name="token">Cancels the wait.</param>
+    /// <exception cref="IOException">The peer is not connected, or the channel closed.</exception>
+    /// <exception cref="TimeoutException">The peer did not respond in time.</exception>
     public async Task<RaftAnswer> AskAsync(RaftRequest request, TimeSpan? limit, CancellationToken token)
     {
         var message = request.Encode().AsMemory();
@@ -85,7 +86,9 @@ internal sealed class MemberLink : IAsyncDisposable
         return await AskAsync(RaftFrame.Kind.Question, question, message, limit, token).ConfigureAwait(false);
     }
 
-    /// <summary>Asks something that is answered at once, and waits for nothing. The answer is given on the thread that reads it.</summary>
+    /// <summary>
+    /// Sends a request that needs no disk access, without waiting. The callback runs on the thread that reads the response.
+    /// </summary>
     public void Ask(RaftRequest request, Action<RaftAnswer> answered)
     {
         if (_connection is not { } connection)
@@ -128,7 +131,7 @@ internal sealed class MemberLink : IAsyncDisposable
         }
     }
 
-    /// <summary>Returns whether something that waits for the other member ends before that member has taken longer than usual.</summary>
+    /// <summary>Returns whether a request to the peer completes within the usual response time.</summary>
     public async Task<bool> IsInTimeAsync(Task asking)
     {
         await asking.WaitAsync(Limit, _time).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
@@ -167,7 +170,7 @@ internal sealed class MemberLink : IAsyncDisposable
                 }
                 catch (TimeoutException) when (limit is null && !IsSilent && _time.GetElapsedTime(began) < _settings.SnapshotTimeout)
                 {
-                    // It is there, and busy.
+                    // The peer is alive but busy.
                 }
             }
         }
@@ -212,13 +215,13 @@ internal sealed class MemberLink : IAsyncDisposable
             }
             catch (TimeoutException)
             {
-                // A lost packet is sent again sooner so than by the system, and a member far away gets the time that it needs.
+                // Retry sooner than the OS would retransmit a lost packet, and double the timeout for a distant member.
                 limit = limit < LongestDial ? 2 * limit : first;
                 continue;
             }
             catch (Exception)
             {
-                // The other member is not there, or not yet, or said something that makes no sense. Whatever it was, there must be a next try.
+                // The peer is down, still starting, or sent an invalid message. Always retry.
             }
 
             await Task.Delay(RetryDelay, _time, _stopping.Token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
@@ -237,7 +240,7 @@ internal sealed class MemberLink : IAsyncDisposable
         }
         catch (OperationCanceledException error) when (!_stopping.IsCancellationRequested)
         {
-            throw new TimeoutException($"Member '{Member}' did not answer within {limit}.", error);
+            throw new TimeoutException($"Member '{Member}' did not respond within {limit}.", error);
         }
     }
 
@@ -274,7 +277,7 @@ internal sealed class MemberLink : IAsyncDisposable
                 }
             }
 
-            // Nobody waits for what a dead peer does not take.
+            // Not awaited: a dead peer never drains the channel.
             _ = channel.DisposeAsync().AsTask();
         }
     }
@@ -289,7 +292,7 @@ internal sealed class MemberLink : IAsyncDisposable
 
         public CancellationToken Reading => _reading.Token;
 
-        /// <summary>Ends a channel on which nothing comes; another one is opened.</summary>
+        /// <summary>Closes an unresponsive channel, so that a new one is opened.</summary>
         public void Drop()
         {
             try
@@ -298,7 +301,7 @@ internal sealed class MemberLink : IAsyncDisposable
             }
             catch (ObjectDisposedException)
             {
-                // It has ended by itself.
+                // The channel has already closed.
             }
         }
 

@@ -1,20 +1,22 @@
 namespace Failover.Consensus;
 
-/// <summary>What a member answers in Raft. The values of the verdict are on the wire.</summary>
-/// <param name="RaftTerm">The highest Raft term that it knows. Lower than the question's only in answer to a candidate.</param>
-/// <param name="Verdict">What it says to the question.</param>
-/// <param name="LastIndex">The last entry of its log, where that was not what the leader expected.</param>
+/// <summary>The response to a Raft request. The verdict's numeric values are part of the wire format.</summary>
+/// <param name="RaftTerm">
+/// The responder's highest known Raft term. Only a candidate can receive one that is lower than its request's.
+/// </param>
+/// <param name="Verdict">The result.</param>
+/// <param name="LastIndex">The responder's last entry, if its log did not match the leader's expectation.</param>
 internal readonly record struct RaftAnswer(long RaftTerm, RaftVerdict Verdict, long LastIndex = 0);
 
-/// <summary>What a member says to a question.</summary>
+/// <summary>The result of a Raft request.</summary>
 internal enum RaftVerdict : byte
 {
-    /// <summary>No: no vote, or the entry before those that were sent is not there.</summary>
+    /// <summary>The vote is denied, or the preceding entry is missing.</summary>
     No = 0,
 
-    /// <summary>Yes: it votes, hears the leader, or has stored what it was sent.</summary>
+    /// <summary>The vote is granted, the heartbeat is accepted, or the data is stored.</summary>
     Yes = 1,
 
-    /// <summary>It has stored what it was sent, and the last entry of that is of the leader's own Raft term.</summary>
+    /// <summary>The entries are stored, and the last one is from the leader's Raft term.</summary>
     Stored = 2,
 }

@@ -3,12 +3,12 @@ using System.Buffers.Binary;
 namespace Failover.Consensus;
 
 /// <summary>
-/// Frames of a Raft channel: a kind, the number of the question, and what belongs to it. A question that is long comes in pieces, each of
-/// which is acknowledged, so that heartbeats get past it.
+/// Encodes the frames of a Raft channel: kind, request number and payload. A long request is split into individually acknowledged pieces,
+/// so that it does not block heartbeats.
 /// </summary>
 internal static class RaftFrame
 {
-    /// <summary>The longest piece of a question, in bytes.</summary>
+    /// <summary>The maximum length of a piece in bytes.</summary>
     public const int PieceLength = 256 * 1024;
 
     private const int HeaderLength = 1 + sizeof(long);
@@ -16,10 +16,10 @@ internal static class RaftFrame
 
     public enum Kind : byte
     {
-        /// <summary>More pieces of the question follow.</summary>
+        /// <summary>More pieces of the request follow.</summary>
         Piece = 1,
 
-        /// <summary>The question ends.</summary>
+        /// <summary>The last or only piece of a request.</summary>
         Question = 2,
 
         Answer = 3,
@@ -43,17 +43,17 @@ internal static class RaftFrame
         return frame;
     }
 
-    /// <exception cref="InvalidDataException">It is too short.</exception>
+    /// <exception cref="InvalidDataException">The frame is too short.</exception>
     public static (Kind Kind, long Question, ReadOnlyMemory<byte> Content) Read(ReadOnlyMemory<byte> frame) => frame.Length >= HeaderLength
         ? ((Kind)frame.Span[0], BinaryPrimitives.ReadInt64LittleEndian(frame.Span[1..]), frame[HeaderLength..])
         : throw new InvalidDataException($"a Raft frame of {frame.Length} bytes is too short");
 
-    /// <exception cref="InvalidDataException">It is no answer.</exception>
+    /// <exception cref="InvalidDataException">The frame is not a response.</exception>
     public static (long Question, RaftAnswer Answer) ReadAnswer(ReadOnlyMemory<byte> frame)
     {
         if (frame.Length < AnswerLength || frame.Span[0] != (byte)Kind.Answer)
         {
-            throw new InvalidDataException("what came in answer to a Raft message is none");
+            throw new InvalidDataException("the response to a Raft request is malformed");
         }
 
         var (_, question, rest) = Read(frame);

@@ -1,7 +1,7 @@
 namespace Failover.Consensus;
 
-/// <summary>What one member asks another in Raft. The form on the wire is of protocol version 2.</summary>
-/// <param name="RaftTerm">The Raft term of who asks.</param>
+/// <summary>A Raft request, encoded as in protocol version 2.</summary>
+/// <param name="RaftTerm">The sender's Raft term.</param>
 internal abstract record RaftRequest(long RaftTerm)
 {
     private enum Kind : byte
@@ -40,7 +40,7 @@ internal abstract record RaftRequest(long RaftTerm)
         return stream.ToArray();
     }
 
-    /// <exception cref="InvalidDataException">It makes no sense.</exception>
+    /// <exception cref="InvalidDataException">The message is malformed.</exception>
     public static RaftRequest Decode(ReadOnlyMemory<byte> message)
     {
         using var stream = new MemoryStream(message.ToArray(), writable: false);
@@ -52,12 +52,12 @@ internal abstract record RaftRequest(long RaftTerm)
                 Kind.Vote => new Vote(reader.ReadInt64(), reader.ReadInt64(), reader.ReadInt64(), reader.ReadBoolean()),
                 Kind.Append => new Append(reader.ReadInt64(), reader.ReadInt64(), reader.ReadInt64(), reader.ReadInt64(), ReadEntries(reader)),
                 Kind.Install => new Install(reader.ReadInt64(), reader.ReadBytes((int)(stream.Length - stream.Position))),
-                var kind => throw new InvalidDataException($"a Raft message of kind {(byte)kind} is not known"),
+                var kind => throw new InvalidDataException($"unknown Raft message kind {(byte)kind}"),
             };
         }
         catch (EndOfStreamException error)
         {
-            throw new InvalidDataException("a Raft message was cut short", error);
+            throw new InvalidDataException("a Raft message is truncated", error);
         }
     }
 
@@ -69,7 +69,7 @@ internal abstract record RaftRequest(long RaftTerm)
             var (raftTerm, length) = (reader.ReadInt64(), reader.ReadInt32());
             if (length < 0 || length > reader.BaseStream.Length - reader.BaseStream.Position)
             {
-                throw new InvalidDataException("an entry of a Raft message was cut short");
+                throw new InvalidDataException("an entry in a Raft message is truncated");
             }
 
             entries.Add(new SentEntry(raftTerm, reader.ReadBytes(length)));
@@ -87,19 +87,19 @@ internal abstract record RaftRequest(long RaftTerm)
         }
     }
 
-    /// <summary>Do you vote for me?</summary>
+    /// <summary>Raft's RequestVote.</summary>
     /// <param name="RaftTerm">The Raft term in which the candidate wants to lead.</param>
-    /// <param name="LastIndex">The last entry of its log.</param>
+    /// <param name="LastIndex">The index of its last log entry.</param>
     /// <param name="LastTerm">The Raft term of that entry.</param>
-    /// <param name="IsBinding">Whether it is a vote, or only the question whether there would be one.</param>
+    /// <param name="IsBinding">True for a vote, false for a pre-vote.</param>
     public sealed record Vote(long RaftTerm, long LastIndex, long LastTerm, bool IsBinding) : RaftRequest(RaftTerm);
 
-    /// <summary>I lead. Store these entries after that one, and take as committed what you have up to there.</summary>
+    /// <summary>Raft's AppendEntries.</summary>
     /// <param name="RaftTerm">The leader's Raft term.</param>
-    /// <param name="PrecedingIndex">The entry before the first of these.</param>
+    /// <param name="PrecedingIndex">The index of the entry that precedes the new ones.</param>
     /// <param name="PrecedingTerm">The Raft term of that entry.</param>
-    /// <param name="CommitIndex">What the leader has committed.</param>
-    /// <param name="Entries">None in a heartbeat.</param>
+    /// <param name="CommitIndex">The leader's commit index.</param>
+    /// <param name="Entries">The new entries; empty in a heartbeat.</param>
     public sealed record Append(
         long RaftTerm,
         long PrecedingIndex,
@@ -107,20 +107,20 @@ internal abstract record RaftRequest(long RaftTerm)
         long CommitIndex,
         IReadOnlyList<SentEntry> Entries) : RaftRequest(RaftTerm)
     {
-        /// <summary>The same for who has everything up to a later entry, of that Raft term.</summary>
+        /// <summary>Returns this request without the entries up to the given index, which the receiver already has.</summary>
         public Append After(long index, long raftTerm) => this with
         {
             PrecedingIndex = index,
             PrecedingTerm = raftTerm,
             Entries = [.. Entries.Skip((int)Math.Min(index - PrecedingIndex, Entries.Count))],
 
-            // Nothing vouches for what the other may have after these entries.
+            // Any entries that the receiver has after these are unverified, so they must not be committed.
             CommitIndex = Math.Min(CommitIndex, Math.Max(index, PrecedingIndex + Entries.Count)),
         };
     }
 
-    /// <summary>I lead, and no longer have the entries that you lack. Take this snapshot instead.</summary>
+    /// <summary>Raft's InstallSnapshot, sent when the leader no longer has the entries that a follower lacks.</summary>
     /// <param name="RaftTerm">The leader's Raft term.</param>
-    /// <param name="Snapshot">The file as it is stored.</param>
+    /// <param name="Snapshot">The content of the snapshot file.</param>
     public sealed record Install(long RaftTerm, ReadOnlyMemory<byte> Snapshot) : RaftRequest(RaftTerm);
 }

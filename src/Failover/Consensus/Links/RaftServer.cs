@@ -4,13 +4,13 @@ using Failover.Transport;
 
 namespace Failover.Consensus;
 
-/// <summary>Answers the questions that other members ask in Raft.</summary>
+/// <summary>Serves the Raft requests of other members.</summary>
 internal sealed class RaftServer : IAsyncDisposable
 {
-    /// <summary>How many questions of one channel may be under way at once, besides those that need no disk.</summary>
+    /// <summary>The maximum number of concurrent requests per channel, excluding those that need no disk access.</summary>
     private const int MostQuestions = 16;
 
-    /// <summary>The longest question, in bytes: a snapshot.</summary>
+    /// <summary>The maximum length of a request in bytes, sized for a snapshot.</summary>
     private const int LongestQuestion = 512 * 1024 * 1024;
 
     private readonly RaftNode _node;
@@ -19,9 +19,6 @@ internal sealed class RaftServer : IAsyncDisposable
     private readonly ConcurrentDictionary<Task, bool> _work = new();
     private readonly Task _accepting;
 
-    /// <param name="port">Gives the channels that others opened.</param>
-    /// <param name="node">Has the answers.</param>
-    /// <param name="inbound">Counts the open channels.</param>
     public RaftServer(IRaftPort port, RaftNode node, InboundChannels inbound)
     {
         _inbound = inbound;
@@ -29,7 +26,7 @@ internal sealed class RaftServer : IAsyncDisposable
         _accepting = AcceptAsync(port);
     }
 
-    /// <summary>Returns when nothing is being answered any more, so that the log may close.</summary>
+    /// <summary>Waits for all pending requests, so that the log can be closed.</summary>
     public async ValueTask DisposeAsync()
     {
         await _stopping.CancelAsync().ConfigureAwait(false);
@@ -47,7 +44,7 @@ internal sealed class RaftServer : IAsyncDisposable
         var roster = port.Roster;
         await foreach (var channel in port.AcceptedRaft.ReadAllAsync(_stopping.Token).ConfigureAwait(false))
         {
-            // One that was opened while other members voted says nothing that counts here.
+            // Close channels that were opened under a different voter set.
             Track(channel.Roster == roster ? ServeAsync(channel) : channel.DisposeAsync().AsTask());
         }
     }
@@ -60,7 +57,7 @@ internal sealed class RaftServer : IAsyncDisposable
 
     private async Task ServeAsync(IFrameChannel channel)
     {
-        // Off the thread that accepts.
+        // Do not block the accept loop.
         await Task.CompletedTask.ConfigureAwait(ConfigureAwaitOptions.ForceYielding);
         using var places = new SemaphoreSlim(MostQuestions, MostQuestions);
         var pieces = new Pieces();
@@ -96,13 +93,13 @@ internal sealed class RaftServer : IAsyncDisposable
         }
         catch (Exception error) when (error is IOException or InvalidDataException or OperationCanceledException)
         {
-            // Who asks something that makes no sense, or may not be answered, has to connect again.
+            // After an invalid or rejected request, the peer must reconnect.
         }
         finally
         {
             _inbound.OnClosed();
 
-            // The places are given back before they are disposed of.
+            // Wait for pending requests to release the semaphore before it is disposed.
             for (var place = 0; place < MostQuestions; place++)
             {
                 await places.WaitAsync().ConfigureAwait(false);
@@ -126,13 +123,13 @@ internal sealed class RaftServer : IAsyncDisposable
         }
         catch (Exception)
         {
-            // The next heartbeat says it again.
+            // The next heartbeat repeats the commit index.
         }
     }
 
     private async Task AnswerAsync(IFrameChannel channel, long question, RaftRequest request, SemaphoreSlim places)
     {
-        // It may write to the disk, and the next heartbeat must not wait for that.
+        // Yield, because the request may write to disk and must not delay the next heartbeat.
         await Task.CompletedTask.ConfigureAwait(ConfigureAwaitOptions.ForceYielding);
         try
         {
@@ -141,7 +138,8 @@ internal sealed class RaftServer : IAsyncDisposable
         }
         catch (Exception)
         {
-            // Refused, or the log has failed, which was reported. Silence would look like a disk that takes its time.
+            // The request was rejected, or the log has failed; both are already reported. Close the channel, because silence would look
+            // like a slow disk.
             _ = channel.DisposeAsync().AsTask();
         }
         finally
@@ -150,7 +148,7 @@ internal sealed class RaftServer : IAsyncDisposable
         }
     }
 
-    /// <summary>A long question as far as it has come.</summary>
+    /// <summary>Reassembles a long request from its pieces.</summary>
     private sealed class Pieces
     {
         private ArrayBufferWriter<byte> _content = new();

@@ -1,6 +1,6 @@
 namespace Failover.Consensus;
 
-/// <summary>An entry of the log on its way to another member.</summary>
+/// <summary>A log entry as it is sent to another member.</summary>
 /// <param name="Term">The Raft term in which it was proposed.</param>
-/// <param name="Content">What it holds, as it is stored.</param>
+/// <param name="Content">Its stored content.</param>
 internal readonly record struct SentEntry(long Term, ReadOnlyMemory<byte> Content);

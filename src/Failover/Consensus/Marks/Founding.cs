@@ -3,15 +3,15 @@ using Failover.Transport;
 namespace Failover.Consensus;
 
 /// <summary>
-/// Decides whether a cluster continues the history of the one member that was there before, or begins without any: never both (decision
-/// 27). Not thread-safe: its owner takes turns.
+/// Decides whether a cluster bootstraps from the history of an earlier single member or from an empty log, and ensures that it never does
+/// both (docs/design/membership.md). Not thread-safe: the owner serializes calls.
 /// </summary>
 /// <remarks>
-/// That history is on one member only, and the new ones would be a majority without it. So a new member talks to no other until it has
-/// heard of a history, or each of the others has said that it is new and has the same list of members. Nobody is passed over, however long
-/// he is silent: he may have a history, or begin one with another list. The list is in the data directory before anybody is told, and that
-/// directory opens with no other. Then a member talks only to members that begin the same way, until a majority has the history. From there
-/// on Raft protects it.
+/// Only one member has that history, and the new members could form a majority without it. A new member therefore accepts no peer until it
+/// learns of a history, or until all others have reported that they are new and have the same member list. No member is skipped, however
+/// long it is unreachable, because it may have a history or start one with a different list. The list is persisted before it is reported,
+/// and the directory cannot be opened with another one. After that, a member accepts only peers that bootstrap the same way until a
+/// majority has the history. From then on, Raft protects it.
 /// </remarks>
 internal sealed class Founding(DataDirectory directory, bool asksOthers)
 {
@@ -19,28 +19,28 @@ internal sealed class Founding(DataDirectory directory, bool asksOthers)
     private readonly HashSet<string> _elsewhere = [];
     private bool _isNew = asksOthers && directory.Record is { RaftTerm: 0, History: null, Members.Length: > 1 };
 
-    /// <summary>The members for whose word this one waits before its cluster begins; none once it has begun.</summary>
+    /// <summary>The members that must still report before the cluster bootstraps; empty afterwards.</summary>
     public IReadOnlyList<string> Awaited =>
         _isNew ? [.. directory.Record.Members.Where(member => member != directory.Record.Member && !_new.Contains(member))] : [];
 
-    /// <summary>What this member tells the others.</summary>
+    /// <summary>The bootstrap state that this member reports to its peers.</summary>
     public FoundingReport Own => directory.Record.History is { } history
         ? new(IsShared(history) ? FoundingState.Settled : FoundingState.UnderWay, history.Id, history.Index)
         : new(_isNew ? FoundingState.New : FoundingState.Settled);
 
     /// <summary>
-    /// Whether this member may coordinate: not before it has the whole history with which its cluster begins, nor before it knows whether there
-    /// is one. A campaign that began earlier would end with the votes of other new members, and a coordinator without that history.
+    /// Whether this member may coordinate: it knows whether there is a bootstrap history, and has all of it. An earlier campaign could win
+    /// the votes of other new members and elect a coordinator without that history.
     /// </summary>
     public bool MayCampaign =>
         !_isNew && (directory.Record.History is not { } history || directory.Progress.Current.LastIndex >= history.Index);
 
-    /// <summary>The members that have begun without the history of this one, once they are too many for this one to be elected.</summary>
+    /// <summary>The members that bootstrapped without this member's history, once they are enough to prevent its election.</summary>
     public IReadOnlyCollection<string>? BegunWithoutThis =>
         _elsewhere.Count > (directory.Record.Members.Length - 1) / 2 ? _elsewhere : null;
 
-    /// <summary>Records how a member begins, and returns whether to talk to it now.</summary>
-    /// <exception cref="IOException">What was decided could not be written.</exception>
+    /// <summary>Records a peer's bootstrap state, and returns whether to accept that peer now.</summary>
+    /// <exception cref="IOException">The decision could not be persisted.</exception>
     public bool Accepts(string member, FoundingReport theirs)
     {
         if (_isNew)
@@ -86,6 +86,6 @@ internal sealed class Founding(DataDirectory directory, bool asksOthers)
         }
     }
 
-    // What is committed beyond it was committed by a majority of today's members, which has all that is before.
+    // Any later entry was committed by a majority of the current voters, which therefore has the whole history.
     private bool IsShared(FoundingHistory history) => directory.Progress.Current.CommitIndex > history.Index;
 }

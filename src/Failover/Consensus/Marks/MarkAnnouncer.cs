@@ -1,14 +1,16 @@
 namespace Failover.Consensus;
 
-/// <summary>Announces this member's newest mark to the others, even where nothing else connects to them (docs/design/storage.md).</summary>
+/// <summary>
+/// Announces this member's newest storage epoch to the other voters, even if nothing else connects to them (docs/design/storage.md).
+/// </summary>
 /// <remarks>
-/// Every handshake carries marks, but in a calm cluster the next one may be days away. Until then an older copy of this member's directory
-/// would not be noticed.
+/// Every handshake carries storage epochs, but in a stable cluster the next one may be days away. Until then, a rollback of this member's
+/// directory would go undetected.
 /// </remarks>
-/// <param name="marks">Knows who is unaware.</param>
-/// <param name="settings">The cluster as this member sees it.</param>
-/// <param name="probe">Makes a handshake with a member, by name, and does not throw when it fails.</param>
-/// <param name="time">What the interval runs on.</param>
+/// <param name="marks">Tracks which peers lack the newest epoch.</param>
+/// <param name="settings">The cluster settings.</param>
+/// <param name="probe">Performs a handshake with the named member, without throwing on failure.</param>
+/// <param name="time">The clock for the interval.</param>
 internal sealed class MarkAnnouncer(
     MarkBook marks,
     ConsensusSettings settings,

@@ -4,11 +4,11 @@ using Microsoft.Extensions.Logging;
 namespace Failover.Consensus;
 
 /// <summary>
-/// This member's marks, from its data directory, and what it remembers of the others', which it keeps there. Safe to use from any thread.
+/// Tracks this member's storage epochs (marks) and the last known epoch of each peer, both stored in the data directory. Thread-safe.
 /// </summary>
 /// <remarks>
-/// Each member judges itself: the others send the mark that they remember, and the member checks whether its own directory had it. What is
-/// remembered of others is written within <see cref="SaveDelay"/>, beside everything else: nothing waits for it.
+/// Each member detects its own rollback: peers send the epoch that they have recorded, and the member checks whether its directory ever had
+/// it. Peer epochs are saved in the background within <see cref="SaveDelay"/>.
 /// </remarks>
 internal sealed class MarkBook(TimeProvider time, ILogger<MarkBook> logger) : IMarkBook
 {
@@ -27,16 +27,16 @@ internal sealed class MarkBook(TimeProvider time, ILogger<MarkBook> logger) : IM
     /// <summary>The pending write of <see cref="_remembered"/>; null while nothing has changed.</summary>
     private ITimer? _save;
 
-    /// <summary>Distinguishes members from processes that only use their names; null where there is no port to ask through.</summary>
+    /// <summary>Distinguishes members from processes that only use their names; null if there is no port to probe through.</summary>
     public SenderCheck? Senders { get; init; }
 
-    /// <summary>Whether the members may have different lists, so that a new cluster begins only when all have been heard.</summary>
+    /// <summary>Whether member lists may differ, in which case a new cluster bootstraps only after all members have reported.</summary>
     public bool ListsMayDiffer { get; init; } = true;
 
     /// <summary>Returns the generation of the voter set that this member uses. It changes before the log of the next set opens.</summary>
     public Func<long> FindGeneration { get; init; } = () => Membership.First;
 
-    /// <summary>The members for whose word this one waits before its cluster begins; none once it has begun.</summary>
+    /// <summary>The members that must still report before the cluster bootstraps; empty afterwards.</summary>
     public IReadOnlyList<string> Awaited
     {
         get
@@ -112,7 +112,7 @@ internal sealed class MarkBook(TimeProvider time, ILogger<MarkBook> logger) : IM
         }
     }
 
-    /// <summary>Which of these members do not remember this one's newest mark, as far as it has heard; itself is none of them.</summary>
+    /// <summary>Returns the peers that are not known to have recorded this member's newest storage epoch.</summary>
     public IReadOnlyList<string> Unaware(IEnumerable<string> members)
     {
         lock (_lock)
@@ -123,9 +123,9 @@ internal sealed class MarkBook(TimeProvider time, ILogger<MarkBook> logger) : IM
         }
     }
 
-    /// <summary>Loads what the directory has, and judges it by the marks that others have sent meanwhile.</summary>
-    /// <param name="directory">The data directory of this member; closed before it is disposed.</param>
-    /// <param name="fail">Called once, when the directory turns out to be outdated; possibly before this returns.</param>
+    /// <summary>Loads the recorded epochs, and checks the directory against those that peers have sent in the meantime.</summary>
+    /// <param name="directory">This member's data directory. Call <see cref="Close"/> before disposing of it.</param>
+    /// <param name="fail">Called once if the directory was rolled back, possibly before this method returns.</param>
     public void Open(DataDirectory directory, Action<Exception> fail)
     {
         lock (_lock)
@@ -143,7 +143,7 @@ internal sealed class MarkBook(TimeProvider time, ILogger<MarkBook> logger) : IM
         }
     }
 
-    /// <summary>Writes what is not written yet, and lets go of the directory.</summary>
+    /// <summary>Saves pending changes and releases the directory.</summary>
     public void Close()
     {
         lock (_saving)
@@ -167,14 +167,14 @@ internal sealed class MarkBook(TimeProvider time, ILogger<MarkBook> logger) : IM
         var remembered = CheckedFile.Read(path, ConsensusJson.Default.DictionaryStringMark);
         if (remembered is null)
         {
-            // It protects the others, and each of them is remembered by more members than this one.
+            // Not fatal: the file only protects the peers, and other members record their epochs as well.
             logger.PeersForgotten(path);
         }
 
         return remembered ?? [];
     }
 
-    // A remembered mark is replaced only by a member that has acknowledged it.
+    // A recorded epoch is replaced only by a member that has acknowledged it.
     private void Remember(string member, Marks marks)
     {
         var remembered = _remembered.GetValueOrDefault(member);
@@ -226,7 +226,7 @@ internal sealed class MarkBook(TimeProvider time, ILogger<MarkBook> logger) : IM
                 _isOutdated = true;
                 _fail(directory.Outdated(member));
 
-                // The next start must refuse too, however many there are before another member is heard.
+                // Persist the finding, so that later starts also fail, even before a peer is reachable.
                 directory.Keep(record => record with { OutdatedBy = member });
             }
         }
@@ -281,7 +281,7 @@ internal sealed class MarkBook(TimeProvider time, ILogger<MarkBook> logger) : IM
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException)
         {
-            // The next mark is another try.
+            // The write is retried with the next epoch.
             logger.PeersNotWritten(path, error);
         }
     }

@@ -1,9 +1,9 @@
 namespace Failover.Consensus;
 
 /// <summary>
-/// Waits for other programs to let go of our files. On Windows a virus scanner, an indexer or a backup opens what was just written, and for
-/// that moment the system refuses to rename over the file, to open it and to delete it: with a sharing violation, or with <em>access
-/// denied</em>. On other systems an exclusive <c>flock</c> has the same effect.
+/// Retries file operations that another program blocks. On Windows, a virus scanner, indexer or backup briefly opens newly written files,
+/// and replacing, opening or deleting them then fails with a sharing violation or <em>access denied</em>. On other systems an exclusive
+/// <c>flock</c> has the same effect.
 /// </summary>
 internal static class BusyFiles
 {
@@ -11,12 +11,10 @@ internal static class BusyFiles
 
     private static readonly TimeSpan Delay = TimeSpan.FromMilliseconds(100);
 
-    /// <summary>
-    /// Does it, again and again for up to two seconds where another program is in the way; then the system's own error is thrown.
-    /// </summary>
+    /// <summary>Retries the action for up to two seconds while another program blocks it, then throws the original error.</summary>
     public static void Retry(Action action) => Retry(action, IsPassing, Delay);
 
-    /// <summary>For tests, which say themselves what passes.</summary>
+    /// <summary>Retries the action with a custom test for transient errors.</summary>
     internal static void Retry(Action action, Func<Exception, bool> isPassing, TimeSpan delay)
     {
         for (var attempt = 1; ; attempt++)
@@ -28,14 +26,14 @@ internal static class BusyFiles
             }
             catch (Exception error) when (attempt < Attempts && isPassing(error))
             {
-#pragma warning disable RS0030 // There is nothing to wait for: Windows does not tell when another program closes a file.
+#pragma warning disable RS0030 // Must poll: Windows does not signal when another program closes a file.
                 Thread.Sleep(delay);
 #pragma warning restore RS0030
             }
         }
     }
 
-    // Access denied may also be a missing permission: then it is reported two seconds later.
+    // Access denied may also mean a missing permission, which is then reported two seconds later.
     private static bool IsPassing(Exception error) =>
         error is IOException refusal ? StorageErrors.IsInUse(refusal) : error is UnauthorizedAccessException && OperatingSystem.IsWindows();
 }

@@ -5,7 +5,7 @@ using System.Text.Json.Serialization.Metadata;
 
 namespace Failover.Consensus;
 
-/// <summary>A small file that holds one object: one line of JSON, and one with its checksum. It is replaced as a whole.</summary>
+/// <summary>A small, atomically replaced file that holds one object: a line of JSON followed by a line with its checksum.</summary>
 internal static class CheckedFile
 {
     private const int Format = 2;

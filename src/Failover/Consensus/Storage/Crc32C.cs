@@ -3,10 +3,10 @@ using System.Numerics;
 
 namespace Failover.Consensus;
 
-/// <summary>CRC-32C (Castagnoli), the checksum of everything this folder writes itself, snapshots apart.</summary>
+/// <summary>CRC-32C (Castagnoli), the checksum of all our own files and entries except snapshots.</summary>
 internal static class Crc32C
 {
-    /// <summary>The checksum of some bytes that belong to a number (an entry and its Raft term, say).</summary>
+    /// <summary>Computes the checksum of some bytes together with a number, such as an entry and its Raft term.</summary>
     public static uint Compute(long context, ReadOnlySpan<byte> content)
     {
         var crc = BitOperations.Crc32C(uint.MaxValue, (ulong)context);

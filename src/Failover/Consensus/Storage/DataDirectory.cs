@@ -4,10 +4,10 @@ using Microsoft.Extensions.Logging.Abstractions;
 namespace Failover.Consensus;
 
 /// <summary>
-/// The data directory of a member, opened, locked and checked. What DotNext stores there without checksums is compared
-/// with records of our own, which are written before anything is promised to another member.
+/// A member's open, locked and validated data directory. DotNext's files that have no checksum are checked against our own records, which
+/// are written before any vote or acknowledgement is sent.
 /// </summary>
-/// <remarks>See docs/design/storage.md for the reasons.</remarks>
+/// <remarks>See docs/design/storage.md.</remarks>
 internal sealed class DataDirectory : IDisposable
 {
     private readonly Lock _recordLock = new();
@@ -33,33 +33,35 @@ internal sealed class DataDirectory : IDisposable
 
     public string MemberRecordPath => _files.Record;
 
-    /// <summary>What this member remembers of the others' marks.</summary>
+    /// <summary>The file with the peers' storage epochs.</summary>
     public string PeersPath => _files.Peers;
 
     public SnapshotStore Snapshots { get; }
 
-    /// <summary>Is to know of each write that the member waits for.</summary>
+    /// <summary>Must be notified of every write that the member waits for.</summary>
     public DiskWatch Disk { get; }
 
-    /// <summary>The newest snapshot that is sound, with the state in it.</summary>
+    /// <summary>The newest valid snapshot and its state.</summary>
     public (StoredSnapshot Snapshot, ReadOnlyMemory<byte> State)? Newest { get; private set; }
 
-    /// <summary>What is on disk. Safe to read from any thread.</summary>
+    /// <summary>The persisted member record. Safe to read from any thread.</summary>
     public MemberRecord Record => _record!;
 
-    /// <summary>What this member had promised when the directory was opened.</summary>
+    /// <summary>The persisted Raft term and vote at the time the directory was opened.</summary>
     public Promise Promised { get; private set; } = new(0, null);
 
     public ProgressFile Progress => _progress ?? throw new ObjectDisposedException(nameof(DataDirectory));
 
     /// <summary>
-    /// Whether an operator lets this member come back without all that it promised, by a file of that name, because the way back was
-    /// followed. True for the whole life of the process.
+    /// Whether an operator has created the <c>rejoin</c> file, which lets this member return without its earlier Raft state as part of the
+    /// recovery procedure. Does not change while the directory is open.
     /// </summary>
     public bool IsRejoining { get; private set; }
 
-    /// <summary>Locks and checks the directory; creates it when there is none.</summary>
-    /// <exception cref="DataDirectoryException">It is in use, another member's, damaged, or the operating system refuses it.</exception>
+    /// <summary>Locks and validates the directory, creating it if necessary.</summary>
+    /// <exception cref="DataDirectoryException">
+    /// The directory is in use, belongs to another member, or is damaged or inaccessible.
+    /// </exception>
     public static DataDirectory Open(ConsensusSettings settings, DiskWatch? disk = null)
     {
         var path = Path.GetFullPath(settings.DataDirectory);
@@ -85,7 +87,7 @@ internal sealed class DataDirectory : IDisposable
         }
     }
 
-    /// <summary>Returns the name of the member that a directory belongs to, which another process may have open; null if it is unknown.</summary>
+    /// <summary>Returns the name of a directory's owner, or null if it is unknown. Another process may have the directory open.</summary>
     public static string? FindOwner(string path)
     {
         try
@@ -98,12 +100,12 @@ internal sealed class DataDirectory : IDisposable
         }
     }
 
-    /// <summary>Says why the log did not open: the operating system refused something, or the files are not what they were.</summary>
+    /// <summary>Creates the error for a log that failed to open, because of either an operating system error or damaged files.</summary>
     public DataDirectoryException NotOpened(Exception error) => StorageErrors.IsRefusal(error)
         ? StorageErrors.Unusable(_path, error)
         : Damaged(RaftPath, "The log does not match its checksums, or parts of it are missing.", error);
 
-    /// <summary>Refuses a disk that has no room for the first entry: better now than as the leader.</summary>
+    /// <summary>Rejects a disk that has no space for the first entry. Failing at startup is better than failing as the leader.</summary>
     public void EnsureSpace(long free)
     {
         if (free < DiskSpace.MinFree)
@@ -113,33 +115,33 @@ internal sealed class DataDirectory : IDisposable
         }
     }
 
-    /// <summary>Says what is wrong with the directory, and where the way back is described.</summary>
+    /// <summary>Creates the error for a damaged file, with a link to the recovery procedure.</summary>
     public DataDirectoryException Damaged(string path, string what, Exception? cause = null) => new(
         _path,
         path,
-        $"{path}: {what} This member does not start, because it could break what it promised the other members. " +
-        "The way back is described in docs/operations/disaster-recovery.md#replace-a-lost-data-directory.",
+        $"{path}: {what} This member cannot start safely without its persisted Raft state. For the recovery procedure, see " +
+        "docs/operations/disaster-recovery.md#replace-a-lost-data-directory.",
         cause);
 
-    /// <summary>Says that the directory lacks something that this member had promised, as another member remembers.</summary>
+    /// <summary>Creates the error for a rollback that another member's recorded storage epoch has revealed.</summary>
     public DataDirectoryException Outdated(string member) => new(
         _path,
         MemberRecordPath,
-        $"The data directory {_path} is older than what this member promised: member '{member}' remembers more of it. It was emptied, " +
-        "or replaced by an older copy, such as a backup. This member does not start, because it could break what it promised the other " +
-        "members. The way back is described in docs/operations/disaster-recovery.md#replace-a-lost-data-directory.");
+        $"The data directory {_path} was rolled back: member '{member}' has recorded a newer storage epoch for it. It was emptied, or " +
+        "replaced by an older copy, such as a backup. This member cannot start safely without its persisted Raft state. For the recovery " +
+        "procedure, see docs/operations/disaster-recovery.md#replace-a-lost-data-directory.");
 
-    /// <summary>Says that the other members have begun a history of their own, without the one that this directory holds.</summary>
+    /// <summary>Creates the error for a cluster that bootstrapped without the history in this directory.</summary>
     public DataDirectoryException BegunElsewhere(IEnumerable<string> members) => new(
         _path,
         MemberRecordPath,
-        $"The data directory {_path} holds the history of a member that was alone, " +
-        $"and {string.Join(" and ", members.Order(StringComparer.Ordinal))} have begun without it, perhaps with lower terms than were " +
-        "used before. To go on with the history of this member, stop all members, move the data directories of the others away, " +
-        "and start this member first. To go on without it, move this directory away, and start this member again.");
+        $"The data directory {_path} holds the history of a single-member cluster, but " +
+        $"{string.Join(" and ", members.Order(StringComparer.Ordinal))} bootstrapped without it, possibly with lower terms than were " +
+        "used before. To keep this member's history, stop all members, move the data directories of the others away, and start this " +
+        "member first. To discard it, move this directory away and restart this member.");
 
-    /// <summary>Writes the record with a new mark. Safe to call from any thread.</summary>
-    /// <exception cref="IOException">It could not be written; nothing more may be sent.</exception>
+    /// <summary>Writes the record with a new storage epoch. Thread-safe.</summary>
+    /// <exception cref="IOException">The write failed; nothing more may be sent.</exception>
     public MemberRecord Keep(Func<MemberRecord, MemberRecord> change)
     {
         lock (_recordLock)
@@ -154,7 +156,7 @@ internal sealed class DataDirectory : IDisposable
     /// <summary>Opens the file that <see cref="Promised"/> was read from.</summary>
     public PromiseFile OpenPromises() => new(_files.Promise);
 
-    /// <summary>Lets earlier releases find a promise where they look for it.</summary>
+    /// <summary>Copies the Raft term and vote to the file that earlier releases read.</summary>
     public void CopyPromise(Promise promise)
     {
         try
@@ -163,11 +165,11 @@ internal sealed class DataDirectory : IDisposable
         }
         catch (IOException) when (OperatingSystem.IsWindows())
         {
-            // DotNext keeps the file to itself. It is written when the log has closed.
+            // DotNext holds the file exclusively. It is written after the log has closed.
         }
     }
 
-    /// <summary>The next start is a usual one again.</summary>
+    /// <summary>Deletes the <c>rejoin</c> file, so that the next start is a normal one.</summary>
     public void EndRejoining() => DurableFile.Delete(_files.Rejoin);
 
     public void Dispose()
@@ -185,7 +187,7 @@ internal sealed class DataDirectory : IDisposable
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException)
         {
-            // Whatever the reason: also a file where a folder would have to be.
+            // Covers every cause, including a file where a folder is needed.
             throw StorageErrors.Unusable(path, error);
         }
     }
@@ -222,11 +224,12 @@ internal sealed class DataDirectory : IDisposable
         RaftPageFiles.Complete(RaftPath);
         _progress = new ProgressFile(_files.Progress, progress);
 
-        // From here on this directory and any copy of it go different ways.
+        // Start a new storage epoch, so that this directory differs from any copy of it.
         Keep(record => wasAlone ? record.AsOneOf(settings.Self, NamesOf(settings), progress.LastIndex) : record);
     }
 
-    // No other member was promised anything, so this one may get a name and other members, who take over its history (docs/design/membership.md).
+    // A single member has no obligations to peers, so it may be renamed and gain peers, which adopt its history
+    // (docs/design/membership.md).
     private bool WasAlone(ConsensusSettings settings) =>
         Record.ClusterId == settings.ClusterId
         && Record.Members is [var alone]
@@ -240,7 +243,7 @@ internal sealed class DataDirectory : IDisposable
             throw Damaged(MemberRecordPath, "The record of this member is missing, although the directory holds a log.");
         }
 
-        // Whoever created the directory may not have flushed its name.
+        // The directory's creator may not have flushed its name.
         DiskFlush.Name(_path);
         ProgressFile.Create(_files.Progress);
         var record = new MemberRecord(settings.ClusterId, settings.Self, 0, null, NamesOf(settings), [new Mark(1, Guid.NewGuid())]);
@@ -259,14 +262,14 @@ internal sealed class DataDirectory : IDisposable
             throw new DataDirectoryException(
                 _path,
                 MemberRecordPath,
-                $"The data directory {_path} is that of a cluster with the members {string.Join(", ", Record.Members)}, " +
-                $"but configured are {string.Join(", ", NamesOf(settings))}. " +
-                "With another list this member could find a majority of its own, and lead beside another leader. " +
-                "Configure the members that the cluster has; their addresses may change, their names may not. " +
-                "To change who votes, use 'failover members' while the cluster runs (docs/operations/membership.md)." +
+                $"The data directory {_path} belongs to a cluster with the members {string.Join(", ", Record.Members)}, but the " +
+                $"configured members are {string.Join(", ", NamesOf(settings))}. With a different voter set, this member could form a " +
+                "separate majority and elect a second leader. Configure the cluster's existing members; their addresses may change, but " +
+                "their names may not. To change the voters, use 'failover members' while the cluster is running " +
+                "(docs/operations/membership.md)." +
                 (Record is { RaftTerm: 0, History: null }
-                    ? " If that list was a mistake, and the cluster has not begun yet, stop every member that was started with it, and " +
-                        "delete their data directories: they hold nothing."
+                    ? " If the original member list was a mistake and the cluster has not bootstrapped yet, stop every member that was " +
+                        "started with it and delete their data directories, which hold no data."
                     : ""));
         }
     }
@@ -274,8 +277,8 @@ internal sealed class DataDirectory : IDisposable
     private static string[] NamesOf(ConsensusSettings settings) => [.. settings.Members.Keys.Order(StringComparer.Ordinal)];
 
     /// <summary>
-    /// Finds out what was promised. The file of this release is written first; of the copies for earlier ones a crash may leave any state. But
-    /// an earlier release may have run since, and then its file is newer.
+    /// Loads and validates the Raft term and vote. This release's file is written first, and a crash may leave the copies for earlier
+    /// releases in any state. But if an earlier release has run since, its file is the newer one.
     /// </summary>
     private void CheckPromises()
     {
@@ -287,24 +290,24 @@ internal sealed class DataDirectory : IDisposable
         Promised = own is not null && (copy is null || !IsNewer(copy, own)) ? own : copy ?? new Promise(0, null);
         if (own is null && copy is null && recorded != Promised)
         {
-            throw Damaged(RaftStatePath, $"The file is missing or cut short; Raft term {Record.RaftTerm} was promised.");
+            throw Damaged(RaftStatePath, $"The file is missing or truncated; Raft term {Record.RaftTerm} had been persisted.");
         }
 
         if (Promised.RaftTerm < Record.RaftTerm)
         {
-            throw Damaged(RaftStatePath, $"It says Raft term {Promised.RaftTerm}, but Raft term {Record.RaftTerm} was promised.");
+            throw Damaged(RaftStatePath, $"It contains Raft term {Promised.RaftTerm}, but Raft term {Record.RaftTerm} had been persisted.");
         }
 
         if (RaftTermGuard.IsTooFarAhead(Promised.RaftTerm, Record.RaftTerm))
         {
             throw Damaged(
                 RaftStatePath,
-                $"It says Raft term {Promised.RaftTerm}, implausibly far beyond {Record.RaftTerm}, the last that was used.");
+                $"It contains Raft term {Promised.RaftTerm}, implausibly far beyond {Record.RaftTerm}, the last one used.");
         }
 
         if (Promised.RaftTerm == Record.RaftTerm && Record.Vote is not null && Promised.Vote != Record.Vote)
         {
-            throw Damaged(RaftStatePath, $"Its vote in Raft term {Promised.RaftTerm} is not the one that was given.");
+            throw Damaged(RaftStatePath, $"Its vote in Raft term {Promised.RaftTerm} differs from the vote that was cast.");
         }
 
         if (own != Promised)
@@ -324,7 +327,7 @@ internal sealed class DataDirectory : IDisposable
         {
             throw Damaged(
                 Snapshots.Path,
-                $"The log begins after entry {progress.InstalledSnapshot}, but the newest sound snapshot is of entry {index}.");
+                $"The log begins after entry {progress.InstalledSnapshot}, but the newest valid snapshot ends at entry {index}.");
         }
     }
 
@@ -338,11 +341,11 @@ internal sealed class DataDirectory : IDisposable
             throw Damaged(
                 _files.RaftCheckpoint,
                 stored is null
-                    ? $"The file is missing or cut short; entries up to {progress.LastIndex} were acknowledged."
-                    : $"It says that the log ends at entry {lastIndex}, but entries up to {progress.LastIndex} were acknowledged.");
+                    ? $"The file is missing or truncated; entries up to {progress.LastIndex} were acknowledged."
+                    : $"It records that the log ends at entry {lastIndex}, but entries up to {progress.LastIndex} were acknowledged.");
         }
 
-        // What lies beyond our record was never acknowledged: it was left by a crash between two writes, or by damage.
+        // Entries beyond our record were never acknowledged. They result from a crash between two writes, or from damage.
         if (lastIndex > progress.LastIndex || commitIndex > progress.CommitIndex)
         {
             RaftCheckpointFile.Write(

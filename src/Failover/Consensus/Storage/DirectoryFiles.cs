@@ -1,6 +1,6 @@
 namespace Failover.Consensus;
 
-/// <summary>What is where in a data directory.</summary>
+/// <summary>The layout of a data directory.</summary>
 internal sealed class DirectoryFiles(string path)
 {
     /// <summary>The directory itself.</summary>
@@ -18,7 +18,7 @@ internal sealed class DirectoryFiles(string path)
     /// <summary>The folder of the snapshots.</summary>
     public string Snapshots => Path.Combine(path, "snapshots");
 
-    /// <summary>See <see cref="MemberRecord"/>. It is written last: a directory without it holds nothing that was ever promised.</summary>
+    /// <summary>See <see cref="MemberRecord"/>. It is written last, so a directory without it holds no persisted Raft state.</summary>
     public string Record => Path.Combine(path, "member");
 
     /// <summary>See <see cref="LogProgress"/>.</summary>
@@ -27,13 +27,13 @@ internal sealed class DirectoryFiles(string path)
     /// <summary>See <see cref="Consensus.Promise"/>.</summary>
     public string Promise => Path.Combine(path, "promise");
 
-    /// <summary>What this member remembers of the others' marks.</summary>
+    /// <summary>The peers' storage epochs.</summary>
     public string Peers => Path.Combine(path, "peers");
 
-    /// <summary>An operator's word that this member may come back without all that it promised.</summary>
+    /// <summary>Created by an operator to let this member rejoin without its earlier Raft state.</summary>
     public string Rejoin => Path.Combine(path, "rejoin");
 
-    /// <summary>An operator's word that this member is to go on alone, with the reason.</summary>
+    /// <summary>An operator's request that this member become the only voter, with the reason.</summary>
     public string Recover => Path.Combine(path, "recover");
 
     /// <summary>A <see cref="Recover"/> request that the member has rejected.</summary>
@@ -45,20 +45,20 @@ internal sealed class DirectoryFiles(string path)
     /// <summary>Records that a recovery has replaced the history in this directory.</summary>
     public string Abandoned => Path.Combine(path, "abandoned");
 
-    /// <summary>The list of members that vote, once operators have changed it.</summary>
+    /// <summary>The voter set, once operators have changed it.</summary>
     public string Voters => Path.Combine(path, "voters");
 
-    /// <summary>The folder of the log that a later list of members keeps.</summary>
+    /// <summary>The log folder of a later voter set.</summary>
     public string LogOf(long generation) => Path.Combine(path, $"voters-{generation}");
 
-    /// <summary>The existing log folders of later voter sets. An operator's copy, such as <c>voters-2.bak</c>, is not one of them.</summary>
+    /// <summary>The existing log folders of later voter sets, excluding an operator's copies such as <c>voters-2.bak</c>.</summary>
     public IReadOnlyList<string> FindLogs() =>
     [
         .. Directory.EnumerateFileSystemEntries(path, "voters-*")
             .Where(entry => Path.GetFileName(entry)["voters-".Length..] is { Length: > 0 } number && number.All(char.IsAsciiDigit)),
     ];
 
-    /// <summary>The files and folders in which a member stores what it must not forget, as far as they are there.</summary>
+    /// <summary>Returns the existing files and folders that hold the member's persistent state.</summary>
     public IReadOnlyList<string> FindStored() =>
     [
         .. ((string[])[Record, Progress, Promise, Peers, Voters, Rejoin, Raft, Snapshots]).Where(Path.Exists),

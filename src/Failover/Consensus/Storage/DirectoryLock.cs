@@ -2,7 +2,9 @@ using System.Globalization;
 
 namespace Failover.Consensus;
 
-/// <summary>Keeps a data directory to one process. The operating system lets go of it when the process ends, however it ends.</summary>
+/// <summary>
+/// Restricts a data directory to one process. The operating system releases the lock when the process exits, even after a crash.
+/// </summary>
 internal sealed class DirectoryLock : IDisposable
 {
     private const string FileName = "lock";
@@ -12,10 +14,10 @@ internal sealed class DirectoryLock : IDisposable
     private DirectoryLock(FileStream stream) => _stream = stream;
 
     /// <exception cref="DataDirectoryException">
-    /// Another process (or another instance in this one) holds the directory, or nothing would keep another process from using it.
+    /// Another process, or another instance in this one, holds the lock, or file locks have no effect.
     /// </exception>
     /// <exception cref="IOException">The lock file cannot be opened or written.</exception>
-    /// <exception cref="UnauthorizedAccessException">This user may not open or write it.</exception>
+    /// <exception cref="UnauthorizedAccessException">The user may not open or write the lock file.</exception>
     public static DirectoryLock Acquire(string directory)
     {
         var path = PathIn(directory);
@@ -24,9 +26,8 @@ internal sealed class DirectoryLock : IDisposable
             throw new DataDirectoryException(
                 directory,
                 path,
-                $"The data directory {directory} is in use by process {ReadHolder(directory)}. " +
-                "Each member needs its own directory, and only one process at a time may use it: end that process, " +
-                $"or set {StorageErrors.Setting} to another directory.",
+                $"The data directory {directory} is in use by process {ReadHolder(directory)}. Each member needs its own directory, and " +
+                $"only one process at a time may use it. Stop that process, or set {StorageErrors.Setting} to another directory.",
                 refusal);
         }
 
@@ -34,7 +35,7 @@ internal sealed class DirectoryLock : IDisposable
         {
             EnsureLocked(directory, path);
 
-            // The holder's id has its own file: the locked one cannot be opened by those who want to read it.
+            // The holder's process id is in a separate file, because other processes cannot read the locked one.
             BusyFiles.Retry(() => File.WriteAllText(HolderPath(directory), Environment.ProcessId.ToString(CultureInfo.InvariantCulture)));
             return new DirectoryLock(stream);
         }
@@ -45,10 +46,10 @@ internal sealed class DirectoryLock : IDisposable
         }
     }
 
-    /// <summary>The file that the process which uses a directory has open for itself.</summary>
+    /// <summary>Returns the path of a directory's lock file.</summary>
     public static string PathIn(string directory) => Path.Combine(directory, FileName);
 
-    /// <summary>Returns the id of the process that holds the directory, or null when nobody does.</summary>
+    /// <summary>Returns the id of the process that holds the lock, or null if the directory is not locked.</summary>
     public static string? FindHolder(string directory)
     {
         var path = PathIn(directory);
@@ -67,8 +68,8 @@ internal sealed class DirectoryLock : IDisposable
         throw new DataDirectoryException(
             directory,
             path,
-            $"Nothing keeps another process from using the data directory {directory} at the same time: file locks have no effect there. " +
-            "Two processes with one directory could vote twice, and elect two leaders. "
+            $"The data directory {directory} cannot be locked: file locks have no effect there. Two processes that share a directory " +
+            "could vote twice and elect two leaders. "
             + (ExclusiveFile.TurnedOff
                 ?? $"Some network volumes do not support locks: set {StorageErrors.Setting} to a directory on a local disk, " +
                     "or mount the volume with locks."));

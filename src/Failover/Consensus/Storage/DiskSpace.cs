@@ -4,14 +4,14 @@ using System.Runtime.Versioning;
 
 namespace Failover.Consensus;
 
-/// <summary>How much room is left.</summary>
+/// <summary>Reports free disk space.</summary>
 internal static partial class DiskSpace
 {
-    /// <summary>How many bytes must be left on the disk, besides what is to be written.</summary>
+    /// <summary>The number of bytes that must remain free after a write.</summary>
     public const long MinFree = 16 * 1024 * 1024;
 
-    /// <summary>Returns the bytes that this process may still write to the disk of an existing directory.</summary>
-    /// <exception cref="IOException">The disk cannot be asked.</exception>
+    /// <summary>Returns the number of bytes available to this process on the disk of an existing directory.</summary>
+    /// <exception cref="IOException">The disk cannot be queried.</exception>
     public static long Free(string directory)
     {
         var path = Path.GetFullPath(directory);
@@ -19,13 +19,13 @@ internal static partial class DiskSpace
     }
 
     /// <summary>
-    /// On Windows <see cref="DriveInfo"/> takes drive letters only: a network share (<c>\\server\share</c>) has none, and a volume that is
-    /// mounted in a folder has another disk's.
+    /// On Windows, <see cref="DriveInfo"/> accepts only drive letters. A network share (<c>\\server\share</c>) has none, and a volume that
+    /// is mounted in a folder has another disk's letter.
     /// </summary>
     [SupportedOSPlatform("windows")]
     private static long FreeOnWindows(string path)
     {
-        // The system wants the name of a share to end in a backslash.
+        // Windows requires a trailing backslash on a share name.
         var directory = Path.EndsInDirectorySeparator(path) ? path : path + Path.DirectorySeparatorChar;
         return GetDiskFreeSpace(directory, out var free, 0, 0)
             ? free

@@ -3,18 +3,18 @@ using Microsoft.Extensions.Logging;
 namespace Failover.Consensus;
 
 /// <summary>
-/// Notices a disk that neither finishes a write nor refuses it, as a network volume does whose server is away. What the member writes is
-/// watched, and where it writes nothing, the disk is tried.
+/// Detects a disk on which writes neither complete nor fail, such as a network volume whose server is down. It monitors the member's
+/// writes, and probes the disk when there are none.
 /// </summary>
-/// <param name="directory">The data directory. It need not exist yet.</param>
-/// <param name="timeProvider">Measures for how long.</param>
-/// <param name="logger">Takes event ids 4020 and 4021.</param>
+/// <param name="directory">The data directory, which need not exist yet.</param>
+/// <param name="timeProvider">Measures how long a write is pending.</param>
+/// <param name="logger">Receives events 4020 and 4021.</param>
 internal sealed class DiskWatch(string directory, TimeProvider timeProvider, ILogger logger) : IAsyncDisposable
 {
-    /// <summary>After how many looks without a write the disk is tried. Each try wakes the disk, and wears it.</summary>
+    /// <summary>The number of checks without a write before the disk is probed. Each probe wakes the disk and causes wear.</summary>
     public const int CalmLooks = 5;
 
-    /// <summary>How long a write may take: a little less than the time between two looks.</summary>
+    /// <summary>The write timeout, slightly less than the interval between checks.</summary>
     private static readonly TimeSpan Limit = TimeSpan.FromSeconds(0.9);
 
     private static readonly TimeSpan DisposalPatience = TimeSpan.FromSeconds(1);
@@ -28,21 +28,23 @@ internal sealed class DiskWatch(string directory, TimeProvider timeProvider, ILo
     private long? _foundAt;
     private volatile Hang? _hang;
 
-    /// <summary>What is wrong with the disk, as part of a sentence; null while it works. Safe to read from any thread.</summary>
+    /// <summary>The disk's problem as a sentence fragment, or null while it is healthy. Safe to read from any thread.</summary>
     public string? Problem => _hang is { } hang ? $"its disk ({_disk}) has not finished a write for {SecondsOf(hang):0} s" : null;
 
-    /// <summary>Replaces the try of the disk in tests.</summary>
+    /// <summary>The disk probe. Tests replace it.</summary>
     internal Action<string> Try { get; init; } = TryDisk;
 
-    /// <summary>Watches a write until the result is disposed of, whether it succeeds or fails. Safe to call from any thread.</summary>
+    /// <summary>Monitors a write until the result is disposed, whether the write succeeds or fails. Thread-safe.</summary>
     public WatchedWrite Begin()
     {
         Interlocked.Increment(ref _underWay);
         return new WatchedWrite(this);
     }
 
-    /// <summary>Looks, and warns of a disk that finished nothing since the last look. To be called every second, never twice at once.</summary>
-    /// <param name="isAlone">Whether this member has no session: then the disk may be the reason, and is tried at each look.</param>
+    /// <summary>
+    /// Logs a warning if no pending write has completed since the last check. Call this every second, never concurrently.
+    /// </summary>
+    /// <param name="isAlone">Whether this member has no session. The disk may be the cause, so it is then probed at every check.</param>
     public void Look(bool isAlone)
     {
         var finished = Volatile.Read(ref _finished);
@@ -59,7 +61,7 @@ internal sealed class DiskWatch(string directory, TimeProvider timeProvider, ILo
         }
         else if (Volatile.Read(ref _underWay) > 0)
         {
-            // The first look finds a write that may have begun a moment ago.
+            // At the first check, the write may have only just begun.
             if (_foundAt is not { } foundAt)
             {
                 _foundAt = timeProvider.GetTimestamp();
@@ -76,13 +78,13 @@ internal sealed class DiskWatch(string directory, TimeProvider timeProvider, ILo
         }
     }
 
-    /// <summary>Waits a moment for a try that is under way, so that the directory can be deleted.</summary>
+    /// <summary>Waits briefly for a pending probe, so that the directory can be deleted.</summary>
     public async ValueTask DisposeAsync() =>
         await _trying.WaitAsync(DisposalPatience, TimeProvider.System).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
 
     private static void TryDisk(string directory)
     {
-        // Before there is a member record the directory may still be moved here from elsewhere.
+        // Until the member record exists, another directory may still be moved to this path.
         if (File.Exists(Path.Combine(directory, "member")))
         {
             var path = Path.Combine(directory, "disk-test");
@@ -102,13 +104,13 @@ internal sealed class DiskWatch(string directory, TimeProvider timeProvider, ILo
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException)
         {
-            // It answers. Whoever needs to write reports what is wrong.
+            // The disk is responsive. The next real write reports the error.
         }
     }
 
     private double SecondsOf(Hang hang) => timeProvider.GetElapsedTime(hang.Since).TotalSeconds;
 
-    /// <summary>A write that has begun.</summary>
+    /// <summary>A pending write.</summary>
     internal readonly struct WatchedWrite(DiskWatch watch) : IDisposable
     {
         public void Dispose()

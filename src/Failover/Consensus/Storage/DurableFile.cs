@@ -4,20 +4,18 @@ using Microsoft.Win32.SafeHandles;
 
 namespace Failover.Consensus;
 
-/// <summary>Small files that are replaced as a whole, and are on disk when the call returns.</summary>
+/// <summary>Operations on small files that are atomic and durable when the call returns.</summary>
 internal static partial class DurableFile
 {
     /// <summary>MOVEFILE_REPLACE_EXISTING and MOVEFILE_WRITE_THROUGH.</summary>
     private const uint ReplaceExisting = 0x1;
     private const uint WriteThrough = 0x8;
 
-    /// <summary>ERROR_ACCESS_DENIED, and what makes an HRESULT of such a number.</summary>
+    /// <summary>ERROR_ACCESS_DENIED, and the bits that turn a Win32 error code into an HRESULT.</summary>
     private const int AccessDenied = 5;
     private const int Win32Error = unchecked((int)0x80070000);
 
-    /// <summary>
-    /// Writes beside the file, flushes, renames over it, and flushes the directory: the old content or the new, never a mixture.
-    /// </summary>
+    /// <summary>Replaces a file atomically: writes and flushes a temporary file, renames it, and flushes the directory.</summary>
     public static void Replace(string path, ReadOnlySpan<byte> content)
     {
         var temporary = path + ".new";
@@ -32,7 +30,7 @@ internal static partial class DurableFile
         DiskFlush.Directory(Path.GetDirectoryName(path)!);
     }
 
-    /// <summary>Reads a whole file, also while its member writes it.</summary>
+    /// <summary>Reads a whole file, even while its member has it open for writing.</summary>
     public static byte[] Read(string path)
     {
         byte[] content = [];
@@ -72,7 +70,9 @@ internal static partial class DurableFile
         DiskFlush.Name(path);
     }
 
-    /// <summary>Renames over a file. On Windows <see cref="File.Move(string, string, bool)"/> returns before the disk has the new name.</summary>
+    /// <summary>
+    /// Renames over a file. On Windows, <see cref="File.Move(string, string, bool)"/> returns before the new name is durable.
+    /// </summary>
     private static void Rename(string from, string to)
     {
         if (!OperatingSystem.IsWindows())
@@ -87,7 +87,7 @@ internal static partial class DurableFile
         }
     }
 
-    /// <summary>The form in which Windows takes paths of more than 260 characters.</summary>
+    /// <summary>Returns the extended-length form that Windows requires for paths of more than 260 characters.</summary>
     private static string Extended(string path)
     {
         var full = Path.GetFullPath(path);

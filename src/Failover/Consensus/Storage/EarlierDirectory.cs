@@ -1,15 +1,15 @@
 namespace Failover.Consensus;
 
 /// <summary>
-/// The default data directory of a member without a configured name. When the application gets several members, one of them on that machine
-/// goes on with what it holds.
+/// Migrates the default data directory of an unnamed member. When the application is configured with several members, one member on that
+/// machine takes over its contents.
 /// </summary>
 internal static class EarlierDirectory
 {
     private static readonly TimeSpan Delay = TimeSpan.FromMilliseconds(100);
 
-    /// <summary>Moves the directory to where the member keeps its own from now on, unless it has one. Returns whether it did.</summary>
-    /// <exception cref="DataDirectoryException">The process that leads alone still runs.</exception>
+    /// <summary>Moves the directory to the member's new path, unless the member already has data. Returns whether it was moved.</summary>
+    /// <exception cref="DataDirectoryException">The earlier single-member process is still running.</exception>
     public static bool TryMove(string? lone, string path)
     {
         if (lone is null || !IsToMove(lone, path))
@@ -34,11 +34,11 @@ internal static class EarlierDirectory
         }
     }
 
-    /// <summary>Whether there is such a directory, and the member has none of its own.</summary>
+    /// <summary>Whether the earlier directory exists and the member has no data of its own.</summary>
     public static bool IsToMove(string lone, string path) =>
         File.Exists(Path.Combine(lone, "member")) && !(Directory.Exists(path) && Directory.EnumerateFileSystemEntries(path).Any());
 
-    /// <summary>Locks the directory, though other members on this machine look at it for a moment.</summary>
+    /// <summary>Locks the directory, with retries, because other members on this machine may lock it briefly.</summary>
     public static DirectoryLock Lock(string path)
     {
         DirectoryLock? acquired = null;

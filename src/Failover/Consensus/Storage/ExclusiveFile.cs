@@ -1,19 +1,19 @@
 namespace Failover.Consensus;
 
-/// <summary>Opens files that one process at a time may have open. The operating system lets go of them when the process ends.</summary>
+/// <summary>Opens files exclusively. The operating system releases them when the process exits.</summary>
 internal static class ExclusiveFile
 {
     /// <summary>With this environment variable set, .NET takes no file locks on Unix.</summary>
     private const string DisablingVariable = "DOTNET_SYSTEM_IO_DISABLEFILELOCKING";
 
-    /// <summary>What turns locks off for this process, and what to do; null when nothing does.</summary>
+    /// <summary>Describes what disables file locks for this process and how to fix it; null if they are enabled.</summary>
     public static string? TurnedOff => Environment.GetEnvironmentVariable(DisablingVariable) is "1" or "true" or "True" or "TRUE"
         ? $"The environment variable {DisablingVariable} turns locks off: remove it."
         : null;
 
-    /// <summary>Opens a file, and creates it when there is none; null when it is open elsewhere, also in this process.</summary>
+    /// <summary>Opens or creates a file. Returns null if it is already open, including in this process.</summary>
     /// <exception cref="IOException">The file cannot be opened or written.</exception>
-    /// <exception cref="UnauthorizedAccessException">This user may not open or write it.</exception>
+    /// <exception cref="UnauthorizedAccessException">The user may not open or write the file.</exception>
     public static FileStream? TryOpen(string path, out IOException? refusal)
     {
         try
@@ -28,9 +28,9 @@ internal static class ExclusiveFile
         }
     }
 
-    /// <summary>Whether somebody has the file open in that way. Needs no permission to write, and changes nothing.</summary>
+    /// <summary>Whether the file is open exclusively. Needs no write permission, and changes nothing.</summary>
     /// <exception cref="IOException">The file cannot be opened.</exception>
-    /// <exception cref="UnauthorizedAccessException">This user may not open it.</exception>
+    /// <exception cref="UnauthorizedAccessException">The user may not open the file.</exception>
     public static bool IsOpen(string path)
     {
         try
@@ -45,8 +45,8 @@ internal static class ExclusiveFile
     }
 
     /// <summary>
-    /// Whether a file that is open here can be opened a second time. .NET takes no notice of a volume that does not support locks, so that
-    /// two processes would each believe that they are alone.
+    /// Whether a file that is open exclusively can be opened again. .NET silently ignores volumes that do not support locks, so two
+    /// processes could both appear to hold the lock.
     /// </summary>
     public static bool IsOpenToOthers(string path)
     {

@@ -4,11 +4,11 @@ using Microsoft.Win32.SafeHandles;
 namespace Failover.Consensus;
 
 /// <summary>
-/// Holds <see cref="LogProgress"/> on disk, written in place after every flush of the log and before its acknowledgement.
+/// Stores <see cref="LogProgress"/>. It is written in place after every flush of the log, before the entries are acknowledged.
 /// </summary>
 /// <remarks>
-/// The record lies within one disk sector, which disks write whole or not at all; so one that does not match its
-/// checksum was damaged, not torn. Not thread-safe; its owner takes turns.
+/// The record fits in one disk sector, which is written atomically, so a checksum mismatch means corruption rather than a torn write. Not
+/// thread-safe: the owner serializes calls.
 /// </remarks>
 internal sealed class ProgressFile : IDisposable
 {
@@ -27,7 +27,7 @@ internal sealed class ProgressFile : IDisposable
         _current = current;
     }
 
-    /// <summary>What the file says now.</summary>
+    /// <summary>The file's current content.</summary>
     public LogProgress Current => _current;
 
     public static void Create(string path, LogProgress progress = default) => DurableFile.Replace(path, Encode(progress, new byte[RecordLength]));

@@ -1,6 +1,6 @@
 namespace Failover.Consensus;
 
-/// <summary>What a member has promised in Raft.</summary>
+/// <summary>A member's persisted Raft state.</summary>
 /// <param name="RaftTerm">The highest Raft term that it knows.</param>
-/// <param name="Vote">For whom it has voted in that term (an id in hexadecimal), or null.</param>
+/// <param name="Vote">The hexadecimal id of the member that it voted for in that term, or null.</param>
 internal sealed record Promise(long RaftTerm, string? Vote);

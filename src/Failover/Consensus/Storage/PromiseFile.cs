@@ -3,10 +3,8 @@ using Microsoft.Win32.SafeHandles;
 
 namespace Failover.Consensus;
 
-/// <summary>
-/// Holds a <see cref="Promise"/> on disk, written in place and through to the disk: a vote waits for this one flush, and for no other.
-/// </summary>
-/// <remarks>The record lies within one disk sector, as in <see cref="ProgressFile"/>. Not thread-safe; its owner takes turns.</remarks>
+/// <summary>Stores a <see cref="Promise"/> with an in-place write-through, so that a vote waits for only one flush.</summary>
+/// <remarks>The record fits in one disk sector, as in <see cref="ProgressFile"/>. Not thread-safe: the owner serializes calls.</remarks>
 internal sealed class PromiseFile(string path) : IDisposable
 {
     private const int VoteLength = 28;

@@ -3,7 +3,7 @@ using System.Security.Cryptography;
 
 namespace Failover.Consensus;
 
-/// <summary>A snapshot as it is stored and sent: mark, position, length and SHA-256, then the state.</summary>
+/// <summary>The stored and transmitted form of a snapshot: magic number, position, length and SHA-256, followed by the state.</summary>
 internal static class SnapshotFormat
 {
     private const ulong Mark = 0x31_50_4E_53_4C_4F_41_46; // "FAOLSNP1", little-endian

@@ -2,10 +2,10 @@ using System.Globalization;
 
 namespace Failover.Consensus;
 
-/// <summary>The snapshots of a member: the newest, and the one before it.</summary>
+/// <summary>Stores a member's two newest snapshots.</summary>
 internal sealed class SnapshotStore(string path)
 {
-    /// <summary>How the names of snapshots end.</summary>
+    /// <summary>The file extension of snapshots.</summary>
     public const string Extension = ".snapshot";
 
     private const int Kept = 2;
@@ -14,7 +14,7 @@ internal sealed class SnapshotStore(string path)
 
     public bool Exists => Directory.Exists(path) && Files().Any();
 
-    /// <summary>Returns the newest snapshot that is sound, or null when there is none.</summary>
+    /// <summary>Returns the newest valid snapshot, or null if there is none.</summary>
     public (StoredSnapshot Snapshot, ReadOnlyMemory<byte> State)? LoadNewest()
     {
         if (!Directory.Exists(path))
@@ -39,8 +39,8 @@ internal sealed class SnapshotStore(string path)
         return null;
     }
 
-    /// <summary>Stores a snapshot; it is on disk, and was read back, when this returns.</summary>
-    /// <exception cref="IOException">It could not be written, or what was written cannot be read.</exception>
+    /// <summary>Stores a snapshot durably, and verifies it by reading it back.</summary>
+    /// <exception cref="IOException">The snapshot could not be written or read back.</exception>
     public StoredSnapshot Save(LogPosition position, ReadOnlySpan<byte> content)
     {
         DurableFile.CreateDirectory(path);
@@ -54,9 +54,7 @@ internal sealed class SnapshotStore(string path)
         return new StoredSnapshot(file, position, content.Length);
     }
 
-    /// <summary>
-    /// Deletes all but the newest two. What cannot be deleted now, because another program reads it, is deleted the next time.
-    /// </summary>
+    /// <summary>Deletes all but the newest two snapshots. A file that another program has open is deleted next time.</summary>
     public void Prune()
     {
         foreach (var file in Files().Skip(Kept))
@@ -67,7 +65,7 @@ internal sealed class SnapshotStore(string path)
             }
             catch (Exception error) when (error is IOException or UnauthorizedAccessException)
             {
-                // It does no harm but to take up space.
+                // Harmless: the file only takes up space.
             }
         }
     }

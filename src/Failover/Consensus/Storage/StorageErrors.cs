@@ -1,6 +1,6 @@
 namespace Failover.Consensus;
 
-/// <summary>Separates errors of the operating system from damaged files, and words them so that they lead to a remedy.</summary>
+/// <summary>Distinguishes operating system errors from damaged files, and creates messages that include the fix.</summary>
 internal static class StorageErrors
 {
     /// <summary>The setting that an operator changes when the directory is at fault.</summary>
@@ -10,7 +10,7 @@ internal static class StorageErrors
     private const int SharingViolation = unchecked((int)0x80070020);
     private const int LockViolation = unchecked((int)0x80070021);
 
-    /// <summary>EWOULDBLOCK, which Unix answers when a lock is taken: 11 on Linux, 35 on macOS and the BSDs.</summary>
+    /// <summary>EWOULDBLOCK, which Unix returns when a lock is held: 11 on Linux, 35 on macOS and the BSDs.</summary>
     private const int LinuxWouldBlock = 11;
     private const int BsdWouldBlock = 35;
 
@@ -23,8 +23,8 @@ internal static class StorageErrors
         : error.HResult == (OperatingSystem.IsLinux() ? LinuxWouldBlock : BsdWouldBlock);
 
     /// <summary>
-    /// Whether the operating system refused: no permission, no space, a read-only volume, a failing disk. A file that is missing or too
-    /// short is not meant: that is damage.
+    /// Whether this is an operating system error, such as a missing permission, a full or failing disk, or a read-only volume. A missing or
+    /// truncated file counts as damage instead.
     /// </summary>
     public static bool IsRefusal(Exception error) => error switch
     {
@@ -41,12 +41,12 @@ internal static class StorageErrors
         $"The data directory {directory} belongs to member '{owner.Member}' of cluster '{owner.ClusterId}', " +
         $"not to member '{self}' of cluster '{clusterId}'. Configure the directory that belongs to this member ({Setting}).");
 
-    /// <summary>Says that the directory cannot be used, why, and what to do.</summary>
+    /// <summary>Creates the error for an unusable directory, with the cause and the fix.</summary>
     public static DataDirectoryException Unusable(string directory, Exception error) => new(
         directory,
         directory,
-        $"The data directory {directory} cannot be used: {error.Message.TrimEnd('.')}. " +
-        "This member keeps there what it has promised the others, so it does not start without it. " +
-        $"Set {Setting} to a directory that this process can write to and that survives restarts, or remove the cause.",
+        $"The data directory {directory} cannot be used: {error.Message.TrimEnd('.')}. This member persists its Raft state there and " +
+        $"cannot start without it. Fix the cause, or set {Setting} to a directory that this process can write to and that survives " +
+        "restarts.",
         error);
 }

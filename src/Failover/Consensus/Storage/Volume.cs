@@ -2,14 +2,14 @@ using System.Text.RegularExpressions;
 
 namespace Failover.Consensus;
 
-/// <summary>Names the disk of a path, as an operator knows it.</summary>
+/// <summary>Describes the volume of a path in terms that an operator recognizes.</summary>
 internal static partial class Volume
 {
     private const string LinuxMounts = "/proc/self/mounts";
 
     /// <summary>
-    /// Returns the device or the network share and where it is mounted: <c>nas:/export at /data</c>. Only the place where the system does
-    /// not tell more. Does not touch the disk.
+    /// Returns the device or network share and its mount point, such as <c>nas:/export at /data</c>, or only the mount point if the device
+    /// is unknown. Does not access the disk.
     /// </summary>
     public static string Describe(string path)
     {
@@ -26,8 +26,8 @@ internal static partial class Volume
         }
     }
 
-    /// <summary>Resolves the links in a path.</summary>
-    /// <exception cref="IOException">They lead nowhere.</exception>
+    /// <summary>Resolves the symbolic links in a path.</summary>
+    /// <exception cref="IOException">A link cannot be resolved.</exception>
     public static string Follow(string path)
     {
         var real = Path.GetPathRoot(path)!;
@@ -40,10 +40,12 @@ internal static partial class Volume
         return real;
     }
 
-    /// <summary>Finds the disk in the lines of <c>/proc/mounts</c>: device, place, and more, in which a blank is written as \040.</summary>
+    /// <summary>
+    /// Finds the volume in the lines of <c>/proc/mounts</c>, which begin with device and mount point, and escape spaces as \040.
+    /// </summary>
     internal static string FindIn(IEnumerable<string> mounts, string path)
     {
-        // Of two at the same place the later one hides the other.
+        // If two mounts share a mount point, the later one hides the earlier one.
         var found = mounts
             .Select(line => line.Split(' '))
             .Where(fields => fields.Length > 1)

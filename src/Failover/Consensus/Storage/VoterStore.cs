@@ -5,27 +5,26 @@ using Failover.Transport;
 namespace Failover.Consensus;
 
 /// <summary>
-/// What a member that votes keeps of the list of all that do, and where the log of the present list is. The first, that of the settings, has
-/// its log in the data directory itself, as every release had it; each later one in a folder of its own (docs/design/membership.md).
+/// Stores a voter's current voter set, and locates its log. The first set, from the settings, keeps its log in the data directory itself,
+/// as in all earlier releases. Each later set has its own folder (docs/design/membership.md).
 /// </summary>
-/// <param name="path">The data directory.</param>
-/// <param name="clusterId">The cluster.</param>
-/// <param name="self">The name of this member.</param>
 internal sealed class VoterStore(string path, string clusterId, string self) : IDisposable
 {
-    /// <summary>What an earlier release says remembers more than the directory, when it refuses to open it.</summary>
+    /// <summary>
+    /// Stored in place of a peer's name, so that an earlier release rejects the directory and shows this text as the reason.
+    /// </summary>
     private const string LaterList = "the list of members that was changed since";
 
     private readonly DirectoryFiles _files = new(path);
     private DirectoryLock? _lock;
 
     /// <summary>
-    /// Rejects the directory of another member or cluster, without changing it. Call this before <see cref="Open"/> and <see cref="Begin"/>,
-    /// which delete the logs of earlier voter sets.
+    /// Rejects the directory of another member or cluster, without changing it. Call this before <see cref="Open"/> and
+    /// <see cref="Begin"/>, which delete the logs of earlier voter sets.
     /// </summary>
     /// <param name="isJoining">
-    /// Whether the member is configured with <c>Join</c>. If not, <see cref="DataDirectory"/> checks the log of the first voter set, because
-    /// a member that ran alone may be renamed.
+    /// Whether the member is configured with <c>Join</c>. If not, <see cref="DataDirectory"/> checks the log of the first voter set,
+    /// because a member that ran alone may be renamed.
     /// </param>
     /// <exception cref="DataDirectoryException">The directory has another or an unknown owner, or it cannot be read.</exception>
     public void CheckOwner(bool isJoining)
@@ -57,8 +56,10 @@ internal sealed class VoterStore(string path, string clusterId, string self) : I
         }
     }
 
-    /// <summary>The present list, if it is not that of the settings; locks the directory then.</summary>
-    /// <exception cref="DataDirectoryException">It is in use, damaged, or the operating system refuses it.</exception>
+    /// <summary>
+    /// Locks the directory and returns the current voter set, or returns null if the set from the settings still applies.
+    /// </summary>
+    /// <exception cref="DataDirectoryException">The directory is in use, damaged or inaccessible.</exception>
     public VoterList? Open()
     {
         if (!File.Exists(_files.Voters))
@@ -68,10 +69,10 @@ internal sealed class VoterStore(string path, string clusterId, string self) : I
 
         Lock();
         var voters = CheckedFile.Read(_files.Voters, ConsensusJson.Default.VoterList)
-            ?? throw Damaged(_files.Voters, "The list of members that vote does not match its checksum.");
+            ?? throw Damaged(_files.Voters, "The voter set does not match its checksum.");
         if (FilesOf(voters.Generation).Record is var record && !File.Exists(record))
         {
-            throw Damaged(record, "The record of this member is missing, although it votes.");
+            throw Damaged(record, "The record of this member is missing, although it is a voter.");
         }
 
         Retire(voters.Generation);
@@ -83,7 +84,7 @@ internal sealed class VoterStore(string path, string clusterId, string self) : I
         return voters;
     }
 
-    /// <summary>Keeps other processes from the directory.</summary>
+    /// <summary>Locks the directory against other processes.</summary>
     public void Lock()
     {
         try
@@ -97,25 +98,25 @@ internal sealed class VoterStore(string path, string clusterId, string self) : I
         }
     }
 
-    /// <summary>Where the log of a list is.</summary>
+    /// <summary>Returns the log folder of a voter set.</summary>
     public string PathOf(long generation) => FilesOf(generation).Root;
 
     /// <summary>
-    /// Begins the log of a later list with the state that it takes over. This member belongs to that list once this returns, and to no earlier
-    /// one any more, whatever happens. The log before must be closed.
+    /// Creates the log of a later voter set from the state that it inherits. Once this returns, the member durably belongs to that set and
+    /// to no earlier one. The previous log must be closed.
     /// </summary>
-    /// <param name="voters">The list.</param>
-    /// <param name="before">The number of the list before.</param>
+    /// <param name="voters">The new voter set.</param>
+    /// <param name="before">The generation of the previous set.</param>
     /// <param name="position">The last entry in the state.</param>
     /// <param name="state">The state.</param>
-    /// <exception cref="IOException">It could not be written; the log before can be opened again.</exception>
+    /// <exception cref="IOException">The write failed; the previous log can be reopened.</exception>
     public void Begin(VoterList voters, long before, LogPosition position, ReadOnlySpan<byte> state)
     {
         Lock();
         var (old, next) = (FilesOf(before), FilesOf(voters.Generation));
         if (Directory.Exists(next.Root))
         {
-            // Left half written.
+            // Left over from an interrupted attempt.
             Directory.Delete(next.Root, recursive: true);
         }
 
@@ -147,14 +148,15 @@ internal sealed class VoterStore(string path, string clusterId, string self) : I
     public void Dispose() => _lock?.Dispose();
 
     private DataDirectoryException Damaged(string file, string what) =>
-        new(path, file, $"{file}: {what} The way back is described in docs/operations/disaster-recovery.md#replace-a-lost-data-directory.");
+        new(path, file, $"{file}: {what} For the recovery procedure, see " +
+            "docs/operations/disaster-recovery.md#replace-a-lost-data-directory.");
 
     private static MemberRecord? ReadRecord(DirectoryFiles files) =>
         File.Exists(files.Record) ? CheckedFile.Read(files.Record, ConsensusJson.Default.MemberRecord) : null;
 
     /// <summary>
-    /// What is remembered of a member counts for as long as it stays on the list, and keeps its directory. One that comes back later may have
-    /// another, and whoever has missed a list does not know who did.
+    /// A peer's recorded epoch is valid only while that peer remains a voter and keeps its directory. A returning peer may have a new
+    /// directory, and a member that has skipped a voter set cannot know which peers left and returned.
     /// </summary>
     private static void WritePeers(DirectoryFiles old, DirectoryFiles next, string[] before, VoterList voters)
     {
@@ -167,7 +169,7 @@ internal sealed class VoterStore(string path, string clusterId, string self) : I
 
     private DirectoryFiles FilesOf(long generation) => generation == VoterList.First ? _files : new DirectoryFiles(_files.LogOf(generation));
 
-    /// <summary>Removes what earlier lists have left, and sees to it that no earlier release votes under the first one again.</summary>
+    /// <summary>Deletes the files of earlier voter sets, and prevents an earlier release from voting in the first set again.</summary>
     private void Retire(long generation)
     {
         if (ReadRecord(_files) is { OutdatedBy: null } record)

@@ -1,20 +1,22 @@
 namespace Failover.Consensus;
 
 /// <summary>
-/// Says when this member campaigns, and whether it may vote for another. DotNext keeps the rules of Raft, for which any timing is safe; this is
-/// ours.
+/// Decides when this member campaigns, and whether it may vote for another. DotNext enforces the Raft rules, which are safe with any
+/// timing.
 /// </summary>
 /// <remarks>
-/// A member campaigns when it has heard no leader for a random time between both election timeouts, and at once, in turn, when the leader is
-/// known to be gone (docs/design/raft.md). All times grow with the pace and with the time that a flush takes here. Thread-safe.
+/// A member campaigns after no leader's message has arrived for a random time between the two election timeouts, or immediately, in rank
+/// order, when the leader is known to be gone (docs/design/raft.md). All timeouts grow with the pace and the local flush time. Thread-safe.
 /// </remarks>
-/// <param name="settings">Has the election timeouts.</param>
-/// <param name="pace">Multiplies them while the machine is busy.</param>
-/// <param name="flushTime">How long this member's disk takes to flush: a vote waits for that, here and elsewhere.</param>
-/// <param name="time">What the timeouts run on.</param>
+/// <param name="settings">Supplies the election timeouts.</param>
+/// <param name="pace">Scales them while the machine is busy.</param>
+/// <param name="flushTime">Returns the local flush time. A vote waits for a flush on both the candidate and the voter.</param>
+/// <param name="time">The clock for all timeouts.</param>
 internal sealed class ElectionClock(ConsensusSettings settings, RaftPace pace, Func<TimeSpan> flushTime, TimeProvider time)
 {
-    /// <summary>The next member campaigns after this part of an election timeout; the one before it is usually elected by then.</summary>
+    /// <summary>
+    /// Members campaign at intervals of this fraction of an election timeout, which usually suffices to elect the previous one.
+    /// </summary>
     private const int TurnsPerTimeout = 6;
 
     private readonly Lock _lock = new();
@@ -26,13 +28,13 @@ internal sealed class ElectionClock(ConsensusSettings settings, RaftPace pace, F
     private long _countsFrom = time.GetTimestamp();
     private TimeSpan _patience = Between(settings.Timing.LowerElectionTimeout, settings.Timing.UpperElectionTimeout);
 
-    /// <summary>How long a vote may take, besides the way there and back.</summary>
+    /// <summary>The timeout of a vote, excluding the round trip.</summary>
     public TimeSpan VoteLimit => Stretch(settings.Timing.RequestTimeout) + (2 * flushTime());
 
-    /// <summary>How long another member may say nothing, besides the way there and back.</summary>
+    /// <summary>How long a peer may be unresponsive, excluding the round trip.</summary>
     public TimeSpan Patience => Stretch(settings.Timing.UpperElectionTimeout) + (2 * flushTime());
 
-    /// <summary>Whether a leader was heard so lately that this member votes for nobody else.</summary>
+    /// <summary>Whether a leader's message arrived so recently that this member denies votes.</summary>
     public bool HearsLeader
     {
         get
@@ -44,16 +46,16 @@ internal sealed class ElectionClock(ConsensusSettings settings, RaftPace pace, F
         }
     }
 
-    /// <summary>Whether a leader that a majority has not answered for so long may no longer be heard by it.</summary>
+    /// <summary>Whether followers may have timed out, given the time since a majority last responded to the leader.</summary>
     public bool IsTooLong(TimeSpan silence) => silence >= Stretch(settings.Timing.LowerElectionTimeout);
 
-    /// <summary>Whether a leader that a majority has not answered for so long gives up.</summary>
+    /// <summary>Whether the leader must resign, given the time since a majority last responded.</summary>
     public bool IsQuorumLost(TimeSpan silence) => silence >= Stretch(2 * settings.Timing.UpperElectionTimeout);
 
     /// <summary>Whether a member to which no voter has connected for so long counts as unreachable.</summary>
     public bool IsUnreachable(TimeSpan withoutInbound) => IsQuorumLost(withoutInbound);
 
-    /// <summary>Whether the last leader is known to be gone, so that nobody has to be asked first whether he hears it.</summary>
+    /// <summary>Whether the last leader is known to be gone, so that the pre-vote can be skipped.</summary>
     public bool IsLeaderGone
     {
         get
@@ -65,7 +67,7 @@ internal sealed class ElectionClock(ConsensusSettings settings, RaftPace pace, F
         }
     }
 
-    /// <summary>How long until this member campaigns, if nothing happens before; zero or less if it is time.</summary>
+    /// <summary>The time until the next scheduled campaign; zero or negative if it is due.</summary>
     public TimeSpan UntilCampaign
     {
         get
@@ -90,8 +92,8 @@ internal sealed class ElectionClock(ConsensusSettings settings, RaftPace pace, F
         }
     }
 
-    /// <summary>The leader of that Raft term lives. For the leader itself, the answers of a majority say so.</summary>
-    /// <returns>False for a late message of a leader that is being replaced.</returns>
+    /// <summary>Records that the leader of the Raft term is alive.</summary>
+    /// <returns>False for a late message from a leader that is being replaced.</returns>
     public bool Heard(long raftTerm)
     {
         lock (_lock)
@@ -108,9 +110,9 @@ internal sealed class ElectionClock(ConsensusSettings settings, RaftPace pace, F
         }
     }
 
-    /// <summary>The leader of that Raft term is known to be gone. False if that is no news.</summary>
+    /// <summary>Records that the leader of the Raft term is gone. Returns false if that was already known.</summary>
     /// <param name="raftTerm">The Raft term.</param>
-    /// <param name="rank">How many of the other members campaign before this one.</param>
+    /// <param name="rank">The number of members that campaign before this one.</param>
     public bool Lost(long raftTerm, int rank)
     {
         lock (_lock)
@@ -127,7 +129,7 @@ internal sealed class ElectionClock(ConsensusSettings settings, RaftPace pace, F
         }
     }
 
-    /// <summary>This member has voted for another, which gets the time to lead.</summary>
+    /// <summary>Postpones the next campaign after a vote, to give the candidate time to take over.</summary>
     public void Voted()
     {
         lock (_lock)
@@ -137,7 +139,7 @@ internal sealed class ElectionClock(ConsensusSettings settings, RaftPace pace, F
         }
     }
 
-    /// <summary>This member gave up leading: the others campaign first.</summary>
+    /// <summary>Postpones the next campaign after a resignation, so that the other members campaign first.</summary>
     public void Resigned()
     {
         lock (_lock)
@@ -147,9 +149,10 @@ internal sealed class ElectionClock(ConsensusSettings settings, RaftPace pace, F
         }
     }
 
-    /// <summary>A campaign has ended. Unless this member leads now, it tries again soon; perhaps the leader lives after all.</summary>
+    /// <summary>Schedules an early retry after a campaign, with a pre-vote, because the leader may be alive after all.</summary>
     /// <param name="schedule">
-    /// <see cref="Schedule"/> when the campaign began. A heartbeat, a vote or a lost leader since then has already set the next campaign.
+    /// The value of <see cref="Schedule"/> when the campaign began. A later heartbeat, vote or lost leader has already scheduled the next
+    /// campaign.
     /// </param>
     public void Campaigned(long schedule)
     {

@@ -3,14 +3,11 @@ using Failover.Sessions;
 namespace Failover.Consensus;
 
 /// <summary>
-/// What the others have acknowledged in one leadership of this member: how much of the log they have, and that they knew of no later Raft term.
-/// What a majority has said decides what may be committed, because DotNext 6.12 counts wrongly where a majority is more than two (docs/design/raft.md),
-/// and proves that this member still leads (rule 2).
+/// Tracks what followers have acknowledged during one leadership: their match indexes, and that they knew of no later Raft term. The
+/// majority's acknowledgements limit what may be committed, because DotNext 6.12 miscounts majorities of more than two
+/// (docs/design/raft.md). They also confirm that this member still leads (safety rule 2).
 /// </summary>
 /// <remarks>Thread-safe.</remarks>
-/// <param name="roster">Says what a majority is.</param>
-/// <param name="raftTerm">The Raft term of the leadership.</param>
-/// <param name="time">Says when a majority answered last.</param>
 internal sealed class Followers(Roster roster, long raftTerm, TimeProvider time)
 {
     private readonly Lock _lock = new();
@@ -28,7 +25,7 @@ internal sealed class Followers(Roster roster, long raftTerm, TimeProvider time)
     /// <summary>Cancelled when the leadership ends.</summary>
     public CancellationToken Ended { get; init; }
 
-    /// <summary>The last entry that DotNext wanted to commit.</summary>
+    /// <summary>The highest index that DotNext has tried to commit.</summary>
     public long Wanted
     {
         get
@@ -40,13 +37,13 @@ internal sealed class Followers(Roster roster, long raftTerm, TimeProvider time)
         }
     }
 
-    /// <summary>How long ago a majority last said that it knew of no later Raft term.</summary>
+    /// <summary>The time since a majority last confirmed that it knew of no later Raft term.</summary>
     public TimeSpan Unproved => time.GetElapsedTime(Volatile.Read(ref _provedAt));
 
-    /// <summary>A number for a question that is about to be asked: greater than that of all before.</summary>
+    /// <summary>Returns an increasing sequence number for a request that is about to be sent.</summary>
     public long NextQuestion() => Interlocked.Increment(ref _questions);
 
-    /// <summary>Up to where a member is known to have the log, if that entry is of this Raft term; else 0.</summary>
+    /// <summary>Returns a member's match index if that entry is from this Raft term; otherwise 0.</summary>
     public long StoredBy(string member)
     {
         lock (_lock)
@@ -55,7 +52,7 @@ internal sealed class Followers(Roster roster, long raftTerm, TimeProvider time)
         }
     }
 
-    /// <summary>A member has answered, and knew of no later Raft term.</summary>
+    /// <summary>Records that a member responded to a request without a later Raft term.</summary>
     public void Answered(string member, long question)
     {
         lock (_lock)
@@ -73,7 +70,7 @@ internal sealed class Followers(Roster roster, long raftTerm, TimeProvider time)
         }
     }
 
-    /// <summary>Completes when a majority has answered a question that was asked after this call.</summary>
+    /// <summary>Completes when a majority has responded to a request that was sent after this call.</summary>
     public Task ProveAsync()
     {
         if (roster.Quorum == 1)
@@ -89,10 +86,10 @@ internal sealed class Followers(Roster roster, long raftTerm, TimeProvider time)
         }
     }
 
-    /// <summary>Notes up to where a member has the log.</summary>
+    /// <summary>Records a member's match index.</summary>
     /// <param name="member">The member.</param>
     /// <param name="lastIndex">An entry of this Raft term, or 0.</param>
-    /// <returns>Whether more of what DotNext wanted to commit may be committed now than when it did.</returns>
+    /// <returns>Whether a commit that was held back can now advance.</returns>
     public bool Stored(string member, long lastIndex)
     {
         lock (_lock)
@@ -102,7 +99,7 @@ internal sealed class Followers(Roster roster, long raftTerm, TimeProvider time)
         }
     }
 
-    /// <summary>How much of what DotNext wants to commit a majority has. The rest waits for <see cref="Stored"/>.</summary>
+    /// <summary>Caps DotNext's commit index at what a majority has stored. The rest waits for <see cref="Stored"/>.</summary>
     public long Limit(long wanted)
     {
         lock (_lock)

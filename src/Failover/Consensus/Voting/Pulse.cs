@@ -3,9 +3,9 @@ using Microsoft.Extensions.Logging;
 namespace Failover.Consensus;
 
 /// <summary>
-/// Sends this member's heartbeats while it leads, twice in every shorter election timeout, and lets it campaign when it is time to. It has a
-/// thread of its own, so that neither a starved thread pool nor a long decision of the driver makes a coordinator look lost. If the driver or
-/// the disk hangs, or no majority answers, it ends the leadership (docs/design/raft.md).
+/// Sends heartbeats twice per lower election timeout while this member leads, and starts campaigns when they are due. It uses a dedicated
+/// thread, so that neither thread pool starvation nor a slow driver makes a coordinator appear lost. It resigns if the driver or the disk
+/// hangs, or if no majority responds (docs/design/raft.md).
 /// </summary>
 internal sealed class Pulse : IAsyncDisposable
 {
@@ -24,13 +24,13 @@ internal sealed class Pulse : IAsyncDisposable
     private volatile bool _isClosing;
 
     /// <summary>Starts the thread.</summary>
-    /// <param name="node">Leads, or follows.</param>
-    /// <param name="clock">Says when it is time to campaign.</param>
-    /// <param name="settings">Supplies the interval.</param>
-    /// <param name="failure">After it this member does nothing.</param>
-    /// <param name="driver">Notices a driver that hangs.</param>
-    /// <param name="disk">Notices a disk that hangs.</param>
-    /// <param name="isReachable">Whether others can open channels to this member.</param>
+    /// <param name="node">The local Raft node.</param>
+    /// <param name="clock">Schedules the campaigns.</param>
+    /// <param name="settings">Supplies the heartbeat interval.</param>
+    /// <param name="failure">Stops heartbeats and campaigns after a fatal error.</param>
+    /// <param name="driver">Detects a hung driver.</param>
+    /// <param name="disk">Detects a hung disk.</param>
+    /// <param name="isReachable">Returns whether peers can open channels to this member.</param>
     /// <param name="logger">Receives events 4010 and 4014.</param>
     public Pulse(
         RaftNode node,
@@ -55,7 +55,7 @@ internal sealed class Pulse : IAsyncDisposable
         _thread.Start();
     }
 
-    /// <summary>It may be time to do something sooner than was known.</summary>
+    /// <summary>Wakes the thread, because its next action may now be due sooner.</summary>
     public void Wake() => _wake.Set();
 
     public async ValueTask DisposeAsync()
@@ -77,10 +77,10 @@ internal sealed class Pulse : IAsyncDisposable
         }
     }
 
-    /// <returns>When to look again.</returns>
+    /// <returns>The delay until the next check.</returns>
     private TimeSpan Lead()
     {
-        // What only this member has the others must get first. Otherwise only this member could be elected.
+        // Replicate all entries before resigning. Otherwise only this member could be elected.
         var isDriverHung = _driver.IsHung() && _node.Log.IsCommitted;
         var isDiskHung = _disk.IsHung();
         var isUnreachable = !_isReachable() && _node.Log.IsCommitted;
@@ -99,7 +99,7 @@ internal sealed class Pulse : IAsyncDisposable
         return _settings.Timing.HeartbeatInterval;
     }
 
-    /// <returns>When to look again, if nothing happens before.</returns>
+    /// <returns>The maximum delay until the next check.</returns>
     private TimeSpan Follow()
     {
         var left = _clock.UntilCampaign;
@@ -108,7 +108,7 @@ internal sealed class Pulse : IAsyncDisposable
             return left;
         }
 
-        // A member that coordinated and was blocked leaves it to the others, unless none of them can be elected.
+        // A member with a blocked driver lets the others campaign first, and campaigns only if none of them is elected.
         var hadOthersTheirTurn = left < -(_settings.Timing.LowerElectionTimeout + _settings.Timing.UpperElectionTimeout);
         if (!_disk.IsHung() && (!_driver.IsHung() || hadOthersTheirTurn))
         {
@@ -126,7 +126,7 @@ internal sealed class Pulse : IAsyncDisposable
                 .ConfigureAwait(false);
             if (hasResigned && _report.IsCompleted)
             {
-                // The logger may be what hangs, so nothing waits for this, and one report is enough.
+                // Not awaited, and at most one at a time, because the logger may be what hangs.
                 _report = Task.Run(() => Report(driverBusyFor, diskBusyFor));
             }
         }
