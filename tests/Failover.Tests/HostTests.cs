@@ -67,7 +67,7 @@ public sealed class HostTests : IDisposable
 
         Assert.True((await LeadAsync(one)).IsHeld);
         Assert.True((await LeadAsync(other)).IsHeld);
-        Assert.Contains(_logs.Alarming, line => line.Contains("This process has another host without settings", StringComparison.Ordinal));
+        Assert.Contains(_logs.Alarming, line => line.Contains("already has a host without Failover settings", StringComparison.Ordinal));
     }
 
     [Fact]

@@ -9,11 +9,11 @@ internal static partial class CertificateLog
     public static partial void CertificatesChanged(this ILogger logger, string subject, DateTime notAfter);
 
     [LoggerMessage(3051, LogLevel.Warning,
-        "The new certificates cannot be used; the ones before stay in use, which are valid until {NotAfter:u}. {Problem}")]
+        "The new certificates cannot be used; the previous ones remain in use and are valid until {NotAfter:u}. {Problem}")]
     public static partial void CertificatesUnusable(this ILogger logger, DateTime notAfter, string problem);
 
     [LoggerMessage(3052, LogLevel.Warning,
-        "The certificate {Subject} expires at {NotAfter:u}, in {Days:0.#} days. Then other members refuse this one. Replace the files; " +
-        "no restart is needed.")]
+        "The certificate {Subject} expires at {NotAfter:u}, in {Days:0.#} days. After that, other members will reject this member. " +
+        "Replace the files; no restart is needed.")]
     public static partial void CertificateExpires(this ILogger logger, string subject, DateTime notAfter, double days);
 }

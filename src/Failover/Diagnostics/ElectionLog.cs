@@ -19,11 +19,11 @@ internal static partial class ElectionLog
     [LoggerMessage(EventId = 1003, Message = "Election {Election}: there is no leader after term {Term} ({Cause}).")]
     public static partial void BecameVacant(this ILogger logger, LogLevel level, string election, long term, VacancyCause cause);
 
-    [LoggerMessage(EventId = 1006, Message = "{Count} elections have no leader ({Causes}). Debug messages name them.")]
+    [LoggerMessage(EventId = 1006, Message = "{Count} elections have no leader ({Causes}). Enable Debug logging to list them.")]
     public static partial void ManyBecameVacant(this ILogger logger, LogLevel level, int count, string causes);
 
     [LoggerMessage(1004, LogLevel.Information,
-        "Election {Election}: this member is asked to release its leadership in term {Term}: {Reason}.")]
+        "Election {Election}: this member was requested to release its leadership in term {Term}: {Reason}.")]
     public static partial void ReleaseRequested(this ILogger logger, string election, long term, string reason);
 
     [LoggerMessage(1005, LogLevel.Information,
@@ -54,17 +54,17 @@ internal static partial class ElectionLog
         this ILogger logger, Exception error, string election, string service, long term, ServiceFailureAction action);
 
     [LoggerMessage(1203, LogLevel.Warning,
-        "Election {Election}: leader service {Service} threw an exception while it stopped in term {Term}.")]
+        "Election {Election}: leader service {Service} threw an exception while stopping in term {Term}.")]
     public static partial void ServiceFailedWhileStopping(
         this ILogger logger, Exception error, string election, string service, long term);
 
-    [LoggerMessage(1204, LogLevel.Information, "Election {Election}: leader service {Service} is restarted in {Seconds:0.0} s.")]
+    [LoggerMessage(1204, LogLevel.Information, "Election {Election}: leader service {Service} will restart in {Seconds:0.0} s.")]
     public static partial void ServiceRestarting(this ILogger logger, string election, string service, double seconds);
 
     [LoggerMessage(1205, LogLevel.Critical,
-        "Election {Election}: leader service {Service} has not stopped {Seconds:0.0} s after it was asked to in term {Term}. " +
-        "A requested hand-over waits for it; a lost leadership does not, so it may run beside another leader's service now. " +
-        "Let ExecuteAsync observe its cancellation token, or set StuckServiceAction to TerminateProcess.")]
+        "Election {Election}: leader service {Service} has not stopped {Seconds:0.0} s after its cancellation in term {Term}. A handover " +
+        "waits for it, but if the leadership was lost, it may now be running concurrently with the new leader's service. Make " +
+        "ExecuteAsync observe its cancellation token, or set StuckServiceAction to TerminateProcess.")]
     public static partial void ServiceStuck(this ILogger logger, string election, string service, double seconds, long term);
 
     [LoggerMessage(1206, LogLevel.Warning,
@@ -75,7 +75,7 @@ internal static partial class ElectionLog
     public static partial void Terminating(this ILogger logger, string message);
 
     [LoggerMessage(1208, LogLevel.Information,
-        "Election {Election}: leader service {Service} of term {Term} waits for its run in an earlier term to end.")]
+        "Election {Election}: leader service {Service} of term {Term} is waiting for its run from an earlier term to end.")]
     public static partial void ServiceWaitsForEarlierRun(this ILogger logger, string election, string service, long term);
 
     [LoggerMessage(1209, LogLevel.Error, "Election {Election}: leader service {Service} could not be disposed of after term {Term}.")]
@@ -83,8 +83,8 @@ internal static partial class ElectionLog
         this ILogger logger, Exception error, string election, string service, long term);
 
     [LoggerMessage(1210, LogLevel.Warning,
-        "Election {Election}: leader service {Service} returned at once, and this member leads on without it in term {Term}. " +
-        "ExecuteAsync has to await the work for as long as it goes on. What is done at once belongs in an ILeadershipHandler.")]
+        "Election {Election}: leader service {Service} returned immediately, and this member remains the leader without it in term " +
+        "{Term}. ExecuteAsync must await its work until that work ends. Use an ILeadershipHandler for one-time actions.")]
     public static partial void ServiceReturnedAtOnce(this ILogger logger, string election, string service, long term);
 
     [LoggerMessage(1211, LogLevel.Error,
@@ -106,9 +106,9 @@ internal static partial class ElectionLog
     public static partial void Stopping(this ILogger logger, int count);
 
     [LoggerMessage(1401, LogLevel.Critical,
-        "Failover is stopping, but leader services of {Elections} are still running after {Seconds:0.0} s. " +
-        "Their leaderships are not released; another member is promoted when this process is gone. " +
-        "The host gives all its services {HostSeconds:0.0} s (HostOptions.ShutdownTimeout).")]
+        "Failover is stopping, but leader services of {Elections} are still running after {Seconds:0.0} s. Their leaderships are not " +
+        "released; another member is promoted after this process exits. The host allows {HostSeconds:0.0} s for all its services to stop " +
+        "(HostOptions.ShutdownTimeout).")]
     public static partial void StopTimedOut(this ILogger logger, string elections, double seconds, double hostSeconds);
 
     [LoggerMessage(1402, LogLevel.Error, "A callback registered with a leadership's cancellation token threw an exception.")]
@@ -121,26 +121,26 @@ internal static partial class ElectionLog
     public static partial void ConfigurationAdvice(this ILogger logger, string advice);
 
     [LoggerMessage(1406, LogLevel.Warning,
-        "This process has another host without settings, so this one is a cluster of its own and leads beside it, " +
-        "with its data in {Directory} until it stops. That suits tests. In production, configure Failover:Members, " +
-        "or call AddFailover in one host only.")]
+        "This process already has a host without Failover settings, so this host forms a separate cluster and both hosts lead. It keeps " +
+        "its data in {Directory} until it stops. This is intended for tests. In production, configure Failover:Members, or call " +
+        "AddFailover in one host only.")]
     public static partial void LeadsBesideAnother(this ILogger logger, string directory);
 
     [LoggerMessage(1407, LogLevel.Information,
-        "This host may take {HostTimeout} to stop (HostOptions.ShutdownTimeout), and {Platform} kills it after {Seconds} s, " +
-        "unless {Setting} says more. A leader that is killed hands nothing over.")]
+        "This host may take {HostTimeout} to stop (HostOptions.ShutdownTimeout), but {Platform} kills it after {Seconds} s unless " +
+        "{Setting} is set higher. A leader that is killed cannot hand over.")]
     public static partial void PlatformMayBeShort(this ILogger logger, string hostTimeout, string platform, double seconds, string setting);
 
     [LoggerMessage(1408, LogLevel.Warning, "{Problem}")]
     public static partial void NeverStarts(this ILogger logger, string problem);
 
     [LoggerMessage(1409, LogLevel.Information,
-        "The {What} is still in use by {Owner}. If this process replaces that one, it goes on when that one has ended, and waits up to " +
-        "{Seconds:0} s for it.")]
+        "The {What} is still in use by {Owner}. Waiting up to {Seconds:0} s for that process to exit, in case this process is replacing " +
+        "it.")]
     public static partial void WaitsForEarlierProcess(this ILogger logger, string what, string owner, double seconds);
 
     [LoggerMessage(1405, LogLevel.Warning,
-        "Something has waited for {What} for {Seconds:0} s, and the host has not started yet. If the start waits for it, " +
-        "neither will ever end: {WayOut}")]
+        "A caller has been waiting for {What} for {Seconds:0} s, and the host has not started yet. If startup depends on that " +
+        "caller, this is a deadlock: {WayOut}")]
     public static partial void StartIsHeldUp(this ILogger logger, string what, double seconds, string wayOut);
 }

@@ -2,7 +2,7 @@ using System.Diagnostics;
 
 namespace Failover.Diagnostics;
 
-/// <summary>The activity source <c>Failover</c>: one span per operation that somebody waits for.</summary>
+/// <summary>The activity source <c>Failover</c>, with one span per operation that a caller waits for.</summary>
 internal static class FailoverActivity
 {
     public const string SourceName = "Failover";
@@ -10,10 +10,10 @@ internal static class FailoverActivity
     private static readonly ActivitySource Source = new(SourceName);
     private static readonly AsyncLocal<bool> IsSilent = new();
 
-    /// <summary>Starts a span, or returns null when nobody listens.</summary>
+    /// <summary>Starts a span, or returns null if there is no listener.</summary>
     /// <param name="operation">The operation, for example <c>hand_over</c>.</param>
     /// <param name="election">The name of the election.</param>
-    /// <param name="term">The term it is about, or null.</param>
+    /// <param name="term">The term, or null.</param>
     public static Activity? Start(string operation, string election, long? term = null)
     {
         var activity = IsListenedTo ? Source.StartActivity($"failover.{operation}") : null;
@@ -26,17 +26,13 @@ internal static class FailoverActivity
         return activity;
     }
 
-    /// <summary>Whether anybody listens: where a span needs something remembered, it is remembered only then.</summary>
+    /// <summary>Whether there is a listener. State that only spans need is kept only while this is true.</summary>
     public static bool IsListenedTo => Source.HasListeners() && !IsSilent.Value;
 
-    /// <summary>Nothing that the caller does or starts from now on is traced.</summary>
+    /// <summary>Disables tracing for the current asynchronous flow and everything that it starts.</summary>
     public static void SilenceHere() => IsSilent.Value = true;
 
-    /// <summary>Records an operation that has ended: a span from its beginning to its end, by the wall clock.</summary>
-    /// <param name="operation">The operation, for example <c>renewal</c>.</param>
-    /// <param name="from">When it began.</param>
-    /// <param name="to">When it ended.</param>
-    /// <param name="tags">What it was about.</param>
+    /// <summary>Records a span for a completed operation, such as <c>renewal</c>, from its wall-clock start and end times.</summary>
     public static void Record(
         string operation,
         DateTimeOffset from,

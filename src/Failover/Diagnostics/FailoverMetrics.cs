@@ -14,7 +14,7 @@ internal sealed class FailoverMetrics : IDisposable
     private const string ElectionTag = "failover.election";
     private const string CauseTag = "failover.cause";
 
-    /// <summary>From a crash that is noticed at once to an approval that takes a minute. Without them the first would end at 5 s.</summary>
+    /// <summary>Covers everything from a confirmed crash to a one-minute approval. The first default bucket would end at 5 s.</summary>
     private static readonly double[] VacancyBuckets = [0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5, 10, 30, 60];
 
     private readonly KeyValuePair<string, object?> _cluster;
@@ -41,10 +41,10 @@ internal sealed class FailoverMetrics : IDisposable
     private bool _isStarted;
 
     /// <summary>Creates the instruments.</summary>
-    /// <param name="lease">The lease that <c>failover.lease.remaining</c> shows.</param>
-    /// <param name="meterFactory">The host's factory, or null for a meter of our own.</param>
-    /// <param name="clusterId">The tag <c>failover.cluster</c> of every measurement.</param>
-    /// <param name="feed">The state that <c>failover.requests.open</c> shows.</param>
+    /// <param name="lease">The source of <c>failover.lease.remaining</c>.</param>
+    /// <param name="meterFactory">The host's factory, or null to create a meter.</param>
+    /// <param name="clusterId">The <c>failover.cluster</c> tag of every measurement.</param>
+    /// <param name="feed">The source of <c>failover.requests.open</c>.</param>
     public FailoverMetrics(CurrentLease lease, IMeterFactory? meterFactory = null, string clusterId = "", ClusterFeed? feed = null)
     {
         _cluster = new KeyValuePair<string, object?>("failover.cluster", clusterId);
@@ -56,7 +56,7 @@ internal sealed class FailoverMetrics : IDisposable
         _vacancyDuration = _meter.CreateHistogram(
             "failover.vacancy.duration",
             "s",
-            "How long a seat was vacant, by cause.",
+            "Time for which an election had no leader, by cause.",
             advice: new InstrumentAdvice<double> { HistogramBucketBoundaries = VacancyBuckets });
         _sessions = _meter.CreateGauge<int>("failover.sessions", "{session}", "Open sessions of the cluster.");
         _coordinatorChanges = _meter.CreateCounter<long>("failover.coordinator.changes", "{change}", "Changes of the coordinator.");
@@ -69,23 +69,23 @@ internal sealed class FailoverMetrics : IDisposable
         _meter.CreateObservableGauge(
             "failover.requests.open", ObserveOpenRequests, "{request}", "Promotion requests that are waiting for an operator.");
         _refusedRaftTerms = _meter.CreateCounter<long>(
-            "failover.raft_terms.refused", "{message}", "Messages refused for their Raft term, by member.");
-        _alerts = _meter.CreateCounter<long>("failover.alerts", "{alert}", "Alerts that a receiver took, or tries that failed.");
-        _meter.CreateObservableGauge("failover.lease.remaining", ObserveLease, "s", "How long this member may act without a renewal.");
+            "failover.raft_terms.refused", "{message}", "Messages rejected for their Raft term, by member.");
+        _alerts = _meter.CreateCounter<long>("failover.alerts", "{alert}", "Alert delivery attempts, by receiver and result.");
+        _meter.CreateObservableGauge("failover.lease.remaining", ObserveLease, "s", "Remaining time of this member's lease.");
         _meter.CreateObservableGauge(
-            "failover.certificate.remaining", ObserveCertificate, "s", "How long this member's certificate is valid.");
+            "failover.certificate.remaining", ObserveCertificate, "s", "Time until this member's certificate expires.");
         _meter.CreateObservableGauge(
-            "failover.certificate.lifetime", ObserveLifetime, "s", "From the beginning to the end of this member's certificate.");
+            "failover.certificate.lifetime", ObserveLifetime, "s", "Total validity period of this member's certificate.");
     }
 
-    /// <summary>This member's certificates, whose end <c>failover.certificate.remaining</c> shows; null without any.</summary>
+    /// <summary>The source of <c>failover.certificate.remaining</c>; null without TLS.</summary>
     public CertificateStore? Certificates
     {
         get => Volatile.Read(ref _certificates);
         set => Volatile.Write(ref _certificates, value);
     }
 
-    /// <summary>Measures what <c>failover.log.size</c> shows, whenever somebody collects it; null before the start.</summary>
+    /// <summary>Measures <c>failover.log.size</c> at each collection; null before the member starts.</summary>
     public Func<long>? LogSize
     {
         get => Volatile.Read(ref _logSize);
@@ -93,7 +93,7 @@ internal sealed class FailoverMetrics : IDisposable
     }
 
     /// <summary>
-    /// The member starts. What it has not done yet is shown as 0: where a series begins with its first event, alerts miss that one.
+    /// Initializes the series to 0 at startup. Alert rules would miss the first event of a series that began with that event.
     /// </summary>
     public void Started(IEnumerable<string> elections)
     {
@@ -130,7 +130,7 @@ internal sealed class FailoverMetrics : IDisposable
     public void RaftTermRefused(string member) =>
         _refusedRaftTerms.Add(1, _cluster, new KeyValuePair<string, object?>("failover.member", member));
 
-    /// <summary>Alerts will be sent there. What has not failed yet is shown as 0.</summary>
+    /// <summary>Initializes a receiver's failure count to 0.</summary>
     public void AlertsGoTo(string receiver) => _alerts.Add(0, _cluster, Receiver(receiver), AlertResult(isTaken: false));
 
     public void AlertSent(string receiver, bool isTaken) => _alerts.Add(1, _cluster, Receiver(receiver), AlertResult(isTaken));

@@ -1,97 +1,99 @@
 namespace Failover.Diagnostics;
 
 /// <summary>
-/// The steps at which tests let a member die or stall; see <see cref="Failpoints"/>. The numbers are those of the tests' files.
+/// The steps at which tests crash or stall a member; see <see cref="Failpoints"/>. Test files refer to the numeric values.
 /// </summary>
 internal enum Failpoint
 {
-    /// <summary>Persisting: DotNext has a new Raft term or vote on disk, and the member's own record has not.</summary>
+    /// <summary>Persisting: a new Raft term or vote is in memory, but not on disk.</summary>
     PromiseNotWritten = 0,
 
-    /// <summary>Persisting: the member's record has the new Raft term or vote, and nothing that rests on it was sent.</summary>
+    /// <summary>Persisting: the new Raft term or vote is on disk, but no message that depends on it has been sent.</summary>
     PromiseWritten = 1,
 
-    /// <summary>Persisting: a small file is written under its temporary name, and the old one is still in its place.</summary>
+    /// <summary>Persisting: a small file is written under its temporary name, but has not replaced the old one.</summary>
     FileNotRenamed = 2,
 
-    /// <summary>Persisting: entries of a coordinator have arrived whole, and the log has not changed.</summary>
+    /// <summary>Persisting: a coordinator's entries are fully received, but the log is unchanged.</summary>
     EntriesReceived = 3,
 
-    /// <summary>Persisting: those entries are in the log's memory, and not on disk.</summary>
+    /// <summary>Persisting: those entries are in the log's memory, but not on disk.</summary>
     EntriesAppended = 4,
 
-    /// <summary>Persisting: entries are on disk, and the progress record does not cover them.</summary>
+    /// <summary>Persisting: the entries are on disk, but the progress record does not cover them.</summary>
     EntriesFlushed = 5,
 
-    /// <summary>Persisting: the progress record covers them, and nobody was told.</summary>
+    /// <summary>Persisting: the progress record covers the entries, but they are not acknowledged.</summary>
     ProgressWritten = 6,
 
-    /// <summary>Acknowledging: a coordinator's entries are durable, and the reply has not been sent.</summary>
+    /// <summary>Acknowledging: a coordinator's entries are durable, but the response has not been sent.</summary>
     Acknowledging = 7,
 
-    /// <summary>Acknowledging: entries are known to be with a majority, and are not committed here.</summary>
+    /// <summary>Acknowledging: a majority has stored the entries, but they are not committed locally.</summary>
     Committing = 8,
 
-    /// <summary>Acknowledging: entries are committed here, and nothing came of it yet.</summary>
+    /// <summary>Acknowledging: the entries are committed locally, but the commit has not been announced.</summary>
     Committed = 9,
 
-    /// <summary>Applying: a committed entry was read and is sound, and the state does not have it.</summary>
+    /// <summary>Applying: a committed entry is read and verified, but not applied.</summary>
     Applying = 10,
 
-    /// <summary>Applying: the state has it, and its proposer does not know.</summary>
+    /// <summary>Applying: the entry is applied, but its proposer has not been notified.</summary>
     Applied = 11,
 
-    /// <summary>Snapshotting: the state was copied, and nothing is on disk.</summary>
+    /// <summary>Snapshotting: the state is copied, but not on disk.</summary>
     SnapshotTaken = 12,
 
-    /// <summary>Snapshotting: the snapshot is on disk, and the log does not know of it.</summary>
+    /// <summary>Snapshotting: the snapshot is on disk, but the log does not use it yet.</summary>
     SnapshotSaved = 13,
 
-    /// <summary>Snapshotting: a coordinator's snapshot has arrived whole, and is not on disk.</summary>
+    /// <summary>Snapshotting: a coordinator's snapshot is fully received, but not on disk.</summary>
     SnapshotReceived = 14,
 
-    /// <summary>Snapshotting: that snapshot is on disk, and the state is the old one.</summary>
+    /// <summary>Snapshotting: that snapshot is on disk, but not restored.</summary>
     SnapshotStored = 15,
 
-    /// <summary>Hand-over: a leader was asked to release, and does not know yet.</summary>
+    /// <summary>Handover: a release was requested, but the leader has not been notified.</summary>
     ReleaseAsked = 16,
 
-    /// <summary>Hand-over: the leader services have ended, and the leadership is still held.</summary>
+    /// <summary>Handover: the leader services have ended, but the leadership is still held.</summary>
     ServicesEnded = 17,
 
-    /// <summary>Hand-over: the leadership is over, and the coordinator was not told.</summary>
+    /// <summary>Handover: the leadership has ended, but the coordinator has not been notified.</summary>
     Releasing = 18,
 
-    /// <summary>Hand-over, and every other decision: the coordinator has decided, and has not proposed it.</summary>
+    /// <summary>Handover or any other decision: the coordinator has decided, but has not proposed the entry.</summary>
     Proposing = 19,
 
-    /// <summary>Hand-over, and every other decision: it is committed and applied, and the coordinator has not taken note.</summary>
+    /// <summary>
+    /// Handover or any other decision: the entry is committed and applied, but the coordinator has not processed the result.
+    /// </summary>
     Proposed = 20,
 
-    /// <summary>Hand-over: a promoted member is about to begin.</summary>
+    /// <summary>Handover: a promoted member is about to start leading.</summary>
     LeadershipBeginning = 21,
 
-    /// <summary>Changing who votes: the coordinator has decided who does next, and has not proposed it.</summary>
+    /// <summary>Membership change: the coordinator has chosen the next voter set, but has not proposed it.</summary>
     VotersProposing = 22,
 
-    /// <summary>Changing who votes: the end of the present list is applied, and its log is still open.</summary>
+    /// <summary>Membership change: the entry that ends the current voter set is applied, but its log is still open.</summary>
     ListEnded = 23,
 
-    /// <summary>Changing who votes: that log is closed, and nothing of the next one is on disk.</summary>
+    /// <summary>Membership change: that log is closed, but the next one is not on disk.</summary>
     ListClosed = 24,
 
-    /// <summary>Changing who votes: the next log is on disk, and the member still belongs to the list before.</summary>
+    /// <summary>Membership change: the next log is on disk, but the member still belongs to the previous voter set.</summary>
     NextLogWritten = 25,
 
-    /// <summary>Changing who votes: the member belongs to the next list, and what is left of the one before was not removed.</summary>
+    /// <summary>Membership change: the member belongs to the next voter set, but the previous set's files are not deleted.</summary>
     NextListWritten = 26,
 
-    /// <summary>Changing who votes: the member belongs to the next list alone, and takes no part in it yet.</summary>
+    /// <summary>Membership change: the member belongs only to the next voter set, but has not opened its log.</summary>
     NextLogOpening = 27,
 
-    /// <summary>Changing who votes: a member that was away has got a later list and its state from another, and has done nothing with it.</summary>
+    /// <summary>Membership change: a lagging member has received a later voter set and its state, but has not stored them.</summary>
     LaterListReceived = 28,
 
-    /// <summary>Changing who votes: the next list has a coordinator, which has not proposed yet that the change is done.</summary>
+    /// <summary>Membership change: the next voter set has a coordinator, which has not yet proposed completing the change.</summary>
     VotersSettling = 29,
 }

@@ -1,17 +1,15 @@
 namespace Failover.Diagnostics;
 
 /// <summary>
-/// Steps at which the chaos tests let a real member die or stall. Only a startup hook of the process can set anything here; in every
-/// other process a step costs the comparison of a reference with null. See <c>docs/design/verification.md</c>.
+/// Hooks with which the chaos tests crash or stall a real member. Only a process's startup hook can set them; in any other process a step
+/// costs one null check. See <c>docs/design/verification.md</c>.
 /// </summary>
 internal static class Failpoints
 {
-    /// <summary>
-    /// Called on whatever thread reaches a step, before the step is passed; null in every process but those of the tests.
-    /// </summary>
+    /// <summary>Called on the thread that reaches a step, before it continues. Null outside tests.</summary>
     public static Action<Failpoint>? Reached { get; set; }
 
-    /// <summary>How many entries a test wants to go by between two snapshots; null for the usual number.</summary>
+    /// <summary>Overrides the number of entries between snapshots in tests; null for the default.</summary>
     public static int? EntriesPerSnapshot { get; set; }
 
     /// <summary>Marks a step.</summary>

@@ -3,7 +3,7 @@ using Microsoft.Extensions.Logging;
 namespace Failover.Diagnostics;
 
 /// <summary>
-/// What is logged of promotion requests, operators and the audit trail. Event ids 1500 to 1599, which never change their meaning.
+/// Log events of promotion requests, operators and the audit trail. Event ids 1500 to 1599, which never change their meaning.
 /// </summary>
 internal static partial class OperatorLog
 {
@@ -36,10 +36,11 @@ internal static partial class OperatorLog
     public static partial void RequestClosed(this ILogger logger, string election, long request, string how);
 
     [LoggerMessage(EventId = 1505, Message =
-        "Election {Election}: promotion request {Request} was not decided in time. The election's policy says to promote {Candidate}.")]
+        "Election {Election}: promotion request {Request} was not decided in time. The election's policy now promotes {Candidate}.")]
     public static partial void RequestTimedOut(this ILogger logger, LogLevel level, string election, long request, string candidate);
 
-    [LoggerMessage(1506, LogLevel.Warning, "The same holds for {Count} more promotion requests ({Step}). Debug messages name them.")]
+    [LoggerMessage(1506, LogLevel.Warning,
+        "The same applies to {Count} more promotion requests ({Step}). Enable Debug logging to list them.")]
     public static partial void ManyRequestsChanged(this ILogger logger, int count, string step);
 
     [LoggerMessage(1510, LogLevel.Information, "Election {Election}: {Actor} set the policy {Policy}: {Reason}.")]
@@ -49,17 +50,18 @@ internal static partial class OperatorLog
         "Election {Election}: this member is configured with the policy {Configured}, but the cluster uses {Replicated}. {Why}.")]
     public static partial void PolicyDiffers(this ILogger logger, LogLevel level, string election, string configured, string replicated, string why);
 
-    [LoggerMessage(1512, LogLevel.Error, "Election {Election}: the promotion policy {Policy} failed: {Problem}. An operator decides.")]
+    [LoggerMessage(1512, LogLevel.Error, "Election {Election}: the promotion policy {Policy} failed: {Problem}. An operator must decide.")]
     public static partial void PolicyFailed(this ILogger logger, Exception? error, string election, string policy, string problem);
 
     [LoggerMessage(1513, LogLevel.Warning,
-        "In {Count} more elections the cluster uses another policy than this member is configured with. Debug messages name them.")]
+        "In {Count} more elections, the cluster's policy differs from this member's configuration. Enable Debug logging to list them.")]
     public static partial void ManyPoliciesDiffer(this ILogger logger, int count);
 
-    [LoggerMessage(1520, LogLevel.Error, "The audit sink {Sink} failed; its records are kept and written again in {Seconds:0.#} s.")]
+    [LoggerMessage(1520, LogLevel.Error, "The audit sink {Sink} failed; its records are kept and will be retried in {Seconds:0.#} s.")]
     public static partial void AuditSinkFailed(this ILogger logger, Exception error, string sink, double seconds);
 
     [LoggerMessage(1521, LogLevel.Error,
-        "The audit sink {Sink} is missing records {First} to {Last}: this member was away, or the sink behind, for longer than they are kept.")]
+        "The audit sink {Sink} is missing records {First} to {Last}: this member was offline, or the sink lagged, for longer than " +
+        "records are retained.")]
     public static partial void AuditGap(this ILogger logger, string sink, long first, long last);
 }

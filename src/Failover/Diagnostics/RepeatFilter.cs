@@ -3,8 +3,8 @@ using Microsoft.Extensions.Logging;
 namespace Failover.Diagnostics;
 
 /// <summary>
-/// Makes loggers that write the same message rarely, however often it comes: what goes wrong many times a second must not fill the log.
-/// Debug messages always pass: those who enable them want them all.
+/// Creates loggers that rate-limit identical messages, so that a frequent error cannot flood the log. Debug messages always pass, because a
+/// user who enables them expects all of them.
 /// </summary>
 internal sealed class RepeatFilter(ILoggerFactory inner, TimeProvider timeProvider) : ILoggerFactory
 {
@@ -12,7 +12,7 @@ internal sealed class RepeatFilter(ILoggerFactory inner, TimeProvider timeProvid
 
     public void AddProvider(ILoggerProvider provider) => inner.AddProvider(provider);
 
-    /// <summary>Does nothing: the loggers' factory is the host's.</summary>
+    /// <summary>Does nothing, because the host owns the inner factory.</summary>
     public void Dispose()
     {
     }

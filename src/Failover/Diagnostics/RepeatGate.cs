@@ -1,25 +1,25 @@
 namespace Failover.Diagnostics;
 
 /// <summary>
-/// Holds back repeated messages. A message passes when it is new, or when it has not come for ten seconds; one that keeps coming passes
-/// every five minutes. Safe to use from any thread.
+/// Suppresses repeated messages. A message passes if it is new or has not occurred for ten seconds. A recurring message passes every five
+/// minutes. Thread-safe.
 /// </summary>
 internal sealed class RepeatGate(TimeProvider timeProvider)
 {
-    /// <summary>How long a message must not have come to count as new.</summary>
+    /// <summary>How long a message must be absent to count as new.</summary>
     public static readonly TimeSpan Quiet = TimeSpan.FromSeconds(10);
 
-    /// <summary>How often a message passes that keeps coming.</summary>
+    /// <summary>The interval at which a recurring message passes.</summary>
     public static readonly TimeSpan RepeatAfter = TimeSpan.FromMinutes(5);
 
-    /// <summary>How many different messages are remembered.</summary>
+    /// <summary>The maximum number of distinct messages that are tracked.</summary>
     private const int Capacity = 1_000;
 
     private readonly Lock _lock = new();
     private readonly Dictionary<string, Entry> _entries = new(StringComparer.Ordinal);
 
-    /// <param name="message">What makes messages the same.</param>
-    /// <param name="heldBack">How many of them were held back since the last one that passed.</param>
+    /// <param name="message">The key that identifies equal messages.</param>
+    /// <param name="heldBack">The number of messages suppressed since the last one that passed.</param>
     public bool Allows(string message, out int heldBack)
     {
         heldBack = 0;
@@ -37,7 +37,7 @@ internal sealed class RepeatGate(TimeProvider timeProvider)
 
             if (_entries.Count == Capacity)
             {
-                // Messages that differ each time are not what this is for; the rest starts afresh.
+                // Unique messages have filled the table. Clearing it only lets each recurring message pass once more.
                 _entries.Clear();
             }
 

@@ -2,9 +2,7 @@ using Microsoft.Extensions.Logging;
 
 namespace Failover.Diagnostics;
 
-/// <summary>
-/// The log messages about the sessions of all members and about coordination. Event ids 2000 to 2999, which never change their meaning.
-/// </summary>
+/// <summary>Log events of all members' sessions and of coordination. Event ids 2000 to 2999, which never change their meaning.</summary>
 internal static partial class SessionLog
 {
     [LoggerMessage(2000, LogLevel.Information, "Session of member {Member} opened, incarnation {Incarnation}.")]
@@ -40,21 +38,21 @@ internal static partial class SessionLog
     public static partial void Promoted(
         this ILogger logger, string election, string member, long term, VacancyCause cause, double vacancyMilliseconds);
 
-    [LoggerMessage(EventId = 2201, Message = "Election {Election}: the seat is vacant after term {Term} ({Cause}); last leader: {Member}.")]
+    [LoggerMessage(EventId = 2201, Message = "Election {Election}: no leader after term {Term} ({Cause}); last leader: {Member}.")]
     public static partial void Vacated(this ILogger logger, LogLevel level, string election, long term, VacancyCause cause, string member);
 
     [LoggerMessage(
-        EventId = 2205, Message = "The seats of {Count} elections are vacant ({Causes}); last leader: {Members}. Debug messages name them.")]
+        EventId = 2205, Message = "{Count} elections are vacant ({Causes}); last leader: {Members}. Enable Debug logging to list them.")]
     public static partial void ManyVacated(this ILogger logger, LogLevel level, int count, string causes, string members);
 
-    [LoggerMessage(2202, LogLevel.Information, "Election {Election}: hand-over of term {Term} from {From} to {To} requested: {Reason}.")]
+    [LoggerMessage(2202, LogLevel.Information, "Election {Election}: handover of term {Term} from {From} to {To} requested: {Reason}.")]
     public static partial void HandOverRequested(
         this ILogger logger, string election, long term, string from, string to, string reason);
 
-    [LoggerMessage(2204, LogLevel.Warning, "Election {Election}: hand-over of term {Term} was abandoned: {Reason}.")]
+    [LoggerMessage(2204, LogLevel.Warning, "Election {Election}: handover of term {Term} was abandoned: {Reason}.")]
     public static partial void HandOverAborted(this ILogger logger, string election, long term, string reason);
 
-    [LoggerMessage(2300, LogLevel.Debug, "A command of entry {Index} no longer fits and changed nothing: {Reason}.")]
+    [LoggerMessage(2300, LogLevel.Debug, "A command in entry {Index} no longer applies and was ignored: {Reason}.")]
     public static partial void CommandRefused(this ILogger logger, long index, string reason);
 
     [LoggerMessage(EventId = 2301, Message = "A log entry was not committed: {Reason}")]

@@ -2,16 +2,16 @@ using Microsoft.Extensions.Logging;
 
 namespace Failover.Diagnostics;
 
-/// <summary>The log levels of changes: an expected one, such as the stop of a host, is information, not a warning.</summary>
+/// <summary>Chooses log levels. An expected change, such as a host shutdown, is logged as information rather than as a warning.</summary>
 internal static class Severity
 {
-    /// <summary>The level for a seat that became vacant, or a session that closed, for that cause.</summary>
+    /// <summary>The level for a vacancy or a closed session with the given cause.</summary>
     public static LogLevel Of(VacancyCause cause) =>
         cause is VacancyCause.HandedOver or VacancyCause.Resigned or VacancyCause.Goodbye or VacancyCause.Operator
             ? LogLevel.Information
             : LogLevel.Warning;
 
-    /// <summary>The level for many seats that became vacant at once: that of the worst cause.</summary>
+    /// <summary>The level for a group of vacancies: that of the most severe cause.</summary>
     public static LogLevel Of(ManyVacancies many) => many.Causes.Max(Of);
 
     /// <summary>The level for the loss of a connection or a session.</summary>

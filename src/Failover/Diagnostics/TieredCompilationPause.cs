@@ -5,28 +5,28 @@ using System.Runtime.CompilerServices;
 namespace Failover.Diagnostics;
 
 /// <summary>
-/// Keeps .NET from optimising methods in the background while a failover needs the processors (docs/design/warm-up.md). There is no API for that, but
-/// the runtime pauses for 100 ms whenever a method is called for the first time: so this keeps some empty methods that were never called.
+/// Pauses background tiered compilation while a failover needs the CPU (docs/design/warm-up.md). There is no API for that, but the runtime
+/// delays it by 100 ms whenever a method is called for the first time, so this class keeps a supply of uncalled empty methods.
 /// </summary>
-/// <remarks>Does nothing until it is prepared. Safe to use from any thread.</remarks>
+/// <remarks>Does nothing until it is prepared. Thread-safe.</remarks>
 internal sealed class TieredCompilationPause(TimeProvider timeProvider)
 {
     /// <summary>
-    /// How often a process pauses. After 30 calls the runtime has optimised a method for good, and a log that is written all the time must not
-    /// keep it from the application's.
+    /// The maximum number of pauses per process. The JIT optimizes a method permanently after 30 calls, and a constantly written log must
+    /// not keep it from optimizing the application's methods.
     /// </summary>
     public const int Count = 40;
 
-    /// <summary>How long the runtime pauses at least.</summary>
+    /// <summary>The minimum duration of a pause.</summary>
     public static readonly TimeSpan Duration = TimeSpan.FromMilliseconds(100);
 
     private readonly ConcurrentQueue<Action> _neverCalled = new();
     private long _beganAt;
 
-    /// <summary>The one of this process, which has one compiler for all its hosts.</summary>
+    /// <summary>The process-wide instance, because all hosts in a process share the JIT.</summary>
     public static TieredCompilationPause Shared { get; } = new(TimeProvider.System);
 
-    /// <summary>Makes the methods. Once in a process: a second call would find the same ones.</summary>
+    /// <summary>Creates the methods. Call this once per process, because a second call would produce the same ones.</summary>
     public void Prepare()
     {
         if (!RuntimeFeature.IsDynamicCodeSupported)
@@ -34,7 +34,7 @@ internal sealed class TieredCompilationPause(TimeProvider timeProvider)
             return;
         }
 
-        // A generic method is compiled anew for each value type.
+        // A generic method is compiled separately for each value type.
         var nothing = typeof(TieredCompilationPause).GetMethod(nameof(DoNothing), BindingFlags.NonPublic | BindingFlags.Static)!;
         var type = typeof(byte);
         while (_neverCalled.Count < Count)
@@ -44,7 +44,7 @@ internal sealed class TieredCompilationPause(TimeProvider timeProvider)
         }
     }
 
-    /// <summary>A failover may be beginning.</summary>
+    /// <summary>Starts a pause, because a failover may be beginning.</summary>
     public void Begin()
     {
         var last = Volatile.Read(ref _beganAt);

@@ -21,14 +21,14 @@ internal static partial class TransportLog
     public static partial void OutOfSockets(this ILogger logger, SocketError error);
 
     [LoggerMessage(3010, LogLevel.Warning,
-        "Refused a connection from {Remote}: {Reason} (and {Suppressed} more since the last message).")]
+        "Rejected a connection from {Remote}: {Reason} (and {Suppressed} more since the last message).")]
     public static partial void RefusedConnection(this ILogger logger, EndPoint? remote, string reason, int suppressed);
 
     [LoggerMessage(3011, LogLevel.Warning,
-        "Member {Member} refused a {Kind} stream: {Reason} (and {Suppressed} more since the last message).")]
+        "Member {Member} rejected a {Kind} stream: {Reason} (and {Suppressed} more since the last message).")]
     public static partial void StreamWasRefused(this ILogger logger, StreamKind kind, string member, string reason, int suppressed);
 
-    [LoggerMessage(3012, LogLevel.Debug, "A connection from {Remote} ended in its handshake: {Reason}.")]
+    [LoggerMessage(3012, LogLevel.Debug, "A connection from {Remote} closed during the handshake: {Reason}.")]
     public static partial void HandshakeBroken(this ILogger logger, EndPoint? remote, string reason);
 
     [LoggerMessage(3013, LogLevel.Error, "The handshake with {Remote} failed because of a local error.")]
@@ -40,10 +40,10 @@ internal static partial class TransportLog
     [LoggerMessage(3021, LogLevel.Information, "The session channel with member {Member} closed: {Reason}.")]
     public static partial void SessionClosed(this ILogger logger, string member, string reason);
 
-    [LoggerMessage(3022, LogLevel.Debug, "An idle connection watches member {Member}, process {Process}.")]
+    [LoggerMessage(3022, LogLevel.Debug, "Monitoring member {Member}, process {Process}, through an idle connection.")]
     public static partial void ProcessWatched(this ILogger logger, string member, Guid process);
 
-    [LoggerMessage(3023, LogLevel.Debug, "The idle connection to member {Member}, process {Process}, was ended there.")]
+    [LoggerMessage(3023, LogLevel.Debug, "The idle connection to member {Member}, process {Process}, was closed by the peer.")]
     public static partial void WatchEnded(this ILogger logger, string member, Guid process);
 
     [LoggerMessage(3030, LogLevel.Warning,
@@ -52,17 +52,17 @@ internal static partial class TransportLog
     public static partial void NoCoordinator(this ILogger logger, double seconds, int needed, int members, int present, string others);
 
     [LoggerMessage(3031, LogLevel.Warning,
-        "For {Seconds:0} s coordinator {Coordinator} has opened no session for this member, so it cannot lead. {Others}.")]
+        "Coordinator {Coordinator} has not opened a session for this member for {Seconds:0} s, so it cannot lead. {Others}.")]
     public static partial void NoSession(this ILogger logger, double seconds, string coordinator, string others);
 
     [LoggerMessage(3032, LogLevel.Warning,
-        "Member {Member} runs the application {Application}, this one runs {OwnApplication}, and they have no election in common. " +
-        "If the list of members was copied from one to the other, give each application a Failover:ClusterId of its own.")]
+        "Member {Member} runs the application {Application}, this member runs {OwnApplication}, and they have no election in common. If " +
+        "the member list was copied from one to the other, give each application its own Failover:ClusterId.")]
     public static partial void OtherApplication(this ILogger logger, string member, string application, string ownApplication);
 
     [LoggerMessage(3033, LogLevel.Warning,
-        "This cluster has not begun. It begins when all its members run with the same list, and has waited for {Missing} for " +
-        "{Seconds:0} s: {Answers}. If a machine does not exist yet, run its member on another one for now, and move it there with its " +
-        "data directory later.")]
+        "This cluster has not bootstrapped yet. All members must be running with the same member list, and this member has waited for " +
+        "{Missing} for {Seconds:0} s: {Answers}. If a machine does not exist yet, run its member on another machine for now, and move it " +
+        "later together with its data directory.")]
     public static partial void NotBegun(this ILogger logger, double seconds, string missing, string answers);
 }

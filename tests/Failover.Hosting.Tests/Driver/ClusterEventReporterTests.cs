@@ -26,7 +26,7 @@ public sealed class ClusterEventReporterTests
     };
 
     [Theory]
-    [InlineData("request-timed-out", 1505, LogLevel.Warning, "The election's policy says to promote n2.")]
+    [InlineData("request-timed-out", 1505, LogLevel.Warning, "The election's policy now promotes n2.")]
     [InlineData("request-escalated", 1503, LogLevel.Critical, "It stays open.")]
     public async Task It_says_what_follows_from_it(string what, int id, LogLevel expected, string follows)
     {
@@ -99,7 +99,7 @@ public sealed class ClusterEventReporterTests
         {
             var (level, message) = await logs.NextAsync(2205);
             Assert.Equal(LogLevel.Warning, level);
-            Assert.StartsWith($"The seats of {count} elections are vacant (CrashConfirmed); last leader: n2.", message, StringComparison.Ordinal);
+            Assert.StartsWith($"{count} elections are vacant (CrashConfirmed); last leader: n2.", message, StringComparison.Ordinal);
         }
 
         var levels = new List<LogLevel>();

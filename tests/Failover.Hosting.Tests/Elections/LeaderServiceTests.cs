@@ -103,7 +103,10 @@ public sealed class LeaderServiceTests
         await harness.Logs.NextAsync(1201);
 
         // Most often the work was started and not awaited.
-        Assert.Contains("ScriptedService returned at once, and this member leads on without it", (await harness.Logs.NextAsync(1210)).Message, StringComparison.Ordinal);
+        Assert.Contains(
+            "ScriptedService returned immediately, and this member remains the leader without it",
+            (await harness.Logs.NextAsync(1210)).Message,
+            StringComparison.Ordinal);
         Assert.True(harness.Orders.IsLeader);
         Assert.False(harness.Driver.HasCalls);
         harness.Orders.OnReleaseRequested(1, "drain");

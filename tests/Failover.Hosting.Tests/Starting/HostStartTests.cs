@@ -55,7 +55,10 @@ public sealed class HostStartTests : IDisposable
 
         var (level, message) = await harness.Logs.NextAsync(1405);
         Assert.Equal(LogLevel.Warning, level);
-        Assert.StartsWith("Something has waited for the leadership of election 'orders' for 10 s, and the host has not started yet.", message, StringComparison.Ordinal);
+        Assert.StartsWith(
+            "A caller has been waiting for the leadership of election 'orders' for 10 s, and the host has not started yet.",
+            message,
+            StringComparison.Ordinal);
         harness.Start.End();
         harness.Elect(term: 1);
         Assert.Equal(1, (await wait.Soon()).Term);

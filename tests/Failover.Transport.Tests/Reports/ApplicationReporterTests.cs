@@ -20,7 +20,7 @@ public sealed class ApplicationReporterTests
 
         var (id, text) = Assert.Single(_log.Entries);
         Assert.Equal(3032, id);
-        Assert.Contains("Member b runs the application Billing, this one runs Orders", text, StringComparison.Ordinal);
+        Assert.Contains("Member b runs the application Billing, this member runs Orders", text, StringComparison.Ordinal);
         Assert.Contains("Failover:ClusterId", text, StringComparison.Ordinal);
     }
 

@@ -90,7 +90,7 @@ public sealed class JoinReporterTests
         await RunAsync(Create(), Patience + TimeSpan.FromSeconds(1));
 
         Assert.Equal(
-            (3031, "For 10 s coordinator b has opened no session for this member, so it cannot lead. b is away; c is away."),
+            (3031, "Coordinator b has not opened a session for this member for 10 s, so it cannot lead. b is away; c is away."),
             Assert.Single(_log.Entries));
     }
 

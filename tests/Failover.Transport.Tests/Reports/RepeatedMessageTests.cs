@@ -22,7 +22,7 @@ public sealed class RepeatedMessageTests
 
         Assert.Collection(
             _log.Entries,
-            first => Assert.Equal("The coordinator refused to open a session for this member: it is not there.", first.Text),
+            first => Assert.Equal("The coordinator rejected this member's request to open a session: it is not there.", first.Text),
             second => Assert.EndsWith("it is not there. (Repeated 5999 more times since it was last logged.)", second.Text, StringComparison.Ordinal));
     }
 
