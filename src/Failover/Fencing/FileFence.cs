@@ -6,31 +6,32 @@ using Failover.Consensus;
 namespace Failover.Fencing;
 
 /// <summary>
-/// Keeps a leader that was replaced from writing files. A small file beside them remembers the highest term, and is locked while somebody
-/// writes.
+/// Prevents a former leader from writing files. A small fence file stores the highest term, and is locked during each write.
 /// </summary>
 /// <remarks>
-/// For local disks. On a network volume (NFS, SMB) a lock ends when its machine is paused or cut off for about a minute; docs/guides/fencing.md
-/// says what to do there.
+/// Intended for local disks. On a network volume (NFS, SMB), a lock expires when its machine is paused or partitioned for about a minute;
+/// see docs/guides/fencing.md for alternatives.
 /// </remarks>
 [SuppressMessage("ApiDesign", "RS0026", Justification = "No argument fits both overloads.")]
 public static class FileFence
 {
-    // As long for every term, so that each overwrites the last in one piece.
+    // Fixed width, so that each term completely overwrites the previous one.
     private const string Format = "D19";
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(20);
 
-    /// <summary>Waits until nobody else writes, and admits the writer, if no higher term was seen.</summary>
-    /// <param name="path">The file that remembers the term, one for each election. It is created; its directory is not.</param>
-    /// <param name="leadership">
-    /// The writer's leadership: what its <see cref="LeaderService"/> was given, or what
-    /// <see cref="ILeaderElection.WaitForLeadershipAsync"/> returned when the work began.
+    /// <summary>Acquires the fence's lock and admits the writer, unless the fence has seen a higher term.</summary>
+    /// <param name="path">
+    /// The file that stores the term; use one per election. The file is created if necessary, but its directory must exist.
     /// </param>
-    /// <param name="cancellationToken">Ends the wait.</param>
-    /// <returns>What to dispose of when the files are written: until then all others wait, also while this process is paused.</returns>
-    /// <exception cref="LeadershipLostException">The leadership is over, or ended during the wait.</exception>
-    /// <exception cref="StaleTermException">A higher term was seen.</exception>
-    /// <exception cref="InvalidDataException">The file is something else.</exception>
+    /// <param name="leadership">
+    /// The writer's leadership: the one passed to its <see cref="LeaderService"/>, or returned by
+    /// <see cref="ILeaderElection.WaitForLeadershipAsync"/> when the work began.
+    /// </param>
+    /// <param name="cancellationToken">Cancels the wait.</param>
+    /// <returns>The lock. Dispose of it after writing. Until then all other writers wait, even while this process is paused.</returns>
+    /// <exception cref="LeadershipLostException">The leadership ended before or during the wait.</exception>
+    /// <exception cref="StaleTermException">The fence has seen a higher term.</exception>
+    /// <exception cref="InvalidDataException">The file is not a fence file.</exception>
     /// <exception cref="IOException">The file cannot be read or written, or locks have no effect on it.</exception>
     public static Task<IDisposable> EnterAsync(string path, Leadership leadership, CancellationToken cancellationToken = default)
     {
@@ -38,15 +39,18 @@ public static class FileFence
         return EnterAsync(path, leadership.Term, leadership, cancellationToken);
     }
 
-    /// <summary>Waits until nobody else writes, and admits the writer, if no higher term was seen.</summary>
-    /// <param name="path">The file that remembers the term, one for each election. It is created; its directory is not.</param>
-    /// <param name="term">
-    /// The writer's <see cref="Leadership.Term"/>. Not that of <see cref="ILeaderElection.Current"/>, which may be the successor's.
+    /// <summary>Acquires the fence's lock and admits the writer, unless the fence has seen a higher term.</summary>
+    /// <param name="path">
+    /// The file that stores the term; use one per election. The file is created if necessary, but its directory must exist.
     /// </param>
-    /// <param name="cancellationToken">Ends the wait.</param>
-    /// <returns>What to dispose of when the files are written: until then all others wait, also while this process is paused.</returns>
-    /// <exception cref="StaleTermException">A higher term was seen.</exception>
-    /// <exception cref="InvalidDataException">The file is something else.</exception>
+    /// <param name="term">
+    /// The writer's <see cref="Leadership.Term"/>. Do not use the term of <see cref="ILeaderElection.Current"/>, which may be the
+    /// successor's.
+    /// </param>
+    /// <param name="cancellationToken">Cancels the wait.</param>
+    /// <returns>The lock. Dispose of it after writing. Until then all other writers wait, even while this process is paused.</returns>
+    /// <exception cref="StaleTermException">The fence has seen a higher term.</exception>
+    /// <exception cref="InvalidDataException">The file is not a fence file.</exception>
     /// <exception cref="IOException">The file cannot be read or written, or locks have no effect on it.</exception>
     public static Task<IDisposable> EnterAsync(string path, long term, CancellationToken cancellationToken = default) =>
         EnterAsync(path, term, writer: null, cancellationToken);
@@ -120,14 +124,14 @@ public static class FileFence
     {
         var cause = !ExclusiveFile.IsOpenToOthers(file.Name)
             ? LocalLocks.FindOption(file.SafeFileHandle) is { } option
-                ? $"Its volume is mounted with the option '{option}', so that other machines do not see them: mount it without."
+                ? $"Its volume is mounted with the option '{option}', which hides locks from other machines. Mount it without that option."
                 : null
             : ExclusiveFile.TurnedOff ?? "Some network volumes do not support locks: mount it with locks, or use a local disk.";
         if (cause is not null)
         {
             throw new IOException(
-                $"Nothing keeps two leaders from writing at once: locks have no effect on the fence '{file.Name}'. {cause} " +
-                "Other ways to fence files are in docs/guides/fencing.md#files-on-network-volumes.");
+                $"Two leaders could write concurrently, because locks have no effect on the fence '{file.Name}'. {cause} For other ways " +
+                "to fence files, see docs/guides/fencing.md#files-on-network-volumes.");
         }
     }
 
@@ -138,6 +142,6 @@ public static class FileFence
         return text.Length == 0 ? 0
             : long.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var highest) ? highest
             : throw new InvalidDataException(
-                $"'{file.Name}' holds something else than the highest term of an election. Give the fence a file of its own.");
+                $"'{file.Name}' does not contain the highest term of an election. Use a dedicated file for the fence.");
     }
 }

@@ -4,15 +4,15 @@ using Microsoft.Win32.SafeHandles;
 namespace Failover.Fencing;
 
 /// <summary>
-/// Finds the network volumes that Linux was told to lock on this machine only. There a lock keeps out the processes of this machine, and
-/// nobody notices that others are not kept out.
+/// Detects Linux network volumes that are mounted with local-only locking. Such a lock excludes processes on this machine, but silently
+/// fails to exclude other machines.
 /// </summary>
 internal static class LocalLocks
 {
-    /// <summary>Of SMB, and of NFS.</summary>
+    /// <summary>The SMB and NFS mount options that make locks local.</summary>
     private static readonly string[] Options = ["nobrl", "nolock", "local_lock=flock", "local_lock=all"];
 
-    /// <summary>The mount option because of which other machines do not see the locks of an open file; null where there is none.</summary>
+    /// <summary>Returns the mount option that hides an open file's locks from other machines, or null if there is none.</summary>
     public static string? FindOption(SafeFileHandle file)
     {
         try
@@ -25,11 +25,11 @@ internal static class LocalLocks
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException)
         {
-            return null; // There is no /proc: nothing is known of the volume.
+            return null; // Without /proc the mount options are unknown.
         }
     }
 
-    /// <summary>As <see cref="FindOption(SafeFileHandle)"/>, of what Linux tells about a file and about all volumes (proc(5)).</summary>
+    /// <summary>Implements <see cref="FindOption(SafeFileHandle)"/> on the lines of fdinfo and mountinfo; see proc(5).</summary>
     internal static string? FindOption(IEnumerable<string> file, IEnumerable<string> volumes)
     {
         const string Id = "mnt_id:";

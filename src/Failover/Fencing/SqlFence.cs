@@ -6,10 +6,10 @@ using System.Globalization;
 namespace Failover.Fencing;
 
 /// <summary>
-/// Lets a database refuse what a leader writes that was replaced. The database remembers the highest term of each election in a table:
-/// <c>CREATE TABLE fence (election VARCHAR(100) NOT NULL PRIMARY KEY, term BIGINT NOT NULL)</c>.
+/// Makes a database reject writes from a former leader. The database stores the highest term of each election in a table: <c>CREATE TABLE
+/// fence (election VARCHAR(100) NOT NULL PRIMARY KEY, term BIGINT NOT NULL)</c>.
 /// </summary>
-/// <remarks>For databases whose parameters begin with <c>@</c>, such as PostgreSQL, SQL Server, MySQL and SQLite.</remarks>
+/// <remarks>Supports databases whose parameter names begin with <c>@</c>, such as PostgreSQL, SQL Server, MySQL and SQLite.</remarks>
 [SuppressMessage("ApiDesign", "RS0026", Justification = "No argument fits both overloads.")]
 public static class SqlFence
 {
@@ -18,23 +18,25 @@ public static class SqlFence
     private const string Begin = "INSERT INTO fence (election, term) VALUES (@election, @term)";
     private const string Savepoint = "failover_fence";
 
-    // In MySQL the first writers would wait for each other in a circle, and a plain SELECT may show what was there some time ago.
+    // In MySQL, concurrent first writers would deadlock, and a plain SELECT may read a stale snapshot.
     private const string RaiseInMySql = Begin + " ON DUPLICATE KEY UPDATE term = GREATEST(term, @term)";
     private const string ReadInMySql = Read + " FOR UPDATE";
 
     /// <summary>
-    /// Admits the writes of a transaction, if no higher term was seen. Call it before all else in the transaction: until that ends, others
-    /// wait here.
+    /// Admits a transaction's writes, unless the fence has seen a higher term. Call this first in the transaction. Other writers block in
+    /// this method until the transaction ends.
     /// </summary>
-    /// <param name="transaction">The transaction that writes.</param>
+    /// <param name="transaction">The transaction to fence.</param>
     /// <param name="leadership">
-    /// The writer's leadership: what its <see cref="LeaderService"/> was given, or what
-    /// <see cref="ILeaderElection.WaitForLeadershipAsync"/> returned when the work began.
+    /// The writer's leadership: the one passed to its <see cref="LeaderService"/>, or returned by
+    /// <see cref="ILeaderElection.WaitForLeadershipAsync"/> when the work began.
     /// </param>
-    /// <param name="cancellationToken">Ends the wait.</param>
-    /// <exception cref="LeadershipLostException">The leadership is over.</exception>
-    /// <exception cref="StaleTermException">A higher term was seen. Nothing was written; the transaction can go on.</exception>
-    /// <exception cref="DbException">The database failed.</exception>
+    /// <param name="cancellationToken">Cancels the wait.</param>
+    /// <exception cref="LeadershipLostException">The leadership has ended.</exception>
+    /// <exception cref="StaleTermException">
+    /// The fence has seen a higher term. Nothing was written, and the transaction remains usable.
+    /// </exception>
+    /// <exception cref="DbException">A database error occurred.</exception>
     public static async Task EnterAsync(DbTransaction transaction, Leadership leadership, CancellationToken cancellationToken = default)
     {
         ArgumentNullException.ThrowIfNull(transaction);
@@ -45,17 +47,20 @@ public static class SqlFence
     }
 
     /// <summary>
-    /// Admits the writes of a transaction, if no higher term was seen. Call it before all else in the transaction: until that ends, others
-    /// wait here.
+    /// Admits a transaction's writes, unless the fence has seen a higher term. Call this first in the transaction. Other writers block in
+    /// this method until the transaction ends.
     /// </summary>
-    /// <param name="transaction">The transaction that writes.</param>
-    /// <param name="election">The election.</param>
+    /// <param name="transaction">The transaction to fence.</param>
+    /// <param name="election">The name of the election.</param>
     /// <param name="term">
-    /// The writer's <see cref="Leadership.Term"/>. Not that of <see cref="ILeaderElection.Current"/>, which may be the successor's.
+    /// The writer's <see cref="Leadership.Term"/>. Do not use the term of <see cref="ILeaderElection.Current"/>, which may be the
+    /// successor's.
     /// </param>
-    /// <param name="cancellationToken">Ends the wait.</param>
-    /// <exception cref="StaleTermException">A higher term was seen. Nothing was written; the transaction can go on.</exception>
-    /// <exception cref="DbException">The database failed.</exception>
+    /// <param name="cancellationToken">Cancels the wait.</param>
+    /// <exception cref="StaleTermException">
+    /// The fence has seen a higher term. Nothing was written, and the transaction remains usable.
+    /// </exception>
+    /// <exception cref="DbException">A database error occurred.</exception>
     public static async Task EnterAsync(
         DbTransaction transaction,
         string election,
@@ -75,7 +80,7 @@ public static class SqlFence
             ?? throw new ArgumentException("The transaction has ended.", nameof(transaction));
         command.Transaction = transaction;
 
-        // The type of the column. With Unicode text SQL Server would convert all rows to compare them, and wait for those of all elections.
+        // Match the column's type. With a Unicode parameter, SQL Server would convert every row and block on other elections' locks.
         Add(command, "@election", DbType.AnsiString, election);
         Add(command, "@term", DbType.Int64, term);
 
@@ -93,8 +98,8 @@ public static class SqlFence
             return;
         }
 
-        // Another writer has just made the row, or the server does not count rows (SQL Server with NOCOUNT ON). A row that was there before
-        // this, and has no higher term after it, was raised here, and is locked until the transaction ends.
+        // Another writer has just inserted the row, or the server does not report row counts (SQL Server with NOCOUNT ON). If the row
+        // existed before this update and has no higher term after it, this transaction has updated it and holds its lock.
         await ExecuteAsync(command, Raise, cancellationToken);
         if (!await IsThereAsync(command, Read, term, writer, cancellationToken))
         {
@@ -102,8 +107,8 @@ public static class SqlFence
         }
     }
 
-    /// <summary>Whether the election has a row.</summary>
-    /// <exception cref="StaleTermException">It has, with a higher term.</exception>
+    /// <summary>Returns whether the election has a row.</summary>
+    /// <exception cref="StaleTermException">The row has a higher term.</exception>
     private static async Task<bool> IsThereAsync(
         DbCommand command, string read, long term, Leadership? writer, CancellationToken cancellationToken)
     {
@@ -117,10 +122,10 @@ public static class SqlFence
         return highest <= term ? true : throw new StaleTermException(term, highest, writer);
     }
 
-    /// <summary>Makes the election's row; false where that fails, as when another writer was first.</summary>
+    /// <summary>Inserts the election's row. Returns false if that fails, for example because another writer inserted it first.</summary>
     private static async Task<bool> TryBeginAsync(DbCommand command, DbTransaction transaction, CancellationToken cancellationToken)
     {
-        // Where an error would end the transaction, as in PostgreSQL, there are savepoints.
+        // Use a savepoint, because in databases such as PostgreSQL an error aborts the transaction.
         if (transaction.SupportsSavepoints)
         {
             await transaction.SaveAsync(Savepoint, cancellationToken);

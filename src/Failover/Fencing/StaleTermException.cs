@@ -1,8 +1,8 @@
 namespace Failover.Fencing;
 
 /// <summary>
-/// A fenced resource refused a write, and changed nothing: it has seen a higher term. So another member leads; or, if this one still does,
-/// the resource has seen the terms of another cluster, as a copied database has.
+/// The exception that is thrown when a fenced resource rejects a write because it has seen a higher term. Nothing was changed. Either
+/// another member is the leader, or the resource has seen the terms of another cluster, for example because a database was copied.
 /// </summary>
 public sealed class StaleTermException : Exception
 {
@@ -14,9 +14,9 @@ public sealed class StaleTermException : Exception
     {
     }
 
-    /// <summary>Creates the exception for a writer whose leadership is known, or null.</summary>
+    /// <summary>Creates the exception with advice that depends on the writer's leadership, if that is known.</summary>
     internal StaleTermException(long term, long highestTerm, Leadership? writer)
-        : base($"The write in term {term} was refused: the resource has seen term {highestTerm}. {Explain(writer)}")
+        : base($"The write in term {term} was rejected: the resource has seen term {highestTerm}. {Explain(writer)}")
     {
         Term = term;
         HighestTerm = highestTerm;
@@ -30,13 +30,13 @@ public sealed class StaleTermException : Exception
 
     private static string Explain(Leadership? writer)
     {
-        const string Reset = "the resource has seen the terms of another cluster, as a copied database has: " +
-            "see docs/guides/fencing.md#reset-a-fence.";
+        const string Reset = "the resource has seen the terms of another cluster, for example because a database was copied: see " +
+            "docs/guides/fencing.md#reset-a-fence.";
         return writer switch
         {
             null => $"If another member leads, stop the work. If none does, {Reset}",
             { IsHeld: false } => "Stop the work: another member leads.",
-            _ => $"As far as this member knows, it still leads. If that stays so, {Reset}",
+            _ => $"This member still holds its leadership. If that remains the case, {Reset}",
         };
     }
 }
