@@ -18,7 +18,7 @@ groups:
             count by (cluster, namespace, failover_election) (last_over_time(failover_leadership_held{failover_cluster!=""}[1d]))
         for: 15s
         labels: { severity: page }
-        annotations: { summary: "Nobody leads {{ $labels.failover_election }}." }
+        annotations: { summary: "Election {{ $labels.failover_election }} has no leader." }
       - alert: PromotionWaits
         expr: max by (cluster, namespace, failover_cluster, failover_election) (failover_requests_open) > 0
         for: 15s
@@ -44,8 +44,8 @@ groups:
       - alert: CertificateEnds
         expr: failover_certificate_remaining_seconds < 0.1 * failover_certificate_lifetime_seconds
         labels: { severity: ticket }
-        annotations: { summary: "The certificate of {{ $labels.instance }} ends in {{ $value | humanizeDuration }}." }
+        annotations: { summary: "The certificate of {{ $labels.instance }} expires in {{ $value | humanizeDuration }}." }
       - alert: AlertsFail
         expr: increase(failover_alerts_total{failover_alert_result="failed"}[10m]) > 0
         labels: { severity: ticket }
-        annotations: { summary: "{{ $labels.instance }} cannot tell its {{ $labels.failover_receiver }} that nobody leads." }
+        annotations: { summary: "{{ $labels.instance }} cannot deliver alerts to its {{ $labels.failover_receiver }}." }

@@ -403,7 +403,7 @@ internal sealed class MemberDriver : IReplicatedLogObserver
     {
         if (_session.Id == session)
         {
-            _session.Abandon("the lease ran out", now);
+            _session.Abandon("the lease expired", now);
         }
     }
 

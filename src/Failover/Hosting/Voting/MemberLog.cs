@@ -299,7 +299,7 @@ internal sealed class MemberLog : IReplicatedLog
         _book.Replace(voters);
         var present = hasVote ? Vote(voters) : Follow(voters.Generation);
         _present = present;
-        _logger.TakesOver(voters.Generation, string.Join(", ", voters.Names), hasVote ? "votes" : "has no vote");
+        _logger.TakesOver(voters.Generation, string.Join(", ", voters.Names), hasVote ? "is a voter" : "is non-voting");
         Failpoints.Reach(Failpoint.NextLogOpening);
         await present.Log.StartAsync(_stopping.Token);
     }
