@@ -1,32 +1,32 @@
 namespace Failover.Cli;
 
-/// <summary>Why a verb cannot go on: what to print, and how to end.</summary>
+/// <summary>An error that ends a command, with its message and exit code.</summary>
 internal sealed class CliException(int exitCode, string message, Exception? inner = null) : Exception(message, inner)
 {
     public int ExitCode { get; } = exitCode;
 
-    /// <summary>The server's word for it, or the like of it.</summary>
+    /// <summary>The outcome that the server returned, or the closest equivalent.</summary>
     public OperatorOutcome? Outcome { get; init; }
 
-    /// <summary>The field that is wrong, or null.</summary>
+    /// <summary>The invalid field, or null.</summary>
     public string? Field { get; init; }
 
-    /// <summary>The idempotency key of the command, or null where nothing was sent.</summary>
+    /// <summary>The command's idempotency key, or null if nothing was sent.</summary>
     public string? Key { get; init; }
 
-    /// <summary>The election it is about, or null.</summary>
+    /// <summary>The affected election, or null.</summary>
     public string? Election { get; init; }
 
-    /// <summary>The term that the server named, or 0.</summary>
+    /// <summary>The term in the server's response, or 0.</summary>
     public long Term { get; init; }
 
-    /// <summary>The promotion request that the server named, or 0.</summary>
+    /// <summary>The promotion request in the server's response, or 0.</summary>
     public long Request { get; init; }
 
-    /// <summary>What to do next: sentences, and command lines to copy.</summary>
+    /// <summary>Suggested next steps: sentences and command lines.</summary>
     public IReadOnlyList<string> Next { get; init; } = [];
 
-    /// <summary>The same failure with other advice.</summary>
+    /// <summary>Returns a copy with different next steps.</summary>
     public CliException WithNext(IReadOnlyList<string> next) => new(ExitCode, Message, InnerException)
     {
         Outcome = Outcome,

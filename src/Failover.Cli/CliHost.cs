@@ -2,7 +2,7 @@ using Microsoft.Win32.SafeHandles;
 
 namespace Failover.Cli;
 
-/// <summary>All that the tool knows of the world around it, so that a test can be that world.</summary>
+/// <summary>The CLI's environment (console, variables, clock and HTTP), which tests replace.</summary>
 internal sealed record CliHost
 {
     private const int StandardOutput = 1;
@@ -11,24 +11,24 @@ internal sealed record CliHost
 
     public required TextWriter Out { get; init; }
 
-    /// <summary>Passes on what was printed so far. False: whoever read it has read enough.</summary>
+    /// <summary>Flushes buffered output. Returns false if the reader has closed the pipe.</summary>
     public Func<bool> DeliverOut { get; init; } = () => true;
 
     public required TextWriter Error { get; init; }
 
     public required TextReader In { get; init; }
 
-    /// <summary>Whether a person reads the output, so that colours help.</summary>
+    /// <summary>Whether standard output is a terminal.</summary>
     public required bool IsOutTerminal { get; init; }
 
     public required bool IsErrorTerminal { get; init; }
 
     public required bool IsInTerminal { get; init; }
 
-    /// <summary>Whether a person sees what is decided on and the question, and can answer.</summary>
+    /// <summary>Whether a user can see both the details and the prompt, and can respond.</summary>
     public bool CanAsk => IsInTerminal && IsOutTerminal && IsErrorTerminal;
 
-    /// <summary>Measures the terminal. It may become narrower while somebody watches.</summary>
+    /// <summary>Measures the terminal width, which can change during a long-running command.</summary>
     public Func<int> MeasureWidth { get; init; } = () => UsualWidth;
 
     /// <summary>The width of the terminal, in characters.</summary>
@@ -39,13 +39,13 @@ internal sealed record CliHost
 
     public required TimeProvider Clock { get; init; }
 
-    /// <summary>Makes what speaks HTTP.</summary>
+    /// <summary>Creates the HTTP handler.</summary>
     public Func<HandlerSettings, HttpMessageHandler> CreateHandler { get; init; } = HandlerFactory.Create;
 
     /// <summary>Also reports the error that ends the command where a service manager shows it.</summary>
     public Action<string> ReportToService { get; init; } = _ => { };
 
-    /// <summary>The world of a process.</summary>
+    /// <summary>Creates the host for the current process.</summary>
     public static CliHost OfProcess()
     {
         var pipe = OpenPipe();
@@ -66,8 +66,7 @@ internal sealed record CliHost
     }
 
     /// <summary>
-    /// Standard output where it is a pipe. On Unix the console's own stream takes a pipe whose reader has gone for one that reads on, and
-    /// what follows events would never end.
+    /// Opens standard output if it is a pipe. On Unix, the console stream ignores a broken pipe, so a streaming command would never exit.
     /// </summary>
     private static PipedOutput? OpenPipe()
     {
@@ -81,7 +80,7 @@ internal sealed record CliHost
             return new PipedOutput(Console.OpenStandardOutput());
         }
 
-        // A file stays with the console's stream: it may be shared with the errors, and this one would write over them.
+        // Use the console stream for a file: standard error may share it, and a FileStream would overwrite that output.
         var stream = new FileStream(new SafeFileHandle(StandardOutput, ownsHandle: false), FileAccess.Write, bufferSize: 0);
         return stream.CanSeek ? null : new PipedOutput(stream);
     }

@@ -1,25 +1,23 @@
 namespace Failover.Cli;
 
-/// <summary>How the tool ends, for scripts. The numbers are part of its interface.</summary>
+/// <summary>The CLI's exit codes. Scripts depend on these values.</summary>
 internal static class ExitCode
 {
     public const int Done = 0;
 
-    /// <summary>The cluster refused, or something failed.</summary>
+    /// <summary>The cluster rejected the command, or another error occurred.</summary>
     public const int Failed = 1;
 
-    /// <summary>The command line is wrong; nothing was asked.</summary>
+    /// <summary>The command line is invalid; no request was sent.</summary>
     public const int Usage = 2;
 
-    /// <summary>No member could be reached, or none could decide.</summary>
+    /// <summary>No member could be reached, or none could process the request.</summary>
     public const int Unreachable = 3;
 
-    /// <summary>It does not fit the present state: look again, then decide again.</summary>
+    /// <summary>The command conflicts with the current state, which must be reviewed before a retry.</summary>
     public const int Conflict = 4;
 
-    /// <summary>
-    /// The cluster answered, and it is not so: nobody leads (<c>status --check</c>), or what was waited for did not come about.
-    /// </summary>
+    /// <summary>The cluster responded, but the condition of <c>status --check</c> or <c>wait</c> is not met.</summary>
     public const int NotSo = 5;
 
     /// <summary>Ended by Ctrl+C or SIGTERM.</summary>

@@ -3,7 +3,7 @@ using System.CommandLine.Invocation;
 
 namespace Failover.Cli;
 
-/// <summary>The tool: reads the command line, runs the verb, and turns every failure into words and an exit code.</summary>
+/// <summary>Parses the command line, runs the command, and maps every failure to a message and an exit code.</summary>
 internal sealed class FailoverTool
 {
     private readonly CliHost _host;
@@ -43,7 +43,7 @@ internal sealed class FailoverTool
 
     private async Task<int> InvokeAsync(IReadOnlyList<string> arguments, CancellationToken cancellationToken)
     {
-        // A reason that begins with @ is a reason, and names no file to read arguments from.
+        // Disable response files, so that a reason can start with @.
         var parse = Root.Parse(arguments, new ParserConfiguration { ResponseFileTokenReplacer = null });
         if (parse.Action is ParseErrorAction || (parse.Errors.Count > 0 && parse.CommandResult.Command is Verb && parse.Action is null))
         {
@@ -101,7 +101,7 @@ internal sealed class FailoverTool
         var (servers, handler, token) = _options.ConnectionOf(parse, _host, printer);
         if (token is not null && servers.FirstOrDefault(server => server.Root.Scheme == "http" && !server.Root.IsLoopback) is { } clear)
         {
-            printer.Remark(Piece.Warning($"warning: your token goes to {clear} unencrypted; use https"));
+            printer.Remark(Piece.Warning($"warning: your token is sent unencrypted to {clear}; use https"));
         }
 
         return new ClusterClient(
@@ -125,7 +125,7 @@ internal sealed class FailoverTool
             $"See {path} --help");
     }
 
-    /// <summary>The line could not be read, but what it says of the output may still be seen.</summary>
+    /// <summary>Detects JSON output even if the command line failed to parse.</summary>
     private bool IsJson(ParseResult parse, IReadOnlyList<string> arguments) =>
         parse.GetResult(_options.Output) is { Tokens: [{ Value: "json" }] } || arguments.Contains("--output=json");
 

@@ -2,7 +2,7 @@ using System.Text;
 
 namespace Failover.Cli;
 
-/// <summary>Where the process begins. A class by name: that of a program without one is public beside ASP.NET.</summary>
+/// <summary>The entry point. It is an explicit class because, with ASP.NET Core, the generated one would be public.</summary>
 internal static class Program
 {
     public static async Task<int> Main(string[] arguments)

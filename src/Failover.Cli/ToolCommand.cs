@@ -1,12 +1,12 @@
 namespace Failover.Cli;
 
-/// <summary>The tool's own help, where every way begins.</summary>
-internal sealed class ToolCommand() : RootCommand("Sees and operates a Failover cluster, through any of its members."), IHasExamples
+/// <summary>The root command.</summary>
+internal sealed class ToolCommand() : RootCommand("Monitors and operates a Failover cluster through any member."), IHasExamples
 {
     public IReadOnlyList<Example> Examples { get; } =
     [
-        new("status --server http://localhost:8080", "Who leads what, and what waits for a decision."),
-        new("approve dispatcher", "Shows why a promotion waits and what speaks for it, and asks."),
-        new("<verb> --help", "What a verb does, with examples."),
+        new("status --server http://localhost:8080", "Shows the leaders and any pending promotion requests."),
+        new("approve dispatcher", "Shows the evidence for a pending promotion, and asks for confirmation."),
+        new("<command> --help", "Shows the options of a command, with examples."),
     ];
 }

@@ -3,14 +3,14 @@ using System.Security.Cryptography.X509Certificates;
 
 namespace Failover.Cli.Certificates;
 
-/// <summary>An authority in a folder, which issues certificates for the members of one cluster.</summary>
+/// <summary>A certificate authority (CA), stored in a folder, that issues certificates for the members of one cluster.</summary>
 internal sealed class CertificateAuthority : IDisposable
 {
     private const int AuthorityDays = 3650;
     private const string ServerUse = "1.3.6.1.5.5.7.3.1";
     private const string ClientUse = "1.3.6.1.5.5.7.3.2";
 
-    /// <summary>A little before now: clocks of machines differ.</summary>
+    /// <summary>How far certificates are backdated, to tolerate clock skew.</summary>
     private static readonly TimeSpan Leeway = TimeSpan.FromHours(1);
 
     private readonly X509Certificate2 _certificate;
@@ -24,12 +24,8 @@ internal sealed class CertificateAuthority : IDisposable
         _now = now;
     }
 
-    /// <summary>Takes the authority that is in the folder, or makes one.</summary>
-    /// <param name="folder">Where <c>ca.crt</c> and <c>ca.key</c> are, or shall be.</param>
-    /// <param name="clusterId">The cluster, for the name of a new authority.</param>
-    /// <param name="now">The time.</param>
-    /// <param name="isNew">Whether it was made.</param>
-    /// <exception cref="CliException">The folder has only one of the files, or they cannot be used.</exception>
+    /// <summary>Loads the CA from <c>ca.crt</c> and <c>ca.key</c> in the folder, or creates one named after the cluster.</summary>
+    /// <exception cref="CliException">One of the two files is missing, or they are invalid.</exception>
     public static CertificateAuthority Open(string folder, string clusterId, DateTimeOffset now, out bool isNew)
     {
         var (certificatePath, keyPath) = (Path.Combine(folder, "ca.crt"), Path.Combine(folder, "ca.key"));
@@ -47,14 +43,14 @@ internal sealed class CertificateAuthority : IDisposable
         {
             throw CliException.Usage(
                 $"{folder} has {(File.Exists(keyPath) ? "ca.key without ca.crt" : "ca.crt without ca.key")}.",
-                "Bring the other file back from where it is kept, or name another folder with --out.");
+                "Restore the missing file, or choose another folder with --out.");
         }
 
         return new CertificateAuthority(Read(certificatePath, keyPath), certificatePath, now);
     }
 
-    /// <summary>Writes a certificate for a member, and its key, in the place of those that are there.</summary>
-    /// <exception cref="CliException">Members would refuse what this authority issues.</exception>
+    /// <summary>Writes a member's certificate and key, replacing any existing files.</summary>
+    /// <exception cref="CliException">Members would reject certificates from this CA.</exception>
     public void Issue(CertifiedMember member, string folder, string clusterId, int days)
     {
         using var key = ECDsa.Create(ECCurve.NamedCurves.nistP256);
@@ -69,8 +65,8 @@ internal sealed class CertificateAuthority : IDisposable
         if (new TrustedAuthorities([_certificate]).FindProblem(issued, []) is { } problem)
         {
             throw CliException.Usage(
-                $"Members would refuse what {_path} issues: {problem}.",
-                "Make a new authority with --out and another folder, or put one there that may issue certificates.");
+                $"Members would reject certificates issued by {_path}: {problem}.",
+                "Create a new CA in another folder with --out, or provide a CA that is allowed to issue certificates.");
         }
 
         PrivateFile.Write(Path.Combine(folder, $"{member.FileName}.key"), key.ExportPkcs8PrivateKeyPem());
@@ -83,7 +79,7 @@ internal sealed class CertificateAuthority : IDisposable
     {
         var identifier = new X509SubjectKeyIdentifierExtension(new PublicKey(key), critical: false);
 
-        // A part of the identifier in the name lets people tell the old authority from the new one.
+        // Include part of the key identifier, so that an old and a new CA have different names.
         var request = new CertificateRequest(
             $"CN=Failover {clusterId} {identifier.SubjectKeyIdentifier![..8]}", key, HashAlgorithmName.SHA256);
         request.CertificateExtensions.Add(
@@ -103,17 +99,17 @@ internal sealed class CertificateAuthority : IDisposable
         catch (CertificateFileException error) when (error.Part == CertificatePart.Password)
         {
             throw CliException.Usage(
-                $"{keyPath} is encrypted.", $"Put a copy without a password there for now: openssl pkey -in {keyPath} -out plain.key");
+                $"{keyPath} is encrypted.", $"Replace it temporarily with a decrypted copy: openssl pkey -in {keyPath} -out plain.key");
         }
         catch (CertificateFileException error)
         {
             throw CliException.Usage(
                 $"{(error.Part == CertificatePart.Key ? keyPath : certificatePath)}: {error.Message}",
-                "Both files are PEM, and the key is RSA or EC. Or make a new authority with --out and another folder.");
+                "Both files must be PEM, with an RSA or EC key. To create a new CA, choose another folder with --out.");
         }
     }
 
-    /// <summary>Which key has signed: several authorities may have one name.</summary>
+    /// <summary>Identifies the signing key, because several CAs may share a name.</summary>
     private X509AuthorityKeyIdentifierExtension IdentifyIssuer()
     {
         var hasIdentifier = _certificate.Extensions.OfType<X509SubjectKeyIdentifierExtension>().Any();
@@ -127,8 +123,8 @@ internal sealed class CertificateAuthority : IDisposable
         if (_certificate.NotAfter <= _now)
         {
             throw CliException.Usage(
-                $"The authority in {_path} has expired: it was valid until {_certificate.NotAfter.ToUniversalTime():u}.",
-                "Make a new one with --out and another folder.");
+                $"The CA certificate {_path} has expired. It was valid until {_certificate.NotAfter.ToUniversalTime():u}.",
+                "Create a new CA in another folder with --out.");
         }
 
         using var rsa = _certificate.GetRSAPrivateKey();

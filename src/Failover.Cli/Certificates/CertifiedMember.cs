@@ -5,22 +5,20 @@ using System.Security.Cryptography.X509Certificates;
 
 namespace Failover.Cli.Certificates;
 
-/// <summary>A member that gets a certificate: its name and, if given, the host at which the others dial it.</summary>
+/// <summary>The subject of a certificate: a member's name and, optionally, the host that peers connect to.</summary>
 internal sealed record CertifiedMember(string Name, string? Host)
 {
-    /// <summary>All members without a vote: one certificate serves them, and names none that votes.</summary>
+    /// <summary>The subject that all non-voting members share. It cannot match a voter's name.</summary>
     public static readonly CertifiedMember Joined = new("~joined", null) { FileName = "joined" };
 
     private static readonly Asn1Tag DnsName = new(TagClass.ContextSpecific, 2);
     private static readonly Asn1Tag Uri = new(TagClass.ContextSpecific, 6);
     private static readonly Asn1Tag Address = new(TagClass.ContextSpecific, 7);
 
-    /// <summary>What its files are called.</summary>
+    /// <summary>The base name of the certificate and key files.</summary>
     public string FileName { get; private init; } = Name;
 
-    /// <summary>
-    /// Reads <c>n1</c>, <c>n1=host</c> or <c>n1=host:port</c>, as it stands in the list of members; null where it is something else.
-    /// </summary>
+    /// <summary>Parses <c>n1</c>, <c>n1=host</c> or <c>n1=host:port</c>. Returns null for any other format.</summary>
     public static CertifiedMember? Parse(string text)
     {
         var parts = text.Split('=', 2, StringSplitOptions.TrimEntries);
@@ -40,8 +38,8 @@ internal sealed record CertifiedMember(string Name, string? Host)
         return System.Uri.CheckHostName(host) == UriHostNameType.Unknown ? null : new CertifiedMember(parts[0], host);
     }
 
-    /// <summary>What a certificate calls this member.</summary>
-    /// <remarks>.NET's own builder takes no URI with a cluster such as <c>a..b</c>, which is a valid name here.</remarks>
+    /// <summary>Builds the subject alternative names for this member.</summary>
+    /// <remarks>Encoded by hand, because .NET's builder rejects URIs with valid cluster ids such as <c>a..b</c>.</remarks>
     public X509SubjectAlternativeNameExtension NamesIn(string clusterId)
     {
         var writer = new AsnWriter(AsnEncodingRules.DER);

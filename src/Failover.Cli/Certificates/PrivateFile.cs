@@ -1,6 +1,6 @@
 namespace Failover.Cli.Certificates;
 
-/// <summary>Files that only their owner can read, from their first byte on.</summary>
+/// <summary>Writes files that are readable only by their owner from the moment they are created.</summary>
 internal static class PrivateFile
 {
     public static void Write(string path, string text)

@@ -3,14 +3,14 @@ using Failover.Cli.Verbs;
 namespace Failover.Cli.CommandLine;
 
 /// <summary>
-/// A command that a cluster carries out. It checks first what can be checked here, asks before what cannot be undone, and sends one
-/// command under one key.
+/// A command that the cluster executes. It validates locally, confirms irreversible changes, and sends one request with one idempotency
+/// key.
 /// </summary>
 internal abstract class ActVerb : ChangingVerb
 {
     private readonly Option<string?> _key = Parsers.Text(
         "--idempotency-key",
-        "Send it under this key: a command that was sent before under the same key has no second effect. Default: a new one.",
+        "The idempotency key. Repeating a command with the same key has no further effect. Default: a new key.",
         CommandLimits.Key,
         "key");
 
@@ -21,7 +21,7 @@ internal abstract class ActVerb : ChangingVerb
         {
             if (result.Tokens is [var token] && !PlainText.IsVisibleAscii(token.Value))
             {
-                result.AddError("--idempotency-key: write letters, digits and signs, without spaces.");
+                result.AddError("--idempotency-key: use only printable ASCII characters, without spaces.");
             }
         });
         Options.Add(_key);
@@ -44,7 +44,7 @@ internal abstract class ActVerb : ChangingVerb
         catch (CliException error) when (error.Outcome == OperatorOutcome.Unknown)
         {
             var repeat = call.Repeat([.. plan.Pins, ("--idempotency-key", key)]);
-            throw error.WithNext([.. error.Next, "To know, and to do it if it was not done, repeat it under the same key:", repeat]);
+            throw error.WithNext([.. error.Next, "Retry with the same key, so that it takes effect at most once:", repeat]);
         }
         catch (CliException error)
             when (error.Outcome
@@ -57,7 +57,7 @@ internal abstract class ActVerb : ChangingVerb
         }
     }
 
-    /// <summary>Sends it, and shows the answer.</summary>
+    /// <summary>Sends the request and prints the result.</summary>
     protected virtual async Task SendAsync(Call call, Plan plan, string key, CancellationToken cancellationToken)
     {
         var result = await call.Client.ActAsync(plan.Route, Complete(call, plan.Body), key, cancellationToken);
@@ -68,18 +68,18 @@ internal abstract class ActVerb : ChangingVerb
         }
     }
 
-    /// <summary>Finds out what to send.</summary>
+    /// <summary>Determines the request to send.</summary>
     protected abstract Task<Plan> PlanAsync(Call call, CancellationToken cancellationToken);
 
-    /// <summary>Looks up what came of it, and says so.</summary>
+    /// <summary>Queries and prints the state that resulted from the command.</summary>
     protected virtual Task TellOutcomeAsync(Call call, Plan plan, CancellationToken cancellationToken) =>
         Outlook.TellAsync(call, plan.Released, cancellationToken);
 
-    /// <summary>Says what to do after a refusal.</summary>
+    /// <summary>Returns the next steps to suggest after a rejection.</summary>
     protected virtual Task<IReadOnlyList<string>> AdviseAsync(Call call, CliException error, CancellationToken cancellationToken) =>
         Task.FromResult<IReadOnlyList<string>>([]);
 
-    /// <summary>The body, with what all commands have.</summary>
+    /// <summary>Adds the fields that all commands share to the body.</summary>
     protected ActBody Complete(Call call, ActBody body) => body with
     {
         Reason = call.Get(Reason),

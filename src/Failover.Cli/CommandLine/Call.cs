@@ -1,6 +1,6 @@
 namespace Failover.Cli.CommandLine;
 
-/// <summary>One invocation of a verb: what was given, whom to ask, where to print.</summary>
+/// <summary>One invocation of a command: its arguments, client and output.</summary>
 internal sealed class Call(ParseResult parse, CliHost host, ClusterClient client, Printer printer, GlobalOptions options)
 {
     public ParseResult Parse { get; } = parse;
@@ -11,10 +11,10 @@ internal sealed class Call(ParseResult parse, CliHost host, ClusterClient client
 
     public Printer Printer { get; } = printer;
 
-    /// <summary>What was given of the options that every verb has.</summary>
+    /// <summary>The options that all commands share.</summary>
     public GlobalOptions Options { get; } = options;
 
-    /// <summary>How long to wait in all.</summary>
+    /// <summary>The overall timeout.</summary>
     public TimeSpan Timeout => Get(Options.Timeout) ?? ((Verb)Parse.CommandResult.Command).DefaultTimeout;
 
     public TimeProvider Clock => Host.Clock;
@@ -25,12 +25,10 @@ internal sealed class Call(ParseResult parse, CliHost host, ClusterClient client
 
     public string Get(Argument<string> argument) => Parse.GetValue(argument) ?? "";
 
-    /// <summary>The command line to use next.</summary>
+    /// <summary>Returns this command line with the given options changed.</summary>
     public string Repeat(params (string Option, string? Value)[] changes) => RepeatedLine.Of(Parse, changes);
 
-    /// <summary>
-    /// The cluster as a member has it that is connected to it; as a cut-off one has it, where no other answers.
-    /// </summary>
+    /// <summary>Reads the status from a connected member, or from a disconnected one if no other responds.</summary>
     public async Task<ClusterStatus> GetStatusAsync(CancellationToken cancellationToken)
     {
         var first = await Client.GetAsync<ClusterStatus>("status", cancellationToken);
@@ -54,9 +52,7 @@ internal sealed class Call(ParseResult parse, CliHost host, ClusterClient client
         return status;
     }
 
-    /// <summary>
-    /// Whether the caller sees every election. If not, records are left out of the audit trail, and a gap in it means nothing.
-    /// </summary>
+    /// <summary>Whether the caller can view all elections. If not, the audit trail is filtered, and gaps in it are expected.</summary>
     public async Task<bool> SeesAllAsync(CancellationToken cancellationToken)
     {
         try
@@ -65,7 +61,7 @@ internal sealed class Call(ParseResult parse, CliHost host, ClusterClient client
         }
         catch (CliException error) when (error.Outcome == OperatorOutcome.NotFound)
         {
-            // A member of an earlier release shows everything, and has no such route.
+            // Earlier releases lack this endpoint, and never filter.
             return true;
         }
     }

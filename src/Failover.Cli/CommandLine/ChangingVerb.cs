@@ -1,6 +1,6 @@
 namespace Failover.Cli.CommandLine;
 
-/// <summary>A command that changes something, for a reason. It asks before what cannot be undone.</summary>
+/// <summary>A command that changes state. It takes a reason, and asks for confirmation if the change is irreversible.</summary>
 internal abstract class ChangingVerb : Verb
 {
     private readonly ReasonRule _reasonRule;
@@ -10,7 +10,7 @@ internal abstract class ChangingVerb : Verb
         : base(name, description, examples)
     {
         _reasonRule = reasonRule;
-        Reason = Parsers.Sentence("--reason", $"Why, for the audit trail.{Describe(reasonRule)}", CommandLimits.Reason);
+        Reason = Parsers.Sentence("--reason", $"The reason to record in the audit trail.{Describe(reasonRule)}", CommandLimits.Reason);
         Options.Add(Reason);
         Options.Add(DryRun);
         if (asks)
@@ -18,18 +18,18 @@ internal abstract class ChangingVerb : Verb
             Options.Add(
                 _yes = new Option<bool>("--yes", "-y")
                 {
-                    Description = "Do not ask. Needed where nobody can answer, and with --output json.",
+                    Description = "Skip the confirmation prompt. Required without a terminal, and with --output json.",
                 });
         }
     }
 
-    /// <summary>Why, for the audit trail.</summary>
+    /// <summary>The reason to record in the audit trail.</summary>
     protected Option<string?> Reason { get; }
 
-    /// <summary>Only says what would happen.</summary>
-    protected Option<bool> DryRun { get; } = new("--dry-run") { Description = "Say what would happen, and change nothing." };
+    /// <summary>Previews the change without applying it.</summary>
+    protected Option<bool> DryRun { get; } = new("--dry-run") { Description = "Show what would happen, and change nothing." };
 
-    /// <summary>Overrides what speaks against it; null for a command without that option.</summary>
+    /// <summary>Overrides objections; null if the command has no such option.</summary>
     protected Option<bool>? Force { get; init; }
 
     protected static Option<bool> ForceOption(string description) => new("--force") { Description = description };
@@ -41,16 +41,16 @@ internal abstract class ChangingVerb : Verb
         return ChangeAsync(call, cancellationToken);
     }
 
-    /// <summary>Does it, once <see cref="ConfirmAsync"/> has returned.</summary>
+    /// <summary>Applies the change, after calling <see cref="ConfirmAsync"/>.</summary>
     protected abstract Task ChangeAsync(Call call, CancellationToken cancellationToken);
 
     protected bool IsForced(Call call) => Force is not null && call.Get(Force);
 
-    /// <summary>Whether a person is asked before it is done.</summary>
+    /// <summary>Whether the user must confirm the change.</summary>
     protected bool MustAsk(Call call) => _yes is not null && !call.Get(_yes) && !call.Get(DryRun);
 
-    /// <summary>Asks, where a person is to be asked. An empty question is none.</summary>
-    /// <exception cref="CliException">The answer is no.</exception>
+    /// <summary>Prompts for confirmation if it is required and the question is not empty.</summary>
+    /// <exception cref="CliException">The user declined.</exception>
     protected async Task ConfirmAsync(Call call, string question, CancellationToken cancellationToken)
     {
         if (!MustAsk(call) || question.Length == 0)
@@ -77,7 +77,7 @@ internal abstract class ChangingVerb : Verb
         call.Printer.Line(result.IsDryRun ? Piece.Warning("Would be done: ") : Piece.Good("Done: "), $"{Plain(result.Message)}.");
     }
 
-    /// <summary>The message without what the line says already.</summary>
+    /// <summary>Strips the dry-run prefix and the final period, which the caller prints itself.</summary>
     protected static string Plain(string message)
     {
         const string told = "would be done: ";
@@ -96,7 +96,7 @@ internal abstract class ChangingVerb : Verb
         if (call.Get(Reason) is null && (_reasonRule == ReasonRule.Required || (_reasonRule == ReasonRule.WithForce && IsForced(call))))
         {
             throw CliException.Usage(
-                $"{Name} needs a reason{(_reasonRule == ReasonRule.WithForce ? " with --force" : "")}: it is kept in the audit trail.",
+                $"{Name} needs a reason{(_reasonRule == ReasonRule.WithForce ? " with --force" : "")}, for the audit trail.",
                 call.Repeat(("--reason", "why")));
         }
     }
@@ -105,10 +105,10 @@ internal abstract class ChangingVerb : Verb
     {
         if (MustAsk(call) && (call.IsJson || !call.Host.CanAsk))
         {
-            var why = call.IsJson ? "with --output json nobody is asked" : "without a terminal nobody can be asked";
+            var why = call.IsJson ? "--output json disables the prompt" : "there is no terminal to confirm it";
             throw CliException.Usage(
                 $"{Name} cannot be undone, and {why}. Nothing was done.",
-                "Add --yes to go on without being asked, or --dry-run to see what would happen:",
+                "Add --yes to skip the confirmation, or --dry-run to see what would happen:",
                 $"{call.Repeat()} --yes");
         }
     }

@@ -2,14 +2,14 @@ using Failover.Hosting;
 
 namespace Failover.Cli.CommandLine;
 
-/// <summary>Finds the word that somebody probably meant.</summary>
+/// <summary>Suggests corrections for mistyped names.</summary>
 internal static class Closest
 {
-    /// <summary>The one word that differs only by letter case; null where none or several do.</summary>
+    /// <summary>Returns the only case-insensitive match, or null if there is none or more than one.</summary>
     public static string? ButForCase(string typed, IEnumerable<string> words) =>
         words.Where(word => string.Equals(word, typed, StringComparison.OrdinalIgnoreCase)).Take(2).ToArray() is [var only] ? only : null;
 
-    /// <summary>The word that is a slip or two away, or null.</summary>
+    /// <summary>Returns the closest word within a small edit distance, or null.</summary>
     public static string? To(string typed, IEnumerable<string> words)
     {
         var most = Math.Max(1, typed.Length / 3);
@@ -22,13 +22,13 @@ internal static class Closest
             .FirstOrDefault();
     }
 
-    /// <summary>What to choose from.</summary>
+    /// <summary>Suggests the closest name, or lists the known names.</summary>
     public static string Choice(string typed, IReadOnlyCollection<string> names, string kind)
     {
         const int most = 10;
         return To(typed, names) is { } meant ? $"Did you mean {meant}?"
             : names.Count == 0 ? $"There is no {kind} yet."
-            : $"There {(names.Count == 1 ? "is" : "are")} " +
+            : $"The known {(names.Count == 1 ? "name is" : "names are")} " +
                 $"{string.Join(", ", names.Take(most))}{(names.Count > most ? $" and {Words.Number(names.Count - most)} more" : "")}.";
     }
 }

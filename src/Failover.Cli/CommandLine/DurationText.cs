@@ -2,13 +2,13 @@ using System.Globalization;
 
 namespace Failover.Cli.CommandLine;
 
-/// <summary>Reads and writes durations as operators do: a number and a unit, such as <c>90s</c> or <c>10m</c>.</summary>
+/// <summary>Parses and formats durations as a number and a unit, such as <c>90s</c> or <c>10m</c>.</summary>
 internal static class DurationText
 {
     private static readonly (string Unit, double Milliseconds)[] Units =
         [("ms", 1), ("s", 1_000), ("m", 60_000), ("h", 3_600_000), ("d", 86_400_000)];
 
-    /// <summary>How people write the units out.</summary>
+    /// <summary>The long forms of the units.</summary>
     private static readonly Dictionary<string, string> LongUnits = new(StringComparer.OrdinalIgnoreCase)
     {
         ["sec"] = "s",
@@ -23,7 +23,7 @@ internal static class DurationText
         ["days"] = "d",
     };
 
-    /// <summary>Reads a duration; null for anything else, and for what is too long to count.</summary>
+    /// <summary>Parses a duration. Returns null if it is invalid or too large.</summary>
     public static TimeSpan? Parse(string text)
     {
         text = text.Trim();
@@ -38,7 +38,7 @@ internal static class DurationText
                 : null;
     }
 
-    /// <summary>Writes it in the largest unit that needs no fraction.</summary>
+    /// <summary>Formats a duration in the largest unit that needs no fraction.</summary>
     public static string Format(TimeSpan time)
     {
         var milliseconds = (long)time.TotalMilliseconds;

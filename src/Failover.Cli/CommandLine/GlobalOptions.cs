@@ -2,7 +2,7 @@ using Failover.Cli.Contexts;
 
 namespace Failover.Cli.CommandLine;
 
-/// <summary>The options that every verb has.</summary>
+/// <summary>The options that all commands share.</summary>
 internal sealed class GlobalOptions
 {
     public static readonly TimeSpan DefaultTimeout = TimeSpan.FromSeconds(30);
@@ -23,7 +23,7 @@ internal sealed class GlobalOptions
             Parsers.NameOption("--context", "The saved context to use, instead of the current one and FAILOVER_SERVERS.", "name"));
 
     public Option<string?> Output { get; } =
-        WithRecursion(Parsers.Word("--output", "For people (table, the default) or for programs (json).", "table", "json"), "-o");
+        WithRecursion(Parsers.Word("--output", "The output format. Default: table.", "table", "json"), "-o");
 
     public Option<TimeSpan?> Timeout { get; } = WithRecursion(
         Parsers.Duration(
@@ -37,7 +37,7 @@ internal sealed class GlobalOptions
         WithRecursion(
             Parsers.Text(
                 "--token",
-                "A bearer token. Others on this machine may see it in the list of processes: prefer the variable. [FAILOVER_TOKEN]",
+                "A bearer token. Prefer the variable, because other users can see arguments in the process list. [FAILOVER_TOKEN]",
                 16_384,
                 "token"));
 
@@ -46,7 +46,7 @@ internal sealed class GlobalOptions
 
     public Option<string?> Key { get; } =
         WithRecursion(
-            Parsers.Text("--key", "A PEM file with its private key, where --cert does not hold it. [FAILOVER_KEY]", 4_096, "file"));
+            Parsers.Text("--key", "A PEM file with the private key, if it is not in the --cert file. [FAILOVER_KEY]", 4_096, "file"));
 
     public Option<string?> Authority { get; } = WithRecursion(
         Parsers.Text(
@@ -75,7 +75,7 @@ internal sealed class GlobalOptions
     }
 
     /// <summary>
-    /// The members to ask, and what they want to be shown. The command line wins over the environment, and that over the saved context.
+    /// Resolves the servers and credentials. The command line overrides FAILOVER_SERVERS, which overrides the current context.
     /// </summary>
     public Connection ConnectionOf(ParseResult parse, CliHost host, Printer printer)
     {
@@ -84,8 +84,8 @@ internal sealed class GlobalOptions
         if (token is not null && servers.FirstOrDefault(server => server is { IsSchemeAssumed: true, Root.IsLoopback: false }) is { } vague)
         {
             throw CliException.Usage(
-                $"Write http:// or https:// before {vague.Root.Authority}: your token goes there, and without https anybody on the way " +
-                "can read it.");
+                $"Specify http:// or https:// before {vague.Root.Authority}. Your token is sent to this address, and only https " +
+                "encrypts it.");
         }
 
         return new Connection(
@@ -129,7 +129,7 @@ internal sealed class GlobalOptions
         var saved = contexts.Find(name);
         if (saved.Token is not null && file.IsOpenToOthers())
         {
-            printer.Remark(Piece.Warning($"warning: others on this machine can read your token in {file.Path}; chmod 600 closes it"));
+            printer.Remark(Piece.Warning($"warning: other users can read your token in {file.Path}; run chmod 600 on it"));
         }
 
         return (Parse(saved.Servers, $"The saved context {name}"), saved);
@@ -147,11 +147,11 @@ internal sealed class GlobalOptions
         return token is null || PlainText.IsVisibleAscii(token)
             ? token
             : throw CliException.Usage(
-                "The token holds characters that no token has.",
-                "Give it with --token or FAILOVER_TOKEN, as it was issued: letters, digits and signs, without spaces.");
+                "The token contains invalid characters.",
+                "Pass it with --token or FAILOVER_TOKEN exactly as issued: printable ASCII characters, without spaces.");
     }
 
-    /// <summary>What a saved context holds belongs to its cluster; the variable may be about another one.</summary>
+    /// <summary>A saved value overrides the variable, which may be meant for another cluster.</summary>
     private static string? ValueOf(ParseResult parse, Option<string?> option, CliHost host, string variable, string? saved) =>
         parse.GetValue(option) ?? saved ?? (host.Variable(variable) is { Length: > 0 } value ? value : null);
 

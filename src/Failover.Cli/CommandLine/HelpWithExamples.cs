@@ -3,10 +3,10 @@ using System.CommandLine.Invocation;
 
 namespace Failover.Cli.CommandLine;
 
-/// <summary>The usual help, and examples below it.</summary>
+/// <summary>Appends examples to the standard help.</summary>
 internal sealed class HelpWithExamples(HelpAction usual) : SynchronousCommandLineAction
 {
-    // Help is asked for beside whatever else is wrong with the line.
+    // Show help even if the command line has errors.
     public override bool ClearsParseErrors => true;
 
     public override int Invoke(ParseResult parseResult)
@@ -17,7 +17,7 @@ internal sealed class HelpWithExamples(HelpAction usual) : SynchronousCommandLin
         var code = usual.Invoke(parseResult);
         parseResult.InvocationConfiguration.Output = output;
 
-        // It names the program after its assembly.
+        // The standard help uses the assembly name as the program name.
         output.Write(help.ToString().Replace($"  {RootCommand.ExecutableName} ", "  failover ", StringComparison.Ordinal));
         if (parseResult.CommandResult.Command is IHasExamples { Examples: { Count: > 0 } examples })
         {

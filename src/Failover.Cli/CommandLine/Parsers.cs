@@ -3,7 +3,7 @@ using System.Globalization;
 
 namespace Failover.Cli.CommandLine;
 
-/// <summary>Options and arguments whose errors say what is allowed.</summary>
+/// <summary>Creates options and arguments whose errors state the valid values.</summary>
 internal static class Parsers
 {
     private const string DurationForm = "a number and a unit, for example 90s, 10m, 2h or 1d";
@@ -25,7 +25,7 @@ internal static class Parsers
             }
 
             var range = $"from {DurationText.Format(least)} to {DurationText.Format(most)}";
-            result.AddError($"{name}: '{text}' is not allowed; write {DurationForm} ({range}){(none is null ? "" : $", or {none}")}.");
+            result.AddError($"{name}: '{text}' is not valid; use {DurationForm} ({range}){(none is null ? "" : $", or {none}")}.");
             return null;
         };
         return option;
@@ -49,8 +49,8 @@ internal static class Parsers
             }
 
             result.AddError(
-                $"{name}: '{text}' is not allowed; " +
-                $"write a number from {Words.Number(least)} to {Words.Number(most)}{(none is null ? "" : $", or {none}")}.");
+                $"{name}: '{text}' is not valid; " +
+                $"use a number from {Words.Number(least)} to {Words.Number(most)}{(none is null ? "" : $", or {none}")}.");
             return null;
         };
         return option;
@@ -67,7 +67,7 @@ internal static class Parsers
                 return number;
             }
 
-            result.AddError($"{name}: '{text}' is not allowed; write a number from {Words.Number(least)}.");
+            result.AddError($"{name}: '{text}' is not valid; use a number from {Words.Number(least)} upwards.");
             return null;
         };
         return option;
@@ -76,7 +76,7 @@ internal static class Parsers
     public static Option<string?> Text(string name, string description, int most, string helpName = "text") =>
         Text(name, description, most, helpName, text => text);
 
-    /// <summary>A text of one line: the tabs and line breaks that came along with it become blanks.</summary>
+    /// <summary>A single-line text option. Tabs and line breaks are replaced with spaces.</summary>
     public static Option<string?> Sentence(string name, string description, int most) =>
         Text(name, description, most, "text", PlainText.OneLine);
 
@@ -91,14 +91,14 @@ internal static class Parsers
                 return text;
             }
 
-            var problem = text.Length > most ? $"this text has {Words.Number(text.Length)} characters" : "an empty text is not allowed";
-            result.AddError($"{name}: {problem}; write 1 to {Words.Number(most)} characters.");
+            var problem = text.Length > most ? $"the value has {Words.Number(text.Length)} characters" : "the value is empty";
+            result.AddError($"{name}: {problem}; use 1 to {Words.Number(most)} characters.");
             return null;
         };
         return option;
     }
 
-    /// <summary>One of a few words.</summary>
+    /// <summary>An option that accepts one of a fixed set of words.</summary>
     public static Option<string?> Word(string name, string description, params string[] allowed)
     {
         var option = new Option<string?>(name) { Description = description, HelpName = string.Join('|', allowed) };
@@ -111,13 +111,13 @@ internal static class Parsers
                 return known;
             }
 
-            result.AddError($"{name}: '{text}' is not allowed; write {string.Join(", ", allowed[..^1])} or {allowed[^1]}.");
+            result.AddError($"{name}: '{text}' is not valid; use {string.Join(", ", allowed[..^1])} or {allowed[^1]}.");
             return null;
         };
         return option;
     }
 
-    /// <summary>The name of an election or a member: it becomes a part of a path.</summary>
+    /// <summary>An election or member name. It is validated here because it becomes part of a URL path.</summary>
     public static Argument<string> Name(string name, string description, bool isOptional = false)
     {
         var argument = new Argument<string>(name) { Description = description };
@@ -133,14 +133,14 @@ internal static class Parsers
             if (result.Tokens.Count > 0 && !NameSyntax.IsValid(result.Tokens[0].Value.Trim()))
             {
                 result.AddError(
-                    $"<{name}>: '{result.Tokens[0].Value}' is not a name; a name has 1 to 100 letters, digits, '-', '_' or '.', " +
-                    "and more than dots.");
+                    $"<{name}>: '{result.Tokens[0].Value}' is not a valid name; use 1 to 100 letters, digits, '-', '_' or '.', " +
+                    "and not only dots.");
             }
         });
         return argument;
     }
 
-    /// <summary>Where a member is.</summary>
+    /// <summary>A member's address, as host:port.</summary>
     public static Argument<string> Address(string name, string description)
     {
         var argument = new Argument<string>(name) { Description = description, CustomParser = result => result.Tokens[0].Value.Trim() };
@@ -161,20 +161,21 @@ internal static class Parsers
         return option;
     }
 
-    // The members know best what they can dial; here only what is no address at all is told.
+    // Check only the basic format; the members do the full validation.
     private static void CheckAddress(SymbolResult result, string name)
     {
         if (result.Tokens is [var token] && !IsAddress(token.Value.Trim()))
         {
-            result.AddError($"{name}: '{token.Value}' is not an address; write host:port, for example shop9.example:7101.");
+            result.AddError($"{name}: '{token.Value}' is not an address; use host:port, for example shop9.example:7101.");
         }
     }
 
     private static bool IsAddress(string text) =>
         text.Split(':') is [{ Length: > 0 }, .., var port] && ushort.TryParse(port, NumberStyles.None, CultureInfo.InvariantCulture, out _);
 
-    /// <summary>The election that a command is about.</summary>
-    public static Argument<string> Election() => Name("election", "The election. Where there is only one, it need not be named.", isOptional: true);
+    /// <summary>The election that a command applies to.</summary>
+    public static Argument<string> Election() =>
+        Name("election", "The election. Optional if there is only one.", isOptional: true);
 
     public static Option<string?> NameOption(string name, string description, string helpName = "member")
     {
@@ -184,7 +185,7 @@ internal static class Parsers
         {
             if (result.Tokens.Count > 0 && !NameSyntax.IsValid(result.Tokens[0].Value.Trim()))
             {
-                result.AddError($"{name}: '{result.Tokens[0].Value}' is not a name; a name has 1 to 100 letters, digits, '-', '_' or '.'.");
+                result.AddError($"{name}: '{result.Tokens[0].Value}' is not a valid name; use 1 to 100 letters, digits, '-', '_' or '.'.");
             }
         });
         return option;

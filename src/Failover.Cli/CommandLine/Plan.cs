@@ -1,15 +1,15 @@
 namespace Failover.Cli.CommandLine;
 
-/// <summary>What a command is about to send.</summary>
-/// <param name="Route">The route, below the server's address.</param>
-/// <param name="Body">The body, without what all commands have.</param>
-/// <param name="Question">What to ask before, where it is asked: one that names what would happen. Empty where nothing would.</param>
+/// <summary>The request that a command is about to send.</summary>
+/// <param name="Route">The endpoint, relative to the server's address.</param>
+/// <param name="Body">The body, without the fields that all commands share.</param>
+/// <param name="Question">The confirmation prompt, or empty if there is nothing to confirm.</param>
 internal sealed record Plan(string Route, ActBody Body, string Question)
 {
-    /// <summary>The options that stand for what was looked up: with them a repetition means the same.</summary>
+    /// <summary>Options that fix the values that were looked up, so that a retry sends the same request.</summary>
     public IReadOnlyList<(string Option, string? Value)> Pins { get; init; } = [];
 
-    /// <summary>The elections whose leader it takes away, as they were before.</summary>
+    /// <summary>The elections that lose their leader, as they were before the command.</summary>
     public IReadOnlyList<ElectionStatus> Released { get; init; } = [];
 
     public static Plan ForElection(string election, string act, ActBody body, string question) =>

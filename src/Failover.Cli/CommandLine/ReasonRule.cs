@@ -1,6 +1,6 @@
 namespace Failover.Cli.CommandLine;
 
-/// <summary>When the server wants to know why.</summary>
+/// <summary>When the server requires a reason.</summary>
 internal enum ReasonRule
 {
     Optional,

@@ -2,7 +2,7 @@ using System.CommandLine.Parsing;
 
 namespace Failover.Cli.CommandLine;
 
-/// <summary>The command line to use next: the one that was given, with some options changed. Never shows a token.</summary>
+/// <summary>Rebuilds the command line with some options changed, as a suggestion. It never includes the token.</summary>
 internal static class RepeatedLine
 {
     private static readonly string[] NeverShown = ["--token", "--yes", "--idempotency-key"];

@@ -1,6 +1,6 @@
 namespace Failover.Cli.CommandLine;
 
-/// <summary>Writes command lines that people copy into a shell: what a shell would read as more than a word is quoted.</summary>
+/// <summary>Quotes arguments so that a printed command line is safe to paste into a shell.</summary>
 internal static class ShellWords
 {
     public static string Join(IEnumerable<string> words) => string.Join(' ', words.Select(Quote));

@@ -1,6 +1,6 @@
 namespace Failover.Cli.CommandLine;
 
-/// <summary>A command that only holds others.</summary>
+/// <summary>A command that only groups subcommands.</summary>
 internal sealed class VerbGroup : Command, IHasExamples
 {
     public VerbGroup(string name, string description, params Verb[] verbs)

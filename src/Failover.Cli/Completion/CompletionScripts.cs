@@ -1,6 +1,6 @@
 namespace Failover.Cli.Completion;
 
-/// <summary>Scripts by which shells ask the tool itself (its <c>[suggest]</c> directive) how a line may go on.</summary>
+/// <summary>Shell completion scripts, which call the CLI's <c>[suggest]</c> directive.</summary>
 internal static class CompletionScripts
 {
     private const string Bash = """

@@ -3,7 +3,7 @@ using System.Text.Json;
 namespace Failover.Cli.Contexts;
 
 /// <summary>
-/// The file of saved contexts. It may hold tokens, so only its owner can read it; it is replaced as a whole, or not at all.
+/// The file of saved contexts. It is readable only by its owner, because it may contain tokens, and is replaced atomically.
 /// </summary>
 internal sealed class ContextFile(CliHost host)
 {
@@ -11,11 +11,11 @@ internal sealed class ContextFile(CliHost host)
     private const UnixFileMode ForOthers =
         UnixFileMode.GroupRead | UnixFileMode.GroupWrite | UnixFileMode.OtherRead | UnixFileMode.OtherWrite;
 
-    /// <summary>Where it is; null where the environment names no place for it.</summary>
+    /// <summary>The file's path, or null if the environment defines no location for it.</summary>
     public string? Path { get; } = Locate(host);
 
-    /// <summary>Reads it; empty where there is none.</summary>
-    /// <exception cref="CliException">It cannot be read.</exception>
+    /// <summary>Reads the contexts. A missing file counts as empty.</summary>
+    /// <exception cref="CliException">The file cannot be read.</exception>
     public SavedContexts Read()
     {
         if (Path is null || !File.Exists(Path))
@@ -31,17 +31,17 @@ internal sealed class ContextFile(CliHost host)
         {
             throw CliException.Usage(
                 $"The saved contexts in {Path} cannot be read: {error.Message}",
-                "Mend or remove the file, or name the members with --server or FAILOVER_SERVERS: then it is not needed.");
+                "Fix or delete the file, or bypass it with --server or FAILOVER_SERVERS.");
         }
     }
 
-    /// <summary>Whether others on this machine may read it.</summary>
+    /// <summary>Whether other users can read or write the file.</summary>
     public bool IsOpenToOthers() => !OperatingSystem.IsWindows() && File.Exists(Path) && (File.GetUnixFileMode(Path) & ForOthers) != 0;
 
     public void Write(SavedContexts contexts)
     {
         var path = Path
-            ?? throw CliException.Usage($"There is no place for saved contexts: neither {Variable} nor the home directory is set.");
+            ?? throw CliException.Usage($"Cannot save contexts, because neither {Variable} nor the home directory is set.");
         if (System.IO.Path.GetDirectoryName(path) is { Length: > 0 } directory && !Directory.Exists(directory))
         {
             CreateDirectory(directory);
@@ -73,7 +73,7 @@ internal sealed class ContextFile(CliHost host)
     {
         if (OperatingSystem.IsWindows())
         {
-            // Below the user's own profile, whose permissions it has.
+            // The directory inherits the permissions of the user's profile.
             Directory.CreateDirectory(directory);
             return;
         }

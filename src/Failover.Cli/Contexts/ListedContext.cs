@@ -1,4 +1,4 @@
 namespace Failover.Cli.Contexts;
 
-/// <summary>A context as a program gets it: without its token.</summary>
+/// <summary>The JSON output for a context, which omits the token.</summary>
 internal sealed record ListedContext(string Name, bool Current, IReadOnlyList<string> Servers, bool HasToken);

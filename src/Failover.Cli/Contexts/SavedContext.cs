@@ -1,6 +1,6 @@
 namespace Failover.Cli.Contexts;
 
-/// <summary>A cluster that an operator works with: where it is, and what it wants to be shown.</summary>
+/// <summary>The addresses and credentials of one cluster.</summary>
 internal sealed record SavedContext
 {
     /// <summary>The addresses of members.</summary>
@@ -14,6 +14,6 @@ internal sealed record SavedContext
     /// <summary>The path of its private key.</summary>
     public string? Key { get; init; }
 
-    /// <summary>The path of the authorities to trust.</summary>
+    /// <summary>The path of the trusted CA certificates.</summary>
     public string? Cacert { get; init; }
 }

@@ -1,6 +1,6 @@
 namespace Failover.Cli.Http;
 
-/// <summary>The body of what acts. What is null is not sent.</summary>
+/// <summary>The request body of a command. Null properties are omitted.</summary>
 internal sealed record ActBody
 {
     public long? Request { get; init; }

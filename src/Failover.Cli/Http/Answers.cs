@@ -3,7 +3,7 @@ using System.Text.Json;
 
 namespace Failover.Cli.Http;
 
-/// <summary>Makes values, or failures that say what to do, of what members answer.</summary>
+/// <summary>Converts responses into values, or into errors with next steps.</summary>
 internal static class Answers
 {
     public static T Read<T>(Answer answer, string? key = null)
@@ -14,21 +14,21 @@ internal static class Answers
             throw Refusal(answer, key);
         }
 
-        return TryRead<T>(answer.Body) ?? throw NotUnderstood(answer.Server, "a value that this version knows", key);
+        return TryRead<T>(answer.Body) ?? throw NotUnderstood(answer.Server, "in a format that this version supports", key);
     }
 
     public static CliException NotUnderstood(ServerAddress server, string expected, string? key = null) =>
-        new(ExitCode.Failed, $"The answer of {server} is not understood: it is not {expected}.")
+        new(ExitCode.Failed, $"Unexpected response from {server}: it is not {expected}.")
         {
             Key = key,
             Next =
             [
-                "Check that the URL is that of the operator interface, with its path; without a path /failover is meant.",
-                "A later version of the server needs a later version of this tool: dotnet tool update Failover.Cli",
+                "Check that the URL includes the path of the management API. The default path is /failover.",
+                "If the server is newer than this CLI, upgrade it: dotnet tool update Failover.Cli",
             ],
         };
 
-    /// <summary>A result that came with 200, and yet is none: a server that does not keep to the interface.</summary>
+    /// <summary>Converts a failed result that arrived with status 200, which violates the API contract.</summary>
     public static CliException Refusal(OperatorResult result) => new(ExitCode.Of(result.Outcome), Sentence(result.Message))
     {
         Outcome = result.Outcome,
@@ -45,8 +45,8 @@ internal static class Answers
         var outcome =
             Enum.TryParse<OperatorOutcome>(problem.Outcome, out var parsed) && Enum.IsDefined(parsed) ? parsed : OutcomeOf(answer.Status);
         var message = problem.Detail ?? problem.Title
-            ?? (IsStrangers(answer) ? $"No member answered: {answer.Server} gave {Describe(answer)}"
-                : $"{answer.Server} answered {(int)answer.Status} {answer.Status}");
+            ?? (IsStrangers(answer) ? $"No member responded: {answer.Server} returned {Describe(answer)}"
+                : $"{answer.Server} returned {(int)answer.Status} {answer.Status}");
         return new CliException(outcome is { } known ? ExitCode.Of(known) : ExitCode.Failed, Sentence(message))
         {
             Outcome = outcome,
@@ -91,12 +91,12 @@ internal static class Answers
         TryRead<Problem>(answer.Body) is { } problem && (problem.Detail ?? problem.Title) is { } text
             ? $"{(int)answer.Status}, {text}"
             : $"{(int)answer.Status} {answer.Status}{(!IsStrangers(answer) ? ""
-                : answer.Proxy is { } proxy ? $" from the proxy {proxy.GetLeftPart(UriPartial.Authority)}, it seems"
-                : ", which is not how a member answers")}";
+                : answer.Proxy is { } proxy ? $", probably from the proxy {proxy.GetLeftPart(UriPartial.Authority)}"
+                : ", probably not from a member")}";
 
     /// <summary>
-    /// Whether something else seems to have answered, such as a proxy: members explain what they refuse. An application's authentication
-    /// may refuse without a word.
+    /// Whether the response probably came from something other than a member, such as a proxy. Members return problem details, although an
+    /// application's authentication may return an empty body.
     /// </summary>
     public static bool IsStrangers(Answer answer) =>
         TryRead<Problem>(answer.Body) is not { } problem
@@ -132,20 +132,20 @@ internal static class Answers
 
     private static IEnumerable<string> AdviceOnProxies(IEnumerable<ServerAddress> servers) =>
         servers.FirstOrDefault(server => OutsideProxy.OfSystem.GetProxy(server.Root) is not null) is { } behind
-            ? [$"Members inside your network need no proxy: add {behind.Root.Host} to the variable NO_PROXY."]
+            ? [$"To bypass the proxy for members in your network, add {behind.Root.Host} to the variable NO_PROXY."]
             : [];
 
     private static string[] NextOf(Answer answer, bool isOurs) => answer.Status switch
     {
         _ when !isOurs && answer.Proxy is not null => [.. AdviceOnProxies([answer.Server])],
         HttpStatusCode.NotFound when !isOurs && answer.Server.IsDefault => [AdviceOnServers([answer.Server])],
-        HttpStatusCode.Unauthorized => ["Say who you are: --token or FAILOVER_TOKEN, or a client certificate with --cert and --key."],
+        HttpStatusCode.Unauthorized => ["Authenticate with --token or FAILOVER_TOKEN, or with --cert and --key."],
         HttpStatusCode.Forbidden when !isOurs =>
-        ["You may need another role, or the application has no authentication configured: then it refuses all that acts."],
+        ["You may lack the required role. If the application has no authentication configured, it rejects all commands."],
         HttpStatusCode.NotFound when !isOurs =>
-        [$"{answer.Server} has no such route. Is the path right? Without a path /failover is meant."],
+        [$"{answer.Server} has no such endpoint. Check the path; the default is /failover."],
         _ when answer.Location is { } location =>
-        [$"It redirects to {location}. Use that address if you trust it; the tool does not follow with your token."],
+        [$"The server redirects to {location}. Redirects are not followed, to protect your token; use that URL if you trust it."],
         _ => [],
     };
 

@@ -1,19 +1,18 @@
 namespace Failover.Cli.Http;
 
-/// <summary>What became of one request to one member.</summary>
-/// <param name="Server">The member's address.</param>
+/// <summary>The result of one request to one member.</summary>
 internal sealed record Attempt(ServerAddress Server)
 {
-    /// <summary>What it answered, where that decides; otherwise <see cref="Why"/> says why not.</summary>
+    /// <summary>The response, if it is final; otherwise null, and <see cref="Why"/> has the cause.</summary>
     public Answer? Answer { get; init; }
 
-    /// <summary>Why there is no such answer.</summary>
+    /// <summary>The cause of the failure.</summary>
     public string Why { get; init; } = "";
 
-    /// <summary>Whether the member was there, so that it or another one may decide in a moment.</summary>
+    /// <summary>Whether the server was reached, so that a retry may succeed.</summary>
     public bool WasHeard { get; init; }
 
-    /// <summary>Whether something else answered in its place, such as a proxy.</summary>
+    /// <summary>Whether the response came from something other than a member, such as a proxy.</summary>
     public bool IsStranger { get; init; }
 
     /// <summary>Whether a member responded that it cannot process the request now.</summary>
@@ -22,14 +21,14 @@ internal sealed record Attempt(ServerAddress Server)
     /// <summary>Whether the peer accepted the connection and then closed it, or sent something other than HTTP.</summary>
     public bool IsWithoutHttp { get; init; }
 
-    /// <summary>Whether it ended because the time of the whole request was over.</summary>
+    /// <summary>Whether the attempt was cancelled by the timeout.</summary>
     public bool IsCutShort { get; init; }
 
-    /// <summary>Whether it may have done what it was asked.</summary>
+    /// <summary>Whether the member may have executed the request.</summary>
     public bool MayHaveActed { get; init; }
 
     public static Attempt NotReached(ServerAddress server, string why) => new(server) { Why = why };
 
-    /// <summary>The request went out, and no answer came back.</summary>
+    /// <summary>The request was sent, but no response arrived.</summary>
     public static Attempt Lost(ServerAddress server, string why) => new(server) { Why = why, WasHeard = true, MayHaveActed = true };
 }

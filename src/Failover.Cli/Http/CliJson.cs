@@ -3,7 +3,7 @@ using Failover.Cli.Contexts;
 
 namespace Failover.Cli.Http;
 
-/// <summary>How the tool's own values are written; the cluster's are in <see cref="FailoverJson"/>.</summary>
+/// <summary>JSON serialization for the CLI's own types. The API's types are in <see cref="FailoverJson"/>.</summary>
 [JsonSourceGenerationOptions(
     PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase,
     DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull,

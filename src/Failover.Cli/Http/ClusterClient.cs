@@ -4,9 +4,8 @@ using System.Text.Json;
 namespace Failover.Cli.Http;
 
 /// <summary>
-/// Asks a cluster through whichever of its members answers. One that cannot be reached, or cannot decide (429, 500, 502, 503, 504), is
-/// passed over for the next, and so on around until the time is over. What acts goes to one member at a time, and carries one key in all
-/// attempts, so it takes effect once.
+/// Sends requests to any available member. If one is unreachable or returns 429, 500, 502, 503 or 504, the next is tried, round-robin until
+/// the timeout. A command goes to one member at a time with the same idempotency key, so it takes effect at most once.
 /// </summary>
 internal sealed class ClusterClient : IDisposable
 {
@@ -38,20 +37,20 @@ internal sealed class ClusterClient : IDisposable
         _clock = clock;
     }
 
-    /// <summary>Told of each member that was passed over for another one, once.</summary>
+    /// <summary>Called once for each member that was skipped in favor of another.</summary>
     public Action<ServerAddress, string> OnPassedOver { get; init; } = (_, _) => { };
 
-    /// <summary>The member that answered last, or is asked next.</summary>
+    /// <summary>The member that responded last, or will be tried next.</summary>
     public ServerAddress Current => _servers[_current];
 
     public int ServerCount => _servers.Count;
 
-    /// <summary>All members that may be asked.</summary>
+    /// <summary>All configured server addresses.</summary>
     public IReadOnlyList<ServerAddress> Servers => _servers;
 
     public void Dispose() => _http.Dispose();
 
-    /// <summary>Turns to the next member.</summary>
+    /// <summary>Switches to the next member.</summary>
     public void MoveOn() => _current = (_current + 1) % _servers.Count;
 
     public async Task<T> GetAsync<T>(string route, CancellationToken cancellationToken)
@@ -83,11 +82,11 @@ internal sealed class ClusterClient : IDisposable
         }
     }
 
-    /// <summary>Asks one member for something, whatever the others say. Throws as a refusal what it does not answer.</summary>
+    /// <summary>Sends a GET to one member, without fallback. Throws <see cref="CliException"/> on failure.</summary>
     public Task<T> GetFromAsync<T>(ServerAddress server, string route, CancellationToken cancellationToken)
         where T : class => AskAsync<T>(server, Request(HttpMethod.Get, server, route), cancellationToken);
 
-    /// <summary>Has one member do something that concerns no other. Throws as a refusal what it does not answer.</summary>
+    /// <summary>Sends a POST to one member, without fallback. Throws <see cref="CliException"/> on failure.</summary>
     public Task<T> PostToAsync<T>(ServerAddress server, string route, CancellationToken cancellationToken)
         where T : class
     {
@@ -111,7 +110,7 @@ internal sealed class ClusterClient : IDisposable
         return result.Done ? result : throw Answers.Refusal(result);
     }
 
-    /// <summary>Sends a command, and returns what is answered with 200.</summary>
+    /// <summary>Sends a command and returns the body of the 200 response.</summary>
     public async Task<T> ActAsync<T>(string route, ActBody body, string key, CancellationToken cancellationToken)
         where T : class
     {
@@ -129,7 +128,7 @@ internal sealed class ClusterClient : IDisposable
         return Answers.Read<T>(answer, key);
     }
 
-    /// <summary>Opens the stream of events at the current member; the answer must be disposed. Throws what the handler throws.</summary>
+    /// <summary>Opens the event stream at the current member. The caller disposes the response and handles HTTP errors.</summary>
     public async Task<HttpResponseMessage> OpenEventsAsync(long after, CancellationToken cancellationToken)
     {
         using var request = Request(HttpMethod.Get, Current, "events");
@@ -193,17 +192,17 @@ internal sealed class ClusterClient : IDisposable
                 throw Answers.Unreachable(attempts, key);
             }
 
-            // Somebody is there but nobody decides: a coordinator is being elected, as a rule within a second.
+            // A member is reachable but unavailable. A coordinator election usually completes within a second.
             await Task.Delay(Pause, _clock, cancellationToken);
         }
     }
 
     /// <summary>Sends one request to one member.</summary>
-    /// <param name="request">The request; disposed of here.</param>
+    /// <param name="request">The request, which this method disposes.</param>
     /// <param name="server">The member.</param>
-    /// <param name="patience">Cancelled when its time is over.</param>
-    /// <param name="ending">Cancelled then, too, and when the answer is not needed after all.</param>
-    /// <param name="cancellationToken">Cancelled by the user of the tool: then this throws.</param>
+    /// <param name="patience">Cancelled at the timeout.</param>
+    /// <param name="ending">Cancelled at the timeout, or when the response is no longer needed.</param>
+    /// <param name="cancellationToken">Cancelled by the user, in which case this method throws.</param>
     private async Task<Attempt> TryAsync(
         HttpRequestMessage request,
         ServerAddress server,
@@ -218,7 +217,7 @@ internal sealed class ClusterClient : IDisposable
             var answer = new Answer(
                 server, response.StatusCode, response.Headers.Location, await response.Content.ReadAsByteArrayAsync(ending));
 
-            // Only "unavailable" and "too many" say for certain that nothing was done.
+            // Only 503 and 429 guarantee that the request had no effect.
             return answer.IsUndecided
                 ? new Attempt(server)
                 {
@@ -247,7 +246,7 @@ internal sealed class ClusterClient : IDisposable
         }
     }
 
-    /// <summary>Remembers who answered, and tells of those that did not.</summary>
+    /// <summary>Makes the responding member the current one, and reports those that were skipped.</summary>
     private void Take(Attempts attempts, ServerAddress answered)
     {
         var silent = new List<ServerAddress>();

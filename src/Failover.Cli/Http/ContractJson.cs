@@ -3,14 +3,14 @@ using System.Text.Json.Serialization.Metadata;
 
 namespace Failover.Cli.Http;
 
-/// <summary>Reads what servers write. What an older server leaves out has the contract's default.</summary>
+/// <summary>Deserializes responses. Properties that an older server omits get the contract's defaults.</summary>
 internal static class ContractJson
 {
-    /// <exception cref="JsonException">It is not such a value.</exception>
+    /// <exception cref="JsonException">The JSON is not valid for this type.</exception>
     public static T? Read<T>(string json)
         where T : class => JsonSerializer.Deserialize(json, TypeInfo<T>());
 
-    /// <exception cref="JsonException">It is not such a value.</exception>
+    /// <exception cref="JsonException">The JSON is not valid for this type.</exception>
     public static T? Read<T>(ReadOnlySpan<byte> json)
         where T : class => JsonSerializer.Deserialize(json, TypeInfo<T>());
 
@@ -18,5 +18,5 @@ internal static class ContractJson
         (JsonTypeInfo<T>)(
             FailoverJson.Default.GetTypeInfo(typeof(T))
             ?? CliJson.Default.GetTypeInfo(typeof(T))
-            ?? throw new NotSupportedException($"{typeof(T)} is not read."));
+            ?? throw new NotSupportedException($"{typeof(T)} has no JSON metadata."));
 }

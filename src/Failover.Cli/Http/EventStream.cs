@@ -7,12 +7,12 @@ using Failover.Audit;
 namespace Failover.Cli.Http;
 
 /// <summary>
-/// Follows the events of a cluster for as long as it is asked to: when a member dies, hangs or is stopped, it goes on at the next, after
-/// the last record it has told. Every audit record is told once and in order; states that are older than the last one are not.
+/// Streams a cluster's events. If a member fails, hangs or stops, the stream resumes at the next one after the last record. Audit records
+/// are delivered once and in order; outdated statuses are dropped.
 /// </summary>
 internal sealed class EventStream(ClusterClient client, Printer printer, TimeProvider clock)
 {
-    /// <summary>A stream that is silent for this long is opened again at the next member: it may hang, and opening costs little.</summary>
+    /// <summary>After this long without data, the member may be hung, so reconnect to the next one. Reconnecting is cheap.</summary>
     public static readonly TimeSpan Idle = TimeSpan.FromSeconds(30);
 
     private static readonly TimeSpan DelayWhenNoneAnswers = TimeSpan.FromSeconds(1);
@@ -22,9 +22,9 @@ internal sealed class EventStream(ClusterClient client, Printer printer, TimePro
     private long _index = -1;
     private int _silent;
 
-    /// <summary>Streams what happens.</summary>
-    /// <param name="after">The number of the last audit record that is known.</param>
-    /// <param name="cancellationToken">Ends it.</param>
+    /// <summary>Streams events until cancelled.</summary>
+    /// <param name="after">The number of the last audit record already seen.</param>
+    /// <param name="cancellationToken">Stops the stream.</param>
     public async IAsyncEnumerable<WatchedEvent> FollowAsync(long after, [EnumeratorCancellation] CancellationToken cancellationToken)
     {
         _last = after;
@@ -38,7 +38,7 @@ internal sealed class EventStream(ClusterClient client, Printer printer, TimePro
             {
                 try
                 {
-                    ended = await events.MoveNextAsync() ? null : "it ended the stream";
+                    ended = await events.MoveNextAsync() ? null : "the server closed the stream";
                 }
                 catch (Exception error) when (IsOfTheMember(error, cancellationToken))
                 {
@@ -62,13 +62,13 @@ internal sealed class EventStream(ClusterClient client, Printer printer, TimePro
         if (_silent <= client.ServerCount)
         {
             printer.Remark(Piece.Quiet(isAround && client.ServerCount > 1
-                ? $"{server}: {why}; no other member answers, trying on"
-                : $"{server}: {why}; going on at {client.Current}"));
+                ? $"{server}: {why}; no other member responds, retrying"
+                : $"{server}: {why}; reconnecting to {client.Current}"));
         }
 
         if (isAround)
         {
-            // Once around without a word from anybody: no member is there now. They may come back, and this is to see it.
+            // Every member has failed once. Back off, but keep trying in case one returns.
             await Task.Delay(DelayWhenNoneAnswers, clock, cancellationToken);
         }
         else if (_silent == 1 && lived < DelayAfterBriefStream)
@@ -106,8 +106,8 @@ internal sealed class EventStream(ClusterClient client, Printer printer, TimePro
             {
                 if (decoded.Status is { HasSession: false } status && status.Index < _index && client.ServerCount > 1)
                 {
-                    // It lives, and hears nothing: a client that stayed would see a quiet cluster.
-                    throw new HttpRequestException("it is cut off from the cluster");
+                    // A partitioned member receives no events, which would look like an idle cluster.
+                    throw new HttpRequestException("the member is disconnected from the cluster");
                 }
 
                 _silent = 0;
@@ -133,7 +133,7 @@ internal sealed class EventStream(ClusterClient client, Printer printer, TimePro
         _ => null,
     };
 
-    /// <summary>Another member may repeat what the last one told, or know less than it.</summary>
+    /// <summary>Filters out duplicates and outdated statuses, which can arrive after a reconnect.</summary>
     private bool IsNew(WatchedEvent happened)
     {
         if (happened.Audit is { } record && record.Number > _last)

@@ -6,7 +6,7 @@ using System.Security.Cryptography.X509Certificates;
 
 namespace Failover.Cli.Http;
 
-/// <summary>Makes the handler that connects to members.</summary>
+/// <summary>Creates the HTTP handler for connections to members.</summary>
 internal static class HandlerFactory
 {
     private static readonly TimeSpan DefaultConnectTimeout = TimeSpan.FromSeconds(3);
@@ -17,7 +17,7 @@ internal static class HandlerFactory
     {
         var handler = new SocketsHttpHandler
         {
-            // A redirection would carry the token to wherever the answer says.
+            // A redirect could send the token to an arbitrary host.
             AllowAutoRedirect = false,
             UseCookies = false,
             Proxy = OutsideProxy.OfSystem,
@@ -40,7 +40,7 @@ internal static class HandlerFactory
         return handler;
     }
 
-    /// <summary>A stream of events may be silent for long: keep-alives find out that its host is gone.</summary>
+    /// <summary>Connects with TCP keep-alives, which detect a dead host while an event stream is idle.</summary>
     private static async ValueTask<Stream> ConnectAsync(SocketsHttpConnectionContext context, CancellationToken cancellationToken)
     {
         var socket = new Socket(SocketType.Stream, ProtocolType.Tcp) { NoDelay = true };
@@ -52,7 +52,7 @@ internal static class HandlerFactory
             socket.SetSocketOption(SocketOptionLevel.Tcp, SocketOptionName.TcpKeepAliveRetryCount, 3);
             await socket.ConnectAsync(context.DnsEndPoint, cancellationToken);
 
-            // HttpClient of .NET 10 asks for it next, and does not translate the error should the member have reset the connection by then.
+            // .NET 10's HttpClient reads this next, and does not wrap the exception if the connection was already reset.
             _ = socket.RemoteEndPoint;
             return new NetworkStream(socket, ownsSocket: true);
         }
@@ -75,7 +75,7 @@ internal static class HandlerFactory
             var wrong = error.Part == CertificatePart.Certificate ? file : keyFile ?? file;
             throw CliException.Usage(
                 $"The client certificate cannot be read: {wrong}: {error.Message}",
-                "--cert names a PEM file with the certificate, --key one with its private key, without a password.");
+                "--cert must be a PEM file with the certificate, and --key a PEM file with its unencrypted private key.");
         }
     }
 
@@ -105,7 +105,7 @@ internal static class HandlerFactory
         }
         catch (CertificateFileException error)
         {
-            throw CliException.Usage($"The certificate authority cannot be read: {file}: {error.Message}", "--cacert names a PEM file.");
+            throw CliException.Usage($"The certificate authority cannot be read: {file}: {error.Message}", "--cacert needs a PEM file.");
         }
 
         return (_, certificate, chain, errors) =>

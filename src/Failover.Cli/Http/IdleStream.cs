@@ -1,6 +1,6 @@
 namespace Failover.Cli.Http;
 
-/// <summary>A stream to read whose reads fail when nothing comes for too long.</summary>
+/// <summary>A read-only stream with an idle timeout.</summary>
 internal sealed class IdleStream(Stream inner, TimeSpan patience, TimeProvider clock) : Stream
 {
     public override bool CanRead => true;
@@ -27,7 +27,7 @@ internal sealed class IdleStream(Stream inner, TimeSpan patience, TimeProvider c
         }
         catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
         {
-            throw new TimeoutException($"it said nothing for {patience.TotalSeconds:0} s");
+            throw new TimeoutException($"no data received for {patience.TotalSeconds:0} s");
         }
     }
 

@@ -2,10 +2,10 @@ using System.Net;
 
 namespace Failover.Cli.Http;
 
-/// <summary>The system's proxy, for other machines only: what listens on this one is out of a proxy's reach.</summary>
+/// <summary>The system proxy, bypassed for loopback addresses, which a proxy cannot reach.</summary>
 internal sealed class OutsideProxy(IWebProxy system) : IWebProxy
 {
-    /// <summary>The proxy that the environment or the system names.</summary>
+    /// <summary>The proxy from the environment or the system settings.</summary>
     public static OutsideProxy OfSystem { get; } = new(HttpClient.DefaultProxy);
 
     public ICredentials? Credentials

@@ -1,8 +1,8 @@
 namespace Failover.Cli.Http;
 
-/// <summary>What the server lets the caller do, as far as the tool needs it.</summary>
+/// <summary>The subset of the caller's permissions that the CLI needs.</summary>
 internal sealed record Permissions
 {
-    /// <summary>Whether every election is shown, and every audit record with it.</summary>
+    /// <summary>Whether the caller can view all elections and audit records.</summary>
     public required bool SeesAll { get; init; }
 }

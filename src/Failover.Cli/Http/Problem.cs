@@ -1,13 +1,13 @@
 namespace Failover.Cli.Http;
 
-/// <summary>A refusal as the server writes it (<c>application/problem+json</c>).</summary>
+/// <summary>An error response (<c>application/problem+json</c>).</summary>
 internal sealed record Problem
 {
     public string? Title { get; init; }
 
     public string? Detail { get; init; }
 
-    /// <summary>The name of an <see cref="OperatorOutcome"/>; a string, so that a later server may know more.</summary>
+    /// <summary>The name of an <see cref="OperatorOutcome"/>. It is a string so that newer servers can add values.</summary>
     public string? Outcome { get; init; }
 
     public string? Field { get; init; }

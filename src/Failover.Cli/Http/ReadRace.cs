@@ -1,18 +1,18 @@
 namespace Failover.Cli.Http;
 
 /// <summary>
-/// Asks members for the same thing: the next one when the last has failed, or has said nothing for a second. Nobody is dropped meanwhile,
-/// and the first answer that decides counts. For what changes nothing only.
+/// A hedged request: the next member is tried when the previous one fails or takes more than a second. Earlier attempts keep running, and
+/// the first final response wins. Use it only for reads.
 /// </summary>
 internal sealed class ReadRace(
     IReadOnlyList<ServerAddress> servers,
     Func<ServerAddress, CancellationToken, Task<Attempt>> ask,
     TimeProvider clock)
 {
-    /// <summary>How long one member is asked alone: longer than any answer takes that is on its way, and short for who waits.</summary>
+    /// <summary>The hedging delay: longer than a normal response takes, but short enough for an interactive user.</summary>
     public static readonly TimeSpan HeadStart = TimeSpan.FromSeconds(1);
 
-    /// <summary>Returns who answered, or null when all have failed.</summary>
+    /// <summary>Returns the successful attempt, or null if all failed.</summary>
     public async Task<Attempt?> RunAsync(Attempts attempts, CancellationToken cancellationToken)
     {
         using var ending = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);

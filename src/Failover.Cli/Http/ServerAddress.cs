@@ -2,7 +2,7 @@ using System.Text.RegularExpressions;
 
 namespace Failover.Cli.Http;
 
-/// <summary>Where a member serves the operator interface: its address, with the path in front of the routes.</summary>
+/// <summary>The base URL of a member's management API.</summary>
 internal sealed partial record ServerAddress
 {
     public const string DefaultUrl = "http://localhost:8080";
@@ -20,7 +20,7 @@ internal sealed partial record ServerAddress
     /// <summary>Whether the user specified no address.</summary>
     public bool IsDefault { get; private init; }
 
-    /// <summary>Whether it was written as <c>host:port</c>, so that http is only assumed.</summary>
+    /// <summary>Whether the user specified only <c>host:port</c>, so that http was assumed.</summary>
     public bool IsSchemeAssumed { get; private init; }
 
     /// <summary>Ends with a slash, so that routes can be appended.</summary>
@@ -28,7 +28,7 @@ internal sealed partial record ServerAddress
 
     public Uri At(string route) => new(Root, route);
 
-    /// <summary>Reads an address, or says what is wrong with it.</summary>
+    /// <summary>Parses an address. Returns null and the problem if it is invalid.</summary>
     public static ServerAddress? Parse(string text, out string? problem)
     {
         var isBare = BareAddress().IsMatch(text);
@@ -54,15 +54,15 @@ internal sealed partial record ServerAddress
     {
         if (!Uri.TryCreate(text, UriKind.Absolute, out uri) || uri.Scheme is not ("http" or "https") || uri.Host.Length == 0)
         {
-            return $"'{text}' is not an http or https URL; write it like https://n1.example.com:8443, " +
+            return $"'{text}' is not an http or https URL; use a form such as https://n1.example.com:8443, " +
                 "http://localhost:8080/failover or localhost:8080";
         }
 
         if (uri.UserInfo.Length > 0)
         {
-            return "a URL must not hold a user name or password; use --token or --cert";
+            return "a URL must not contain a user name or password; use --token or --cert";
         }
 
-        return uri.Query.Length > 0 || uri.Fragment.Length > 0 ? $"'{text}' must end with its path: no ? and no #" : null;
+        return uri.Query.Length > 0 || uri.Fragment.Length > 0 ? $"'{text}' must not contain a query or a fragment" : null;
     }
 }

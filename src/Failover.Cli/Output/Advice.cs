@@ -1,6 +1,6 @@
 namespace Failover.Cli.Output;
 
-/// <summary>What an error says to do next: a sentence, a command line to copy, or one that ends with the other.</summary>
+/// <summary>Splits a suggested next step into its prose and its trailing command line, which must not be wrapped.</summary>
 internal static class Advice
 {
     private const string Tool = "failover ";

@@ -2,7 +2,7 @@ using Failover.Audit;
 
 namespace Failover.Cli.Output;
 
-/// <summary>Shows audit records to people.</summary>
+/// <summary>Prints audit records.</summary>
 internal static class AuditView
 {
     public static void List(Printer printer, IReadOnlyList<AuditRecord> records)
@@ -40,7 +40,7 @@ internal static class AuditView
         printer.Grid(grid);
     }
 
-    /// <summary>One record as it comes: a line; on a screen with what there is to say about it below.</summary>
+    /// <summary>Prints one streamed record on a single line or, on a terminal, with its details on a second line.</summary>
     public static void Follow(Printer printer, AuditRecord record)
     {
         if (printer.IsForScreen)

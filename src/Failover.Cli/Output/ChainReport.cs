@@ -1,24 +1,24 @@
 namespace Failover.Cli.Output;
 
-/// <summary>What a check of the audit trail found, for programs.</summary>
+/// <summary>The JSON output of <c>audit verify</c>.</summary>
 internal sealed record ChainReport
 {
-    /// <summary>Whether every record follows from the one before it.</summary>
+    /// <summary>Whether the hash chain is intact.</summary>
     public required bool Intact { get; init; }
 
     public required long Records { get; init; }
 
-    /// <summary>The number of the first record; 0 where there is none.</summary>
+    /// <summary>The number of the first record, or 0 if there is none.</summary>
     public long First { get; init; }
 
     public long Last { get; init; }
 
-    /// <summary>The hash of the last record: note it elsewhere, and compare later.</summary>
+    /// <summary>The hash of the last record, to store elsewhere for later comparison.</summary>
     public string? Head { get; init; }
 
-    /// <summary>The first record that does not follow from the one before it.</summary>
+    /// <summary>The first record that breaks the hash chain.</summary>
     public long? Broken { get; init; }
 
-    /// <summary>What is wrong, in words.</summary>
+    /// <summary>A description of the problem.</summary>
     public string? Problem { get; init; }
 }

@@ -3,7 +3,10 @@ using Failover.Hosting.Offline;
 
 namespace Failover.Cli.Output;
 
-/// <summary>How reports on data directories are written. Apart from <see cref="CliJson"/>, so that no other verb has to load the library.</summary>
+/// <summary>
+/// JSON serialization for data directory reports. It is separate from <see cref="CliJson"/> so that other commands do not load the Failover
+/// assembly.
+/// </summary>
 [JsonSourceGenerationOptions(
     PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase,
     DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull,

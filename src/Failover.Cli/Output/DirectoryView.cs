@@ -3,12 +3,12 @@ using Failover.Hosting.Offline;
 
 namespace Failover.Cli.Output;
 
-/// <summary>Shows data directories to people.</summary>
+/// <summary>Prints data directory reports.</summary>
 internal static class DirectoryView
 {
     private const double Mebibyte = 1024 * 1024;
 
-    /// <summary>Prints what was found, and what to do next.</summary>
+    /// <summary>Prints the reports and the suggested next steps.</summary>
     public static void Print(Printer printer, IReadOnlyList<DirectoryReport> found, TimeProvider clock)
     {
         foreach (var one in found)
@@ -43,20 +43,23 @@ internal static class DirectoryView
 
     private static Piece Verdict(DirectoryReport found) => found.Condition switch
     {
-        DirectoryCondition.Usable when found.IsAbandoned => Piece.Warning("it is intact, but its member no longer serves."),
-        DirectoryCondition.Usable => Piece.Good("its member can start with it."),
-        DirectoryCondition.InUse => Piece.Good($"process {found.UsedBy} uses it."),
-        DirectoryCondition.Empty => "it holds nothing. A member that starts with it begins anew.",
-        DirectoryCondition.Unfit => Piece.Bad("its member refuses to start with it."),
-        DirectoryCondition.TooNew => Piece.Bad("a later release wrote it. Use the tool of that release."),
-        DirectoryCondition.Refused => Piece.Warning($"it could not be examined: {found.Problem}"),
+        DirectoryCondition.Usable when found.IsAbandoned => Piece.Warning("intact, but its member is no longer in service."),
+        DirectoryCondition.Usable => Piece.Good("usable; its member can start."),
+        DirectoryCondition.InUse => Piece.Good($"in use by process {found.UsedBy}."),
+        DirectoryCondition.Empty => "empty; a member that uses it starts with no state.",
+        DirectoryCondition.Unfit => Piece.Bad("unusable; its member will fail to start."),
+        DirectoryCondition.TooNew => Piece.Bad("written by a later release. Use the CLI of that release."),
+        DirectoryCondition.Refused => Piece.Warning($"could not be examined: {found.Problem}"),
         _ => Piece.Bad($"{found.Problem}."),
     };
 
     private static void PrintFacts(Printer printer, DirectoryReport found)
     {
         printer.Line("  member     ", $"{found.Member} of cluster {found.Cluster}");
-        printer.Line("  votes      ", string.Join(", ", found.Voters), found.List > 1 ? $" (list {Words.Number(found.List)})" : " (the list of the settings)");
+        printer.Line(
+            "  voters     ",
+            string.Join(", ", found.Voters),
+            found.List > 1 ? $" (voter set {Words.Number(found.List)})" : " (from the configuration)");
         printer.Line(
             "  log        ",
             $"ends with entry {Words.Number(found.LastIndex)}",
@@ -68,7 +71,9 @@ internal static class DirectoryView
             printer.Line("  recovered  ", $"terms continue from {found.TermFloor}");
         }
 
-        printer.Line("  format     ", found.Format == 1 ? "1, which every release reads" : $"{Words.Number(found.Format)}, since operators have changed who votes");
+        printer.Line(
+            "  format     ",
+            found.Format == 1 ? "1, readable by every release" : $"{Words.Number(found.Format)}, because the voters were changed");
         printer.Line("  size       ", $"{(found.Bytes / Mebibyte).ToString("0.0", System.Globalization.CultureInfo.InvariantCulture)} MiB");
     }
 
@@ -77,7 +82,7 @@ internal static class DirectoryView
         if (found.Recover is { } reason)
         {
             printer.Line(Piece.Warning(
-                $"  At its next start this member goes on alone, as the file recover says: {reason}. To take that back, delete the file."));
+                $"  This member becomes the only voter at its next start. Reason: {reason}. To cancel, delete the file 'recover'."));
         }
 
         if (found.IsAbandoned)
@@ -89,7 +94,7 @@ internal static class DirectoryView
 
         if (found.IsRejoining)
         {
-            printer.Line(Piece.Warning("  At its next start this member may come back without all that it promised, as the file rejoin says."));
+            printer.Line(Piece.Warning("  The file 'rejoin' allows this member to rejoin with incomplete Raft state at its next start."));
         }
 
         if (found.ProposedVoters is { } proposed)
@@ -100,7 +105,7 @@ internal static class DirectoryView
         }
         else if (found.IsChanging)
         {
-            printer.Line(Piece.Warning("  A change of who votes is under way. It ends when a majority of these members runs."));
+            printer.Line(Piece.Warning("  A membership change is in progress. It completes once a majority of these voters runs."));
         }
     }
 
@@ -124,13 +129,13 @@ internal static class DirectoryView
     {
         foreach (var member in found.Where(one => one is { Condition: DirectoryCondition.Unfit, Voters.Count: > 1 }).Select(one => one.Member!))
         {
-            printer.Line($"While more than half of the members run, {member} can come back with an empty directory, after this:");
+            printer.Line($"While a majority of the voters is running, this command lets {member} rejoin with an empty directory:");
             printer.Line("  ", Piece.Command($"failover members replace {member} {member} --reason TEXT"));
         }
 
         if (found.Any(one => one.Condition == DirectoryCondition.InUse))
         {
-            printer.Line("What a running member knows: ", Piece.Command("failover status"));
+            printer.Line("To see the state of a running member: ", Piece.Command("failover status"));
             return;
         }
 
@@ -143,18 +148,18 @@ internal static class DirectoryView
         if (stopped.Select(one => one.Cluster).Distinct().Count() > 1
             || stopped.Select(one => ClusterHistory.Of(one.Origin)?.Root).OfType<long>().Distinct().Count() > 1)
         {
-            printer.Line("These are directories of different clusters, or of one that was begun anew: they cannot be compared.");
+            printer.Line("These directories cannot be compared, because they belong to different clusters or a reinitialized one.");
             return;
         }
 
-        // As Raft compares logs: the later term has all that was committed before it.
+        // Compare logs as Raft does: the one with the later term contains all earlier committed entries.
         var furthest = stopped.MaxBy(one => (one.TermFloor, one.List, one.LastRaftTerm, one.LastIndex))!;
         if (stopped.Length > 1)
         {
-            printer.Line($"None goes further than that of {furthest.Member}: {furthest.Directory}");
+            printer.Line($"{furthest.Member} has the most up-to-date log: {furthest.Directory}");
         }
 
-        printer.Line("Start the members. Only if a majority of them is lost for good, let this one go on alone:");
+        printer.Line("Start the members. Only if a majority is permanently lost, make this member the only voter:");
         printer.Line("  ", Piece.Command($"failover recover {ShellWords.Quote(furthest.Directory)} --reason TEXT"));
     }
 }

@@ -1,23 +1,23 @@
 namespace Failover.Cli.Output;
 
-/// <summary>Shows one election to people.</summary>
+/// <summary>Prints one election.</summary>
 internal static class ElectionView
 {
-    /// <summary>What is special about it now, in a few words.</summary>
+    /// <summary>Summarizes any open request, handover, pause or pending policy change.</summary>
     public static Piece Note(ElectionStatus election)
     {
         List<string> notes = [];
         if (election.Request is { } request)
         {
-            notes.Add($"request {Words.Number(request.Number)} waits for approval");
+            notes.Add($"request {Words.Number(request.Number)} awaits approval");
         }
 
         if (election.HandOver is { } handOver)
         {
             notes.Add(
                 handOver.IsResignation
-                    ? $"{handOver.From} resigns"
-                    : $"hand-over from {handOver.From} to {handOver.Target ?? "the best candidate"}");
+                    ? $"{handOver.From} is resigning"
+                    : $"handover from {handOver.From} to {handOver.Target ?? "the best candidate"}");
         }
 
         if (election.Pause is { } pause)
@@ -49,13 +49,13 @@ internal static class ElectionView
         foreach (var quarantine in election.Quarantined)
         {
             printer.Line(
-                "not a candidate for a while: ",
+                "quarantined: ",
                 Piece.Warning($"{quarantine.Member}, {VacancyText.Of(quarantine.Cause)}, {Words.Milliseconds(quarantine.DurationMs)}"));
         }
 
         foreach (var passed in election.PassedOver)
         {
-            printer.Line("passed over: ", Piece.Warning($"{passed.Session}, {passed.Reason}"));
+            printer.Line("skipped: ", Piece.Warning($"{passed.Session}, {passed.Reason}"));
         }
 
         printer.Line();
@@ -72,24 +72,21 @@ internal static class ElectionView
         }
     }
 
-    /// <summary>That nobody leads, and for how long: what an operator has to know first.</summary>
+    /// <summary>States how long the election has had no leader.</summary>
     public static string Vacancy(ElectionStatus election, TimeProvider clock) =>
-        $"Nobody has led {election.Name} for {Words.Since(election.Since, clock)}";
+        $"{election.Name} has had no leader for {Words.Since(election.Since, clock)}";
 
-    /// <summary>Who leads, or why nobody does.</summary>
+    /// <summary>States the leader, or the cause of the vacancy.</summary>
     public static Piece Headline(ElectionStatus election) => election switch
     {
         { Leader: { } last, Outage: not null } =>
             Piece.Bad($"no confirmed leader; the last known was {last.Member}, in term {Words.Number(election.Term)}"),
         { Leader: { } leader } =>
             Piece.Good($"{leader.Member}#{Words.Number(leader.Incarnation)} leads in term {Words.Number(election.Term)}"),
-        _ => Piece.Bad($"nobody leads ({VacancyText.WhileVacant(election.Cause)}); the last term was {Words.Number(election.Term)}"),
+        _ => Piece.Bad($"no leader ({VacancyText.WhileVacant(election.Cause)}); the last term was {Words.Number(election.Term)}"),
     };
 
-    /// <summary>The candidates, with what speaks against each.</summary>
-    /// <param name="printer">Where to.</param>
-    /// <param name="candidates">The candidates.</param>
-    /// <param name="passedOver">Whom an operator rejected, or nobody decided on in time, during this vacancy.</param>
+    /// <summary>Prints the candidates with any objections, including those that were rejected or timed out during this vacancy.</summary>
     public static void Candidates(Printer printer, IReadOnlyList<CandidateReport> candidates, IReadOnlyList<PassedOver> passedOver)
     {
         if (candidates.Count == 0)
@@ -98,7 +95,7 @@ internal static class ElectionView
             return;
         }
 
-        var grid = new Grid("CANDIDATE", "RANK", "SESSION", "PRIORITY", "POSITION", "LEADS", "LABELS", "AGAINST IT")
+        var grid = new Grid("CANDIDATE", "RANK", "SESSION", "PRIORITY", "POSITION", "LEADS", "LABELS", "OBJECTION")
         {
             Spare = ["SESSION", "LABELS", "PRIORITY", "LEADS"],
         };
@@ -143,7 +140,7 @@ internal static class ElectionView
             { Excluded: { } why, CanForce: true } => Piece.Warning($"{why} (--force overrides)"),
             { Excluded: { } why } => Piece.Bad(why),
             _ when rejected is not null => Piece.Warning(rejected),
-            { IsCoordinator: true } => Piece.Quiet("coordinates; others are preferred"),
+            { IsCoordinator: true } => Piece.Quiet("coordinator; others are preferred"),
             _ => "",
         };
     }

@@ -1,6 +1,6 @@
 namespace Failover.Cli.Output;
 
-/// <summary>A failure, for programs.</summary>
+/// <summary>The JSON output for an error.</summary>
 internal sealed record ErrorReport
 {
     public required string Message { get; init; }

@@ -1,13 +1,13 @@
 namespace Failover.Cli.Output;
 
-/// <summary>A table for people. Its last column holds sentences, and may take several lines where the screen is narrow.</summary>
+/// <summary>A text table. The last column contains prose, and wraps on a narrow terminal.</summary>
 internal sealed class Grid(params string[] columns)
 {
     private readonly List<Piece[]> _rows = [];
 
     public IReadOnlyList<string> Columns { get; } = columns;
 
-    /// <summary>The columns that a narrow screen does without, the least needed first.</summary>
+    /// <summary>The columns to omit on a narrow terminal, least important first.</summary>
     public IReadOnlyList<string> Spare { get; init; } = [];
 
     public IReadOnlyList<Piece[]> Rows => _rows;
@@ -16,7 +16,7 @@ internal sealed class Grid(params string[] columns)
     {
         if (row.Length != Columns.Count)
         {
-            throw new ArgumentException($"A row of {row.Length} does not fit {Columns.Count} columns.", nameof(row));
+            throw new ArgumentException($"The row has {row.Length} cells, but the grid has {Columns.Count} columns.", nameof(row));
         }
 
         _rows.Add(row);

@@ -1,17 +1,16 @@
 namespace Failover.Cli.Output;
 
 /// <summary>
-/// Lays a table out for a screen: whole where it fits, else without its spare columns, else as a block of lines for each row. Never breaks
-/// a word.
+/// Lays out a table: in full if it fits, otherwise without its optional columns, otherwise as one block per row. Words are never split.
 /// </summary>
 internal static class GridLayout
 {
     private const string Gap = "  ";
 
-    /// <summary>What the last column needs at least to be read with ease.</summary>
+    /// <summary>The minimum readable width of the last column.</summary>
     private const int LeastProse = 24;
 
-    /// <summary>The table's lines for output that is not a screen: a row is a line, however long.</summary>
+    /// <summary>Lays out the table for redirected output, with one line per row.</summary>
     public static IEnumerable<IReadOnlyList<Piece>> Whole(Grid grid)
     {
         var table = Table(grid);
@@ -19,7 +18,7 @@ internal static class GridLayout
         return table.Select(row => Join(row, widths));
     }
 
-    /// <summary>Its lines for a screen of that width.</summary>
+    /// <summary>Lays out the table for a terminal of the given width.</summary>
     public static IEnumerable<IReadOnlyList<Piece>> Fit(Grid grid, int width)
     {
         var table = Table(grid);
@@ -45,7 +44,7 @@ internal static class GridLayout
 
     private static int NaturalWidth(List<Piece[]> table, int column) => table.Max(row => LineBreaker.WidthOf(row[column].Text));
 
-    /// <summary>How wide the last column may be; null where these columns do not fit.</summary>
+    /// <summary>Returns the width available to the last column, or null if these columns do not fit.</summary>
     private static int? RoomOfLast(List<Piece[]> table, List<int> columns, int width)
     {
         var room = width - columns[..^1].Sum(column => NaturalWidth(table, column) + Gap.Length);

@@ -3,15 +3,15 @@ using Spectre.Console;
 namespace Failover.Cli.Output;
 
 /// <summary>
-/// Breaks lines between words. What is longer than the screen (an address, a hash, a command line) is left to the terminal, which gives it
-/// back in one piece when it is copied.
+/// Wraps lines at spaces. An overlong address, hash or command line is left for the terminal to wrap, so that it can be copied in one
+/// piece.
 /// </summary>
 internal static class LineBreaker
 {
-    /// <summary>Breaks a line that is too long.</summary>
-    /// <param name="pieces">The line, made harmless.</param>
-    /// <param name="width">The width of the screen, in cells.</param>
-    /// <param name="hang">How far the lines that follow are indented; null for a little more than the first one.</param>
+    /// <summary>
+    /// Wraps sanitized text to <c>width</c> cells. Continuation lines are indented by <c>hang</c>, or by default two more than the first
+    /// line.
+    /// </summary>
     public static IReadOnlyList<IReadOnlyList<Piece>> Break(IReadOnlyList<Piece> pieces, int width, int? hang = null)
     {
         if (pieces.Sum(piece => WidthOf(piece.Text)) <= width)
@@ -46,10 +46,10 @@ internal static class LineBreaker
         return [.. lines, line];
     }
 
-    /// <summary>How many cells of a screen a text takes.</summary>
+    /// <summary>Returns the display width in terminal cells.</summary>
     public static int WidthOf(string text) => text.GetCellWidth();
 
-    /// <summary>The width of its longest word.</summary>
+    /// <summary>Returns the width of the longest word.</summary>
     public static int WidestWord(Piece piece) => Split([piece]).Select(word => word.Width).DefaultIfEmpty().Max();
 
     private static List<Word> Split(IReadOnlyList<Piece> pieces)
@@ -82,7 +82,7 @@ internal static class LineBreaker
         return words.Count > 0 ? words : [new Word(blanks)];
     }
 
-    /// <summary>Blanks and what is between them, in turns.</summary>
+    /// <summary>Splits text into alternating runs of spaces and other characters.</summary>
     private static IEnumerable<string> Runs(string text)
     {
         for (var start = 0; start < text.Length;)
@@ -98,7 +98,7 @@ internal static class LineBreaker
         }
     }
 
-    /// <summary>A word, which may have parts of different meanings, and the blanks before it.</summary>
+    /// <summary>A word, whose parts may have different styles, and the number of spaces before it.</summary>
     private sealed class Word(int blanks)
     {
         public int Blanks { get; } = blanks;

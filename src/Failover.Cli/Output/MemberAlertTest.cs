@@ -1,17 +1,16 @@
 namespace Failover.Cli.Output;
 
-/// <summary>What came of the test alerts of one member, for programs.</summary>
+/// <summary>The JSON output of <c>alerts test</c> for one member.</summary>
 internal sealed record MemberAlertTest
 {
-    /// <summary>The member.</summary>
     public required string Member { get; init; }
 
-    /// <summary>What each of its receivers made of the alert.</summary>
+    /// <summary>The result for each receiver.</summary>
     public IReadOnlyList<AlertTestResult> Receivers { get; init; } = [];
 
-    /// <summary>Why the member sent none.</summary>
+    /// <summary>Why the member sent no alert.</summary>
     public string? Problem { get; init; }
 
-    /// <summary>Whether somebody would learn from it that nobody leads.</summary>
+    /// <summary>Whether all receivers accepted the alert.</summary>
     public bool Works => Problem is null && Receivers.All(receiver => receiver.Problem is null);
 }

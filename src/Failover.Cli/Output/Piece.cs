@@ -1,9 +1,9 @@
 namespace Failover.Cli.Output;
 
-/// <summary>A text and its meaning. Made harmless where it is printed, and nowhere else.</summary>
+/// <summary>A run of text with a style. It is sanitized only when printed.</summary>
 internal readonly record struct Piece(string Text, Tone Tone = Tone.Plain)
 {
-    /// <summary>Whether a line is never broken inside it: it is there to be copied.</summary>
+    /// <summary>Whether the text must not be wrapped, so that it can be copied.</summary>
     public bool IsWhole { get; init; }
 
     public static implicit operator Piece(string? text) => new(text ?? "");

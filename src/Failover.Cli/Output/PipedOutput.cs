@@ -4,8 +4,8 @@ using System.Text;
 namespace Failover.Cli.Output;
 
 /// <summary>
-/// Standard output that another program reads. What a verb prints is kept until it is delivered, in one piece: a reader such as
-/// <c>grep -q</c> ends at the first match, and must not make the tool fail half-way.
+/// Buffers piped standard output and writes it in one piece. A reader such as <c>grep -q</c> exits at the first match, which must not make
+/// the command fail halfway.
 /// </summary>
 internal sealed class PipedOutput(Stream pipe) : StringWriter(CultureInfo.InvariantCulture)
 {
@@ -17,7 +17,7 @@ internal sealed class PipedOutput(Stream pipe) : StringWriter(CultureInfo.Invari
 
     public override Encoding Encoding => Utf8;
 
-    /// <summary>Passes on what was printed since the last call. False once the reader has gone; what is printed then is dropped.</summary>
+    /// <summary>Writes the buffered output. Once the reader has closed the pipe, discards the output and returns false.</summary>
     public bool Deliver()
     {
         var text = GetStringBuilder();

@@ -1,9 +1,9 @@
 namespace Failover.Cli.Output;
 
-/// <summary>Shows a promotion policy to people.</summary>
+/// <summary>Formats a promotion policy.</summary>
 internal static class PolicyView
 {
-    /// <summary>In one line, with what matters for the policy of that name.</summary>
+    /// <summary>Describes the policy in one line, with only the settings that apply to it.</summary>
     public static string Describe(PromotionPolicy policy)
     {
         List<string> parts = [policy.Name];
@@ -22,13 +22,13 @@ internal static class PolicyView
             parts.Add(
                 policy.RequestTimeoutMs is { } timeout
                     ? $"after {DurationText.Format(timeout)} {Words.Of(policy.OnRequestTimeout)}"
-                    : "waits without end");
+                    : "no timeout");
         }
 
         return string.Join(", ", parts);
     }
 
-    /// <summary>What the members' settings ask for, where that is not the policy in force; null where it is.</summary>
+    /// <summary>Describes the configured policy if it differs from the effective one; otherwise returns null.</summary>
     public static string? Configured(ElectionStatus election)
     {
         if (election.ConfiguredPolicy is not { } configured || configured == election.Policy)
@@ -40,16 +40,16 @@ internal static class PolicyView
         return $"configured: {configured.Name}{(configured.Name == election.Policy.Name ? " with other settings" : "")}{others}";
     }
 
-    /// <summary>Why the policy in force is not the configured one, and what changes that; null where there is nothing to say.</summary>
+    /// <summary>Explains why the effective policy can differ from the configured one, or returns null if it does not.</summary>
     public static string? Origin(ElectionStatus election) => election switch
     {
         { IsPolicySetByOperator: true } =>
-            $"set by an operator; 'failover policy reset {ShellWords.Quote(election.Name)}' lets it follow the members' settings again",
-        _ when Configured(election) is not null => "it changes when every member runs with the same settings",
+            $"set by an operator; 'failover policy reset {ShellWords.Quote(election.Name)}' restores the configured policy",
+        _ when Configured(election) is not null => "the policy changes once all members run with the same settings",
         _ => null,
     };
 
-    /// <summary>Every setting, by the name of the option that changes it.</summary>
+    /// <summary>Lists every setting under the name of the option that changes it.</summary>
     public static IReadOnlyList<(string Option, string Value)> Settings(PromotionPolicy policy) =>
     [
         ("--name", policy.Name),

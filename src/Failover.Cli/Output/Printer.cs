@@ -6,11 +6,11 @@ using Spectre.Console;
 namespace Failover.Cli.Output;
 
 /// <summary>
-/// Prints. Every text passes through <see cref="SafeText"/> here, and none is read as markup, so that nothing else has to think of it.
+/// Writes all output. Text is sanitized by <see cref="SafeText"/> and never parsed as markup, so callers need not escape it.
 /// </summary>
 internal sealed class Printer
 {
-    /// <summary>Lines are broken by <see cref="LineBreaker"/>, and by nothing else.</summary>
+    /// <summary>A console width that disables wrapping, which is left to <see cref="LineBreaker"/>.</summary>
     private const int Unbroken = 10_000;
 
     private readonly CliHost _host;
@@ -25,10 +25,10 @@ internal sealed class Printer
         _error = CreateConsole(host.Error, host.IsErrorTerminal);
     }
 
-    /// <summary>Whether a program reads.</summary>
+    /// <summary>Whether the output format is JSON.</summary>
     public bool IsJson { get; }
 
-    /// <summary>Whether a person reads on a screen, which has a width.</summary>
+    /// <summary>Whether the output is text for a terminal, and must fit its width.</summary>
     public bool IsForScreen => !IsJson && _host.IsOutTerminal;
 
     public void Line(params ReadOnlySpan<Piece> pieces) => Write(_out, _host.IsOutTerminal, pieces);
@@ -39,10 +39,10 @@ internal sealed class Printer
         Write(_error, _host.IsErrorTerminal, pieces);
     }
 
-    /// <summary>What was printed stands for itself, and is read now. False: whoever read it has gone.</summary>
+    /// <summary>Flushes the output. Returns false if the reader has closed the pipe.</summary>
     public bool Deliver() => _host.DeliverOut();
 
-    /// <summary>A question, whose answer is typed behind it.</summary>
+    /// <summary>Prints a prompt without a line break.</summary>
     public void Ask(string question)
     {
         _host.DeliverOut();
@@ -51,7 +51,7 @@ internal sealed class Printer
         _host.Error.Flush();
     }
 
-    /// <summary>Tells people something beside the answer; programs do not want it.</summary>
+    /// <summary>Writes a note to standard error, unless the output is JSON.</summary>
     public void Remark(params ReadOnlySpan<Piece> pieces)
     {
         if (!IsJson)
@@ -63,10 +63,10 @@ internal sealed class Printer
     public void Grid(Grid grid) =>
         WriteLines(_out, _host.IsOutTerminal ? GridLayout.Fit(grid, _host.Width) : GridLayout.Whole(grid));
 
-    /// <summary>One value, over several lines.</summary>
+    /// <summary>Writes one value as indented JSON.</summary>
     public void Json<T>(T value, JsonTypeInfo<T> type) => _host.Out.WriteLine(Encode(value, type, indented: true));
 
-    /// <summary>One of many values, on a line of its own.</summary>
+    /// <summary>Writes one value as a single line of JSON.</summary>
     public void JsonLine<T>(T value, JsonTypeInfo<T> type) => _host.Out.WriteLine(Encode(value, type, indented: false));
 
     public void ErrorJson<T>(T value, JsonTypeInfo<T> type)
@@ -89,7 +89,7 @@ internal sealed class Printer
     private void Write(IAnsiConsole console, bool isTerminal, ReadOnlySpan<Piece> pieces) =>
         WriteLines(console, Lines([.. pieces], isTerminal));
 
-    /// <summary>What is not read on a screen is not broken to fit one.</summary>
+    /// <summary>Sanitizes the text, and wraps it only for a terminal.</summary>
     private IReadOnlyList<IReadOnlyList<Piece>> Lines(Piece[] pieces, bool isTerminal)
     {
         IReadOnlyList<Piece> safe = [.. pieces.Select(piece => piece with { Text = SafeText.Of(piece.Text) })];

@@ -1,6 +1,6 @@
 namespace Failover.Cli.Output;
 
-/// <summary>Shows a promotion request to those who decide on it.</summary>
+/// <summary>Prints promotion requests.</summary>
 internal static class RequestView
 {
     public static void List(Printer printer, IReadOnlyList<PromotionRequest> requests, TimeProvider clock)
@@ -23,24 +23,25 @@ internal static class RequestView
 
         printer.Grid(grid);
         printer.Line();
-        printer.Line("See the evidence, and decide: ", Piece.Command($"failover approve {ShellWords.Quote(requests[0].Election)}"));
+        printer.Line("Review and decide: ", Piece.Command($"failover approve {ShellWords.Quote(requests[0].Election)}"));
     }
 
-    /// <summary>All that speaks for and against it.</summary>
+    /// <summary>Prints a request with all its evidence.</summary>
     public static void Print(Printer printer, ElectionStatus election, PromotionRequest request, TimeProvider clock)
     {
         printer.Line(Piece.Bad($"{ElectionView.Vacancy(election, clock)}."));
         printer.Line(
             Piece.Strong($"Request {Words.Number(request.Number)}, revision {Words.Number(request.Revision)}"),
-            $": promote {request.Candidate?.ToString() ?? "nobody yet"} in {request.Election}, in term {Words.Number(request.Term + 1)}");
+            $": promote {request.Candidate?.ToString() ?? "no one yet"} in {request.Election}, " +
+            $"in term {Words.Number(request.Term + 1)}");
         printer.Line(
             $"opened {Words.Time(request.OpenedAt)} ({Words.Ago(request.OpenedAt, clock)}), revised {Words.Time(request.RevisedAt)}; " +
             $"approvals: {Approvals(request)}");
-        printer.Line("why it waits: ", request.Why);
+        printer.Line("approval needed: ", request.Why);
         if (request.IsEscalated || request.IsTimedOut)
         {
             printer.Line(
-                Piece.Bad(request.IsTimedOut ? "Its time has run out: the policy promotes now." : "Escalated: nobody decided in time."));
+                Piece.Bad(request.IsTimedOut ? "Timed out: the policy now promotes." : "Escalated: no decision in time."));
         }
 
         foreach (var approval in request.Approvals)
@@ -51,17 +52,17 @@ internal static class RequestView
         }
 
         printer.Line();
-        printer.Line("why the seat is vacant: ", election.WhyVacant ?? VacancyText.WhileVacant(request.Evidence.Cause));
+        printer.Line("cause of the vacancy: ", election.WhyVacant ?? VacancyText.WhileVacant(request.Evidence.Cause));
         Print(printer, request.Evidence, election.PassedOver);
     }
 
     private static void Print(Printer printer, Evidence evidence, IReadOnlyList<PassedOver> passedOver)
     {
         printer.Line(
-            $"the old leader, {evidence.OldLeader?.ToString() ?? "none before"}: ",
+            $"previous leader ({evidence.OldLeader?.ToString() ?? "none"}): ",
             CanAct(evidence),
             evidence.OldLeader is null ? ""
-                : evidence.IsOldLeaderReplaced ? "; its process is gone, and a new one answers at its address and will join"
+                : evidence.IsOldLeaderReplaced ? "; its process has exited, and a new one at its address is about to join"
                 : $"; its address {Answer(evidence.OldLeaderAddress)}");
         foreach (var sighting in evidence.Sightings)
         {
@@ -71,7 +72,7 @@ internal static class RequestView
         printer.Line(
             $"majority: {Words.Number(evidence.Connected)} of {Words.Number(evidence.Members)} members are connected, " +
             $"{Words.Number(evidence.Quorum)} are needed; ",
-            evidence.QuorumMargin > 0 ? $"{Words.Number(evidence.QuorumMargin)} more may fail" : Piece.Warning("no more may fail"));
+            evidence.QuorumMargin > 0 ? $"{Words.Number(evidence.QuorumMargin)} more can fail" : Piece.Warning("no more can fail"));
         printer.Line();
         ElectionView.Candidates(printer, evidence.Candidates, passedOver);
         if (evidence.RecentPromotions.Count > 0)
@@ -83,28 +84,28 @@ internal static class RequestView
 
     private static Piece CanAct(Evidence evidence) => evidence switch
     {
-        { LeaseHasRunOut: false } => Piece.Bad("it may still act: its lease has not run out"),
+        { LeaseHasRunOut: false } => Piece.Bad("may still be active; its lease has not expired"),
         { Cause: VacancyCause.HandedOver or VacancyCause.Resigned or VacancyCause.Unhealthy } => Piece.Good(
-            "it can no longer act, it has released"),
-        _ => Piece.Good("it can no longer act, its lease has run out"),
+            "inactive, has released the leadership"),
+        _ => Piece.Good("inactive, its lease has expired"),
     };
 
     /// <summary>
-    /// Members hear from the coordinator only, so the time counts where the coordinator says it; another's is that of some old probe.
+    /// Only the coordinator is in regular contact with the members, so another member's time would be that of an old probe.
     /// </summary>
     private static string LastHeard(Evidence evidence, Sighting sighting) =>
         sighting.HeardMsAgo is { } ago
         && evidence.Candidates.FirstOrDefault(candidate => candidate.IsCoordinator) is var coordinator
         && (coordinator is null || coordinator.Member == sighting.By)
-            ? $", last heard {Words.Milliseconds(ago)} before"
+            ? $", last contact {Words.Milliseconds(ago)} earlier"
             : "";
 
     private static string Answer(Reachability reachability) => reachability switch
     {
-        Reachability.Answers => "answers",
-        Reachability.Refuses => "refuses connections (no process listens there)",
-        Reachability.Silent => "is silent",
-        _ => "was not asked",
+        Reachability.Answers => "responds",
+        Reachability.Refuses => "refuses connections (no process is listening)",
+        Reachability.Silent => "does not respond",
+        _ => "was not probed",
     };
 
     private static string Approvals(PromotionRequest request) =>

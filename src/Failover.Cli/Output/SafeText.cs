@@ -4,12 +4,12 @@ using System.Text;
 namespace Failover.Cli.Output;
 
 /// <summary>
-/// Makes text of unknown origin harmless to a terminal: what is not visible (control characters, escape sequences, changes of the
-/// writing direction, line breaks) is shown as its code. Names and reasons come from others, and a terminal obeys what it is sent.
+/// Sanitizes untrusted text, such as names and reasons, for a terminal. Control characters, escape sequences, bidirectional overrides and
+/// line breaks are shown as code points.
 /// </summary>
 internal static class SafeText
 {
-    /// <summary>More than anybody reads; a reason has at most 1,024.</summary>
+    /// <summary>The length at which text is truncated. A reason has at most 1,024 characters.</summary>
     private const int Most = 2_000;
 
     public static string Of(string? text)

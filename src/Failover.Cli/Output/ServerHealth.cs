@@ -1,23 +1,22 @@
 namespace Failover.Cli.Output;
 
-/// <summary>What one address answers, for programs.</summary>
+/// <summary>The JSON output of <c>health</c> for one address.</summary>
 internal sealed record ServerHealth
 {
-    /// <summary>The address.</summary>
     public required string Server { get; init; }
 
-    /// <summary>Whether it answers, and is connected to the cluster.</summary>
+    /// <summary>Whether the member responded and is connected to the cluster.</summary>
     public required bool Healthy { get; init; }
 
-    /// <summary>After how many milliseconds it answered; null without an answer.</summary>
+    /// <summary>The response time, or null if there was no response.</summary>
     public double? Milliseconds { get; init; }
 
-    /// <summary>The member that answers there.</summary>
+    /// <summary>The member at this address.</summary>
     public string? Member { get; init; }
 
-    /// <summary>The coordinator, as that member has it.</summary>
+    /// <summary>The coordinator, according to that member.</summary>
     public string? Coordinator { get; init; }
 
-    /// <summary>What is wrong with it.</summary>
+    /// <summary>Why the check failed.</summary>
     public string? Problem { get; init; }
 }

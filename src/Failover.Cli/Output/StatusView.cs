@@ -1,16 +1,16 @@
 namespace Failover.Cli.Output;
 
-/// <summary>Shows a cluster to people.</summary>
+/// <summary>Prints the cluster status.</summary>
 internal static class StatusView
 {
-    /// <summary>How long a certificate is taken to live where its member does not say.</summary>
+    /// <summary>The assumed certificate lifetime if the member does not report a start date.</summary>
     private static readonly TimeSpan UsualLife = TimeSpan.FromDays(300);
 
     public static void Print(Printer printer, ClusterStatus status, TimeProvider clock)
     {
         printer.Line(
             Piece.Strong(status.ClusterId),
-            $" as {status.Member} has it: coordinator ",
+            $" as seen by {status.Member}: coordinator ",
             status.Coordinator is { } coordinator ? coordinator : Piece.Bad("unknown"),
             $", log index {Words.Number(status.Index)}, audit record {Words.Number(status.AuditCount)}");
         Warn(printer, status);
@@ -53,20 +53,16 @@ internal static class StatusView
         {
             printer.Line(Piece.Warning(
                 $"The certificate of {status.Member} expires at {end.UtcDateTime:yyyy-MM-dd HH:mm} UTC. " +
-                "Then the other members refuse it: replace its files."));
+                "Replace its files before then, or the other members will reject it."));
         }
     }
 
-    /// <summary>The elections as a table.</summary>
-    /// <param name="printer">Where to.</param>
-    /// <param name="elections">The elections.</param>
-    /// <param name="clock">For how long ago something was.</param>
-    /// <param name="isOld">Whether there is no majority, so that nobody leads, whoever led.</param>
+    /// <summary>Prints the elections. <c>isOld</c> means that there is no majority, so the recorded leaders no longer lead.</summary>
     public static void Elections(Printer printer, IReadOnlyList<ElectionStatus> elections, TimeProvider clock, bool isOld = false)
     {
         if (elections.Count == 0)
         {
-            printer.Line("No election yet.");
+            printer.Line("No elections yet.");
             return;
         }
 
@@ -75,7 +71,7 @@ internal static class StatusView
         {
             grid.Add(
                 Piece.Strong(election.Name),
-                isOld ? Piece.Quiet(election.Leader is { } last ? $"nobody (last {last.Member})" : "nobody") : Leader(election),
+                isOld ? Piece.Quiet(election.Leader is { } last ? $"none (last {last.Member})" : "none") : Leader(election),
                 Words.Number(election.Term),
                 Words.Ago(election.Since, clock),
                 election.Policy.Name,
@@ -123,7 +119,7 @@ internal static class StatusView
         List<string> notes = [];
         if (member.IsJoined)
         {
-            notes.Add(member.CanGetVote ? "no vote, but can get one" : "no vote");
+            notes.Add(member.CanGetVote ? "non-voting, can become a voter" : "non-voting");
         }
 
         if (member.IsCoordinator)
@@ -138,7 +134,7 @@ internal static class StatusView
 
         if (member.Unfit is { } unfit)
         {
-            notes.Add($"unfit: {unfit}");
+            notes.Add($"unhealthy: {unfit}");
         }
 
         return new Piece(string.Join("; ", notes), member.Drained is null && member.Unfit is null ? Tone.Plain : Tone.Warning);

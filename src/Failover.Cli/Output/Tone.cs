@@ -1,6 +1,6 @@
 namespace Failover.Cli.Output;
 
-/// <summary>What a text means to its reader; colours follow from it where there are any.</summary>
+/// <summary>The semantic style of text, which determines its color.</summary>
 internal enum Tone
 {
     Plain,

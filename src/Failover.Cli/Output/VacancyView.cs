@@ -1,11 +1,11 @@
 namespace Failover.Cli.Output;
 
-/// <summary>Shows empty seats to people: for how long, why, and the line to type.</summary>
+/// <summary>Prints vacancies with their duration, cause and next step.</summary>
 internal static class VacancyView
 {
     private const int Most = 20;
 
-    /// <summary>Prints those of the elections that nobody leads, each after an empty line.</summary>
+    /// <summary>Prints each election that has no leader, preceded by an empty line.</summary>
     public static void Print(Printer printer, IReadOnlyList<ElectionStatus> elections, TimeProvider clock)
     {
         var vacant = elections.Where(election => election.Leader is null).ToArray();
@@ -18,11 +18,11 @@ internal static class VacancyView
         if (vacant.Length > Most)
         {
             printer.Line();
-            printer.Line(Piece.Bad($"Nobody leads {Words.Count(vacant.Length - Most, "more election")}."));
+            printer.Line(Piece.Bad($"No leader in {Words.Count(vacant.Length - Most, "more election")}."));
         }
     }
 
-    /// <summary>Prints one that nobody leads.</summary>
+    /// <summary>Prints one election that has no leader.</summary>
     public static void Print(Printer printer, ElectionStatus election, TimeProvider clock)
     {
         var vacancy = Piece.Bad(ElectionView.Vacancy(election, clock));
@@ -31,20 +31,20 @@ internal static class VacancyView
             printer.Line(
                 vacancy,
                 Piece.Warning(
-                    $"; it waits for a decision: request {Words.Number(request.Number)}, revision {Words.Number(request.Revision)}, " +
+                    $"; awaiting approval: request {Words.Number(request.Number)}, revision {Words.Number(request.Revision)}, " +
                     $"candidate {request.Candidate?.Member ?? "none"}."));
-            printer.Line("  See the evidence, and decide: ", Piece.Command($"failover approve {ShellWords.Quote(election.Name)}"));
+            printer.Line("  Review and decide: ", Piece.Command($"failover approve {ShellWords.Quote(election.Name)}"));
             return;
         }
 
-        // A member of an earlier version does not say why.
+        // Earlier releases do not report WhyVacant.
         printer.Line(vacancy, Piece.Warning($": {election.WhyVacant ?? VacancyText.WhileVacant(election.Cause)}."));
         if (NextStep(election) is { } next)
         {
-            printer.Line("  What to do: ", Piece.Command(next));
+            printer.Line("  Next step: ", Piece.Command(next));
         }
     }
-    /// <summary>The line that helps, or null where somebody leads, or will in a moment.</summary>
+    /// <summary>Returns the command to suggest, or null if there is a leader or one is about to be promoted.</summary>
     public static string? NextStep(ElectionStatus election) =>
         election.Leader is not null ? null
         : election.NextStep is { } next ? $"failover {next}"

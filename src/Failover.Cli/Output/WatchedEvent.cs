@@ -2,13 +2,13 @@ using Failover.Audit;
 
 namespace Failover.Cli.Output;
 
-/// <summary>What <c>watch</c> saw, for programs: one a line.</summary>
+/// <summary>One line of the JSON output of <c>watch</c>.</summary>
 internal sealed record WatchedEvent
 {
     /// <summary><c>status</c> or <c>audit</c>.</summary>
     public required string Event { get; init; }
 
-    /// <summary>The address of the member that told it.</summary>
+    /// <summary>The address of the member that sent the event.</summary>
     public required string Server { get; init; }
 
     public ClusterStatus? Status { get; init; }

@@ -4,18 +4,18 @@ using Failover.Sessions;
 
 namespace Failover.Cli.Output;
 
-/// <summary>How values are written for people.</summary>
+/// <summary>Formats values for display.</summary>
 internal static class Words
 {
     public static string Number(long value) => value.ToString(CultureInfo.InvariantCulture);
 
-    /// <summary>A time, always in UTC: operators compare it with logs.</summary>
+    /// <summary>Formats a time in UTC, for comparison with logs.</summary>
     public static string Time(DateTimeOffset at) => at.ToUniversalTime().ToString("yyyy-MM-dd HH:mm:ss'Z'", CultureInfo.InvariantCulture);
 
     public static string Ago(DateTimeOffset at, TimeProvider clock) =>
         clock.GetUtcNow() - at < TimeSpan.FromSeconds(1) ? "just now" : $"{Since(at, clock)} ago";
 
-    /// <summary>How long something has lasted.</summary>
+    /// <summary>Formats the time elapsed since then.</summary>
     public static string Since(DateTimeOffset at, TimeProvider clock) => Coarse(clock.GetUtcNow() - at);
 
     public static string Milliseconds(double milliseconds) => milliseconds < 10_000
@@ -28,21 +28,19 @@ internal static class Words
         ? "-"
         : string.Join(", ", labels.OrderBy(label => label.Key, StringComparer.Ordinal).Select(label => $"{label.Key}={label.Value}"));
 
-    /// <summary>
-    /// Why a seat was vacant before a leadership: what was released, and then vacant for a while, was handed over to nobody.
-    /// </summary>
+    /// <summary>Describes the cause of a past vacancy. A release that was followed by a gap is not shown as a handover.</summary>
     public static string CauseOf(VacancyCause cause, double? vacantMs) =>
         cause == VacancyCause.HandedOver && vacantMs > 0 ? VacancyText.WhileVacant(cause) : VacancyText.Of(cause);
 
     /// <summary>
-    /// How long a seat was vacant before a leadership. The log has no time for a hand-over: release and promotion are one entry.
+    /// Formats the gap before a term. The log has no duration for a handover, because release and promotion are one entry.
     /// </summary>
     public static string VacantBefore(TermRecord term) =>
         term is { Cause: VacancyCause.HandedOver, VacantMs: 0 } ? "-" : Milliseconds(term.VacantMs);
 
     public static string Count(long count, string one) => $"{Number(count)} {one}{(count == 1 ? "" : "s")}";
 
-    /// <summary>Makes words of the name of an enumeration's value: <c>CrashConfirmed</c> is "crash confirmed".</summary>
+    /// <summary>Converts an enum name to words: <c>CrashConfirmed</c> becomes "crash confirmed".</summary>
     public static string Of<T>(T value)
         where T : struct, Enum
     {

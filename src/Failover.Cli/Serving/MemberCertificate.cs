@@ -3,7 +3,7 @@ using Microsoft.AspNetCore.Server.Kestrel.Https;
 
 namespace Failover.Cli.Serving;
 
-/// <summary>Serves HTTPS with the certificate that the member shows to the others, and with the next one when its files are replaced.</summary>
+/// <summary>Serves HTTPS with a certificate from files, by default the member's own, and reloads it when they change.</summary>
 internal sealed class MemberCertificate(TlsOptions tls, TimeProvider clock)
 {
     private static readonly TimeSpan Period = TimeSpan.FromMinutes(1);
@@ -27,7 +27,8 @@ internal sealed class MemberCertificate(TlsOptions tls, TimeProvider clock)
                     }
                     catch (CertificateFileException)
                     {
-                        // Its files are being replaced, or cannot be used: the member's log says so.
+                        // The files are being replaced or are invalid, so keep the old certificate. The member logs errors in its own
+                        // files.
                     }
                 }
 
@@ -38,7 +39,7 @@ internal sealed class MemberCertificate(TlsOptions tls, TimeProvider clock)
 
     public void Serve(HttpsConnectionAdapterOptions https)
     {
-        // The server insists on a certificate or a selector. Only the whole context has those between it and its authority.
+        // Kestrel requires a certificate or a selector, but only the context includes the intermediate certificates.
         https.ServerCertificateSelector = (_, _) => Current.TargetCertificate;
         https.OnAuthenticate = (_, connection) =>
         {

@@ -4,7 +4,7 @@ using Microsoft.Extensions.Configuration;
 
 namespace Failover.Cli.Serving;
 
-/// <summary>Who may operate the cluster, and who may only see it, each by a token of their own.</summary>
+/// <summary>The operators and viewers, each with a unique token.</summary>
 internal sealed class OperatorBook
 {
     /// <summary>What a valid token looks like.</summary>
@@ -19,13 +19,13 @@ internal sealed class OperatorBook
 
     private readonly List<(byte[] Digest, TokenHolder Holder)> _holders = [];
 
-    /// <summary>Whether there is anybody.</summary>
+    /// <summary>Whether no user is configured.</summary>
     public bool IsEmpty => _holders.Count == 0;
 
-    /// <summary>Reads the sections <c>Operators</c> and <c>Viewers</c>: a name and its token.</summary>
+    /// <summary>Reads the <c>Operators</c> and <c>Viewers</c> sections, which map names to tokens.</summary>
     /// <param name="configuration">The host's configuration.</param>
     /// <param name="operatorToken">The token of one more operator, or null. It is skipped if it is invalid or already configured.</param>
-    /// <exception cref="CliException">A name or a token cannot be used.</exception>
+    /// <exception cref="CliException">A name or token is invalid.</exception>
     public static OperatorBook Read(IConfiguration configuration, string? operatorToken)
     {
         var book = new OperatorBook();
@@ -33,7 +33,7 @@ internal sealed class OperatorBook
         {
             if (configuration[section] is { Length: > 0 })
             {
-                throw Refuse(section, "is a section", $"Give each person a token: {section}:anna, or the variable {section}__anna.");
+                throw Refuse(section, "must be a section", $"Set one token per user, as {section}:anna or the variable {section}__anna.");
             }
 
             foreach (var person in configuration.GetSection(section).GetChildren())
@@ -50,7 +50,7 @@ internal sealed class OperatorBook
         return book;
     }
 
-    /// <summary>Whose token it is; null if nobody's.</summary>
+    /// <summary>Returns the token's holder, or null if it is unknown.</summary>
     public TokenHolder? Find(string token)
     {
         var digest = DigestOf(token);
@@ -61,7 +61,7 @@ internal sealed class OperatorBook
     {
         if (holder.Name.Length > CommandLimits.Actor || !PlainText.IsPlain(holder.Name))
         {
-            throw Refuse(SafeText.Of(key), "cannot be written into the audit trail", "Use a name of 1 to 200 letters, digits and signs.");
+            throw Refuse(SafeText.Of(key), "cannot be recorded in the audit trail", "Use a name of 1 to 200 printable characters.");
         }
 
         if (!IsValid(token))
@@ -71,7 +71,7 @@ internal sealed class OperatorBook
 
         if (_holders.Exists(entry => entry.Holder.Name.Equals(holder.Name, StringComparison.OrdinalIgnoreCase)) || Find(token) is not null)
         {
-            throw Refuse(key, "has the name or the token of somebody else", "Give each person one entry, with a token of its own.");
+            throw Refuse(key, "has the same name or token as another user", "Give each user one entry with a unique token.");
         }
 
         _holders.Add((DigestOf(token), holder));

@@ -2,23 +2,23 @@ using Failover.Hosting;
 
 namespace Failover.Cli.Serving;
 
-/// <summary>What the command line says of a member that only votes. What it leaves out is for the settings to say.</summary>
+/// <summary>The command-line options of <c>failover serve</c>. Omitted values come from the configuration.</summary>
 internal sealed record ServeOptions
 {
-    /// <summary>Where a member is that was told nothing: applications on this machine join it there.</summary>
+    /// <summary>The cluster address of an unconfigured member, which local applications can join.</summary>
     private const string DefaultAddress = "127.0.0.1:7101";
 
     private const string DefaultName = "n1";
 
-    /// <summary>A JSON file, in the place of the <c>appsettings.json</c> of the working directory.</summary>
+    /// <summary>A JSON file that replaces the working directory's <c>appsettings.json</c>.</summary>
     public string? SettingsFile { get; init; }
 
-    /// <summary>Single settings, as <c>--Section:Key=value</c>.</summary>
+    /// <summary>Individual settings, as <c>--Section:Key=value</c>.</summary>
     public IReadOnlyList<string> Settings { get; init; } = [];
 
     public string? Member { get; init; }
 
-    /// <summary>All that vote, by name.</summary>
+    /// <summary>The voters' addresses by name.</summary>
     public IReadOnlyList<KeyValuePair<string, string>> Members { get; init; } = [];
 
     public IReadOnlyList<string> Join { get; init; } = [];
@@ -27,10 +27,10 @@ internal sealed record ServeOptions
 
     public string? DataDirectory { get; init; }
 
-    /// <summary>Where the operator interface is.</summary>
+    /// <summary>The listen URLs of the management API.</summary>
     public IReadOnlyList<string> Urls { get; init; } = [];
 
-    /// <summary>Whether anybody on this machine may see and do everything.</summary>
+    /// <summary>Whether local requests have full access without a token.</summary>
     public bool AllowsAnonymous { get; init; }
 
     /// <summary>An operator's token, in addition to those in the settings.</summary>
@@ -42,8 +42,8 @@ internal sealed record ServeOptions
     /// <summary>Whether <c>--join</c> was specified, with or without addresses.</summary>
     public bool IsJoinPresent { get; init; }
 
-    /// <summary>Makes a voter of what the settings say.</summary>
-    /// <exception cref="CliException">It could never vote.</exception>
+    /// <summary>Applies the command line to the configured options, and makes the member a witness.</summary>
+    /// <exception cref="CliException">The options do not describe a possible voter.</exception>
     public void ApplyTo(FailoverOptions options)
     {
         options.Member = Member ?? options.Member;
@@ -61,8 +61,8 @@ internal sealed record ServeOptions
         if (options is { Join.Count: > 0, DataDirectory: null or "" })
         {
             throw CliException.Usage(
-                "A member that joins can get a vote only if it keeps data.",
-                "Add --data, and --member and --listen, so that the others find it again.");
+                "A joining member needs a data directory to become a voter.",
+                "Add --data, and give it a stable name and address with --member and --listen.");
         }
 
         if (options is { Member: null, Members.Count: 0, Join.Count: 0, IsJoinEmpty: false })
@@ -70,8 +70,8 @@ internal sealed record ServeOptions
             if (options.ListenAddress is { } listen && MemberAddress.TryParseListen(listen, out var address, out _) && !address.IsLoopback)
             {
                 throw CliException.Usage(
-                    $"Other machines can reach this member at {listen.Trim()}, and nobody has said who votes.",
-                    "Name it, and all that vote: --member n1 --members n1=host1:7101,n2=host2:7101,n3=host3:7101",
+                    $"Other machines can reach this member at {listen.Trim()}, but no voters are configured.",
+                    "Specify its name and all voters: --member n1 --members n1=host1:7101,n2=host2:7101,n3=host3:7101",
                     "As variables: Failover__Member=n1 Failover__Members__n1=host1:7101, and so on.");
             }
 
@@ -79,7 +79,7 @@ internal sealed record ServeOptions
             options.Members.Add(DefaultName, options.ListenAddress ?? DefaultAddress);
         }
 
-        // Each application says itself what its elections are like; a file that it shares may name policies that only it has.
+        // Applications configure their own elections. A shared settings file may name policies that only they register.
         options.Elections.Clear();
         options.Witness = true;
     }

@@ -5,7 +5,7 @@ using Microsoft.AspNetCore.Routing;
 
 namespace Failover.Cli.Serving;
 
-/// <summary>Where people type their token, so that their browser can open the dashboard.</summary>
+/// <summary>The page on which users enter their token to open the dashboard.</summary>
 internal static class SignInPage
 {
     public const string Path = "/sign-in";
@@ -38,7 +38,7 @@ internal static class SignInPage
 
     public static void Map(IEndpointRouteBuilder endpoints, OperatorBook people)
     {
-        endpoints.MapGet(Path, context => ShowAsync(context, StatusCodes.Status200OK, "Your token opens the dashboard of this cluster."));
+        endpoints.MapGet(Path, context => ShowAsync(context, StatusCodes.Status200OK, "Enter your token to open the dashboard."));
         endpoints.MapPost(Path, context => SignInAsync(context, people));
     }
 
@@ -52,11 +52,11 @@ internal static class SignInPage
         var token = context.Request.HasFormContentType ? (await context.Request.ReadFormAsync(context.RequestAborted))[Field].ToString().Trim() : "";
         if (people.Find(token) is null)
         {
-            await ShowAsync(context, StatusCodes.Status401Unauthorized, "Nobody has this token.");
+            await ShowAsync(context, StatusCodes.Status401Unauthorized, "The token is not valid.");
             return;
         }
 
-        // No script reads it, and no other site makes the browser send it.
+        // Hide the cookie from scripts and from cross-site requests.
         context.Response.Cookies.Append(TokenAuthentication.Cookie, token, new CookieOptions
         {
             HttpOnly = true,

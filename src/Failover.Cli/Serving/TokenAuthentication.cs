@@ -6,7 +6,7 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace Failover.Cli.Serving;
 
-/// <summary>Recognises people by their token: programs send it as a bearer token, browsers in the cookie of <see cref="SignInPage"/>.</summary>
+/// <summary>Authenticates users by a bearer token or, in browsers, by the cookie from <see cref="SignInPage"/>.</summary>
 internal sealed class TokenAuthentication(OperatorBook people) : IAuthenticationHandler
 {
     public const string Cookie = "failover-token";
@@ -30,10 +30,10 @@ internal sealed class TokenAuthentication(OperatorBook people) : IAuthentication
         return Task.FromResult(
             string.IsNullOrEmpty(token) ? AuthenticateResult.NoResult()
             : people.Find(token) is { } holder ? AuthenticateResult.Success(TicketOf(holder))
-            : AuthenticateResult.Fail("Nobody has this token."));
+            : AuthenticateResult.Fail("The token is not valid."));
     }
 
-    /// <summary>Who opened a page is sent to where people sign in.</summary>
+    /// <summary>Redirects page requests to the sign-in page, and returns 401 for all others.</summary>
     public Task ChallengeAsync(AuthenticationProperties? properties)
     {
         var request = _context.Request;
@@ -54,7 +54,7 @@ internal sealed class TokenAuthentication(OperatorBook people) : IAuthentication
         return Task.CompletedTask;
     }
 
-    /// <summary>Adds it, and who may do what.</summary>
+    /// <summary>Registers the scheme and the authorization policies.</summary>
     public static void AddTo(IServiceCollection services, OperatorBook people)
     {
         services.AddSingleton(people);

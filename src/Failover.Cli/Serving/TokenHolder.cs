@@ -1,6 +1,6 @@
 namespace Failover.Cli.Serving;
 
-/// <summary>Somebody who has a token.</summary>
+/// <summary>An operator or viewer.</summary>
 /// <param name="Name">The name for the audit trail.</param>
-/// <param name="Operates">Whether they may act, and not only look.</param>
+/// <param name="Operates">Whether the user may run commands in addition to viewing.</param>
 internal sealed record TokenHolder(string Name, bool Operates);

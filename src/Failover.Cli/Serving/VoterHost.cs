@@ -13,12 +13,12 @@ using Microsoft.Extensions.Options;
 
 namespace Failover.Cli.Serving;
 
-/// <summary>The host of a member that votes and never leads, with the operator interface, the dashboard and health checks.</summary>
+/// <summary>Hosts a witness with the management API, the dashboard and health checks.</summary>
 internal sealed class VoterHost : IAsyncDisposable
 {
     private const string Name = "failover";
 
-    /// <summary>Logs the error that ends a start, which is shown as what it means.</summary>
+    /// <summary>The category that logs startup failures. It is muted during startup, because the CLI reports them itself.</summary>
     private const string HostCategory = "Microsoft.Extensions.Hosting.Internal.Host";
 
     /// <summary>Only Kestrel knows whether a development certificate is installed, and it has no exception type for this case.</summary>
@@ -27,10 +27,10 @@ internal sealed class VoterHost : IAsyncDisposable
     private readonly WebApplication _app;
     private bool _isStarted;
 
-    /// <exception cref="CliException">The settings of the operator interface cannot be used.</exception>
+    /// <exception cref="CliException">The settings of the management API are invalid.</exception>
     public VoterHost(ServeOptions options)
     {
-        // What is read once needs no watching, and the number of files that may be watched is small.
+        // Settings are read once, so do not use up the system's limited file watchers.
         var builder = WebApplication.CreateSlimBuilder(new WebApplicationOptions
         {
             ApplicationName = Name,
@@ -73,10 +73,10 @@ internal sealed class VoterHost : IAsyncDisposable
     /// <summary>The member's validated settings.</summary>
     public ClusterSettings Settings => _app.Services.GetRequiredService<ClusterSettings>();
 
-    /// <summary>Where it serves HTTP, once it runs.</summary>
+    /// <summary>The HTTP addresses, available after startup.</summary>
     public ICollection<string> Urls => _app.Urls;
 
-    /// <summary>Starts it. All errors of the settings come together, before anything runs.</summary>
+    /// <summary>Validates all settings first, so that their errors are reported together, and then starts the host.</summary>
     public async Task StartAsync(CancellationToken cancellationToken)
     {
         _ = _app.Services.GetRequiredService<IOptions<FailoverOptions>>().Value;
@@ -87,7 +87,7 @@ internal sealed class VoterHost : IAsyncDisposable
         }
         catch (OperationCanceledException) when (_app.Lifetime.ApplicationStopping.IsCancellationRequested)
         {
-            // Asked to stop while it starts: it stops as it would later.
+            // Shutdown was requested during startup; continue with the normal shutdown.
         }
         catch (InvalidOperationException error) when (error.Message.StartsWith(NoCertificateError, StringComparison.Ordinal))
         {
@@ -106,12 +106,12 @@ internal sealed class VoterHost : IAsyncDisposable
         }
     }
 
-    /// <summary>Waits until it is asked to stop, and has stopped.</summary>
+    /// <summary>Waits until the host has shut down.</summary>
     public Task WaitAsync(CancellationToken cancellationToken) => _app.WaitForShutdownAsync(cancellationToken);
 
     public ValueTask DisposeAsync() => _app.DisposeAsync();
 
-    /// <summary>The given file counts as an <c>appsettings.json</c> does: below variables and the command line.</summary>
+    /// <summary>Gives the settings file the precedence of <c>appsettings.json</c>: below variables and the command line.</summary>
     private static void AddSettings(ConfigurationManager configuration, ServeOptions options)
     {
         IList<IConfigurationSource> sources = ((IConfigurationBuilder)configuration).Sources;

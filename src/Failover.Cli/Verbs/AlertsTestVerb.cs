@@ -2,14 +2,14 @@ namespace Failover.Cli.Verbs;
 
 internal sealed class AlertsTestVerb : Verb
 {
-    private readonly Argument<string> _member = Parsers.Name("member", "Only this member. Default: all.", isOptional: true);
+    private readonly Argument<string> _member = Parsers.Name("member", "The member to test. Default: all members.", isOptional: true);
 
     public AlertsTestVerb()
         : base(
             "test",
-            "Sends a real test alert from each member to each receiver that is configured there, and says what came back.",
-            new Example("alerts test", "Tests the alerts of all members; each must be one of your addresses."),
-            new Example("alerts test n2", "Tests those of n2."))
+            "Sends a test alert from each member to each of its configured receivers, and reports the results.",
+            new Example("alerts test", "Tests all members. Each member's address must be among the configured servers."),
+            new Example("alerts test n2", "Tests only n2."))
     {
         Arguments.Add(_member);
     }
@@ -38,11 +38,11 @@ internal sealed class AlertsTestVerb : Verb
         {
             throw new CliException(
                 ExitCode.Failed,
-                $"{Words.Number(failed)} of {Words.Number(tests.Length)} members could not tell anybody that nobody leads.");
+                $"{Words.Number(failed)} of {Words.Number(tests.Length)} members failed the alert test.");
         }
     }
 
-    /// <summary>Finds out who answers at each address: two may lead to one member, which is to send one alert only.</summary>
+    /// <summary>Maps each member to one address, so that a member with two addresses sends only one alert.</summary>
     private static async Task<Dictionary<string, ServerAddress>> FindServersAsync(Call call, CancellationToken cancellationToken)
     {
         var members = await Task.WhenAll(call.Client.Servers.Select(server => FindMemberAsync(call, server, cancellationToken)));
@@ -69,7 +69,7 @@ internal sealed class AlertsTestVerb : Verb
     {
         if (!servers.TryGetValue(member, out var server))
         {
-            return new MemberAlertTest { Member = member, Problem = "it answers at none of your addresses: name its own with --server" };
+            return new MemberAlertTest { Member = member, Problem = "not reachable at any given address; add its URL with --server" };
         }
 
         try
@@ -105,7 +105,7 @@ internal sealed class AlertsTestVerb : Verb
                 grid.Add(
                     Piece.Strong(test.Member),
                     receiver.Receiver,
-                    receiver.Problem is { } refusal ? Piece.Bad(refusal) : Piece.Good("taken: see whether it has arrived"));
+                    receiver.Problem is { } refusal ? Piece.Bad(refusal) : Piece.Good("accepted; check that it arrived"));
             }
         }
 

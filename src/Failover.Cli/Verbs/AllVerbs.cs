@@ -1,6 +1,6 @@
 namespace Failover.Cli.Verbs;
 
-/// <summary>What the tool can do, in the order of its help.</summary>
+/// <summary>All commands, in the order of the help.</summary>
 internal static class AllVerbs
 {
     public static IEnumerable<Command> Create() =>
@@ -26,23 +26,23 @@ internal static class AllVerbs
         new DrillVerb(),
         new VerbGroup(
             "policy",
-            "Shows or changes which policy decides on promotions in an election.",
+            "Shows or changes the promotion policy of an election.",
             new PolicyShowVerb(),
             new PolicySetVerb(),
             new PolicyResetVerb()),
         new VerbGroup(
             "audit",
-            "Reads, checks and exports the audit trail.",
+            "Lists, verifies and exports the audit trail.",
             new AuditListVerb(),
             new AuditVerifyVerb(),
             new AuditExportVerb()),
         new VerbGroup(
             "alerts",
-            "Tries whether alerts get to where a person sees them.",
+            "Tests alert delivery.",
             new AlertsTestVerb()),
         new VerbGroup(
             "context",
-            "Saves the addresses of clusters under names, so that no line has to name them.",
+            "Manages saved contexts: named sets of server addresses and credentials.",
             new ContextListVerb(),
             new ContextAddVerb(),
             new ContextUseVerb(),

@@ -2,22 +2,22 @@ namespace Failover.Cli.Verbs;
 
 internal sealed class ApproveVerb : DecisionVerb
 {
-    private readonly Option<string?> _candidate = Parsers.NameOption("--candidate", "Another candidate than the proposed one.");
+    private readonly Option<string?> _candidate = Parsers.NameOption("--candidate", "Promote this member instead of the proposed one.");
 
     public ApproveVerb()
         : base(
             "approve",
-            "Approves a promotion request. Without --request it shows the open one with its evidence, and asks; " +
-            "what is sent names the revision that was shown.",
+            "Approves a promotion request. Without --request, shows the open request and its evidence first; " +
+            "the approval applies only to the revision that was shown.",
             ReasonRule.WithForce,
-            new Example("approve dispatcher", "Shows the evidence, and asks."),
-            new Example("approve dispatcher --request 7 --revision 2 --yes", "Approves exactly that, and is refused if it has changed."),
+            new Example("approve dispatcher", "Shows the evidence, and asks for confirmation."),
+            new Example("approve dispatcher --request 7 --revision 2 --yes", "Approves that revision; fails if the request has changed."),
             new Example(
                 "approve dispatcher --candidate n3 --force --reason 'n2 has a bad disk'",
-                "Promotes another one, although something speaks against it."))
+                "Promotes another candidate despite an objection."))
     {
         Options.Add(_candidate);
-        Options.Add(Force = ForceOption("Promote the candidate although something that can be overridden speaks against it."));
+        Options.Add(Force = ForceOption("Promote the candidate despite objections that can be overridden."));
     }
 
     protected override string? CandidateOf(Call call) => call.Get(_candidate);
@@ -26,14 +26,14 @@ internal sealed class ApproveVerb : DecisionVerb
     {
         if (request.Candidate is null && call.Get(_candidate) is null)
         {
-            throw new CliException(ExitCode.Conflict, "No candidate is eligible now, so there is nobody to approve.")
+            throw new CliException(ExitCode.Conflict, "There is no eligible candidate to approve.")
             {
                 Outcome = OperatorOutcome.NotEligible,
                 Election = request.Election,
                 Request = request.Number,
                 Next =
                 [
-                    "Name one with --candidate; add --force and --reason where the table says that force overrides what speaks against it.",
+                    "Choose one with --candidate. If the table shows '--force overrides', add --force and --reason.",
                     $"See why: failover explain {ShellWords.Quote(request.Election)}",
                 ],
             };

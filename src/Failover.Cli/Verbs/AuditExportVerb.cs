@@ -5,18 +5,18 @@ namespace Failover.Cli.Verbs;
 internal sealed class AuditExportVerb : Verb
 {
     private readonly Option<long?> _after = Parsers.Number(
-        "--after", "Begin after this number. Default: with all that the cluster keeps.", 0);
+        "--after", "Start after this record number. Default: export all retained records.", 0);
     private readonly Option<string?> _election = Parsers.NameOption(
-        "--election", "Only what is about this election; such a file cannot be verified, since it has gaps.", "name");
+        "--election", "Export only this election's records. The file then has gaps and cannot be verified.", "name");
     private readonly Option<string?> _file = Parsers.Text(
         "--file", "The file to write, which must not exist. Default: standard output.", 4_096, "file");
 
     public AuditExportVerb()
         : base(
             "export",
-            "Writes audit records as JSON, one a line. The cluster keeps the latest 1,000; --after goes on where the last export ended.",
-            new Example("audit export --file audit.jsonl", "Exports all that the cluster keeps."),
-            new Example("audit export --after 1200 >> audit.jsonl", "Adds what has come since."))
+            "Exports audit records as JSON Lines. The cluster retains the latest 1,000; use --after to continue an earlier export.",
+            new Example("audit export --file audit.jsonl", "Exports all retained records."),
+            new Example("audit export --after 1200 >> audit.jsonl", "Appends the records after number 1200."))
     {
         Options.Add(_after);
         Options.Add(_election);
@@ -33,14 +33,14 @@ internal sealed class AuditExportVerb : Verb
 
         if (File.Exists(file))
         {
-            throw CliException.Usage($"{file} exists already; an export overwrites nothing.");
+            throw CliException.Usage($"{file} already exists. An export never overwrites a file.");
         }
 
         var count = await WriteFileAsync(call, file, cancellationToken);
         call.Printer.Remark(Piece.Good("Done: "), $"{Words.Number(count)} records in {file}.");
     }
 
-    /// <summary>A file is there when it is whole: one that was begun and not ended would be taken for the trail.</summary>
+    /// <summary>Writes to a temporary file first, so that a partial export cannot be mistaken for the whole trail.</summary>
     private async Task<long> WriteFileAsync(Call call, string file, CancellationToken cancellationToken)
     {
         var part = $"{file}.part";
@@ -76,11 +76,11 @@ internal sealed class AuditExportVerb : Verb
                 throw new CliException(
                     ExitCode.Failed,
                     $"Records {Words.Number(after + 1)} to {Words.Number(record.Number - 1)} are missing: " +
-                    "the cluster keeps only the latest. Nothing was written.")
+                    "the cluster retains only the latest records. Nothing was written.")
                 {
                     Next =
                     [
-                        "Look for them in the audit sinks of the members. To export what there is, as another file:",
+                        "Look for them in the members' audit sinks. To export the remaining records to another file:",
                         call.Repeat(("--after", Words.Number(record.Number - 1))),
                         "Operators' decisions among them are retained: failover audit list --decisions",
                     ],

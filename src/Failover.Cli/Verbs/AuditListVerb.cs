@@ -6,27 +6,27 @@ internal sealed class AuditListVerb : Verb
 {
     private const int DefaultLimit = 50;
 
-    private readonly Option<string?> _election = Parsers.NameOption("--election", "Only what is about this election.", "name");
+    private readonly Option<string?> _election = Parsers.NameOption("--election", "Show only this election's records.", "name");
     private readonly Option<long?> _after = Parsers.Number(
-        "--after", "Begin after this number, oldest first. Default: the latest records.", 0);
+        "--after", "Start after this record number, oldest first. Default: the latest records.", 0);
     private readonly Option<int?> _limit = Parsers.Count(
-        "--limit", $"How many to show. Default: {DefaultLimit}.", 1, AuditReader.LongestPage);
+        "--limit", $"The maximum number of records. Default: {DefaultLimit}.", 1, AuditReader.LongestPage);
     private readonly Option<bool> _decisions = new("--decisions")
     {
         Description = "Only records that operators caused. The latest 1,000 are retained, however many automatic records follow them.",
     };
     private readonly Option<bool> _follow = new("--follow", "-f")
     {
-        Description = "Go on with new records as they come, at another member when this one dies. Ctrl+C ends it.",
+        Description = "Stream new records until Ctrl+C, reconnecting to another member if this one fails.",
     };
 
     public AuditListVerb()
         : base(
             "list",
-            "Lists audit records: the latest ones, or a page after a number.",
+            "Lists the latest audit records, or a page that starts after a given record.",
             new Example("audit list --election dispatcher", "The latest records of an election."),
             new Example("audit list --decisions", "The latest decisions of operators, even after thousands of automatic records."),
-            new Example("audit list --after 1200 --limit 100", "A page; the line to get the next one is printed below it."),
+            new Example("audit list --after 1200 --limit 100", "One page, followed by the command for the next page."),
             new Example("audit list --follow --output json", "Every new record as a line of JSON."))
     {
         Options.Add(_election);
@@ -66,7 +66,7 @@ internal sealed class AuditListVerb : Verb
         if (call.Get(_after) is not null && records.Count == limit)
         {
             call.Printer.Line();
-            call.Printer.Line("The next page: ", Piece.Strong(call.Repeat(("--after", Words.Number(records[^1].Number)))));
+            call.Printer.Line("Next page: ", Piece.Strong(call.Repeat(("--after", Words.Number(records[^1].Number)))));
         }
 
         if (!call.Get(_decisions) && election is null && status.AuditCount > AuditTrail.Length)
@@ -96,7 +96,7 @@ internal sealed class AuditListVerb : Verb
             return latest;
         }
 
-        // How many of the latest are about this election, or may be seen, only reading tells.
+        // The records are filtered by election or permission, so the latest matches can be found only by reading all.
         List<AuditRecord> all = [];
         await foreach (var record in AuditReader.ReadAllAsync(call, 0, election, cancellationToken))
         {
@@ -130,7 +130,7 @@ internal sealed class AuditListVerb : Verb
                 call.Printer.Remark(
                     Piece.Warning(
                         $"records {Words.Number(next)} to {Words.Number(record.Number - 1)} are missing: " +
-                        "the cluster keeps only the latest"));
+                        "the cluster retains only the latest records"));
             }
 
             next = record.Number + 1;

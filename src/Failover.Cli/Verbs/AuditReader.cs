@@ -6,7 +6,7 @@ namespace Failover.Cli.Verbs;
 /// <summary>Reads the audit trail, page by page.</summary>
 internal static class AuditReader
 {
-    /// <summary>The longest page that the server gives.</summary>
+    /// <summary>The server's maximum page size.</summary>
     public const int LongestPage = 1_000;
 
     public static Task<IReadOnlyList<AuditRecord>> ReadPageAsync(

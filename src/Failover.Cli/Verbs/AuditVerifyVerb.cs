@@ -6,17 +6,17 @@ namespace Failover.Cli.Verbs;
 internal sealed class AuditVerifyVerb : Verb
 {
     private readonly Option<string?> _file = Parsers.Text(
-        "--file", "Check an exported file (a record a line) instead of the cluster.", 4_096, "file");
+        "--file", "Verify an exported file (JSON Lines) instead of the cluster.", 4_096, "file");
     private readonly Option<string?> _head = Parsers.Text(
-        "--head", "The hash that the last record must have, as noted elsewhere.", 64, "hash");
+        "--head", "The expected hash of the last record, from an earlier run.", 64, "hash");
 
     public AuditVerifyVerb()
         : base(
             "verify",
-            "Checks that every audit record follows from the one before it. Whoever changes a record must change all after it, " +
-            "the last hash included: note that elsewhere.",
-            new Example("audit verify", "Checks what the cluster keeps."),
-            new Example("audit verify --file audit.jsonl --head 9f86d081…", "Checks an exported file, against a hash that was noted."))
+            "Verifies the hash chain of the audit trail. Rewriting a record changes the last hash, " +
+            "so store that hash elsewhere and pass it with --head.",
+            new Example("audit verify", "Verifies the records that the cluster retains."),
+            new Example("audit verify --file audit.jsonl --head 9f86d081…", "Verifies an exported file against a stored hash."))
     {
         Options.Add(_file);
         Options.Add(_head);
@@ -35,7 +35,7 @@ internal sealed class AuditVerifyVerb : Verb
             {
                 Intact = false,
                 Problem =
-                    $"The last record, {Words.Number(report.Last)}, has another hash than the one that was noted: {report.Head ?? "none"}",
+                    $"The hash of the last record, {Words.Number(report.Last)}, does not match --head. It is {report.Head ?? "none"}",
             };
         }
 
@@ -44,7 +44,7 @@ internal sealed class AuditVerifyVerb : Verb
         {
             throw new CliException(ExitCode.Failed, report.Problem ?? "The audit trail is broken.")
             {
-                Next = ["Keep this trail as it is, and compare it with the exports and the sinks of the other members."],
+                Next = ["Preserve this trail, and compare it with the exports and audit sinks of the other members."],
             };
         }
     }
@@ -60,16 +60,16 @@ internal sealed class AuditVerifyVerb : Verb
         if (check.Broken is not null && !await call.SeesAllAsync(cancellationToken))
         {
             throw new CliException(
-                ExitCode.Failed, "The audit trail cannot be checked: you see only a part of it, the records of your own elections.")
+                ExitCode.Failed, "The audit trail cannot be verified, because you can view only the records of some elections.")
             {
-                Next = ["Ask somebody who may see every election."],
+                Next = ["Run the command as a user who can view all elections."],
             };
         }
 
-        // Asked for afterwards: it can only be as new, or newer.
+        // Read the status last, so that it is at least as recent as the records.
         var status = await call.GetStatusAndWarnAsync(cancellationToken);
         return check.Report(check.Last is { } last && last.Number == status.AuditCount && last.Hash != status.AuditHead
-            ? $"The last record, {Words.Number(last.Number)}, has another hash than the member's state says."
+            ? $"The hash of the last record, {Words.Number(last.Number)}, does not match the member's state."
             : null);
     }
 
@@ -86,7 +86,7 @@ internal sealed class AuditVerifyVerb : Verb
             }
         }
 
-        return check.Report(check.Last is null ? $"{file} holds no record." : null);
+        return check.Report(check.Last is null ? $"{file} contains no records." : null);
     }
 
     private static AuditRecord Decode(string line, string file, long number)
@@ -99,7 +99,7 @@ internal sealed class AuditVerifyVerb : Verb
         {
             throw new CliException(ExitCode.Failed, $"{file}, line {Words.Number(number)}: this is not an audit record.")
             {
-                Next = ["A file to check has a record a line, as failover audit export writes it."],
+                Next = ["The file must contain one record per line, as written by 'failover audit export'."],
             };
         }
     }
@@ -112,15 +112,15 @@ internal sealed class AuditVerifyVerb : Verb
         }
         else if (report is { Records: 0, Intact: true })
         {
-            call.Printer.Line("There is no record to check.");
+            call.Printer.Line("There are no records to verify.");
         }
         else if (report.Intact)
         {
             call.Printer.Line(
                 Piece.Good("Intact: "),
                 $"{Words.Number(report.Records)} records, {Words.Number(report.First)} to {Words.Number(report.Last)}, " +
-                "each following from the one before it.");
-            call.Printer.Line($"The last one's hash: {report.Head}");
+                "with an unbroken hash chain.");
+            call.Printer.Line($"Last hash: {report.Head}");
         }
     }
 }

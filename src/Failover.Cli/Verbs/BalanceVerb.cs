@@ -2,16 +2,16 @@ namespace Failover.Cli.Verbs;
 
 internal sealed class BalanceVerb() : ActVerb(
     "balance",
-    "Spreads the leaderships evenly by hand-overs, a few at a time. What an operator decided stays as it is.",
+    "Distributes leaderships evenly, a few handovers at a time. Operators' decisions are preserved.",
     ReasonRule.Optional,
     asks: true,
-    new Example("balance --dry-run", "Lists the hand-overs that would be made."),
-    new Example("balance --yes", "Makes them, for example after a crashed member is back."))
+    new Example("balance --dry-run", "Lists the planned handovers."),
+    new Example("balance --yes", "Performs them, for example after a crashed member has returned."))
 {
     private const string Route = "balance";
     private const int MostNames = 10;
 
-    // Each answer waits for some hand-overs, and each of them for the application to release.
+    // Each response waits for several handovers, and each handover waits for the application to release.
     public override TimeSpan DefaultTimeout => TimeSpan.FromMinutes(2);
 
     protected override async Task<Plan> PlanAsync(Call call, CancellationToken cancellationToken)
@@ -24,7 +24,7 @@ internal sealed class BalanceVerb() : ActVerb(
             if (report.Moves.Count > 0)
             {
                 PrintMoves(call.Printer, report.Moves);
-                question = $"Make {Words.Count(report.Moves.Count, "hand-over")}? Nobody leads an election while it is handed over.";
+                question = $"Perform {Words.Count(report.Moves.Count, "handover")}? Each election has no leader during its handover.";
             }
         }
 
@@ -45,7 +45,7 @@ internal sealed class BalanceVerb() : ActVerb(
 
             if (report.Remaining > 0)
             {
-                call.Printer.Remark(Piece.Quiet($"{Words.Count(report.Remaining, "hand-over")} to go."));
+                call.Printer.Remark(Piece.Quiet($"{Words.Count(report.Remaining, "handover")} remaining."));
             }
         }
         while (report.Remaining > 0 && report.Moves.Any(IsDone));
@@ -63,7 +63,7 @@ internal sealed class BalanceVerb() : ActVerb(
         if (!report.IsDryRun && report.Moves.FirstOrDefault(move => !IsDone(move)) is { Outcome: { } outcome })
         {
             var failed = report.Moves.Count(move => !IsDone(move)) + report.Remaining;
-            throw new CliException(ExitCode.Of(outcome), $"{Words.Count(failed, "hand-over")} could not be made. Run it again to try once more.")
+            throw new CliException(ExitCode.Of(outcome), $"{Words.Count(failed, "handover")} did not complete. Run it again to retry.")
             {
                 Outcome = outcome,
                 Key = key,
@@ -79,15 +79,15 @@ internal sealed class BalanceVerb() : ActVerb(
         if (report.IsDryRun && report.Moves.Count > 0)
         {
             PrintMoves(printer, report.Moves);
-            printer.Line(Piece.Warning("Would be done: "), $"{Words.Count(report.Moves.Count, "hand-over")}.");
+            printer.Line(Piece.Warning("Would be done: "), $"{Words.Count(report.Moves.Count, "handover")}.");
         }
         else if (report.Moves.Count == 0)
         {
-            printer.Line("The leaderships are spread as evenly as they can be.");
+            printer.Line("The leaderships are already as balanced as possible.");
         }
         else if (done > 0)
         {
-            printer.Line(Piece.Good("Done: "), $"{Words.Count(done, "hand-over")}.");
+            printer.Line(Piece.Good("Done: "), $"{Words.Count(done, "handover")}.");
         }
 
         if (!report.IsDryRun && done < report.Moves.Count)
@@ -98,7 +98,7 @@ internal sealed class BalanceVerb() : ActVerb(
         foreach (var (reason, elections) in report.LeftOut)
         {
             var more = elections.Count > MostNames ? $" and {Words.Number(elections.Count - MostNames)} more" : "";
-            printer.Line(Piece.Warning("Left out"), $" ({reason}): {string.Join(", ", elections.Take(MostNames))}{more}.");
+            printer.Line(Piece.Warning("Skipped"), $" ({reason}): {string.Join(", ", elections.Take(MostNames))}{more}.");
         }
     }
 
@@ -115,7 +115,7 @@ internal sealed class BalanceVerb() : ActVerb(
 
     private static void PrintProblems(Printer printer, IEnumerable<BalanceMove> moves)
     {
-        var grid = new Grid("ELECTION", "FROM", "TO", "NOT DONE");
+        var grid = new Grid("ELECTION", "FROM", "TO", "ERROR");
         foreach (var move in moves)
         {
             grid.Add(Piece.Strong(move.Election), move.From, move.To, Piece.Bad(move.Problem));

@@ -6,18 +6,18 @@ internal sealed class CertsVerb : Verb
 {
     private readonly Argument<string[]> _members = new("members")
     {
-        Description = "The members: n1, or n1=host as in the list of members.",
+        Description = "The voters, each as n1 or n1=host.",
         Arity = ArgumentArity.ZeroOrMore,
     };
 
     private readonly Option<bool> _joined = new("--joined")
     {
-        Description = "Makes one for all members without a vote, too: those that join.",
+        Description = "Also create the certificate that all non-voting members share.",
     };
 
     private readonly Option<string> _folder = new("--out")
     {
-        Description = "The folder for the files.",
+        Description = "The output folder.",
         DefaultValueFactory = _ => "certs",
     };
 
@@ -29,29 +29,29 @@ internal sealed class CertsVerb : Verb
 
     private readonly Option<int> _days = new("--days")
     {
-        Description = "How many days the members' certificates are valid: 1 to 3650.",
+        Description = "The validity of the member certificates in days, from 1 to 3650.",
         DefaultValueFactory = _ => 365,
     };
 
     public CertsVerb()
         : base(
             "certs",
-            "Makes certificates for the members of a first cluster, with an authority of its own. Run it again to renew them, " +
-            "or for more members.",
-            new Example("certs n1=shop1.example n2=shop2.example n3=shop3.example", "For three machines, in the folder certs."),
-            new Example("certs --joined", "For all processes that join them."),
-            new Example("certs n4=shop4.example --out certs", "For one more, from the same authority."))
+            "Creates a certificate authority (CA) and member certificates for mutual TLS. Run it again to renew certificates " +
+            "or to add members.",
+            new Example("certs n1=shop1.example n2=shop2.example n3=shop3.example", "Creates three certificates in the folder certs."),
+            new Example("certs --joined", "Creates the certificate for non-voting members."),
+            new Example("certs n4=shop4.example --out certs", "Issues one more certificate from the same CA."))
     {
         _members.Validators.Add(result =>
         {
             foreach (var token in result.Tokens.Where(token => CertifiedMember.Parse(token.Value) is null))
             {
-                result.AddError($"<members>: '{token.Value}' is not a member; write n1, n1=host or n1=host:port.");
+                result.AddError($"<members>: '{token.Value}' is not a member; use n1, n1=host or n1=host:port.");
             }
 
             if (result.Tokens.Any(token => "ca".Equals(CertifiedMember.Parse(token.Value)?.Name, StringComparison.OrdinalIgnoreCase)))
             {
-                result.AddError("<members>: the files of a member 'ca' would take the place of the authority's; give it another name.");
+                result.AddError("<members>: the files of a member 'ca' would overwrite the CA's files; choose another name.");
             }
         });
         Validators.Add(result =>
@@ -60,19 +60,19 @@ internal sealed class CertsVerb : Verb
             var isJoined = result.GetResult(_joined) is { Implicit: false };
             if (names.Count == 0 && !isJoined)
             {
-                result.AddError("<members>: name the members, as in: certs n1 n2 n3; or say --joined.");
+                result.AddError("<members>: specify the members, for example 'certs n1 n2 n3', or use --joined.");
             }
 
             if (isJoined && names.Contains(CertifiedMember.Joined.FileName, StringComparer.OrdinalIgnoreCase))
             {
-                result.AddError("--joined: its files would take the place of those of the member 'joined'; use another --out for one of them.");
+                result.AddError("--joined: its files would overwrite those of the member 'joined'; use another --out for one of them.");
             }
         });
         _cluster.Validators.Add(result =>
         {
             if (result.Tokens is [var token] && !NameSyntax.IsValid(token.Value))
             {
-                result.AddError($"--cluster-id: '{token.Value}' is no ClusterId: letters (a-z, A-Z), digits, '-', '_' or '.'.");
+                result.AddError($"--cluster-id: '{token.Value}' is not valid; use letters (a-z, A-Z), digits, '-', '_' or '.'.");
             }
         });
         _days.Validators.Add(result =>
@@ -113,7 +113,7 @@ internal sealed class CertsVerb : Verb
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException)
         {
-            throw CliException.Usage($"The certificates cannot be written: {error.Message}", "Name another folder with --out.");
+            throw CliException.Usage($"The certificates cannot be written: {error.Message}", "Choose another folder with --out.");
         }
     }
 
@@ -121,21 +121,21 @@ internal sealed class CertsVerb : Verb
     {
         var first = members[0].FileName;
         var whose = members[0] == CertifiedMember.Joined
-            ? "Copy ca.crt, joined.crt and joined.key to each process that joins."
-            : $"Copy to each member ca.crt and its own two files, for {first}: {first}.crt and {first}.key." +
-                (members.Contains(CertifiedMember.Joined) ? " Those that join get joined.crt and joined.key." : "");
+            ? "Copy ca.crt, joined.crt and joined.key to each non-voting member."
+            : $"Give each member ca.crt and its own certificate and key; for {first}, these are {first}.crt and {first}.key." +
+                (members.Contains(CertifiedMember.Joined) ? " Non-voting members use joined.crt and joined.key." : "");
         return $$"""
-            {{(isNew ? "Made an authority (ca.crt, ca.key), and certificates" : "Made certificates")}} for {{string.Join(
+            {{(isNew ? "Created a CA (ca.crt, ca.key) and certificates" : "Created certificates")}} for {{string.Join(
                 ", ",
-                members.Select(member => member == CertifiedMember.Joined ? "all that join" : member.Name))}} in {{folder}}.
+                members.Select(member => member == CertifiedMember.Joined ? "non-voting members" : member.Name))}} in {{folder}}.
 
-            {{whose}} Settings there:
+            {{whose}} Then configure:
 
               "Tls": { "Certificate": "{{first}}.crt", "Key": "{{first}}.key", "Authority": "ca.crt" }
 
-            Keep ca.key away from the members: anyone who has it can pose as any of them. Where an authority runs already
-            (cert-manager, step-ca, a company's own), let that issue the certificates. Members read their files again by
-            themselves when these change.
+            Do not copy ca.key to the members: anyone who has it can impersonate them. If you already run a CA
+            (cert-manager, step-ca, a corporate CA), use it to issue the certificates instead. Members reload
+            their certificate files automatically when they change.
 
             """;
     }

@@ -2,14 +2,14 @@ using Failover.Audit;
 
 namespace Failover.Cli.Verbs;
 
-/// <summary>Checks records one after the other, however many there are.</summary>
+/// <summary>Verifies the hash chain incrementally, in constant memory.</summary>
 internal sealed class ChainCheck
 {
     private AuditRecord? _before;
     private long _first;
     private long _count;
 
-    /// <summary>The first record that does not follow from the one before it, or null.</summary>
+    /// <summary>The first record that breaks the chain, or null.</summary>
     public long? Broken { get; private set; }
 
     public AuditRecord? Last => _before;
@@ -31,7 +31,7 @@ internal sealed class ChainCheck
         Head = _before?.Hash,
         Broken = Broken,
         Problem = Broken is { } number
-            ? $"Record {Words.Number(number)} does not follow from the one before it: it, or the one before, was changed or left out."
+            ? $"Record {Words.Number(number)} breaks the hash chain. It or the previous record was modified, or a record is missing."
             : problem,
     };
 }

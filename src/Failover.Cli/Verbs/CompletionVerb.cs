@@ -9,7 +9,7 @@ internal sealed class CompletionVerb : Verb
     public CompletionVerb()
         : base(
             "completion",
-            "Prints a script that completes the tool's command lines in a shell. It needs nothing but the tool.",
+            "Prints a shell completion script, which needs no other tools.",
             new Example("completion bash >> ~/.bashrc", "For bash."),
             new Example("completion zsh >> ~/.zshrc", "For zsh, after compinit."),
             new Example("completion fish > ~/.config/fish/completions/failover.fish", "For fish."),
@@ -20,7 +20,7 @@ internal sealed class CompletionVerb : Verb
         {
             if (result.Tokens is [var token] && CompletionScripts.Of(token.Value) is null)
             {
-                result.AddError($"<shell>: '{token.Value}' is not known; write {string.Join(", ", CompletionScripts.Shells)}.");
+                result.AddError($"<shell>: '{token.Value}' is not supported; use {string.Join(", ", CompletionScripts.Shells)}.");
             }
         });
         Arguments.Add(_shell);

@@ -9,10 +9,10 @@ internal sealed class ContextAddVerb : ContextVerb
     public ContextAddVerb()
         : base(
             "add",
-            "Saves the addresses of a cluster's members, and what else is given: --token, --cert, --key, --cacert. " +
-            "Only you can read the file. The first one saved is in use at once.",
+            "Saves a cluster's server addresses, with any --token, --cert, --key and --cacert. " +
+            "Only you can read the file. The first context you save becomes the current one.",
             new Example("context add prod --server https://n1:8443 --server https://n2:8443", "Saves two addresses as prod."),
-            new Example("context add lab --server localhost:8080", "Another one, to be used with --context lab."))
+            new Example("context add lab --server localhost:8080", "Saves a second context, for use with --context lab."))
     {
         Arguments.Add(_name);
     }
@@ -29,7 +29,7 @@ internal sealed class ContextAddVerb : ContextVerb
         if (Closest.ButForCase(name, saved.Contexts.Keys) is { } taken)
         {
             throw CliException.Usage(
-                $"There is a saved context {taken} already.", $"To replace it, remove it first: failover context remove {taken}");
+                $"The context {taken} already exists.", $"To replace it, remove it first: failover context remove {taken}");
         }
 
         saved.Contexts[name] = new SavedContext
@@ -45,10 +45,10 @@ internal sealed class ContextAddVerb : ContextVerb
         Tell(
             call,
             now.Current == name
-                ? $"{name} is saved in {file.Path}, and in use."
-                : $"{name} is saved in {file.Path}. To use it: failover context use {name}");
+                ? $"Saved {name} in {file.Path}. It is now the current context."
+                : $"Saved {name} in {file.Path}. To switch to it: failover context use {name}");
     }
 
-    /// <summary>The tool is used from any directory.</summary>
+    /// <summary>Saves an absolute path, because the CLI can run from any directory.</summary>
     private static string? Whole(string? path) => path is null ? null : Path.GetFullPath(path);
 }

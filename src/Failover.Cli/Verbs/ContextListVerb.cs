@@ -3,7 +3,7 @@ using Failover.Cli.Contexts;
 namespace Failover.Cli.Verbs;
 
 internal sealed class ContextListVerb()
-    : ContextVerb("list", "Lists the saved contexts, and which one is in use.", new Example("context list", "Lists them."))
+    : ContextVerb("list", "Lists the saved contexts and marks the current one.", new Example("context list", "Lists them."))
 {
     protected override void Run(Call call, ContextFile file)
     {
@@ -22,11 +22,11 @@ internal sealed class ContextListVerb()
         if (saved.Contexts.Count == 0)
         {
             call.Printer.Line(
-                "No context is saved. To save one: ", Piece.Command("failover context add NAME --server http://localhost:8080"));
+                "There are no saved contexts. To save one: ", Piece.Command("failover context add NAME --server http://localhost:8080"));
             return;
         }
 
-        var grid = new Grid("CONTEXT", "IN USE", "TOKEN", "SERVERS");
+        var grid = new Grid("CONTEXT", "CURRENT", "TOKEN", "SERVERS");
         foreach (var (name, context) in saved.Contexts)
         {
             grid.Add(

@@ -7,7 +7,7 @@ internal sealed class ContextRemoveVerb : ContextVerb
     private readonly Argument<string> _name = NameArgument("The saved context.");
 
     public ContextRemoveVerb()
-        : base("remove", "Forgets a saved context, and its token with it.", new Example("context remove lab", "Forgets lab."))
+        : base("remove", "Deletes a saved context, including its token.", new Example("context remove lab", "Deletes lab."))
     {
         Arguments.Add(_name);
     }
@@ -21,7 +21,7 @@ internal sealed class ContextRemoveVerb : ContextVerb
         Tell(
             call,
             saved.Current == name && saved.Contexts.Count > 0
-                ? $"{name} is forgotten. No context is in use now: failover context use {saved.Contexts.Keys.First()}"
-                : $"{name} is forgotten.");
+                ? $"Deleted {name}. To select another context: failover context use {saved.Contexts.Keys.First()}"
+                : $"Deleted {name}.");
     }
 }

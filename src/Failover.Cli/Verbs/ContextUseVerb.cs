@@ -9,8 +9,8 @@ internal sealed class ContextUseVerb : ContextVerb
     public ContextUseVerb()
         : base(
             "use",
-            "Makes a saved context the one that is used where a line names no other.",
-            new Example("context use prod", "From now on, prod."))
+            "Sets the current context, which commands use by default.",
+            new Example("context use prod", "Switches to prod."))
     {
         Arguments.Add(_name);
     }
@@ -20,6 +20,6 @@ internal sealed class ContextUseVerb : ContextVerb
         var saved = file.Read();
         var name = saved.FindName(call.Get(_name));
         file.Write(saved with { Current = name });
-        Tell(call, $"{name} is in use: {string.Join(", ", saved.Contexts[name].Servers)}.");
+        Tell(call, $"Switched to {name}: {string.Join(", ", saved.Contexts[name].Servers)}.");
     }
 }

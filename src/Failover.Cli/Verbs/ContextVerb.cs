@@ -2,7 +2,7 @@ using Failover.Cli.Contexts;
 
 namespace Failover.Cli.Verbs;
 
-/// <summary>What is about the file of saved contexts, and asks no cluster.</summary>
+/// <summary>A command that uses only the contexts file, and needs no cluster.</summary>
 internal abstract class ContextVerb(string name, string description, params Example[] examples) : Verb(name, description, examples)
 {
     public sealed override bool AsksCluster(ParseResult parse) => false;
@@ -22,7 +22,7 @@ internal abstract class ContextVerb(string name, string description, params Exam
         call.Printer.Remark(Piece.Good("Done: "), done);
         if (!string.IsNullOrWhiteSpace(call.Host.Variable("FAILOVER_SERVERS")))
         {
-            call.Printer.Remark(Piece.Warning("FAILOVER_SERVERS is set, and wins over the saved context; --context NAME wins over both."));
+            call.Printer.Remark(Piece.Warning("FAILOVER_SERVERS is set and overrides the current context; --context NAME overrides both."));
         }
     }
 }

@@ -1,14 +1,14 @@
 namespace Failover.Cli.Verbs;
 
 /// <summary>
-/// A word about a promotion request. It names the request and the revision that its operator was shown, so that the cluster refuses it
-/// when the evidence has changed meanwhile.
+/// Approves or rejects a promotion request. It sends the revision that the operator saw, so that the command fails if the evidence has
+/// changed since.
 /// </summary>
 internal abstract class DecisionVerb : ElectionActVerb
 {
     private readonly Option<long?> _request = Parsers.Number(
-        "--request", "The number of the request, together with --revision. Default: the open one, which is shown first.", 1);
-    private readonly Option<int?> _revision = Parsers.Count("--revision", "The revision that was decided on.", 1, int.MaxValue);
+        "--request", "The request number; requires --revision. Default: the open request, which is shown first.", 1);
+    private readonly Option<int?> _revision = Parsers.Count("--revision", "The revision that you reviewed.", 1, int.MaxValue);
 
     protected DecisionVerb(string name, string description, ReasonRule reasonRule, params Example[] examples)
         : base(name, description, reasonRule, asks: true, examples)
@@ -19,7 +19,7 @@ internal abstract class DecisionVerb : ElectionActVerb
         {
             if (result.GetResult(_request) is null != result.GetResult(_revision) is null)
             {
-                result.AddError("--request and --revision belong together: give both, or none to see the open request first.");
+                result.AddError("--request and --revision must be used together. Omit both to see the open request first.");
             }
         });
     }
@@ -60,24 +60,24 @@ internal abstract class DecisionVerb : ElectionActVerb
         Show(call, election, request);
         return
         [
-            $"The present revision is {Words.Number(request.Revision)} of request {Words.Number(request.Number)}. Look at its evidence; " +
-            "if you decide the same again:",
+            $"Request {Words.Number(request.Number)} is now at revision {Words.Number(request.Revision)}. Review its evidence. " +
+            "To repeat your decision:",
             call.Repeat([.. Pin(request.Number, request.Revision)]),
         ];
     }
 
-    /// <summary>Refuses what the cluster would refuse anyway, with better advice, and says what else has to be known before.</summary>
+    /// <summary>Fails early with better advice than the cluster would give, and prints warnings before the prompt.</summary>
     protected virtual void Check(Call call, ElectionStatus election, PromotionRequest request)
     {
     }
 
-    /// <summary>Makes the plan for that revision of a request.</summary>
+    /// <summary>Creates the plan for one revision of a request.</summary>
     /// <param name="call">The call.</param>
     /// <param name="election">The election's name.</param>
     /// <param name="request">The request's number.</param>
-    /// <param name="revision">Its revision.</param>
-    /// <param name="candidate">The candidate that the operator named, or null.</param>
-    /// <param name="proposed">The one that the request proposes, or null where it was not looked up.</param>
+    /// <param name="revision">The request's revision.</param>
+    /// <param name="candidate">The candidate that the operator specified, or null.</param>
+    /// <param name="proposed">The candidate that the request proposes, or null if it was not looked up.</param>
     protected abstract Plan MakePlan(Call call, string election, long request, int revision, string? candidate, string? proposed);
 
     private static (string Option, string? Value)[] Pin(long request, int revision) =>

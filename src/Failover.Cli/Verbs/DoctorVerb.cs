@@ -13,9 +13,9 @@ internal sealed class DoctorVerb : Verb
     public DoctorVerb()
         : base(
             "doctor",
-            "Says what data directories hold, whether their members can start with them, and what to do. It changes nothing, and asks no cluster.",
-            new Example("doctor /var/lib/shop", "Whose it is, who votes, how far its log goes, and who led what."),
-            new Example("doctor n1-data n2-data", "Also says which of them goes furthest.")) =>
+            "Inspects data directories offline, reports whether they are usable, and suggests the next step. It changes nothing.",
+            new Example("doctor /var/lib/shop", "Shows the member, the voters, the log position and the last leaders."),
+            new Example("doctor n1-data n2-data", "Also shows which directory has the most up-to-date log.")) =>
         Arguments.Add(_directories);
 
     public override bool AsksCluster(ParseResult parse) => false;
@@ -41,12 +41,14 @@ internal sealed class DoctorVerb : Verb
         {
             throw new CliException(
                 ExitCode.Failed,
-                found.Count == 1 ? "No member can use this directory." : $"No member can use {Words.Number(unfit)} of these {Words.Number(found.Count)} directories.");
+                found.Count == 1
+                    ? "This directory is unusable."
+                    : $"{Words.Number(unfit)} of {Words.Number(found.Count)} directories cannot be used.");
         }
 
         if (found.FirstOrDefault(one => one.Condition == DirectoryCondition.Refused) is { } unexamined)
         {
-            throw new CliException(ExitCode.Failed, $"{unexamined.Directory} could not be examined. This is no evidence of damage.");
+            throw new CliException(ExitCode.Failed, $"{unexamined.Directory} could not be examined. This does not indicate damage.");
         }
     }
 }

@@ -2,10 +2,10 @@ namespace Failover.Cli.Verbs;
 
 internal sealed class DrainVerb() : MemberActVerb(
     "drain",
-    "Keeps a member from leading, until it is undrained: it releases what it leads, and each election's policy decides who follows.",
+    "Moves all leaderships off a member and keeps it ineligible until it is undrained. Each election's policy chooses the successor.",
     ReasonRule.Required,
     asks: true,
-    new Example("drain n1 --reason 'new kernel'", "Says what becomes of all that n1 leads, and asks."))
+    new Example("drain n1 --reason 'new kernel'", "Shows the effect on each election that n1 leads, and asks for confirmation."))
 {
     protected override Plan MakePlan(Call call, string member, ClusterStatus? status) =>
         Plan.ForMember(member, "drain", $"Drain {member}?") with

@@ -3,24 +3,24 @@ namespace Failover.Cli.Verbs;
 internal sealed class DrillVerb : ElectionActVerb
 {
     private readonly Option<string?> _target = Parsers.NameOption(
-        "--target", "The member that leads meanwhile. Default: the best other candidate.");
+        "--target", "The temporary leader. Default: the best other candidate.");
     private readonly Option<long?> _term = Parsers.Number(
-        "--expected-term", "The term that was decided on: in any other it is refused. Default: whichever it is.", 1);
+        "--expected-term", "Fail unless the election is in this term. Default: any term.", 1);
 
     public DrillVerb()
         : base(
             "drill",
-            "Rehearses a failover: hands over, and back to the member that led, and measures both times without a leader.",
+            "Rehearses a failover: hands the leadership over and back, and measures both gaps without a leader.",
             ReasonRule.Optional,
             asks: true,
-            new Example("drill dispatcher", "Asks, rehearses, and shows both gaps."),
+            new Example("drill dispatcher", "Asks for confirmation, runs the drill, and shows both gaps."),
             new Example("drill dispatcher --target n3 --yes --output json", "For a monthly job."))
     {
         Options.Add(_target);
         Options.Add(_term);
     }
 
-    // Two hand-overs, each of which waits for the application to release.
+    // A drill makes two handovers, each of which waits for the application to release.
     public override TimeSpan DefaultTimeout => TimeSpan.FromMinutes(2);
 
     protected override string? CandidateOf(Call call) => call.Get(_target);
@@ -41,14 +41,14 @@ internal sealed class DrillVerb : ElectionActVerb
             return;
         }
 
-        // The message ends with the same two times.
+        // Remove the two durations from the message, because they are printed separately.
         base.Print(call, result with { Message = result.Message.Split(", without a leader for ")[0] });
-        call.Printer.Line($"Without a leader: {Words.Milliseconds(there)} there, {Words.Milliseconds(back)} back.");
+        call.Printer.Line($"Time without a leader: {Words.Milliseconds(there)} handing over, {Words.Milliseconds(back)} handing back.");
     }
 
     private Plan MakePlan(Call call, string election, string? target) => Plan.ForElection(
         election,
         "drill",
         new ActBody { Target = target, ExpectedTerm = call.Get(_term) },
-        $"Rehearse a failover of {election} to {target ?? "the best other candidate"} and back? Nobody leads during both changes.");
+        $"Rehearse a failover of {election} to {target ?? "the best other candidate"} and back? Each handover briefly leaves no leader.");
 }

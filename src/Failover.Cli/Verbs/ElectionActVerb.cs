@@ -1,6 +1,6 @@
 namespace Failover.Cli.Verbs;
 
-/// <summary>A command about an election. It looks at the election before and, after a refusal, again, and says what is so now.</summary>
+/// <summary>A command on an election. It reads the election first, and again after a rejection to report the current state.</summary>
 internal abstract class ElectionActVerb : ActVerb
 {
     protected ElectionActVerb(string name, string description, ReasonRule reasonRule, bool asks, params Example[] examples)
@@ -11,7 +11,7 @@ internal abstract class ElectionActVerb : ActVerb
 
     protected Argument<string> Election { get; } = Parsers.Election();
 
-    /// <summary>The option or argument that names a candidate, as it was given; null without one.</summary>
+    /// <summary>Returns the candidate as specified on the command line, or null.</summary>
     protected virtual string? CandidateOf(Call call) => null;
 
     protected sealed override async Task<Plan> PlanAsync(Call call, CancellationToken cancellationToken)
@@ -30,18 +30,18 @@ internal abstract class ElectionActVerb : ActVerb
         catch (CliException error)
             when (error.ExitCode == ExitCode.Failed && call.Get(Election).Length > 0 && MakePlan(call, call.Get(Election)) is { } plan)
         {
-            // Who may act need not be allowed to look; and of an election that this member does not know the coordinator may.
+            // The user may have permission to operate but not to view, or the election may be known only to the coordinator so far.
             return plan;
         }
     }
 
-    /// <summary>Makes the plan for an election that was looked up, and shows what has to be seen before.</summary>
+    /// <summary>Creates the plan from the election's state, and prints what the user must review.</summary>
     protected abstract Plan MakePlan(Call call, ElectionStatus election);
 
     /// <summary>Shows effects beyond the election itself, before the confirmation prompt.</summary>
     protected virtual Task PreviewAsync(Call call, ElectionStatus election, CancellationToken cancellationToken) => Task.CompletedTask;
 
-    /// <summary>Makes it of the command line alone; null where that does not say enough.</summary>
+    /// <summary>Creates the plan from the command line alone, or returns null if that is not enough.</summary>
     protected abstract Plan? MakePlan(Call call, string election);
 
     protected sealed override async Task<IReadOnlyList<string>> AdviseAsync(
@@ -64,23 +64,23 @@ internal abstract class ElectionActVerb : ActVerb
         }
         catch (CliException missing)
         {
-            // The refusal is what matters; that nothing could be looked up adds nothing to it.
+            // Report the original rejection, not the failed lookup.
             return error.Outcome == OperatorOutcome.NotFound
-                ? [.. missing.Next.Take(1), "See which elections there are: failover elections"]
+                ? [.. missing.Next.Take(1), "To list the elections: failover elections"]
                 : [];
         }
     }
 
-    /// <summary>Says what to do, given what is so now.</summary>
+    /// <summary>Returns the next steps for the election's current state.</summary>
     protected virtual IReadOnlyList<string> Advise(Call call, CliException error, ElectionStatus election) =>
         [VacancyView.NextStep(election) ?? $"See why: failover explain {ShellWords.Quote(election.Name)}"];
 
-    /// <summary>Refuses a command that is about a leader where there is none: nobody should be asked whether that is meant.</summary>
+    /// <summary>Fails before the prompt if the command needs a leader and there is none.</summary>
     protected static void RequireLeader(ElectionStatus election, string what)
     {
         if (election.Leader is null)
         {
-            throw new CliException(ExitCode.Conflict, $"{election.Name} has no leader that could {what}.")
+            throw new CliException(ExitCode.Conflict, $"{election.Name} has no leader to {what}.")
             {
                 Outcome = OperatorOutcome.Conflict,
                 Election = election.Name,
@@ -93,7 +93,7 @@ internal abstract class ElectionActVerb : ActVerb
         }
     }
 
-    /// <summary>What a member without a majority knows is old: then that is the advice.</summary>
+    /// <summary>Returns the outage, if any. It replaces other advice, because a member without a majority has stale state.</summary>
     private static async Task<string?> FindOutageAsync(Call call, CancellationToken cancellationToken)
     {
         try
@@ -106,7 +106,7 @@ internal abstract class ElectionActVerb : ActVerb
         }
     }
 
-    /// <summary>The candidate that was named, in the cluster's letters; null without one.</summary>
+    /// <summary>Returns the specified candidate in the cluster's spelling, or null.</summary>
     protected string? CandidateOf(Call call, ElectionStatus election) =>
         CandidateOf(call) is { } typed ? KnownNames.FindMember(typed, election.Candidates.Select(candidate => candidate.Member)) : null;
 }

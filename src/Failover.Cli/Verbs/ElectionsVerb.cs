@@ -3,14 +3,14 @@ namespace Failover.Cli.Verbs;
 internal sealed class ElectionsVerb : Verb
 {
     private readonly Argument<string> _name = Parsers.Name(
-        "name", "The election to show with its candidates and history; without it all are listed.", isOptional: true);
+        "name", "The election to show, with its candidates and history. Default: list all elections.", isOptional: true);
 
     public ElectionsVerb()
         : base(
             "elections",
-            "Lists the elections, or shows one with its candidates and latest leaderships.",
+            "Lists the elections, or shows one with its candidates and recent terms.",
             new Example("elections", "Lists the elections."),
-            new Example("elections dispatcher", "Shows one."))
+            new Example("elections dispatcher", "Shows one election."))
     {
         Arguments.Add(_name);
     }

@@ -7,8 +7,8 @@ internal sealed class ExplainVerb : Verb
     public ExplainVerb()
         : base(
             "explain",
-            "Says why this member leads and why each other one does not, or why nobody leads and what would change that.",
-            new Example("explain dispatcher", "Asks the coordinator, through whichever member answers."))
+            "Explains why the leader was chosen over the other candidates, or why there is no leader and how to fix that.",
+            new Example("explain dispatcher", "Gets the explanation from the coordinator, through any member."))
     {
         Arguments.Add(_election);
     }
@@ -28,7 +28,7 @@ internal sealed class ExplainVerb : Verb
 
         call.Printer.Line(
             Piece.Strong(explanation.Election),
-            $", term {Words.Number(explanation.Term)}, as its coordinator {explanation.Coordinator} sees it:");
+            $", term {Words.Number(explanation.Term)}, according to coordinator {explanation.Coordinator}:");
         call.Printer.Line(explanation.Summary);
         foreach (var detail in explanation.Details)
         {
@@ -37,7 +37,7 @@ internal sealed class ExplainVerb : Verb
 
         if (explanation.NextStep is { } next && !next.StartsWith("explain ", StringComparison.Ordinal))
         {
-            call.Printer.Line("What to do: ", Piece.Command($"failover {next}"));
+            call.Printer.Line("Next step: ", Piece.Command($"failover {next}"));
         }
 
         call.Printer.Line();

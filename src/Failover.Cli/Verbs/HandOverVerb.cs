@@ -4,16 +4,16 @@ internal sealed class HandOverVerb : ElectionActVerb
 {
     private readonly Option<string?> _target = Parsers.NameOption("--target", "The member to promote. Default: the best other candidate.");
     private readonly Option<long?> _term = Parsers.Number(
-        "--expected-term", "The term that was decided on: in any other it is refused. Default: whichever it is.", 1);
+        "--expected-term", "Fail unless the election is in this term. Default: any term.", 1);
 
     public HandOverVerb()
         : base(
             "hand-over",
-            "Moves a leadership: the leader stops and releases, then the other one is promoted.",
+            "Transfers a leadership. The current leader stops and releases it before the successor is promoted.",
             ReasonRule.Optional,
             asks: true,
-            new Example("hand-over dispatcher --target n2", "Moves it to n2."),
-            new Example("hand-over dispatcher --dry-run", "Says who would follow."))
+            new Example("hand-over dispatcher --target n2", "Transfers the leadership to n2."),
+            new Example("hand-over dispatcher --dry-run", "Shows which member would be promoted."))
     {
         Options.Add(_target);
         Options.Add(_term);
@@ -33,5 +33,5 @@ internal sealed class HandOverVerb : ElectionActVerb
         election,
         "hand-over",
         new ActBody { Target = target, ExpectedTerm = call.Get(_term) },
-        $"Hand over {election} to {target ?? "the best other candidate"}? Nobody leads meanwhile.");
+        $"Hand over {election} to {target ?? "the best other candidate"}? There is no leader during the handover.");
 }

@@ -2,9 +2,9 @@ namespace Failover.Cli.Verbs;
 
 internal sealed class HealthVerb() : Verb(
     "health",
-    "Asks each of your addresses at once: which one answers, how fast, and whether that member is connected to the cluster.",
+    "Checks all server addresses in parallel, and shows each member's response time and whether it is connected to the cluster.",
     new Example("health", "Checks the addresses of FAILOVER_SERVERS, or of the saved context."),
-    new Example("health --timeout 2s --output json", "The same for a program; the exit code is 0 only if all are healthy."))
+    new Example("health --timeout 2s --output json", "For scripts. The exit code is 0 only if all members are healthy."))
 {
     public override TimeSpan DefaultTimeout => TimeSpan.FromSeconds(5);
 
@@ -24,7 +24,7 @@ internal sealed class HealthVerb() : Verb(
         {
             throw new CliException(
                 found.All(server => server.Member is null) ? ExitCode.Unreachable : ExitCode.Failed,
-                $"{Words.Number(ill)} of {Words.Number(found.Length)} addresses cannot be relied on.");
+                $"{Words.Number(ill)} of {Words.Number(found.Length)} addresses failed the health check.");
         }
     }
 
@@ -32,7 +32,7 @@ internal sealed class HealthVerb() : Verb(
     {
         try
         {
-            // The first question also opens the connection and starts the tool itself up: it says nothing of how fast the member is.
+            // Do not time the first request, which includes connecting and JIT compilation.
             await call.Client.GetFromAsync<ClusterStatus>(server, "status", cancellationToken);
             var started = call.Clock.GetTimestamp();
             var status = await call.Client.GetFromAsync<ClusterStatus>(server, "status", cancellationToken);
@@ -43,7 +43,7 @@ internal sealed class HealthVerb() : Verb(
                 Milliseconds = Math.Round(call.Clock.GetElapsedTime(started).TotalMilliseconds, 1),
                 Member = status.Member,
                 Coordinator = status.Coordinator,
-                Problem = status.HasSession ? null : status.Outage ?? "it is cut off from the cluster, or a coordinator is being elected",
+                Problem = status.HasSession ? null : status.Outage ?? "disconnected from the cluster, or a coordinator is being elected",
             };
         }
         catch (CliException error)
@@ -54,7 +54,7 @@ internal sealed class HealthVerb() : Verb(
 
     private static void Print(Printer printer, IReadOnlyList<ServerHealth> found)
     {
-        var grid = new Grid("ADDRESS", "MEMBER", "ANSWER", "NOTE");
+        var grid = new Grid("ADDRESS", "MEMBER", "LATENCY", "NOTE");
         foreach (var server in found)
         {
             grid.Add(

@@ -1,10 +1,10 @@
 namespace Failover.Cli.Verbs;
 
-/// <summary>Finds what an operator means by a name: letter case is forgiven where only one thing can be meant.</summary>
+/// <summary>Resolves election and member names, ignoring case if the match is unambiguous.</summary>
 internal static class KnownNames
 {
-    /// <summary>The election of that name; without a name the only one.</summary>
-    /// <exception cref="CliException">There is none; the advice has those that there are.</exception>
+    /// <summary>Finds the named election or, if the name is empty, the only one.</summary>
+    /// <exception cref="CliException">No such election exists.</exception>
     public static Task<ElectionStatus> FindElectionAsync(Call call, string typed, CancellationToken cancellationToken) =>
         ReadAsync(call, typed, name => call.GetElectionAsync(name, cancellationToken), cancellationToken);
 
@@ -17,8 +17,8 @@ internal static class KnownNames
             ?? await FindElectionAsync(call, typed, cancellationToken);
     }
 
-    /// <summary>Reads something about an election and, where there is none of that name, about the one that is meant.</summary>
-    /// <exception cref="CliException">There is none; the advice has those that there are.</exception>
+    /// <summary>Reads an election's resource, and retries with a case-insensitive match if the name is not found.</summary>
+    /// <exception cref="CliException">No such election exists.</exception>
     public static async Task<T> ReadAsync<T>(Call call, string typed, Func<string, Task<T>> read, CancellationToken cancellationToken)
     {
         if (typed.Length == 0)
@@ -46,14 +46,14 @@ internal static class KnownNames
         return elections switch
         {
             [var only] => only.Name,
-            [] => throw CliException.Usage("There is no election yet."),
+            [] => throw CliException.Usage("There are no elections yet."),
             _ => throw CliException.Usage(
-                "There are several elections: say which.",
-                $"There are {string.Join(", ", elections.Take(10).Select(election => election.Name))}{(elections.Count > 10 ? " …" : "")}"),
+                "There are several elections. Specify one.",
+                $"Options: {string.Join(", ", elections.Take(10).Select(election => election.Name))}{(elections.Count > 10 ? " …" : "")}"),
         };
     }
 
-    /// <summary>The member, or candidate, of that name; as it was typed where there is none, so that the cluster says so.</summary>
+    /// <summary>Returns the cluster's spelling of a member's name. An unknown name is left for the cluster to reject.</summary>
     public static string FindMember(string typed, IEnumerable<string> names)
     {
         string[] known = [.. names];

@@ -1,6 +1,6 @@
 namespace Failover.Cli.Verbs;
 
-/// <summary>A command about a member.</summary>
+/// <summary>A command on a member.</summary>
 internal abstract class MemberActVerb : ActVerb
 {
     protected MemberActVerb(string name, string description, ReasonRule reasonRule, bool asks, params Example[] examples)
@@ -20,7 +20,7 @@ internal abstract class MemberActVerb : ActVerb
         }
         catch (CliException error) when (error.ExitCode == ExitCode.Failed)
         {
-            // Who may act need not be allowed to look.
+            // The user may have permission to operate but not to view.
             status = null;
         }
 
@@ -28,12 +28,9 @@ internal abstract class MemberActVerb : ActVerb
         return MakePlan(call, member, status);
     }
 
-    /// <summary>Makes the plan.</summary>
-    /// <param name="call">What was given.</param>
-    /// <param name="member">The member's name.</param>
-    /// <param name="status">The cluster, or null where it may not be seen.</param>
+    /// <summary>Creates the plan. The status is null if the user may not view it.</summary>
     protected abstract Plan MakePlan(Call call, string member, ClusterStatus? status);
 
     protected override Task<IReadOnlyList<string>> AdviseAsync(Call call, CliException error, CancellationToken cancellationToken) =>
-        Task.FromResult<IReadOnlyList<string>>(["See the members: failover members"]);
+        Task.FromResult<IReadOnlyList<string>>(["To list the members: failover members"]);
 }

@@ -7,14 +7,14 @@ internal sealed class MembersAddVerb : VoterActVerb
     public MembersAddVerb()
         : base(
             "add",
-            "Gives a vote to a member that has joined and keeps a data directory.",
-            new Example("members add n4 --reason 'a fourth machine' --dry-run", "Says who would vote, and how many of them may fail."),
-            new Example("members add n4 --reason 'a fourth machine'", "Says so too, and asks.")) =>
+            "Adds a voter. The member must have joined the cluster and have a data directory.",
+            new Example("members add n4 --reason 'a fourth machine' --dry-run", "Shows the resulting voters and fault tolerance."),
+            new Example("members add n4 --reason 'a fourth machine'", "Shows the same, and asks for confirmation.")) =>
         Options.Add(_address);
 
     protected override Task TellOutcomeAsync(Call call, Plan plan, CancellationToken cancellationToken) =>
         ShowAddressAsync(call, call.Get(Member), cancellationToken);
 
     protected override Plan MakePlan(Call call, string member, ClusterStatus? status) =>
-        Plan.ForMember(member, "add", $"Give {member} a vote?", new ActBody { Address = call.Get(_address) });
+        Plan.ForMember(member, "add", $"Add {member} as a voter?", new ActBody { Address = call.Get(_address) });
 }

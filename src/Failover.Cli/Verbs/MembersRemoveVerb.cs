@@ -2,9 +2,9 @@ namespace Failover.Cli.Verbs;
 
 internal sealed class MembersRemoveVerb() : VoterActVerb(
     "remove",
-    "Takes a member's vote. If it runs, it goes on without one, and may lead.",
-    new Example("members remove n5 --reason 'three are enough'", "Says who would vote then, and asks."))
+    "Removes a voter. If it is running, it continues as a non-voting member and can still lead.",
+    new Example("members remove n5 --reason 'three are enough'", "Shows the resulting voters, and asks for confirmation."))
 {
     protected override Plan MakePlan(Call call, string member, ClusterStatus? status) =>
-        Plan.ForMember(member, "remove", $"Take the vote of {member}?");
+        Plan.ForMember(member, "remove", $"Remove {member} from the voters?");
 }

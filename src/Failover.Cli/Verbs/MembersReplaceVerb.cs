@@ -3,15 +3,15 @@ namespace Failover.Cli.Verbs;
 internal sealed class MembersReplaceVerb : VoterActVerb
 {
     private readonly Argument<string> _next = Parsers.Name(
-        "next", "The member that gets its vote. It must have joined, and keep a data directory. Or the same one, if it lost its data.");
+        "next", "The new voter, which must have joined and have a data directory. Repeat the first name if that voter lost its data.");
     private readonly Option<string?> _address = AddressOption();
 
     public MembersReplaceVerb()
         : base(
             "replace",
-            "Gives the vote of a member that is gone to another, in one step. Refused while the first is alive.",
-            new Example("members replace n3 n4 --reason 'n3 burnt down'", "Says who would vote then, and asks."),
-            new Example("members replace n3 n3 --reason 'new disk'", "Lets n3 come back with an empty data directory."))
+            "Replaces a failed voter with another member in one step. Fails if the old voter is still running.",
+            new Example("members replace n3 n4 --reason 'n3 burnt down'", "Shows the resulting voters, and asks for confirmation."),
+            new Example("members replace n3 n3 --reason 'new disk'", "Allows n3 to rejoin with an empty data directory."))
     {
         Arguments.Add(_next);
         Options.Add(_address);
@@ -23,7 +23,7 @@ internal sealed class MembersReplaceVerb : VoterActVerb
         return Plan.ForMember(
             member,
             "replace",
-            member == next ? $"Let {member} come back with an empty data directory?" : $"Give the vote of {member} to {next}?",
+            member == next ? $"Allow {member} to rejoin with an empty data directory?" : $"Replace voter {member} with {next}?",
             new ActBody { Next = next, Address = call.Get(_address) });
     }
 

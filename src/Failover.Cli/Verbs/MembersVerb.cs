@@ -5,11 +5,11 @@ internal sealed class MembersVerb : Verb
     public MembersVerb()
         : base(
             "members",
-            "Lists the members: their sessions, addresses and labels, what they lead, and who has no vote, or is drained or unfit. The " +
-            "commands below it change which of them vote.",
+            "Lists the members with their sessions, addresses, labels, leaderships and state (non-voting, drained or unhealthy). The " +
+            "subcommands change the voters.",
             new Example("members", "Lists the members."),
-            new Example("members add n4 --reason 'a fourth machine'", "Gives n4 a vote."),
-            new Example("members replace n3 n4 --reason 'n3 burnt down'", "Gives the vote of n3 to n4."))
+            new Example("members add n4 --reason 'a fourth machine'", "Adds n4 as a voter."),
+            new Example("members replace n3 n4 --reason 'n3 burnt down'", "Replaces voter n3 with n4."))
     {
         Subcommands.Add(new MembersAddVerb());
         Subcommands.Add(new MembersRemoveVerb());

@@ -1,6 +1,6 @@
 namespace Failover.Cli.Verbs;
 
-/// <summary>What comes of it when a leader is taken away: said before it is done, and looked up afterwards.</summary>
+/// <summary>Predicts the effect of removing a leader before a command, and reports the actual result afterwards.</summary>
 internal static class Outlook
 {
     private const int Most = 10;
@@ -8,14 +8,14 @@ internal static class Outlook
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(5);
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(200);
 
-    /// <summary>Who will follow in each of these elections, or that nobody will, and how to avoid that.</summary>
+    /// <summary>Describes whether each election will get a successor, and how to avoid a vacancy.</summary>
     public static IReadOnlyList<Piece[]> Before(IReadOnlyList<ElectionStatus> released) =>
     [
         .. released.Take(Most).SelectMany(Before),
         .. released.Count > Most ? [[$"… and {Words.Number(released.Count - Most)} more."]] : Array.Empty<Piece[]>(),
     ];
 
-    /// <summary>Waits a little until it is known what became of them, and says so.</summary>
+    /// <summary>Waits briefly for each election to settle, and prints the result.</summary>
     public static async Task TellAsync(Call call, IReadOnlyList<ElectionStatus> released, CancellationToken cancellationToken)
     {
         var started = call.Clock.GetTimestamp();
@@ -34,8 +34,8 @@ internal static class Outlook
             }
             catch (CliException error)
             {
-                // It is done; only what came of it is not known.
-                call.Printer.Line(Piece.Warning($"Who leads {before.Name} now could not be looked up: {error.Message}"));
+                // The command succeeded; only the follow-up query failed.
+                call.Printer.Line(Piece.Warning($"Could not look up the current leader of {before.Name}: {error.Message}"));
                 return;
             }
         }
@@ -49,7 +49,7 @@ internal static class Outlook
         {
             return
             [
-                [Piece.Bad($"{leader} leads {name}, which is paused: nobody will lead until it is resumed.")],
+                [Piece.Bad($"{leader} leads {name}, which is paused. It will have no leader until it is resumed.")],
                 ["  To resume it first: ", Piece.Command($"failover resume {ShellWords.Quote(name)}")],
             ];
         }
@@ -58,30 +58,30 @@ internal static class Outlook
         {
             return
             [
-                [Piece.Bad($"{leader} leads {name}, and no other candidate can lead now: nobody will lead until one can.")],
+                [Piece.Bad($"{leader} leads {name}. It will have no leader until another candidate is eligible.")],
                 ["  To see why: ", Piece.Command($"failover explain {ShellWords.Quote(name)}")],
             ];
         }
 
         return election.Policy switch
         {
-            { Name: PromotionPolicy.AutomaticName } => [[$"{leader} leads {name}; another candidate follows at once."]],
+            { Name: PromotionPolicy.AutomaticName } => [[$"{leader} leads {name}; a successor is promoted immediately."]],
             { Name: PromotionPolicy.OperatorApprovedName, Approvals: > 1 and var approvals } =>
                 [
                     [
                         Piece.Bad(
-                            $"{leader} leads {name}. Its policy asks for approval: " +
-                            $"nobody will lead until {Words.Number(approvals)} operators approve."),
+                            $"{leader} leads {name}. Its policy requires approval, so " +
+                            $"it will have no leader until {Words.Number(approvals)} operators approve."),
                     ],
                 ],
             { Name: PromotionPolicy.OperatorApprovedName } =>
-                [[Piece.Bad($"{leader} leads {name}. Its policy asks for approval: nobody will lead until you approve.")], handOver],
+                [[Piece.Bad($"{leader} leads {name}. It will have no leader until you approve a successor.")], handOver],
             var policy =>
             [
                 [
                     Piece.Warning(
-                        $"{leader} leads {name}. Its policy, {policy.Name}, may ask for approval: " +
-                        "then nobody will lead until you approve."),
+                        $"{leader} leads {name}. Its policy, {policy.Name}, may require approval. " +
+                        "If so, it will have no leader until you approve a successor."),
                 ],
                 handOver,
             ],
@@ -98,16 +98,16 @@ internal static class Outlook
         {
             printer.Line(now.Term > before.Term
                 ? Piece.Good($"{leader.Member} leads {now.Name} in term {Words.Number(now.Term)}.")
-                : Piece.Warning($"{leader.Member} still leads {now.Name}: it has not released yet. See failover elections {name}"));
+                : Piece.Warning($"{leader.Member} has not released {now.Name} yet. To check again: failover elections {name}"));
         }
         else if (now.Request is { } request)
         {
-            printer.Line(Piece.Bad($"Nobody leads {now.Name}: request {Words.Number(request.Number)} waits for approval."));
-            printer.Line("  See the evidence, and decide: ", Piece.Command($"failover approve {name}"));
+            printer.Line(Piece.Bad($"{now.Name} has no leader: request {Words.Number(request.Number)} awaits approval."));
+            printer.Line("  Review and decide: ", Piece.Command($"failover approve {name}"));
         }
         else
         {
-            printer.Line(Piece.Bad($"Nobody leads {now.Name}."));
+            printer.Line(Piece.Bad($"{now.Name} has no leader."));
             printer.Line("  See why: ", Piece.Command($"failover explain {name}"));
         }
     }

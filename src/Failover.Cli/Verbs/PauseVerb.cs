@@ -3,15 +3,15 @@ namespace Failover.Cli.Verbs;
 internal sealed class PauseVerb : ElectionActVerb
 {
     private readonly Option<TimeSpan?> _for = Parsers.Duration(
-        "--for", "For how long, for example 10m. Default: until it is resumed.", TimeSpan.FromSeconds(1), TimeSpan.FromDays(365));
+        "--for", "The duration, for example 10m. Default: until resumed.", TimeSpan.FromSeconds(1), TimeSpan.FromDays(365));
 
     public PauseVerb()
         : base(
             "pause",
-            "Freezes an election: no promotion and no request until it is resumed, or the time is over. A leader goes on leading.",
+            "Suspends promotions and promotion requests until the election is resumed or --for elapses. The current leader continues.",
             ReasonRule.Required,
             asks: false,
-            new Example("pause dispatcher --for 10m --reason 'network maintenance'", "Freezes it for ten minutes."))
+            new Example("pause dispatcher --for 10m --reason 'network maintenance'", "Pauses the election for ten minutes."))
     {
         Options.Add(_for);
     }

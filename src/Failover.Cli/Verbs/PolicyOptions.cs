@@ -1,6 +1,6 @@
 namespace Failover.Cli.Verbs;
 
-/// <summary>The options that change a policy: what is not given stays as it is.</summary>
+/// <summary>The options that change a policy. Omitted options keep their values.</summary>
 internal sealed class PolicyOptions
 {
     private const string Never = "never";
@@ -18,12 +18,13 @@ internal sealed class PolicyOptions
 
     private readonly Option<TimeSpan?> _requestTimeout = Parsers.Duration(
         "--request-timeout",
-        "After how long without a decision a request times out, for example 5m; or never.",
+        "How long a request waits for a decision, for example 5m; or never.",
         PolicyLimits.ShortestTime,
         PolicyLimits.LongestTime,
         Never);
 
-    private readonly Option<string?> _onTimeout = Parsers.Word("--on-timeout", "What happens then.", "escalate", "withdraw", "promote");
+    private readonly Option<string?> _onTimeout =
+        Parsers.Word("--on-timeout", "What to do when a request times out.", "escalate", "withdraw", "promote");
 
     private readonly Option<bool?> _approveFirstLeader = new("--approve-first-leader")
     {
@@ -33,23 +34,23 @@ internal sealed class PolicyOptions
 
     private readonly Option<bool?> _approveReturn = new("--approve-return")
     {
-        Description = "Whether the last leader needs approval when it comes back before anybody decided.",
+        Description = "Whether the previous leader needs approval if it returns before a decision.",
         HelpName = "true|false",
     };
 
     private readonly Option<int?> _mostPromotions = Parsers.Count(
         "--most-promotions",
-        "Within limits: at most this many automatic promotions in --window; or none, for no such limit.",
+        "For automatic-within-limits: the maximum number of automatic promotions per --window; or none.",
         1,
         PolicyLimits.Promotions,
         None);
 
     private readonly Option<TimeSpan?> _window = Parsers.Duration(
-        "--window", "Within limits: the length of that window.", PolicyLimits.ShortestTime, PolicyLimits.LongestTime);
+        "--window", "For automatic-within-limits: the window for --most-promotions.", PolicyLimits.ShortestTime, PolicyLimits.LongestTime);
 
     private readonly Option<string?> _withinLabel = Parsers.Text(
         "--within-label",
-        "Within limits: the label, for example zone, that an automatically promoted member must share with the last leader; or none.",
+        "For automatic-within-limits: a label, such as zone, that the old and new leader must share; or none.",
         100,
         "label");
 
@@ -72,12 +73,12 @@ internal sealed class PolicyOptions
         {
             if (All.All(option => result.GetResult(option) is null or { Implicit: true }))
             {
-                result.AddError($"Nothing to change: give at least one of {string.Join(", ", All.Select(option => option.Name))}.");
+                result.AddError($"Nothing to change: specify at least one of {string.Join(", ", All.Select(option => option.Name))}.");
             }
         });
     }
 
-    /// <summary>The policy, with what was given changed.</summary>
+    /// <summary>Returns the policy with the specified options applied.</summary>
     public PromotionPolicy Apply(Call call, PromotionPolicy policy) => policy with
     {
         Name = call.Get(_name) ?? policy.Name,
@@ -93,6 +94,6 @@ internal sealed class PolicyOptions
         WithinLabel = call.Get(_withinLabel) is { } label ? (label == None ? null : label) : policy.WithinLabel,
     };
 
-    /// <summary>Nought stands for "never" and "none" on the command line.</summary>
+    /// <summary>Maps zero, which represents "never" and "none", to null.</summary>
     private static long? Positive(long value) => value > 0 ? value : null;
 }

@@ -7,17 +7,17 @@ internal sealed class PolicyResetVerb : ElectionActVerb
     public PolicyResetVerb()
         : base(
             "reset",
-            "Lets the policy of an election follow the members' settings again. If it needs no approval then, it may promote at once.",
+            "Restores the policy from the members' settings. If that policy needs no approval, it may promote immediately.",
             ReasonRule.Required,
             asks: true,
-            new Example("policy reset dispatcher --reason 'the audit is over'", "Gives up what 'policy set' changed."))
+            new Example("policy reset dispatcher --reason 'the audit is over'", "Reverts the changes made with 'policy set'."))
     {
         Options.Add(_revision);
     }
 
     protected override Plan MakePlan(Call call, ElectionStatus election)
     {
-        // While the members differ, the policy stays as it is.
+        // The policy does not change while the members' settings differ.
         var policy = election is { ConfiguredPolicy: { } configured, ConfiguredOtherwise.Count: 0 } ? configured : election.Policy;
         if (!call.IsJson)
         {
@@ -29,7 +29,7 @@ internal sealed class PolicyResetVerb : ElectionActVerb
             election.Name,
             "policy",
             new ActBody { Policy = policy, ExpectedRevision = revision, FollowsSettings = true },
-            $"Let the policy of {election.Name}, revision {Words.Number(revision)}, follow the members' settings?") with
+            $"Reset the policy of {election.Name}, revision {Words.Number(revision)}, to the members' settings?") with
         {
             Pins = [("--expected-revision", Words.Number(revision))],
         };

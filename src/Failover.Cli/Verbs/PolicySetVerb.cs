@@ -8,7 +8,7 @@ internal sealed class PolicySetVerb : ElectionActVerb
     public PolicySetVerb()
         : base(
             "set",
-            "Changes the policy of an election. What is not named stays as it is. A policy that needs no approval may promote at once.",
+            "Changes the policy of an election. Omitted options keep their values. A policy without approval may promote immediately.",
             ReasonRule.Required,
             asks: true,
             new Example(
@@ -49,22 +49,22 @@ internal sealed class PolicySetVerb : ElectionActVerb
 
     internal static Option<int?> ExpectedRevision() => Parsers.Count(
         "--expected-revision",
-        "The revision of the policy that was decided on: a change of any other is refused. Default: the present one, which is shown first.",
+        "Fail unless the policy is at this revision. Default: the current revision, which is shown first.",
         1,
         int.MaxValue);
 
-    /// <summary>What to do when another operator was faster; null after any other refusal.</summary>
+    /// <summary>Returns the advice for a concurrent change, or null for any other rejection.</summary>
     internal static IReadOnlyList<string>? AdviseOnStale(CliException error, ElectionStatus election) =>
         error.Outcome == OperatorOutcome.Stale
-            ? ["See what it is now:", $"failover policy show {ShellWords.Quote(election.Name)}"]
+            ? ["To see the current policy:", $"failover policy show {ShellWords.Quote(election.Name)}"]
             : null;
 
     internal static void ShowChanges(Printer printer, PromotionPolicy before, PromotionPolicy after)
     {
-        var grid = new Grid("SETTING", "NOW", "THEN");
+        var grid = new Grid("SETTING", "CURRENT", "NEW");
         foreach (var (now, then) in PolicyView.Settings(before).Zip(PolicyView.Settings(after)))
         {
-            grid.Add(now.Option, now.Value, now.Value == then.Value ? Piece.Quiet("the same") : Piece.Warning(then.Value));
+            grid.Add(now.Option, now.Value, now.Value == then.Value ? Piece.Quiet("unchanged") : Piece.Warning(then.Value));
         }
 
         printer.Grid(grid);

@@ -7,24 +7,24 @@ internal sealed class PromoteVerb : ElectionActVerb
     private readonly Argument<string> _candidate = Parsers.Name("candidate", "The member to promote.");
     private readonly Option<long?> _term = Parsers.Number(
         "--expected-term",
-        "The term that was decided on: the leader's or, in a vacancy, the last one. Default: the present one, which is shown first.",
+        "Fail unless this is the leader's term or, in a vacancy, the last term. Default: the current term, which is shown first.",
         0);
 
     public PromoteVerb()
         : base(
             "promote",
-            "Promotes a member into a vacancy without a request. With --force it first deposes a leader, " +
-            "and waits until that one can act no more.",
+            "Promotes a member without a promotion request. With --force, first deposes the current leader " +
+            "and waits until it can no longer act.",
             ReasonRule.Required,
             asks: true,
-            new Example("promote dispatcher n2 --reason 'n1 will not come back'", "Shows who leads or led, and asks."),
+            new Example("promote dispatcher n2 --reason 'n1 will not come back'", "Shows the current state, and asks for confirmation."),
             new Example(
                 "promote dispatcher n2 --expected-term 41 --force --reason 'n1 hangs' --yes",
-                "Deposes the leader of term 41, and only that one."))
+                "Deposes the leader only if the term is still 41."))
     {
         Arguments.Add(_candidate);
         Options.Add(_term);
-        Options.Add(Force = ForceOption("Depose a live leader, and override what can be overridden."));
+        Options.Add(Force = ForceOption("Depose the current leader, and ignore objections that can be overridden."));
     }
 
     protected override string? CandidateOf(Call call) => call.Get(_candidate);
@@ -41,7 +41,7 @@ internal sealed class PromoteVerb : ElectionActVerb
         {
             throw new CliException(
                 ExitCode.Conflict,
-                $"{candidate} leads {election.Name} already, in term {Words.Number(election.Term)}. Nothing was done.")
+                $"{candidate} already leads {election.Name} in term {Words.Number(election.Term)}. Nothing was done.")
             {
                 Outcome = OperatorOutcome.Conflict,
                 Election = election.Name,
@@ -85,18 +85,18 @@ internal sealed class PromoteVerb : ElectionActVerb
     protected override IReadOnlyList<string> Advise(Call call, CliException error, ElectionStatus election) =>
         (error.Outcome, election.Leader) switch
         {
-            (OperatorOutcome.Stale, _) => ["If you decide the same again:", call.Repeat(("--expected-term", Words.Number(election.Term)))],
+            (OperatorOutcome.Stale, _) => ["To retry in the current term:", call.Repeat(("--expected-term", Words.Number(election.Term)))],
             (OperatorOutcome.Conflict, not null) when !IsForced(call) =>
             [
-                "A leader that answers is replaced by a hand-over:",
+                "To replace a responsive leader, use a handover:",
             $"failover hand-over {ShellWords.Quote(election.Name)} --target {ShellWords.Quote(call.Get(_candidate))}",
-            "One that hangs is deposed with --force.",
+            "To depose a hung leader, add --force.",
         ],
             _ => base.Advise(call, error, election),
         };
 
     private Plan MakePlan(Call call, string election, string candidate, long term) =>
-        MakePlan(election, candidate, term, IsForced(call) ? $"depose whoever leads in term {Words.Number(term)}, and " : "");
+        MakePlan(election, candidate, term, IsForced(call) ? $"depose the leader of term {Words.Number(term)}, and " : "");
 
     private static Plan MakePlan(string election, string candidate, long term, string deposes)
     {

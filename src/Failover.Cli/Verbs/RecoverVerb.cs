@@ -6,7 +6,8 @@ namespace Failover.Cli.Verbs;
 
 internal sealed class RecoverVerb : ChangingVerb
 {
-    private readonly Argument<string> _directory = new("directory") { Description = "The data directory of the surviving voter, on this machine." };
+    private readonly Argument<string> _directory =
+        new("directory") { Description = "The data directory of the surviving voter, on this machine." };
     private readonly Option<long?> _minimumTerm = Parsers.Number(
         "--minimum-term", "Continue from at least this term. Default: the Unix time in microseconds, or more.", least: 1);
 
@@ -32,7 +33,7 @@ internal sealed class RecoverVerb : ChangingVerb
         var request = new RecoveryRequest(call.Get(Reason)!) { MinimumTerm = call.Get(_minimumTerm) ?? 0, IsForced = IsForced(call) };
         if (request.MinimumTerm > TermFloor.Max)
         {
-            throw CliException.Usage($"--minimum-term: {request.MinimumTerm} is too high; write at most {TermFloor.Max}.");
+            throw CliException.Usage($"--minimum-term: {request.MinimumTerm} is too high; the maximum is {TermFloor.Max}.");
         }
 
         var found = await DirectoryExamination.ReadAsync(call.Get(_directory), call.Clock, cancellationToken);
@@ -75,14 +76,14 @@ internal sealed class RecoverVerb : ChangingVerb
     {
         var problem = found switch
         {
-            { Condition: DirectoryCondition.InUse } => $"{found.Directory}: process {found.UsedBy} uses it. Stop that first.",
-            { Condition: DirectoryCondition.Empty } => $"{found.Directory}: it holds no data to recover from.",
+            { Condition: DirectoryCondition.InUse } => $"{found.Directory} is in use by process {found.UsedBy}. Stop that process first.",
+            { Condition: DirectoryCondition.Empty } => $"{found.Directory} contains no data to recover from.",
             { Condition: DirectoryCondition.Usable, IsOnlyVoter: true, IsAbandoned: false } when request.MinimumTerm == 0 =>
                 $"{found.Member} is already the only voter, and needs no recovery. Start it.",
             { Condition: DirectoryCondition.Usable } => null,
             { Condition: DirectoryCondition.Refused } => $"{found.Directory} could not be examined: {found.Problem}",
 
-            // It names the file.
+            // The problem already includes the path.
             { Condition: DirectoryCondition.Unfit } => found.Problem,
             _ => $"{found.Directory}: {found.Problem?.TrimEnd('.')}.",
         };
@@ -90,7 +91,7 @@ internal sealed class RecoverVerb : ChangingVerb
         {
             throw new CliException(ExitCode.Failed, problem)
             {
-                Next = [$"What it holds: failover doctor {ShellWords.Quote(found.Directory)}"],
+                Next = [$"To inspect it: failover doctor {ShellWords.Quote(found.Directory)}"],
             };
         }
     }

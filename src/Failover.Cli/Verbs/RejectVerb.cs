@@ -4,10 +4,10 @@ internal sealed class RejectVerb() : DecisionVerb(
     "reject",
     "Rejects a promotion request: its candidate is not proposed again during this vacancy.",
     ReasonRule.Required,
-    new Example("reject dispatcher --reason 'n2 is about to be replaced'", "Shows the evidence, and asks."),
-    new Example("reject dispatcher --request 7 --revision 2 --reason 'wait for n1' --yes", "Rejects exactly that."))
+    new Example("reject dispatcher --reason 'n2 is about to be replaced'", "Shows the evidence, and asks for confirmation."),
+    new Example("reject dispatcher --request 7 --revision 2 --reason 'wait for n1' --yes", "Rejects that revision only."))
 {
-    // The next request opens within milliseconds, as a rule.
+    // The next request usually opens within milliseconds.
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(100);
 
@@ -20,7 +20,7 @@ internal sealed class RejectVerb() : DecisionVerb(
         if (isLast)
         {
             call.Printer.Remark(Piece.Bad(
-                $"Nobody else can be proposed: nobody will lead {election.Name} until another candidate joins, or you promote one."));
+                $"There is no other candidate. {election.Name} will have no leader until one joins or you promote a member."));
         }
     }
 

@@ -3,14 +3,14 @@ namespace Failover.Cli.Verbs;
 internal sealed class RequestsVerb : Verb
 {
     private readonly Argument<string> _election = Parsers.Name(
-        "election", "The election whose request to show with its evidence; without it all are listed.", isOptional: true);
+        "election", "The election whose request and evidence to show. Default: list all requests.", isOptional: true);
 
     public RequestsVerb()
         : base(
             "requests",
-            "Lists the promotion requests that wait for operators, or shows one with its evidence.",
-            new Example("requests", "Lists what waits."),
-            new Example("requests dispatcher", "Shows the evidence, and decides nothing."))
+            "Lists the pending promotion requests, or shows one with its evidence.",
+            new Example("requests", "Lists the pending requests."),
+            new Example("requests dispatcher", "Shows the evidence without deciding."))
     {
         Arguments.Add(_election);
     }
@@ -37,8 +37,8 @@ internal sealed class RequestsVerb : Verb
             return;
         }
 
-        // That nothing waits for approval does not mean that all is well.
-        call.Printer.Line("No promotion waits for approval.");
+        // An election can be vacant without a pending request.
+        call.Printer.Line("No pending promotion requests.");
         if (status.Outage is null)
         {
             VacancyView.Print(call.Printer, status.Elections, call.Clock);
@@ -57,7 +57,7 @@ internal sealed class RequestsVerb : Verb
         }
         else
         {
-            call.Printer.Line($"No promotion waits for approval in {election.Name}: {ElectionView.Headline(election).Text}.");
+            call.Printer.Line($"No pending promotion request in {election.Name}: {ElectionView.Headline(election).Text}.");
             VacancyView.Print(call.Printer, election.Outage is null ? [election] : [], call.Clock);
         }
     }

@@ -3,15 +3,15 @@ namespace Failover.Cli.Verbs;
 internal sealed class ResignVerb : ElectionActVerb
 {
     private readonly Option<long?> _term = Parsers.Number(
-        "--expected-term", "The term that was decided on: in any other it is refused. Default: whichever it is.", 1);
+        "--expected-term", "Fail unless the election is in this term. Default: any term.", 1);
 
     public ResignVerb()
         : base(
             "resign",
-            "Lets the leader release. Who follows, and whether somebody has to approve, is left to the election's policy.",
+            "Makes the leader resign. The election's policy chooses the successor, and may require approval.",
             ReasonRule.Required,
             asks: true,
-            new Example("resign dispatcher --reason 'stop the work until the database is back'", "Asks, and lets the leader go."))
+            new Example("resign dispatcher --reason 'stop the work until the database is back'", "Asks for confirmation first."))
     {
         Options.Add(_term);
     }
@@ -22,5 +22,5 @@ internal sealed class ResignVerb : ElectionActVerb
     };
 
     protected override Plan MakePlan(Call call, string election) =>
-        Plan.ForElection(election, "resign", new ActBody { ExpectedTerm = call.Get(_term) }, $"Let the leader of {election} resign?");
+        Plan.ForElection(election, "resign", new ActBody { ExpectedTerm = call.Get(_term) }, $"Make the leader of {election} resign?");
 }

@@ -2,10 +2,10 @@ namespace Failover.Cli.Verbs;
 
 internal sealed class ResumeVerb() : ElectionActVerb(
     "resume",
-    "Ends a pause.",
+    "Resumes a paused election.",
     ReasonRule.Optional,
     asks: false,
-    new Example("resume dispatcher", "Lets the policy decide again."))
+    new Example("resume dispatcher", "Allows promotions again."))
 {
     protected override Plan MakePlan(Call call, ElectionStatus election) => MakePlan(call, election.Name);
 

@@ -54,7 +54,7 @@ internal sealed class ServeVerb : Verb
         {
             foreach (var token in result.Tokens.SelectMany(token => Split(token.Value)).Where(member => !member.Contains('=', StringComparison.Ordinal)))
             {
-                result.AddError($"--members: '{token}' is not a member; write name=host:port, for example n1=shop1.example:7101.");
+                result.AddError($"--members: '{token}' is not a member; use name=host:port, for example n1=shop1.example:7101.");
             }
 
             var names = result.Tokens.SelectMany(token => Split(token.Value)).Select(member => member.Split('=')[0].Trim());
@@ -67,7 +67,7 @@ internal sealed class ServeVerb : Verb
         {
             foreach (var url in result.Tokens.SelectMany(token => Split(token.Value)).Where(url => !IsUrl(url)))
             {
-                result.AddError($"--http: '{url}' is not an address to serve at; write http://localhost:8080, http://*:8080 or https://*:8443.");
+                result.AddError($"--http: '{url}' is not a valid listen URL; use http://localhost:8080, http://*:8080 or https://*:8443.");
             }
         });
         _settings.Validators.Add(result =>
@@ -85,7 +85,7 @@ internal sealed class ServeVerb : Verb
 
     public override bool AsksCluster(ParseResult parse) => false;
 
-    /// <summary>The host stops by itself, in its usual order, and takes the time that it needs.</summary>
+    /// <summary>The host handles signals itself, and needs its full shutdown time.</summary>
     public override bool StopsByItself => true;
 
     public override async Task RunAsync(Call call, CancellationToken cancellationToken)

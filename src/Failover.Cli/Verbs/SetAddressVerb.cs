@@ -39,7 +39,7 @@ internal sealed class SetAddressVerb : Verb
         {
             throw new CliException(ExitCode.Failed, $"Nothing was changed in {found.Directory}: {problem.TrimEnd('.')}.")
             {
-                Next = [$"See what it holds: failover doctor {ShellWords.Quote(found.Directory)}"],
+                Next = [$"To inspect it: failover doctor {ShellWords.Quote(found.Directory)}"],
             };
         }
 
@@ -66,7 +66,7 @@ internal sealed class SetAddressVerb : Verb
             {
                 DirectoryCondition.Usable => AddressCorrection.Apply(found.Directory, addresses, isDryRun),
                 DirectoryCondition.InUse => $"process {found.UsedBy} is using it. Stop that member first",
-                _ => found.Problem ?? "it holds no voter's data",
+                _ => found.Problem ?? "it contains no voter's data",
             };
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException)

@@ -1,6 +1,6 @@
 namespace Failover.Cli.Verbs;
 
-/// <summary>Shows the first state as a whole, and then who leads, who coordinates and what waits, whenever that changes.</summary>
+/// <summary>Prints the first status in full, and then changes of leaders, coordinator and requests.</summary>
 internal sealed class StatusChanges(Call call, string? election)
 {
     private ClusterStatus? _shown;
@@ -32,7 +32,7 @@ internal sealed class StatusChanges(Call call, string? election)
         }
         else
         {
-            call.Printer.Line($"There is no election {election} yet.");
+            call.Printer.Line($"The election {election} does not exist yet.");
         }
 
         call.Printer.Line();
@@ -49,7 +49,7 @@ internal sealed class StatusChanges(Call call, string? election)
         {
             call.Printer.Line(
                 Now(),
-                after.Coordinator is { } coordinator ? $"{coordinator} coordinates" : Piece.Warning("no coordinator is known"));
+                after.Coordinator is { } coordinator ? $"{coordinator} is the coordinator" : Piece.Warning("no coordinator is known"));
         }
 
         var known = before.Elections.ToDictionary(one => one.Name, StringComparer.Ordinal);

@@ -5,17 +5,17 @@ internal sealed class StatusVerb : Verb
     private readonly Option<bool> _check = new("--check")
     {
         Description =
-            $"For monitoring: end with exit code {Words.Number(ExitCode.NotSo)} while nobody leads some election, " +
-            $"and with {Words.Number(ExitCode.Unreachable)} where no member is connected to the cluster.",
+            $"For monitoring: exit with code {Words.Number(ExitCode.NotSo)} if an election has no leader, " +
+            $"or {Words.Number(ExitCode.Unreachable)} if no queried member is connected to the cluster.",
     };
 
     public StatusVerb()
         : base(
             "status",
-            "Shows the cluster: who leads which election, the members, and what waits for a decision.",
-            new Example("status --server http://localhost:8080", "Asks one member."),
-            new Example("status --check", "The same, with an exit code that says whether everything is led."),
-            new Example("status --output json", "The same for a program; the members come from FAILOVER_SERVERS."))
+            "Shows the elections and their leaders, the members, and any pending promotion requests.",
+            new Example("status --server http://localhost:8080", "Queries one member."),
+            new Example("status --check", "Exits with a non-zero code if an election has no leader."),
+            new Example("status --output json", "Prints JSON, using the servers in FAILOVER_SERVERS."))
     {
         Options.Add(_check);
     }
@@ -42,7 +42,7 @@ internal sealed class StatusVerb : Verb
     {
         if (!status.HasSession)
         {
-            throw new CliException(ExitCode.Unreachable, "No member that was asked is connected to the cluster: who leads is not known.")
+            throw new CliException(ExitCode.Unreachable, "The leaders are unknown, because no queried member is connected to the cluster.")
             {
                 Outcome = OperatorOutcome.Unavailable,
             };
@@ -50,7 +50,7 @@ internal sealed class StatusVerb : Verb
 
         if (status.Elections.Where(election => election.Leader is null).ToArray() is [var first, ..] vacant)
         {
-            var others = vacant.Length == 1 ? "" : $", nor {Words.Count(vacant.Length - 1, "other election")}";
+            var others = vacant.Length == 1 ? "" : $"; also vacant: {Words.Count(vacant.Length - 1, "other election")}";
             throw new CliException(ExitCode.NotSo, $"{ElectionView.Vacancy(first, clock)}{others}.")
             {
                 Election = first.Name,

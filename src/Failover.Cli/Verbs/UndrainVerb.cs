@@ -2,10 +2,10 @@ namespace Failover.Cli.Verbs;
 
 internal sealed class UndrainVerb() : MemberActVerb(
     "undrain",
-    "Lets a drained member lead again.",
+    "Makes a drained member eligible to lead again.",
     ReasonRule.Optional,
     asks: false,
-    new Example("undrain n1", "After its maintenance."))
+    new Example("undrain n1", "Returns n1 to service after maintenance."))
 {
     protected override Plan MakePlan(Call call, string member, ClusterStatus? status) =>
         Plan.ForMember(member, "undrain", $"Undrain {member}?");

@@ -2,7 +2,7 @@ using Failover.Elections;
 
 namespace Failover.Cli.Verbs;
 
-/// <summary>A command that changes which members vote. Before it asks, it says who would.</summary>
+/// <summary>A command that changes the voters. It previews the new voter set before the prompt.</summary>
 internal abstract class VoterActVerb(string name, string description, params Example[] examples)
     : MemberActVerb(name, description, ReasonRule.Required, asks: true, examples)
 {
@@ -11,7 +11,7 @@ internal abstract class VoterActVerb(string name, string description, params Exa
         var plan = await base.PlanAsync(call, cancellationToken);
         if (MustAsk(call))
         {
-            // What is refused is refused here, before a person has thought about it.
+            // A dry run rejects an invalid change before the user is prompted.
             var outlook = await call.Client.ActAsync(
                 plan.Route, Complete(call, plan.Body) with { DryRun = true }, Guid.NewGuid().ToString("N"), cancellationToken);
             call.Printer.Remark(Piece.Warning("Would be done: "), $"{Plain(outlook.Message)}.");
@@ -44,5 +44,5 @@ internal abstract class VoterActVerb(string name, string description, params Exa
     }
 
     protected static Option<string?> AddressOption() => Parsers.AddressOption(
-        "--address", "Where the other members reach it. Default: its ClusterAddress setting, or an address at which it responds.");
+        "--address", "The member's cluster address. Default: its ClusterAddress setting, or an address at which it responds.");
 }

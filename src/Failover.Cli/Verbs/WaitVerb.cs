@@ -11,20 +11,20 @@ internal sealed class WaitVerb : Verb
     private readonly Argument<string> _election = Parsers.Election();
     private readonly Option<string?> _for = Parsers.Word(
         "--for",
-        "What to wait for: that somebody leads (the default), that a promotion request is open, or that nobody leads.",
+        "The condition to wait for: a leader (the default), an open promotion request, or a vacancy.",
         ForLeader,
         ForRequest,
         ForVacancy);
-    private readonly Option<string?> _member = Parsers.NameOption("--member", "With --for leader: that this member leads.");
+    private readonly Option<string?> _member = Parsers.NameOption("--member", "With --for leader: wait until this member leads.");
 
     public WaitVerb()
         : base(
             "wait",
-            "Waits until an election is as you want it. When --timeout (2m, if you do not say) is over, " +
-            $"it ends with exit code {Words.Number(ExitCode.NotSo)}.",
+            "Waits for an election to reach a state. If --timeout (default: 2m) elapses first, " +
+            $"exits with code {Words.Number(ExitCode.NotSo)}.",
             new Example("wait dispatcher --for leader --timeout 2m", "In a script, after a deployment."),
-            new Example("wait dispatcher --member n2", "After a hand-over."),
-            new Example("wait dispatcher --for request --timeout 1h", "Returns when there is something to decide."))
+            new Example("wait dispatcher --member n2", "After a handover."),
+            new Example("wait dispatcher --for request --timeout 1h", "Returns when a promotion needs approval."))
     {
         Arguments.Add(_election);
         Options.Add(_for);
@@ -33,7 +33,7 @@ internal sealed class WaitVerb : Verb
         {
             if (result.GetResult(_member) is not null && result.GetValue(_for) is not (null or ForLeader))
             {
-                result.AddError("--member belongs to --for leader.");
+                result.AddError("--member can be used only with --for leader.");
             }
         });
     }
@@ -69,7 +69,7 @@ internal sealed class WaitVerb : Verb
         }
     }
 
-    /// <summary>The election; null while a cluster that starts does not answer, or has no elections yet.</summary>
+    /// <summary>Returns the election, or null while a starting cluster is unreachable or has no elections.</summary>
     private async Task<ElectionStatus?> FindAsync(Call call, bool isLast, CancellationToken cancellationToken)
     {
         try
@@ -82,7 +82,7 @@ internal sealed class WaitVerb : Verb
         }
         catch (CliException error) when (!isLast && error.Outcome == OperatorOutcome.NotFound)
         {
-            // It may have come into being meanwhile.
+            // The election may have been created since the lookup.
             var elections = (await call.GetStatusAsync(cancellationToken)).Elections;
             if (elections.Count > 0
                 && !elections.Any(election => string.Equals(election.Name, call.Get(_election), StringComparison.OrdinalIgnoreCase)))
@@ -102,7 +102,7 @@ internal sealed class WaitVerb : Verb
             && (call.Get(_member) is not { } member || string.Equals(member, leader.Member, StringComparison.OrdinalIgnoreCase)),
     };
 
-    /// <summary>Whether the member that said so is connected to the cluster: one that is cut off tells what was.</summary>
+    /// <summary>Whether the responding member is connected to the cluster. A partitioned member returns stale state.</summary>
     private static async Task<bool> IsNowAsync(Call call, CancellationToken cancellationToken)
     {
         var status = await call.Client.GetFromAsync<ClusterStatus>(call.Client.Current, "status", cancellationToken);

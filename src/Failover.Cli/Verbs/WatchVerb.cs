@@ -3,13 +3,13 @@ namespace Failover.Cli.Verbs;
 internal sealed class WatchVerb : Verb
 {
     private readonly Argument<string> _election = Parsers.Name(
-        "election", "Only this election; without it all are watched.", isOptional: true);
+        "election", "The election to watch. Default: all elections.", isOptional: true);
 
     public WatchVerb()
         : base(
             "watch",
-            "Shows what happens as it happens, and goes on at another member when this one dies. Ctrl+C ends it.",
-            new Example("watch --server http://n1:8080 --server http://n2:8080", "Watches everything; n2 is asked when n1 dies."),
+            "Streams changes until Ctrl+C, reconnecting to another member if this one fails.",
+            new Example("watch --server http://n1:8080 --server http://n2:8080", "Watches all elections; falls back to n2 if n1 fails."),
             new Example("watch dispatcher --output json", "Every change as a line of JSON."))
     {
         Arguments.Add(_election);

@@ -69,7 +69,7 @@ public sealed class ContextTests : IDisposable
     {
         await New().RunAsync("context", "add", "prod", "--server", "localhost:8080");
 
-        await RefusedAsync("There is a saved context prod already.", "context", "add", "Prod", "--server", "localhost:9090");
+        await RefusedAsync("The context prod already exists.", "context", "add", "Prod", "--server", "localhost:9090");
         await RefusedAsync("Did you mean prod?", "context", "use", "prd");
         await RefusedAsync("needs the address of at least one member", "context", "add", "lab");
         await File.WriteAllTextAsync(FilePath, "{ \"current\": ", TestContext.Current.CancellationToken);

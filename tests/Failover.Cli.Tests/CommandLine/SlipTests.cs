@@ -4,16 +4,16 @@ namespace Failover.Cli.Tests.CommandLine;
 public sealed class SlipTests
 {
     [Theory]
-    [InlineData("stauts", "There is no command 'stauts'. Did you mean status?")]
+    [InlineData("stauts", "Unknown command 'stauts'. Did you mean status?")]
     [InlineData("handover dispatcher", "Did you mean hand-over?")]
     [InlineData("version", "Did you mean --version?")]
     [InlineData("policy sett dispatcher", "Did you mean set?")]
-    [InlineData("members ad n4", "There is no command 'ad'. Did you mean add?")]
-    [InlineData("members n4", "There is no command 'n4'. There are add, remove, replace, move.")]
-    [InlineData("members move n1 shop9 --reason x", "'shop9' is not an address; write host:port")]
+    [InlineData("members ad n4", "Unknown command 'ad'. Did you mean add?")]
+    [InlineData("members n4", "Unknown command 'n4'. Available commands: add, remove, replace, move.")]
+    [InlineData("members move n1 shop9 --reason x", "'shop9' is not an address; use host:port")]
     [InlineData("members add n4 --address :7101 --reason x", "--address: ':7101' is not an address")]
-    [InlineData("status --chekc", "There is no option --chekc. Did you mean --check?")]
-    [InlineData("drain n1 --reason new kernel", "There is a word too many: kernel. A text of several words needs quotes")]
+    [InlineData("status --chekc", "Unknown option --chekc. Did you mean --check?")]
+    [InlineData("drain n1 --reason new kernel", "Unexpected argument: kernel. Quote values that contain spaces")]
     public async Task A_wrong_line_is_answered_with_what_was_meant(string line, string message)
     {
         var tool = new Tool();
@@ -59,11 +59,11 @@ public sealed class SlipTests
 
         var other = new Tool(member);
         Assert.Equal(1, await other.RunAsync("elections", "orders"));
-        Assert.Contains("There is dispatcher.", other.Error.Text, StringComparison.Ordinal);
+        Assert.Contains("The known name is dispatcher.", other.Error.Text, StringComparison.Ordinal);
 
         var candidate = new Tool(member);
         Assert.Equal(4, await candidate.RunAsync("hand-over", "dispatcher", "--target", "backup", "--yes"));
-        Assert.Contains("There are n1, n2.", candidate.Error.Text, StringComparison.Ordinal);
+        Assert.Contains("The known names are n1, n2.", candidate.Error.Text, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -74,7 +74,7 @@ public sealed class SlipTests
 
         Assert.Equal(4, await tool.RunAsync("promote", "dispatcher", "n1", "--force", "--reason", "x", "--yes"));
 
-        Assert.Contains("n1 leads dispatcher already, in term 5.", tool.Error.Text, StringComparison.Ordinal);
+        Assert.Contains("n1 already leads dispatcher in term 5.", tool.Error.Text, StringComparison.Ordinal);
         Assert.Empty(member.Acts);
     }
 
@@ -96,7 +96,7 @@ public sealed class SlipTests
 
         Assert.Equal(2, await tool.RunAsync("status", "-s", "n1.invalid:8443", "--token", "secret"));
 
-        Assert.Contains("Write http:// or https:// before n1.invalid:8443", tool.Error.Text, StringComparison.Ordinal);
+        Assert.Contains("Specify http:// or https:// before n1.invalid:8443", tool.Error.Text, StringComparison.Ordinal);
     }
 
     [Fact]

@@ -18,7 +18,7 @@ public sealed partial class ShownOutputTests
 
         Assert.Equal(0, await tool.RunAsync("status"));
 
-        Assert.Equal(Shown(Guide, "shop as n2 has it"), Trimmed(tool.Out.Text));
+        Assert.Equal(Shown(Guide, "shop as seen by n2"), Trimmed(tool.Out.Text));
     }
 
     [Fact]
@@ -30,7 +30,7 @@ public sealed partial class ShownOutputTests
         Assert.Equal(1, await tool.RunAsync("approve", "dispatcher"));
 
         var question = tool.Error.Text[..(tool.Error.Text.IndexOf("[y/N]", StringComparison.Ordinal) + "[y/N]".Length)];
-        Assert.Equal(Shown(Guide, "Nobody has led dispatcher for"), Trimmed(tool.Out.Text + question + "\n"));
+        Assert.Equal(Shown(Guide, "dispatcher has had no leader for"), Trimmed(tool.Out.Text + question + "\n"));
     }
 
     [Fact]

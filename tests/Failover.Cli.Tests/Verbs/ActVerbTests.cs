@@ -191,7 +191,7 @@ public sealed class ActVerbTests
 
         Assert.Equal(0, await tool.RunAsync("drill", "dispatcher", "--yes"));
 
-        Assert.Contains("12.5 ms there, 8 ms back", tool.Out.Text, StringComparison.Ordinal);
+        Assert.Contains("12.5 ms handing over, 8 ms handing back", tool.Out.Text, StringComparison.Ordinal);
     }
 
     [Fact]

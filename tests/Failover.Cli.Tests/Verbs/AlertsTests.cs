@@ -19,7 +19,7 @@ public sealed class AlertsTests
 
         Assert.Single(first.Acts);
         Assert.Empty(again.Acts);
-        Assert.Contains("taken", tool.Out.Text, StringComparison.Ordinal);
+        Assert.Contains("accepted", tool.Out.Text, StringComparison.Ordinal);
         Assert.Contains("it answered 404 (no_service)", tool.Out.Text, StringComparison.Ordinal);
         Assert.Contains("n3", tool.Out.Text, StringComparison.Ordinal);
         Assert.Contains("--server", tool.Out.Text, StringComparison.Ordinal);

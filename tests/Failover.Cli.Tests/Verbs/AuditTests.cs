@@ -126,7 +126,7 @@ public sealed class AuditTests : IDisposable
 
         var verify = new Tool(member);
         Assert.Equal(1, await verify.RunAsync("audit", "verify"));
-        Assert.Contains("you see only a part of it", verify.Error.Text, StringComparison.Ordinal);
+        Assert.Contains("you can view only the records of some elections", verify.Error.Text, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -137,7 +137,7 @@ public sealed class AuditTests : IDisposable
 
         Assert.Equal(1, await tool.RunAsync("audit", "verify", "--file", FilePath));
 
-        Assert.Contains("holds no record", tool.Error.Text, StringComparison.Ordinal);
+        Assert.Contains("contains no records", tool.Error.Text, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -181,7 +181,7 @@ public sealed class AuditTests : IDisposable
 
         Assert.Equal(1, await tool.RunAsync("audit", "verify", "--file", FilePath));
 
-        Assert.Contains("Record 4 does not follow", tool.Error.Text, StringComparison.Ordinal);
+        Assert.Contains("Record 4 breaks the hash chain", tool.Error.Text, StringComparison.Ordinal);
     }
 
     [Fact]

@@ -17,8 +17,8 @@ public sealed class BalanceTests
 
         Assert.Equal(["""{"reason":"n1 is back"}""", """{"reason":"n1 is back"}"""], member.Acts.Select(act => act.Body));
         Assert.Single(member.Acts.Select(act => act.Key).Distinct());
-        Assert.Contains("Done: 2 hand-overs.", tool.Out.Text, StringComparison.Ordinal);
-        Assert.Contains("Left out (promotions require approval): billing.", tool.Out.Text, StringComparison.Ordinal);
+        Assert.Contains("Done: 2 handovers.", tool.Out.Text, StringComparison.Ordinal);
+        Assert.Contains("Skipped (promotions require approval): billing.", tool.Out.Text, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -32,7 +32,7 @@ public sealed class BalanceTests
 
         Assert.Equal("""{"dryRun":true}""", Assert.Single(member.Acts).Body);
         Assert.Matches(@"a +n1 +n3", tool.Out.Text);
-        Assert.Contains("Would be done: 1 hand-over.", tool.Out.Text, StringComparison.Ordinal);
+        Assert.Contains("Would be done: 1 handover.", tool.Out.Text, StringComparison.Ordinal);
     }
 
     [Theory]
@@ -46,7 +46,7 @@ public sealed class BalanceTests
 
         Assert.Equal(code, await tool.RunAsync("balance"));
 
-        Assert.Contains("Make 1 hand-over?", tool.Error.Text, StringComparison.Ordinal);
+        Assert.Contains("Perform 1 handover?", tool.Error.Text, StringComparison.Ordinal);
         Assert.Equal(acts, member.Acts.Count);
     }
 
@@ -59,7 +59,7 @@ public sealed class BalanceTests
 
         Assert.Equal(0, await tool.RunAsync("balance"));
 
-        Assert.Contains("as evenly as they can be", tool.Out.Text, StringComparison.Ordinal);
+        Assert.Contains("as balanced as possible", tool.Out.Text, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -74,7 +74,7 @@ public sealed class BalanceTests
         Assert.Single(member.Acts);
         var report = JsonDocument.Parse(tool.Out.Text).RootElement;
         Assert.Equal(("a", "it was paused"), (report.GetProperty("moves")[0].GetProperty("election").GetString(), report.GetProperty("moves")[0].GetProperty("problem").GetString()));
-        Assert.Contains("6 hand-overs could not be made", tool.Error.Text, StringComparison.Ordinal);
+        Assert.Contains("6 handovers did not complete", tool.Error.Text, StringComparison.Ordinal);
     }
 
     private static BalanceMove Move(string election, OperatorOutcome? outcome = OperatorOutcome.Done) =>

@@ -44,8 +44,8 @@ public sealed class CertsTests : IDisposable
     }
 
     [Theory]
-    [InlineData("name the members")]
-    [InlineData("would take the place", "joined", "--joined")]
+    [InlineData("specify the members")]
+    [InlineData("would overwrite", "joined", "--joined")]
     public async Task Certificates_for_nobody_or_for_two_under_one_name_are_refused(string problem, params string[] members)
     {
         var tool = new Tool { Clock = TimeProvider.System };
@@ -128,7 +128,7 @@ public sealed class CertsTests : IDisposable
 
     [Theory]
     [InlineData("encrypted", "ca.key is encrypted.")]
-    [InlineData("no-authority", "Members would refuse what")]
+    [InlineData("no-authority", "Members would reject certificates issued by")]
     [InlineData("expired", "has expired")]
     [InlineData("other-key", "this key does not match the certificate")]
     [InlineData("text", "contains no certificate in PEM format")]
@@ -145,7 +145,7 @@ public sealed class CertsTests : IDisposable
 
     [Theory]
     [InlineData("<members>: the files of a member 'ca'", "CA=host")]
-    [InlineData("--cluster-id: 'a b' is no ClusterId", "n1", "--cluster-id", "a b")]
+    [InlineData("--cluster-id: 'a b' is not valid", "n1", "--cluster-id", "a b")]
     public async Task What_would_make_useless_files_is_refused(string message, params string[] arguments)
     {
         var tool = new Tool { Clock = TimeProvider.System };

@@ -86,9 +86,9 @@ public sealed class DecisionTests
 
         Assert.Equal(0, await tool.RunAsync("requests", "dispatcher"));
 
-        Assert.StartsWith("Nobody has led dispatcher for 3m 0s.\n", tool.Out.Text, StringComparison.Ordinal);
+        Assert.StartsWith("dispatcher has had no leader for 3m 0s.\n", tool.Out.Text, StringComparison.Ordinal);
         Assert.Matches("n2 +1 .*rejected by alice: back in two minutes", tool.Out.Text);
-        Assert.Contains("its process is gone, and a new one answers at its address and will join", tool.Out.Text, StringComparison.Ordinal);
+        Assert.Contains("its process has exited, and a new one at its address is about to join", tool.Out.Text, StringComparison.Ordinal);
     }
 
     [Fact]

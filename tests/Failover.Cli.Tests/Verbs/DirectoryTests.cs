@@ -23,8 +23,8 @@ public sealed class DirectoryTests : IDisposable
 
         Assert.Equal(0, await tool.RunAsync("doctor", First));
 
-        Assert.Contains($"{First}: its member can start with it.", tool.Out.Text, StringComparison.Ordinal);
-        Assert.Contains("votes      n1, n2, n3", tool.Out.Text, StringComparison.Ordinal);
+        Assert.Contains($"{First}: usable; its member can start.", tool.Out.Text, StringComparison.Ordinal);
+        Assert.Contains("voters     n1, n2, n3", tool.Out.Text, StringComparison.Ordinal);
         Assert.Matches(@"billing +n1 +1 .*paused by ann: stocktaking", tool.Out.Text);
         Assert.Contains($"failover recover {First} --reason TEXT", tool.Out.Text, StringComparison.Ordinal);
     }
@@ -40,7 +40,7 @@ public sealed class DirectoryTests : IDisposable
 
         tool = new Tool();
         Assert.Equal(0, await tool.RunAsync("doctor", First, Path.Combine(_root, "n2"), Path.Combine(_root, "n3")));
-        Assert.Contains($"None goes further than that of {furthest.GetProperty("member")}:", tool.Out.Text, StringComparison.Ordinal);
+        Assert.Contains($"{furthest.GetProperty("member")} has the most up-to-date log:", tool.Out.Text, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -51,10 +51,10 @@ public sealed class DirectoryTests : IDisposable
 
         Assert.Equal(1, await tool.RunAsync("doctor", First, Path.Combine(_root, "n2")));
 
-        Assert.Contains($"{First}: its member refuses to start with it.", tool.Out.Text, StringComparison.Ordinal);
+        Assert.Contains($"{First}: unusable; its member will fail to start.", tool.Out.Text, StringComparison.Ordinal);
         Assert.Contains("failover members replace n1 n1 --reason TEXT", tool.Out.Text, StringComparison.Ordinal);
         Assert.Contains(Path.Combine(First, "progress"), tool.Out.Text, StringComparison.Ordinal);
-        Assert.Contains("No member can use 1 of these 2 directories.", tool.Error.Text, StringComparison.Ordinal);
+        Assert.Contains("1 of 2 directories cannot be used.", tool.Error.Text, StringComparison.Ordinal);
         Assert.Equal(1, await new Tool().RunAsync("recover", First, "--reason", "fire", "--yes"));
         Assert.False(File.Exists(Order));
     }
@@ -69,7 +69,7 @@ public sealed class DirectoryTests : IDisposable
 
         Assert.Equal(1, exitCode);
         Assert.Equal(2, output.Split('\n').Count(line => line.Contains(fix, StringComparison.Ordinal)));
-        Assert.DoesNotContain("No member can use", output, StringComparison.Ordinal);
+        Assert.DoesNotContain("This directory is unusable", output, StringComparison.Ordinal);
         Assert.DoesNotContain("members replace", output, StringComparison.Ordinal);
         Assert.False(File.Exists(Order));
     }
@@ -91,7 +91,7 @@ public sealed class DirectoryTests : IDisposable
         Assert.Equal(1, await tool.RunAsync("doctor", First));
 
         Assert.Contains($"could not be examined: {link} is a link to {target}", tool.Out.Text, StringComparison.Ordinal);
-        Assert.Contains("This is no evidence of damage.", tool.Error.Text, StringComparison.Ordinal);
+        Assert.Contains("This does not indicate damage.", tool.Error.Text, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -102,7 +102,7 @@ public sealed class DirectoryTests : IDisposable
 
         Assert.Equal(0, await tool.RunAsync("doctor", First));
 
-        Assert.Contains("goes on alone, as the file recover says: fire\\u{1b}[2J.", tool.Out.Text, StringComparison.Ordinal);
+        Assert.Contains("becomes the only voter at its next start. Reason: fire\\u{1b}[2J.", tool.Out.Text, StringComparison.Ordinal);
         Assert.DoesNotContain("failover recover", tool.Out.Text, StringComparison.Ordinal);
     }
 
@@ -146,7 +146,7 @@ public sealed class DirectoryTests : IDisposable
         {
             tool = new Tool();
             Assert.Equal(1, await tool.RunAsync("recover", First, "--reason", "fire", "--yes"));
-            Assert.Contains("uses it. Stop that first.", tool.Error.Text, StringComparison.Ordinal);
+            Assert.Contains("Stop that process first.", tool.Error.Text, StringComparison.Ordinal);
             Assert.Equal(0, await new Tool().RunAsync("doctor", First));
         }
 

@@ -17,7 +17,7 @@ public sealed class MonitoringTests
         var tool = new Tool(member);
         Assert.Equal(0, await tool.RunAsync("status"));
         Assert.Equal(5, await tool.RunAsync("status", "--check"));
-        Assert.Contains("Nobody has led dispatcher for 3m 0s.", tool.Error.Text, StringComparison.Ordinal);
+        Assert.Contains("dispatcher has had no leader for 3m 0s.", tool.Error.Text, StringComparison.Ordinal);
     }
 
     [Fact]

@@ -29,7 +29,7 @@ public sealed class OutageTests
     }
 
     [Theory]
-    [InlineData("elections", "nobody (last n1)")]
+    [InlineData("elections", "none (last n1)")]
     [InlineData("members", "last dispatcher")]
     [InlineData("elections dispatcher -o json", $"\"outage\": \"{Outage}\"")]
     public async Task The_last_leader_is_marked_as_such(string line, string expected)

@@ -9,7 +9,7 @@ public sealed class ReadVerbTests
     [InlineData("elections", "GET /failover/status", "dispatcher|n1#4|5")]
     [InlineData("elections dispatcher", "GET /failover/status, GET /failover/elections/dispatcher", "n1#4 leads in term 5|after 1m escalate|VACANT BEFORE|12.5 ms")]
     [InlineData("members", "GET /failover/status", "n1|none|n3#3|coordinator")]
-    [InlineData("requests", "GET /failover/status", "No promotion waits")]
+    [InlineData("requests", "GET /failover/status", "No pending promotion requests")]
     [InlineData("explain dispatcher", "GET /failover/elections/dispatcher/explain", "n1 leads because|n2 would follow|it is drained")]
     [InlineData("policy show dispatcher", "GET /failover/status, GET /failover/elections/dispatcher", "--request-timeout|1m|--on-timeout|escalate")]
     public async Task Reads_and_shows(string line, string expected, string shown)
@@ -79,7 +79,7 @@ public sealed class ReadVerbTests
         Assert.Equal(0, await tool.RunAsync("requests", "dispatcher"));
 
         Assert.All(
-            ["promote n2#3 in dispatcher, in term 6", "its lease has run out", "is silent", "2345 ms before", "no more may fail", "(--force overrides)"],
+            ["promote n2#3 in dispatcher, in term 6", "its lease has expired", "does not respond", "2345 ms earlier", "no more can fail", "(--force overrides)"],
             text => Assert.Contains(text, tool.Out.Text, StringComparison.Ordinal));
     }
 
@@ -107,7 +107,7 @@ public sealed class ReadVerbTests
 
         Assert.Equal(0, await tool.RunAsync("elections", "dispatcher"));
 
-        Assert.Contains("operator-approved, 1 approval, waits without end", tool.Out.Text, StringComparison.Ordinal);
+        Assert.Contains("operator-approved, 1 approval, no timeout", tool.Out.Text, StringComparison.Ordinal);
     }
 
     [Theory]
@@ -124,7 +124,7 @@ public sealed class ReadVerbTests
 
         Assert.Equal(1, await tool.RunAsync("elections", "dispatcher"));
 
-        Assert.Contains("is not understood", tool.Error.Text, StringComparison.Ordinal);
+        Assert.Contains("Unexpected response", tool.Error.Text, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -138,6 +138,6 @@ public sealed class ReadVerbTests
 
         var lost = new Tool().With("FAILOVER_SERVERS", $"{member.Url}/elsewhere");
         Assert.Equal(1, await lost.RunAsync("status"));
-        Assert.Contains("Is the path right?", lost.Error.Text, StringComparison.Ordinal);
+        Assert.Contains("Check the path", lost.Error.Text, StringComparison.Ordinal);
     }
 }

@@ -19,9 +19,9 @@ public sealed class ReleaseTests
 
         Assert.Equal(0, await tool.RunAsync(line.Split(' ')));
 
-        Assert.Contains("n1 leads dispatcher. Its policy asks for approval: nobody will lead until you approve.", tool.Error.Text, StringComparison.Ordinal);
+        Assert.Contains("n1 leads dispatcher. It will have no leader until you approve a successor.", tool.Error.Text, StringComparison.Ordinal);
         Assert.Contains("To hand over first: failover hand-over dispatcher\n", tool.Error.Text, StringComparison.Ordinal);
-        Assert.Contains("Nobody leads dispatcher: request 7 waits for approval.", tool.Out.Text, StringComparison.Ordinal);
+        Assert.Contains("dispatcher has no leader: request 7 awaits approval.", tool.Out.Text, StringComparison.Ordinal);
         Assert.Contains("failover approve dispatcher\n", tool.Out.Text, StringComparison.Ordinal);
     }
 
@@ -40,7 +40,7 @@ public sealed class ReleaseTests
 
         Assert.Equal(0, await tool.RunAsync("drain", "N1", "--reason", "kernel", "--yes"));
 
-        Assert.Contains("another candidate follows at once", tool.Error.Text, StringComparison.Ordinal);
+        Assert.Contains("a successor is promoted immediately", tool.Error.Text, StringComparison.Ordinal);
         Assert.Contains("n2 leads dispatcher in term 6.", tool.Out.Text, StringComparison.Ordinal);
     }
 
@@ -53,11 +53,11 @@ public sealed class ReleaseTests
         var tool = new Tool(member);
 
         await tool.RunAsync("drain", "n1", "--reason", "kernel", "--dry-run");
-        Assert.Contains("which is paused: nobody will lead until it is resumed", tool.Error.Text, StringComparison.Ordinal);
+        Assert.Contains("which is paused. It will have no leader until it is resumed", tool.Error.Text, StringComparison.Ordinal);
 
         cluster.Election = FakeCluster.Led("n1", 5) with { Candidates = [FakeCluster.Candidate("n1", null), FakeCluster.Candidate("n2", null, "it has no session")] };
         await tool.RunAsync("drain", "n1", "--reason", "kernel", "--dry-run");
-        Assert.Contains("no other candidate can lead now: nobody will lead until one can", tool.Error.Text, StringComparison.Ordinal);
+        Assert.Contains("It will have no leader until another candidate is eligible", tool.Error.Text, StringComparison.Ordinal);
     }
 
     [Fact]

@@ -26,15 +26,15 @@ public sealed class VacancyTests
         Assert.Equal(0, await tool.RunAsync(line.Split(' ')));
 
         Assert.Contains(
-            "Nobody has led dispatcher for 3m 0s: crash confirmed; it is paused by alice (the data centre moves).\n"
-            + "  What to do: failover resume dispatcher\n",
+            "dispatcher has had no leader for 3m 0s: crash confirmed; it is paused by alice (the data centre moves).\n"
+            + "  Next step: failover resume dispatcher\n",
             tool.Out.Text,
             StringComparison.Ordinal);
     }
 
     [Theory]
     [InlineData("approve --yes", "dispatcher has no open promotion request.")]
-    [InlineData("hand-over --yes", "dispatcher has no leader that could hand over.")]
+    [InlineData("hand-over --yes", "dispatcher has no leader to hand over.")]
     public async Task A_command_that_cannot_help_names_the_one_that_does(string line, string message)
     {
         await using var member = await FakeMember.StartAsync(Paused);
@@ -58,7 +58,7 @@ public sealed class VacancyTests
         Assert.Equal(4, await tool.RunAsync("approve", "dispatcher", "--yes"));
 
         Assert.Contains(Outage, tool.Out.Text, StringComparison.Ordinal);
-        Assert.Contains("nobody (last n1)", tool.Out.Text, StringComparison.Ordinal);
+        Assert.Contains("none (last n1)", tool.Out.Text, StringComparison.Ordinal);
         Assert.Contains(Outage, tool.Error.Text, StringComparison.Ordinal);
         Assert.DoesNotContain("leads in term", tool.Out.Text + tool.Error.Text, StringComparison.Ordinal);
     }
@@ -72,6 +72,6 @@ public sealed class VacancyTests
 
         Assert.Equal(0, await tool.RunAsync("reject", "--reason", "it is old", "--yes"));
 
-        Assert.Contains("Nobody else can be proposed", tool.Error.Text, StringComparison.Ordinal);
+        Assert.Contains("There is no other candidate", tool.Error.Text, StringComparison.Ordinal);
     }
 }

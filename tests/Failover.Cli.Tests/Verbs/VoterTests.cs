@@ -17,7 +17,7 @@ public sealed class VoterTests
         Assert.Equal(code, await tool.RunAsync("members", "add", "n4", "--reason", "a fourth machine"));
 
         Assert.Contains($"Would be done: {Outlook}.", tool.Error.Text, StringComparison.Ordinal);
-        Assert.Contains("Give n4 a vote? [y/N]", tool.Error.Text, StringComparison.Ordinal);
+        Assert.Contains("Add n4 as a voter? [y/N]", tool.Error.Text, StringComparison.Ordinal);
         Assert.Equal(acts, member.Acts.Count);
         Assert.Equal("""{"reason":"a fourth machine","dryRun":true}""", member.Acts[0].Body);
         Assert.Equal(acts, member.Acts.Select(act => act.Key).Distinct().Count());
@@ -53,7 +53,7 @@ public sealed class VoterTests
         Assert.Equal(0, await tool.RunAsync("members"));
 
         var lines = tool.Out.Text.Split('\n');
-        Assert.EndsWith("no vote, but can get one", Assert.Single(lines, line => line.StartsWith("n4 ", StringComparison.Ordinal)).TrimEnd(), StringComparison.Ordinal);
-        Assert.EndsWith("no vote", Assert.Single(lines, line => line.StartsWith("pod-1 ", StringComparison.Ordinal)).TrimEnd(), StringComparison.Ordinal);
+        Assert.EndsWith("non-voting, can become a voter", Assert.Single(lines, line => line.StartsWith("n4 ", StringComparison.Ordinal)).TrimEnd(), StringComparison.Ordinal);
+        Assert.EndsWith("non-voting", Assert.Single(lines, line => line.StartsWith("pod-1 ", StringComparison.Ordinal)).TrimEnd(), StringComparison.Ordinal);
     }
 }

@@ -24,7 +24,7 @@ public sealed class WatchTests
         await tool.Out.WaitForAsync("#4 crashed dispatcher, term 4: n1#4 -> n2#3, by alice at 10.0.0.1 (because; vacant for 12.5 ms)");
         cluster.Election = FakeCluster.Vacant();
         await member.Events.SendAsync(cluster.Status);
-        await tool.Out.WaitForAsync("nobody leads (crash confirmed); the last term was 5");
+        await tool.Out.WaitForAsync("no leader (crash confirmed); the last term was 5");
         await tool.Out.WaitForAsync("failover approve dispatcher");
 
         await stop.CancelAsync();
@@ -77,7 +77,7 @@ public sealed class WatchTests
         await behind.Events.SendAsync(cluster.Status with { Index = 5, HasSession = false });
 
         await NextAsync(third);
-        await tool.Error.WaitForAsync("it is cut off from the cluster; going on at");
+        await tool.Error.WaitForAsync("the member is disconnected from the cluster; reconnecting to");
         await stop.CancelAsync();
         Assert.Equal(130, await run);
     }
@@ -105,7 +105,7 @@ public sealed class WatchTests
         }
 
         Assert.Equal("3", await there);
-        await tool.Error.WaitForAsync("it said nothing for 30 s; going on at");
+        await tool.Error.WaitForAsync("no data received for 30 s; reconnecting to");
         await stop.CancelAsync();
         Assert.Equal(130, await run);
     }
