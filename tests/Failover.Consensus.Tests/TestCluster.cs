@@ -104,12 +104,10 @@ internal sealed class TestCluster : IAsyncDisposable
     /// <summary>Waits until one of the running members leads.</summary>
     public async Task<TestMember> CoordinatorAsync()
     {
-        var watch = Running.Select(async member =>
-        {
-            await member.Observer.Changed.UntilAsync(() => member.Observer.LeadsIn is not null, $"{member.Name} leads");
-            return member;
-        }).ToArray();
-        return await await Task.WhenAny(watch);
+        // Polled, because a member that starts meanwhile may be the one that wins.
+        TestMember? coordinator = null;
+        await ManualCluster.UntilAsync(() => (coordinator = Running.FirstOrDefault(member => member.Observer.LeadsIn is not null)) is not null);
+        return coordinator!;
     }
 
     /// <summary>Proposes a new entry to whoever leads, until it is committed, and so once only.</summary>
