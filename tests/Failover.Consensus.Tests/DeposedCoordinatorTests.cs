@@ -39,7 +39,14 @@ public sealed class DeposedCoordinatorTests
 
         await coordinator.Observer.Changed.UntilAsync(() => coordinator.Observer.LeadsIn is null, "steps down");
         await ManualCluster.UntilAsync(() => coordinator.Log.RaftTerm == 2);
-        cluster.Member("m2").Log.ReplaceCoordinator("m1", 1, rank: 0);
+        var successor = cluster.Member("m2");
+        successor.Log.ReplaceCoordinator("m1", 1, rank: 0);
+        await ManualCluster.UntilAsync(() =>
+        {
+            // DotNext grants no vote for 10 ms after a round, and this cluster has no election timer to repeat a failed campaign.
+            successor.Log.Node.Campaign();
+            return successor.Observer.LeadsIn is not null;
+        });
         await cluster.ProposeAsync("c");
         await ahead.Machine.UntilAsync(isHeartbeat ? ["a", "c"] : ["a", "b", "c"]);
     }
