@@ -34,7 +34,9 @@ public sealed class VoterTests(Chromium chromium)
         await Expect(page.Member("n4")).ToContainTextAsync("no vote");
         await page.AskAsync("add-member", "n4");
         await page.ReasonAsync("a fourth machine");
-        await page.TryAsync("Would be done: n1, n2, n3, n4 vote, and 1 of 4 may fail; now n1, n2, n3 vote, and 1 of 3 may fail.");
+        await page.TryAsync(
+            "Would be done: n1, n2, n3, n4 vote, and 1 of 4 may fail; now n1, n2, n3 vote, and 1 of 3 may fail; " +
+            $"n4 is recorded at {members.Network.AddressOf("n4")}.");
         await page.DoAsync("Give a vote", "n1, n2, n3, n4 vote, and 1 of 4 may fail");
         await Expect(page.Member("n4")).Not.ToContainTextAsync("no vote");
         await Expect(page.Audit("members-changed").First).ToContainTextAsync("anonymous · a fourth machine · n4 got a vote");
