@@ -19,6 +19,7 @@ public sealed class LessonTests(Chromium chromium, ComparisonProgram comparison)
         () => {
           const body = document.querySelector('#results tbody'), box = body.closest('.scroll');
           while (body.rows.length < 6) body.append(body.rows[0].cloneNode(true));
+          while (body.rows.length > 6) body.deleteRow(0);
           return box.scrollHeight <= box.clientHeight;
         }
         """;
