@@ -131,6 +131,6 @@ public sealed class ScriptTests : IDisposable
         Assert.Equal(3, html.Split("<svg").Length - 1);
         var markdown = await File.ReadAllTextAsync(Path.Combine(output, "report.md"), TestContext.Current.CancellationToken);
         Assert.Contains("| Crash <b> | Automatic |", markdown, StringComparison.Ordinal);
-        Assert.Contains("Computed", markdown, StringComparison.Ordinal);
+        Assert.Contains("## Yearly projection from the measurements and assumptions", markdown, StringComparison.Ordinal);
     }
 }
