@@ -1,3 +1,4 @@
+using Failover.Diagnostics;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
 
@@ -16,12 +17,13 @@ internal sealed class FailoverHostedService(
     ElectionRegistry elections,
     ShutdownSequence shutdown,
     FailedHost failed,
-    ILogger<FailoverHostedService> logger,
+    ILoggerFactory loggers,
     IHostApplicationLifetime? lifetime = null) : IHostedLifecycleService, IFailoverCluster, IAsyncDisposable, IDisposable
 {
     /// <summary>How long event handlers may take to process their queued events when a test simulates a crash.</summary>
     private static readonly TimeSpan AbortPatience = TimeSpan.FromSeconds(1);
 
+    private readonly ILogger _logger = loggers.CreateLogger(LogCategories.FailoverHostedService);
     private readonly Lock _gate = new();
 
     /// <summary>Completes when this member has left, or has given up trying.</summary>
@@ -64,7 +66,7 @@ internal sealed class FailoverHostedService(
 
         shutdown.Announce();
         var own = settings;
-        _directory = LoneDirectory.Claim(ref own, logger);
+        _directory = LoneDirectory.Claim(ref own, _logger);
         var runtime = createRuntime(own);
         foreach (var (election, observer) in elections.Observers)
         {

@@ -20,12 +20,14 @@ internal sealed class HealthReporter(
     ClusterSettings settings,
     MemberDriverProxy driver,
     [FromKeyedServices(FailoverServices.ClockKey)] TimeProvider timeProvider,
-    ILogger<HealthReporter> logger) : BackgroundService
+    ILoggerFactory loggers) : BackgroundService
 {
     // Checks with this tag examine the member itself. One that fails while the member is not the leader would keep it from ever leading.
     private const string OwnTag = "failover";
 
     private static readonly TimeSpan ShortestPatience = TimeSpan.FromSeconds(1);
+
+    private readonly ILogger _logger = loggers.CreateLogger(LogCategories.HealthReporter);
 
     private long? _unhealthySince;
     private bool _isReportedUnfit;
@@ -81,7 +83,7 @@ internal sealed class HealthReporter(
         {
             if (_unhealthySince is not null)
             {
-                logger.HealthyAgain();
+                _logger.HealthyAgain();
             }
 
             if (_isReportedUnfit)
@@ -97,14 +99,14 @@ internal sealed class HealthReporter(
         if (_unhealthySince is null)
         {
             _unhealthySince = askedAt;
-            logger.BecameUnhealthy(problem, settings.UnhealthyGracePeriod.TotalSeconds);
+            _logger.BecameUnhealthy(problem, settings.UnhealthyGracePeriod.TotalSeconds);
         }
 
         var elapsed = timeProvider.GetElapsedTime(_unhealthySince.Value);
         if (!_isReportedUnfit && elapsed >= settings.UnhealthyGracePeriod)
         {
             _isReportedUnfit = true;
-            logger.StayedUnhealthy(elapsed.TotalSeconds, problem);
+            _logger.StayedUnhealthy(elapsed.TotalSeconds, problem);
             driver.ReportHealth(isHealthy: false, problem);
         }
     }

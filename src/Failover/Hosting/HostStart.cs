@@ -27,7 +27,7 @@ internal sealed class HostStart
     private CancellationToken? _token;
     private bool _isWatched;
 
-    public HostStart(HostOwner owner, TimeProvider timeProvider, ILogger<HostStart> logger)
+    public HostStart(HostOwner owner, TimeProvider timeProvider, ILogger logger)
     {
         _owner = owner;
         _timeProvider = timeProvider;

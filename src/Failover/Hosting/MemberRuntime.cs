@@ -44,15 +44,15 @@ internal sealed class MemberRuntime : IMemberRuntime
         _settings = settings;
         _timeProvider = timeProvider;
         _metrics = metrics;
-        _logger = loggers.CreateLogger<MemberRuntime>();
+        _logger = loggers.CreateLogger(LogCategories.MemberRuntime);
         var process = Guid.NewGuid();
-        _marks = new MarkBook(timeProvider, loggers.CreateLogger<MarkBook>())
+        _marks = new MarkBook(timeProvider, loggers.CreateLogger(LogCategories.MarkBook))
         {
             Senders = new SenderCheck((member, cancellationToken) => _port!.ProbeAsync(member, cancellationToken)),
             ListsMayDiffer = network.ListsMayDiffer,
             FindGeneration = () => _log!.Membership.Generation,
         };
-        var certificates = settings.LoadCertificates(timeProvider, loggers.CreateLogger<CertificateStore>());
+        var certificates = settings.LoadCertificates(timeProvider, loggers.CreateLogger(LogCategories.CertificateStore));
         _metrics.Certificates = certificates;
         _port = new ClusterPort(
             settings.ToPortOptions(process, certificates, () => _log!.Membership, timeProvider),
@@ -60,7 +60,7 @@ internal sealed class MemberRuntime : IMemberRuntime
             () => _log!.RaftTerm,
             _marks,
             timeProvider,
-            loggers.CreateLogger<ClusterPort>())
+            loggers.CreateLogger(LogCategories.ClusterPort))
         {
             LaterListSeen = address => _log!.OnLaterListSeen(address),
         };
@@ -73,16 +73,16 @@ internal sealed class MemberRuntime : IMemberRuntime
             metrics,
             feed,
             policies,
-            loggers.CreateLogger<MemberDriver>());
+            loggers.CreateLogger(LogCategories.MemberDriver));
         var history = _port.Options.History;
         var recoveries = new RecoveryStore(settings.DataDirectory);
         Driver.StateMachine.HistoryEntered = history.Enter;
         _formerVoters = new FormerVoterProbe(recoveries, settings.Members, _port.DialStateAsync, timeProvider);
-        _disk = new DiskWatch(settings.DataDirectory, timeProvider, loggers.CreateLogger<DiskWatch>());
-        _log = new MemberLog(settings, Driver.StateMachine, history, Driver, timeProvider, loggers.CreateLogger<MemberLog>())
+        _disk = new DiskWatch(settings.DataDirectory, timeProvider, loggers.CreateLogger(LogCategories.DiskWatch));
+        _log = new MemberLog(settings, Driver.StateMachine, history, Driver, timeProvider, loggers.CreateLogger(LogCategories.MemberLog))
         {
             CreateOwn = (consensus, machine) => new RaftLog(
-                consensus, machine, Driver, _port, _port.ProbeAsync, _marks, loggers.CreateLogger<RaftLog>(), timeProvider)
+                consensus, machine, Driver, _port, _port.ProbeAsync, _marks, loggers.CreateLogger(LogCategories.RaftLog), timeProvider)
             {
                 Disk = _disk,
             },
@@ -95,9 +95,9 @@ internal sealed class MemberRuntime : IMemberRuntime
                 state,
                 settings.Timing.Lease,
                 timeProvider,
-                loggers.CreateLogger<FollowedLog>()),
+                loggers.CreateLogger(LogCategories.FollowedLog)),
             CatchUp = new CatchUp(
-                settings, process, history, Driver.StateMachine, _port.DialStateAsync, timeProvider, loggers.CreateLogger<MemberLog>()),
+                settings, process, history, Driver.StateMachine, _port.DialStateAsync, timeProvider, loggers.CreateLogger(LogCategories.MemberLog)),
             Recovery = new Recovery(recoveries, new PresenceProbe(network, timeProvider), timeProvider),
             EndSession = Driver.EndSession,
             Abandoned = abandonment =>
@@ -116,7 +116,7 @@ internal sealed class MemberRuntime : IMemberRuntime
             Driver.StateMachine.Recent!, feed, voters, () => _log.Membership.HasVote && history.Abandonment is null, timeProvider);
         _locator = new VoterLocator(voters, _port, network, feed, timeProvider, _logger);
         _formerHosts = settings.Tls is null ? null : new FormerHostFile(settings.DataDirectory, voters);
-        _reports = CreateReports(lease, feed, certificates, trial, timeProvider, loggers.CreateLogger<ClusterPort>());
+        _reports = CreateReports(lease, feed, certificates, trial, timeProvider, loggers.CreateLogger(LogCategories.ClusterPort));
     }
 
     public MemberDriver Driver { get; }

@@ -38,7 +38,7 @@ internal sealed class RaftLog : IReplicatedLog
         IRaftPort port,
         Func<string, CancellationToken, Task> probe,
         MarkBook marks,
-        ILogger<RaftLog> logger,
+        ILogger logger,
         TimeProvider time)
     {
         _settings = settings;

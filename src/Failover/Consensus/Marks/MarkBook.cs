@@ -10,7 +10,7 @@ namespace Failover.Consensus;
 /// Each member detects its own rollback: peers send the epoch that they have recorded, and the member checks whether its directory ever had
 /// it. Peer epochs are saved in the background within <see cref="SaveDelay"/>.
 /// </remarks>
-internal sealed class MarkBook(TimeProvider time, ILogger<MarkBook> logger) : IMarkBook
+internal sealed class MarkBook(TimeProvider time, ILogger logger) : IMarkBook
 {
     private static readonly TimeSpan SaveDelay = TimeSpan.FromSeconds(1);
 

@@ -1,3 +1,4 @@
+using Failover.Diagnostics;
 using Failover.Operations;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
@@ -13,9 +14,11 @@ internal sealed class AlertService(
     AlertReceivers receivers,
     IOptions<FailoverOptions> options,
     [FromKeyedServices(FailoverServices.ClockKey)] TimeProvider time,
-    ILogger<AlertService> logger) : BackgroundService
+    ILoggerFactory loggers) : BackgroundService
 {
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(1);
+
+    private readonly ILogger _logger = loggers.CreateLogger(LogCategories.AlertService);
 
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
@@ -24,7 +27,7 @@ internal sealed class AlertService(
             return;
         }
 
-        AlertDelivery[] deliveries = [.. receivers.All.Select(receiver => new AlertDelivery(receivers, receiver, time, logger))];
+        AlertDelivery[] deliveries = [.. receivers.All.Select(receiver => new AlertDelivery(receivers, receiver, time, _logger))];
         var running = deliveries.SelectMany(delivery => new[] { delivery.CheckAsync(stoppingToken), delivery.RunAsync(stoppingToken) });
         await Task.WhenAll([WatchAsync(deliveries, stoppingToken), .. running]);
     }

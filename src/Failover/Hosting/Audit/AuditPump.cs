@@ -12,11 +12,12 @@ internal sealed class AuditPump(
     IEnumerable<IAuditSink> sinks,
     ClusterFeed feed,
     [FromKeyedServices(FailoverServices.ClockKey)] TimeProvider timeProvider,
-    ILogger<AuditPump> logger) : BackgroundService
+    ILoggerFactory loggers) : BackgroundService
 {
     private const int MostAtOnce = 100;
     private static readonly TimeSpan RetryDelay = TimeSpan.FromSeconds(1);
 
+    private readonly ILogger _logger = loggers.CreateLogger(LogCategories.AuditPump);
     private readonly (IAuditSink Sink, AuditBacklog Backlog)[] _sinks = [.. sinks.Select(sink => (sink, new AuditBacklog()))];
 
     /// <summary>Subscribes before the member joins, because <see cref="ExecuteAsync"/> may start later.</summary>
@@ -61,7 +62,7 @@ internal sealed class AuditPump(
                 {
                     if (last > 0 && records[0].Number > last + 1)
                     {
-                        logger.AuditGap(sink.GetType().Name, last.Value + 1, records[0].Number - 1);
+                        _logger.AuditGap(sink.GetType().Name, last.Value + 1, records[0].Number - 1);
                     }
 
                     await sink.WriteAsync(records, stoppingToken);
@@ -79,7 +80,7 @@ internal sealed class AuditPump(
             catch (Exception error)
 #pragma warning restore CA1031
             {
-                logger.AuditSinkFailed(error, sink.GetType().Name, RetryDelay.TotalSeconds);
+                _logger.AuditSinkFailed(error, sink.GetType().Name, RetryDelay.TotalSeconds);
                 last = null;
                 await Task.Delay(RetryDelay, timeProvider, stoppingToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
             }

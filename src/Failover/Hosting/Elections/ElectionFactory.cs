@@ -18,9 +18,9 @@ internal sealed class ElectionFactory(
     [FromKeyedServices(FailoverServices.ClockKey)] TimeProvider timeProvider,
     ILoggerFactory loggerFactory)
 {
-    private readonly ILogger _electionLogger = loggerFactory.CreateLogger<LeaderElection>();
-    private readonly ILogger _handlerLogger = loggerFactory.CreateLogger<HandlerPump>();
-    private readonly ILogger _serviceLogger = loggerFactory.CreateLogger<LeaderServiceRunner>();
+    private readonly ILogger _electionLogger = loggerFactory.CreateLogger(LogCategories.LeaderElection);
+    private readonly ILogger _handlerLogger = loggerFactory.CreateLogger(LogCategories.HandlerPump);
+    private readonly ILogger _serviceLogger = loggerFactory.CreateLogger(LogCategories.LeaderServiceRunner);
 
     /// <summary>Creates an election and its leader service runners without starting them.</summary>
     public LeaderElection Create(string name, ElectionOptions options) => new(

@@ -78,7 +78,7 @@ internal sealed class ElectionRegistry : ILeaderElectionFactory
     /// <summary>Creates the leadership handlers and attaches the driver. Call once, before the driver raises any event.</summary>
     public void Start(IMemberDriver driver)
     {
-        var logger = _loggerFactory.CreateLogger<ElectionRegistry>();
+        var logger = _loggerFactory.CreateLogger(LogCategories.ElectionRegistry);
         foreach (var advice in _settings.Advice)
         {
             logger.ConfigurationAdvice(advice);
@@ -88,7 +88,7 @@ internal sealed class ElectionRegistry : ILeaderElectionFactory
         _driver.Attach(driver);
 
         // All elections share one queue, because there may be thousands.
-        var reporter = StartPump(new LeadershipReporter(_metrics, _loggerFactory.CreateLogger<LeadershipReporter>()));
+        var reporter = StartPump(new LeadershipReporter(_metrics, _loggerFactory.CreateLogger(LogCategories.LeadershipReporter)));
         foreach (var election in _elections.Values)
         {
             election.AddHandler(reporter);

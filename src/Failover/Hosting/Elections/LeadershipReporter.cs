@@ -6,7 +6,7 @@ namespace Failover.Hosting;
 /// <summary>
 /// Logs election changes and records their metrics. Runs as a handler, so that slow loggers and meters delay nothing else.
 /// </summary>
-internal sealed class LeadershipReporter(FailoverMetrics metrics, ILogger<LeadershipReporter> logger) : ILeadershipHandler
+internal sealed class LeadershipReporter(FailoverMetrics metrics, ILogger logger) : ILeadershipHandler
 {
     /// <inheritdoc />
     public Task OnElectedAsync(Leadership leadership, CancellationToken cancellationToken)

@@ -26,7 +26,7 @@ internal sealed class JoinedRuntime : IMemberRuntime
     {
         var loggers = new RepeatFilter(loggerFactory, timeProvider);
         var process = Guid.NewGuid();
-        var certificates = settings.LoadCertificates(timeProvider, loggers.CreateLogger<CertificateStore>());
+        var certificates = settings.LoadCertificates(timeProvider, loggers.CreateLogger(LogCategories.CertificateStore));
         metrics.Certificates = certificates;
         var marks = new NoMarks();
         _port = new ClusterPort(
@@ -35,7 +35,7 @@ internal sealed class JoinedRuntime : IMemberRuntime
             () => 0,
             marks,
             timeProvider,
-            loggers.CreateLogger<ClusterPort>());
+            loggers.CreateLogger(LogCategories.ClusterPort));
         Driver = new MemberDriver(
             settings.ToDriverSettings(process),
             _port,
@@ -45,7 +45,7 @@ internal sealed class JoinedRuntime : IMemberRuntime
             metrics,
             feed,
             policies,
-            loggers.CreateLogger<MemberDriver>());
+            loggers.CreateLogger(LogCategories.MemberDriver));
         Driver.StateMachine.HistoryEntered = _port.Options.History.Enter;
         _log = new FollowedLog(
             (VoterBook)settings.Members,
@@ -56,7 +56,7 @@ internal sealed class JoinedRuntime : IMemberRuntime
             state: null,
             settings.Timing.Lease,
             timeProvider,
-            loggers.CreateLogger<FollowedLog>());
+            loggers.CreateLogger(LogCategories.FollowedLog));
         var reporter = new FollowReporter(
             () => _log,
             () => lease.Value is not null,
@@ -64,7 +64,7 @@ internal sealed class JoinedRuntime : IMemberRuntime
             _port.ProbeAsync,
             feed,
             timeProvider,
-            loggers.CreateLogger<FollowedLog>());
+            loggers.CreateLogger(LogCategories.FollowedLog));
         var trial = new CertificateTrial(
             _port.Options, network, marks, _port.Peers, settings.ToMemberNames(), settings.Tls?.Mode ?? TlsMode.Required, timeProvider);
         _reports = BackgroundLoop.EverySecond(

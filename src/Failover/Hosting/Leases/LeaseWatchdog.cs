@@ -28,10 +28,10 @@ internal sealed class LeaseWatchdog : IDisposable
     private volatile bool _disposed;
 
     /// <summary>Starts the thread.</summary>
-    public LeaseWatchdog(TimeProvider timeProvider, ILogger<LeaseWatchdog>? logger = null)
+    public LeaseWatchdog(TimeProvider timeProvider, ILogger? logger = null)
     {
         _timeProvider = timeProvider;
-        _logger = logger ?? NullLogger<LeaseWatchdog>.Instance;
+        _logger = logger ?? NullLogger.Instance;
         _canceller = new TokenCanceller(_logger);
         _thread = new Thread(Run) { IsBackground = true, Name = "Failover lease watchdog", Priority = ThreadPriority.AboveNormal };
         _thread.Start();

@@ -89,12 +89,12 @@ internal static class FailoverServices
             provider.GetRequiredService<ClusterSettings>().ClusterId,
             provider.GetRequiredService<ClusterFeed>()));
         services.AddSingleton(provider => new LeaseWatchdog(
-            LeaseClock(provider), provider.GetRequiredService<ILogger<LeaseWatchdog>>()));
+            LeaseClock(provider), Logger(provider, LogCategories.LeaseWatchdog)));
         services.AddSingleton(provider => new PromotionPolicyInvoker(
             provider,
             provider.GetRequiredService<ClusterSettings>().PolicyTimeout,
             Clock(provider),
-            provider.GetRequiredService<ILogger<PromotionPolicyInvoker>>()));
+            Logger(provider, LogCategories.PromotionPolicyInvoker)));
         services.AddSingleton<Func<ClusterSettings, IMemberRuntime>>(provider => settings => CreateRuntime(provider, settings));
     }
 
@@ -116,7 +116,7 @@ internal static class FailoverServices
     {
         services.AddSingleton(new HostOwner());
         services.AddSingleton(provider => new HostStart(
-            provider.GetRequiredService<HostOwner>(), Clock(provider), provider.GetRequiredService<ILogger<HostStart>>()));
+            provider.GetRequiredService<HostOwner>(), Clock(provider), Logger(provider, LogCategories.HostStart)));
         services.AddSingleton<ElectionFactory>();
         services.AddSingleton<ElectionRegistry>();
         services.AddSingleton<ILeaderElectionFactory>(provider => provider.GetRequiredService<ElectionRegistry>());
@@ -128,8 +128,11 @@ internal static class FailoverServices
                 provider.GetRequiredService<ClusterSettings>().ShutdownHandOverTimeout,
                 provider.GetRequiredService<IOptions<HostOptions>>().Value.ShutdownTimeout),
             Clock(provider),
-            provider.GetRequiredService<ILogger<ShutdownSequence>>()));
+            Logger(provider, LogCategories.ShutdownSequence)));
     }
+
+    private static ILogger Logger(IServiceProvider provider, string category) =>
+        provider.GetRequiredService<ILoggerFactory>().CreateLogger(category);
 
     private static TimeProvider Clock(IServiceProvider provider) => provider.GetRequiredKeyedService<TimeProvider>(ClockKey);
 

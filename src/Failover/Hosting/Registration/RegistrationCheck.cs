@@ -7,8 +7,10 @@ using Microsoft.Extensions.Logging;
 namespace Failover.Hosting;
 
 /// <summary>Validates leader services against the application's other registrations at host startup, when all of them are known.</summary>
-internal sealed class RegistrationCheck(FailoverBuilder builder, IServiceProvider provider, ILogger<RegistrationCheck> logger)
+internal sealed class RegistrationCheck(FailoverBuilder builder, IServiceProvider provider, ILoggerFactory loggers)
 {
+    private readonly ILogger _logger = loggers.CreateLogger(LogCategories.RegistrationCheck);
+
     private List<ServiceDescriptor> HostedServices =>
         [.. builder.Services.Where(service => service.ServiceType == typeof(IHostedService) && !service.IsKeyedService)];
 
@@ -27,7 +29,7 @@ internal sealed class RegistrationCheck(FailoverBuilder builder, IServiceProvide
 
             if (lacking[use.Job] is { } missing)
             {
-                logger.ServiceLacksDependency(use.Call, use.Job.Name, missing.Name);
+                _logger.ServiceLacksDependency(use.Call, use.Job.Name, missing.Name);
             }
         }
     }

@@ -8,18 +8,20 @@ namespace Failover.Hosting;
 /// Terminates the process with a direct system call. A normal exit would run application handlers, which may hang like the stuck service.
 /// <see cref="Environment.FailFast(string)"/> first writes to stderr, which may be a full pipe (docs/design/leases.md).
 /// </summary>
-internal sealed partial class ProcessTerminator(ILogger<ProcessTerminator> logger) : IProcessTerminator
+internal sealed partial class ProcessTerminator(ILoggerFactory loggers) : IProcessTerminator
 {
     // The same exit codes as Environment.FailFast: 128 + SIGABRT on Unix, and COR_E_FAILFAST on Windows.
     private const int UnixExitCode = 134;
     private const uint WindowsExitCode = 0x80131623;
     private const nint ThisProcess = -1;
 
+    private readonly ILogger _logger = loggers.CreateLogger(LogCategories.ProcessTerminator);
+
     /// <inheritdoc />
     public void Terminate(string message, TimeSpan lastWords)
     {
         // Both writes may block, and a logger may only enqueue the message, so run them in the background and wait a fixed time.
-        InBackground(() => logger.Terminating(message));
+        InBackground(() => _logger.Terminating(message));
         InBackground(() => Console.Error.WriteLine(message));
         using var never = new ManualResetEvent(initialState: false);
         never.WaitOne(lastWords);

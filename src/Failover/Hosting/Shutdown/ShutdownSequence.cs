@@ -8,7 +8,7 @@ namespace Failover.Hosting;
 /// streams and deliver the final events to handlers.
 /// </summary>
 internal sealed class ShutdownSequence(
-    ElectionRegistry elections, ShutdownBudget budget, TimeProvider timeProvider, ILogger<ShutdownSequence> logger)
+    ElectionRegistry elections, ShutdownBudget budget, TimeProvider timeProvider, ILogger logger)
 {
     /// <summary>Logs at startup, while it can still be fixed, that the platform may kill the process before shutdown completes.</summary>
     public void Announce()

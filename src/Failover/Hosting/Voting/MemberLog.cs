@@ -42,7 +42,7 @@ internal sealed class MemberLog : IReplicatedLog
         HistoryGuard history,
         IReplicatedLogObserver observer,
         TimeProvider timeProvider,
-        ILogger<MemberLog> logger)
+        ILogger logger)
     {
         _settings = settings;
         _book = (VoterBook)settings.Members;

@@ -33,7 +33,7 @@ internal sealed record StoredState(ClusterState State, LogPosition Last, long Ra
         await using var log = await OpenLog.OpenAsync(
             consensus,
             new ListedMachine(machine, voters => voters.Generation > generation, taken => end = taken),
-            new MarkBook(timeProvider, NullLogger<MarkBook>.Instance),
+            new MarkBook(timeProvider, NullLogger.Instance),
             () => long.MaxValue,
             error => failure ??= error,
             cancellationToken);

@@ -17,7 +17,7 @@ internal sealed class WarmUpService(
     IClusterNetwork network,
     CurrentLease lease,
     ClusterFeed feed,
-    ILogger<WarmUpService> logger) : BackgroundService
+    ILoggerFactory loggers) : BackgroundService
 {
     /// <summary>
     /// The polling interval while waiting for a session and an idle log. By then the cluster has started, and the CPU is less busy.
@@ -26,6 +26,8 @@ internal sealed class WarmUpService(
 
     /// <summary>The warm-up normally takes a second or two. If it takes this long, the CPU is needed for other work.</summary>
     private static readonly TimeSpan Limit = TimeSpan.FromSeconds(30);
+
+    private readonly ILogger _logger = loggers.CreateLogger(LogCategories.WarmUpService);
 
     /// <summary>Static, because compiled code is shared by all hosts in the process.</summary>
     private static int IsDone;
@@ -72,7 +74,7 @@ internal sealed class WarmUpService(
         {
             if (!stoppingToken.IsCancellationRequested)
             {
-                logger.NotWarmedUp(error);
+                _logger.NotWarmedUp(error);
             }
         }
     }
