@@ -19,7 +19,7 @@ internal sealed class HealthReporter(
     FailoverRegistrations registrations,
     ClusterSettings settings,
     MemberDriverProxy driver,
-    [FromKeyedServices(FailoverServices.ClockKey)] TimeProvider timeProvider,
+    [FromKeyedServices(FailoverClock.Key)] TimeProvider timeProvider,
     ILoggerFactory loggers) : BackgroundService
 {
     // Checks with this tag examine the member itself. One that fails while the member is not the leader would keep it from ever leading.

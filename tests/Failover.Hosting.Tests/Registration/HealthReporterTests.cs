@@ -127,7 +127,7 @@ public sealed class HealthReporterTests : IAsyncDisposable
     {
         var services = new ServiceCollection();
         services.AddLogging();
-        services.AddKeyedSingleton<TimeProvider>(FailoverServices.ClockKey, _time);
+        services.AddKeyedSingleton<TimeProvider>(FailoverClock.Key, _time);
         services.AddHealthChecks().AddAsyncCheck(
             "ready",
             async cancellation =>

@@ -207,7 +207,7 @@ public sealed class RegistrationTests
             services.AddFailover();
         });
 
-        Assert.Same(BootTimeProvider.Instance, provider.GetRequiredKeyedService<TimeProvider>(FailoverServices.ClockKey));
+        Assert.Same(BootTimeProvider.Instance, provider.GetRequiredKeyedService<TimeProvider>(FailoverClock.Key));
         Assert.Same(TimeProvider.System, provider.GetRequiredService<TimeProvider>());
     }
 

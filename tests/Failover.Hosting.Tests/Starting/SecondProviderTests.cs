@@ -66,7 +66,7 @@ public sealed class SecondProviderTests : IDisposable
     private ServiceCollection CreateServices()
     {
         var services = new ServiceCollection();
-        services.AddKeyedSingleton<TimeProvider>(FailoverServices.ClockKey, _time);
+        services.AddKeyedSingleton<TimeProvider>(FailoverClock.Key, _time);
         services.AddSingleton<ILoggerProvider>(_logs);
         services.AddFailover().AddElection("orders");
         return services;

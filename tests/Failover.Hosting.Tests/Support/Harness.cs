@@ -61,7 +61,7 @@ internal sealed class Harness : IAsyncDisposable
     {
         var time = new ManualTime();
         var services = new ServiceCollection();
-        services.AddKeyedSingleton<TimeProvider>(FailoverServices.ClockKey, time);
+        services.AddKeyedSingleton<TimeProvider>(FailoverClock.Key, time);
         services.AddSingleton<ServiceScript>().AddSingleton<RecordingHandler>().AddSingleton<LogRecorder>().AddSingleton<RecordingLifetime>();
         services.AddSingleton<IHostApplicationLifetime>(provider => provider.GetRequiredService<RecordingLifetime>());
         services.AddSingleton(new RecordingTerminator(time));

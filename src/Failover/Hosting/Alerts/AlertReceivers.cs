@@ -18,7 +18,7 @@ internal sealed class AlertReceivers : IDisposable
     public AlertReceivers(
         IOptions<FailoverOptions> options,
         FailoverMetrics metrics,
-        [FromKeyedServices(FailoverServices.ClockKey)] TimeProvider time)
+        [FromKeyedServices(FailoverClock.Key)] TimeProvider time)
     {
         _metrics = metrics;
         _time = time;

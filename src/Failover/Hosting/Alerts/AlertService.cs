@@ -13,7 +13,7 @@ internal sealed class AlertService(
     ClusterFeed feed,
     AlertReceivers receivers,
     IOptions<FailoverOptions> options,
-    [FromKeyedServices(FailoverServices.ClockKey)] TimeProvider time,
+    [FromKeyedServices(FailoverClock.Key)] TimeProvider time,
     ILoggerFactory loggers) : BackgroundService
 {
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(1);

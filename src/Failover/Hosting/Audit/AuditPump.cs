@@ -11,7 +11,7 @@ namespace Failover.Hosting.Audit;
 internal sealed class AuditPump(
     IEnumerable<IAuditSink> sinks,
     ClusterFeed feed,
-    [FromKeyedServices(FailoverServices.ClockKey)] TimeProvider timeProvider,
+    [FromKeyedServices(FailoverClock.Key)] TimeProvider timeProvider,
     ILoggerFactory loggers) : BackgroundService
 {
     private const int MostAtOnce = 100;

@@ -15,7 +15,7 @@ internal sealed class ElectionFactory(
     FailoverMetrics metrics,
     IProcessTerminator terminator,
     FailedHost host,
-    [FromKeyedServices(FailoverServices.ClockKey)] TimeProvider timeProvider,
+    [FromKeyedServices(FailoverClock.Key)] TimeProvider timeProvider,
     ILoggerFactory loggerFactory)
 {
     private readonly ILogger _electionLogger = loggerFactory.CreateLogger(LogCategories.LeaderElection);

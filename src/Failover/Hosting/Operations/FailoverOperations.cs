@@ -19,7 +19,7 @@ internal sealed class FailoverOperations(
     CurrentLease lease,
     FailoverMetrics metrics,
     AlertReceivers alerts,
-    [FromKeyedServices(FailoverServices.ClockKey)] TimeProvider timeProvider) : IFailoverOperations
+    [FromKeyedServices(FailoverClock.Key)] TimeProvider timeProvider) : IFailoverOperations
 {
     private const string NotRunning = "this member has not started yet, or is stopping";
     private const string RepeatToKnow = "the outcome is unknown; repeat the command with the same key to find out";

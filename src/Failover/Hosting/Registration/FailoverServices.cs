@@ -17,12 +17,6 @@ namespace Failover.Hosting;
 /// <summary>Registers the library's services.</summary>
 internal static class FailoverServices
 {
-    /// <summary>
-    /// The service key of the library's clock. The application's <see cref="TimeProvider"/> is not used, because it may not count suspend
-    /// time.
-    /// </summary>
-    public const string ClockKey = "Failover";
-
     /// <summary>Returns the builder from an earlier call, or registers the services and creates one.</summary>
     public static FailoverBuilder GetOrAdd(IServiceCollection services)
     {
@@ -61,7 +55,7 @@ internal static class FailoverServices
     private static void AddHosting(IServiceCollection services)
     {
         services.AddLogging();
-        services.TryAddKeyedSingleton<TimeProvider>(ClockKey, (_, _) => BootTimeProvider.Instance);
+        services.TryAddKeyedSingleton<TimeProvider>(FailoverClock.Key, (_, _) => BootTimeProvider.Instance);
         services.TryAddSingleton<IProcessTerminator, ProcessTerminator>();
         services.AddSingleton<FailedHost>();
         services.TryAddSingleton<IClusterNetwork>(provider => new TcpClusterNetwork(Clock(provider)));
@@ -134,7 +128,7 @@ internal static class FailoverServices
     private static ILogger Logger(IServiceProvider provider, string category) =>
         provider.GetRequiredService<ILoggerFactory>().CreateLogger(category);
 
-    private static TimeProvider Clock(IServiceProvider provider) => provider.GetRequiredKeyedService<TimeProvider>(ClockKey);
+    private static TimeProvider Clock(IServiceProvider provider) => provider.GetRequiredKeyedService<TimeProvider>(FailoverClock.Key);
 
     /// <summary>The lease clock. It stops at breakpoints if no member runs in another process.</summary>
     private static TimeProvider LeaseClock(IServiceProvider provider)
