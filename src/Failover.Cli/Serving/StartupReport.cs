@@ -1,6 +1,5 @@
 using Failover.Hosting;
 using Failover.Hosting.Following;
-using Failover.Transport;
 
 namespace Failover.Cli.Serving;
 
@@ -36,8 +35,8 @@ internal static class StartupReport
         var voters = settings.Members
             .Where(voter => !voter.Value.Equals(VoterBook.Unknown))
             .OrderBy(voter => voter.Key, StringComparer.Ordinal)
-            .Select(voter => $"{voter.Key}={ClusterPortOptions.Show(voter.Value)}")
-            .Concat(settings.Join.Except(settings.Members.Values).Select(ClusterPortOptions.Show));
+            .Select(voter => $"{voter.Key}={EndPointText.Format(voter.Value)}")
+            .Concat(settings.Join.Except(settings.Members.Values).Select(EndPointText.Format));
         var cluster = settings.ClusterId == new FailoverOptions().ClusterId ? "" : $"Failover__ClusterId={settings.ClusterId} ";
         return $"{cluster}Failover__Join={string.Join(',', voters)}";
     }

@@ -2,6 +2,7 @@ using System.Net;
 using System.Net.Sockets;
 using System.Threading.Channels;
 using Failover.Diagnostics;
+using Failover.Hosting;
 using Microsoft.AspNetCore.Connections;
 using Microsoft.Extensions.Logging;
 
@@ -204,7 +205,7 @@ internal sealed class ClusterPort : IClusterPort
             {
                 patience = _options.EarlierProcessTimeout;
                 _logger.WaitsForEarlierProcess(
-                    $"port {ClusterPortOptions.Show(address)}", $"member '{_options.Self}'", patience.TotalSeconds);
+                    $"port {EndPointText.Format(address)}", $"member '{_options.Self}'", patience.TotalSeconds);
             }
 
             await Task.Delay(BindInterval, _timeProvider, cancellationToken);
@@ -221,7 +222,7 @@ internal sealed class ClusterPort : IClusterPort
     {
         using var deadline = new CancellationTokenSource(_options.HandshakeTimeout, _timeProvider);
         using var ended = CancellationTokenSource.CreateLinkedTokenSource(deadline.Token, cancellationToken);
-        var whom = member == HandshakeRequest.AnyMember ? $"The member at {ClusterPortOptions.Show(address)}" : $"Member '{member}' at {address}";
+        var whom = member == HandshakeRequest.AnyMember ? $"The member at {EndPointText.Format(address)}" : $"Member '{member}' at {address}";
         try
         {
             return await OpenAsync(kind, member, address, connected, ended.Token);

@@ -2,6 +2,7 @@ using System.Buffers.Binary;
 using System.Net;
 using System.Security.Cryptography;
 using System.Text;
+using Failover.Hosting;
 
 namespace Failover.Transport;
 
@@ -104,8 +105,5 @@ internal sealed record ClusterPortOptions
     public PeerConfiguration ConfigurationFor(string peer) => new(Application, AddressOf(Self), AddressOf(peer));
 
     /// <summary>Formats a voter's address, or returns an empty string for any other member.</summary>
-    public string AddressOf(string member) => Members.TryGetValue(member, out var address) ? Show(address) : "";
-
-    /// <summary>Formats an address as <c>host:port</c>.</summary>
-    public static string Show(EndPoint address) => address is DnsEndPoint name ? $"{name.Host}:{name.Port}" : address.ToString() ?? "";
+    public string AddressOf(string member) => Members.TryGetValue(member, out var address) ? EndPointText.Format(address) : "";
 }

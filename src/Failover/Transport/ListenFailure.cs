@@ -1,5 +1,6 @@
 using System.Net;
 using System.Net.Sockets;
+using Failover.Hosting;
 
 namespace Failover.Transport;
 
@@ -28,7 +29,7 @@ internal sealed class ListenFailure(ClusterPortOptions options, PortDialler dial
         };
         return new SocketException(
             (int)error.SocketErrorCode,
-            $"Member '{options.Self}' cannot listen on {ClusterPortOptions.Show(address)} ({setting}): {reason}.");
+            $"Member '{options.Self}' cannot listen on {EndPointText.Format(address)} ({setting}): {reason}.");
     }
 
     private static int PortOf(EndPoint address) => address switch

@@ -1,6 +1,6 @@
 using DotNext.IO.Log;
+using Failover.Hosting;
 using Failover.Sessions;
-using Failover.Transport;
 using Microsoft.Extensions.Logging;
 
 namespace Failover.Consensus;
@@ -106,7 +106,7 @@ internal sealed class RaftHealth(
         var isUnreachable = inbound.MissingFor >= UnreachableWarningDelay;
         if (isUnreachable && !_wasUnreachable)
         {
-            logger.NoVoterConnects(ClusterPortOptions.Show(settings.Members[settings.Self]));
+            logger.NoVoterConnects(EndPointText.Format(settings.Members[settings.Self]));
         }
 
         _wasUnreachable = isUnreachable;

@@ -76,6 +76,6 @@ internal sealed class FollowReporter(
         && feed.Coordinator is { } coordinator
         && voters.TryGetValue(coordinator, out var address)
         && (await probe(coordinator, cancellationToken)).Outcome != ProbeOutcome.Answered
-            ? (coordinator, ClusterPortOptions.Show(address))
+            ? (coordinator, EndPointText.Format(address))
             : null;
 }

@@ -17,7 +17,7 @@ internal sealed class StateServer(
     private static readonly TimeSpan LongestWait = TimeSpan.FromMinutes(1);
 
     private Dictionary<string, string> Voters =>
-        voters.ToDictionary(voter => voter.Key, voter => ClusterPortOptions.Show(voter.Value), StringComparer.Ordinal);
+        voters.ToDictionary(voter => voter.Key, voter => EndPointText.Format(voter.Value), StringComparer.Ordinal);
 
     /// <summary>Serves incoming channels until the port closes.</summary>
     public async Task RunAsync(ChannelReader<IFrameChannel> channels)

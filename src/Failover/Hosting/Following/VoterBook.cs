@@ -3,7 +3,6 @@ using System.Collections.Immutable;
 using System.Diagnostics.CodeAnalysis;
 using System.Net;
 using Failover.Elections;
-using Failover.Transport;
 
 namespace Failover.Hosting.Following;
 
@@ -18,7 +17,7 @@ internal sealed class VoterBook(IReadOnlyList<EndPoint> join, IReadOnlyDictionar
     private readonly Lock _lock = new();
     private volatile ImmutableSortedDictionary<string, EndPoint> _configured = Empty.AddRange(configured);
     private volatile ImmutableSortedDictionary<string, string> _hosts =
-        configured.ToImmutableSortedDictionary(voter => voter.Key, voter => MemberNames.HostOf(voter.Value), StringComparer.Ordinal);
+        configured.ToImmutableSortedDictionary(voter => voter.Key, voter => EndPointText.HostOf(voter.Value), StringComparer.Ordinal);
 
     private ImmutableSortedDictionary<string, EndPoint> _answered = Empty;
     private ImmutableSortedDictionary<string, EndPoint> _published = Empty;
@@ -47,7 +46,7 @@ internal sealed class VoterBook(IReadOnlyList<EndPoint> join, IReadOnlyDictionar
     public IReadOnlyList<EndPoint> Join => join;
 
     /// <summary>The addresses of the current voters: where each last responded, and where the voter set places it.</summary>
-    public IReadOnlyList<EndPoint> Addresses => [.. _known.Values.Concat(_published.Values).DistinctBy(ClusterPortOptions.Show)];
+    public IReadOnlyList<EndPoint> Addresses => [.. _known.Values.Concat(_published.Values).DistinctBy(EndPointText.Format)];
 
     private static ImmutableSortedDictionary<string, EndPoint> Empty { get; } =
         ImmutableSortedDictionary.Create<string, EndPoint>(StringComparer.Ordinal);
@@ -148,5 +147,5 @@ internal sealed class VoterBook(IReadOnlyList<EndPoint> join, IReadOnlyDictionar
     IEnumerator IEnumerable.GetEnumerator() => GetEnumerator();
 
     private void RememberHosts(IEnumerable<KeyValuePair<string, EndPoint>> voters) =>
-        _hosts = _hosts.SetItems(voters.Select(voter => KeyValuePair.Create(voter.Key, MemberNames.HostOf(voter.Value))));
+        _hosts = _hosts.SetItems(voters.Select(voter => KeyValuePair.Create(voter.Key, EndPointText.HostOf(voter.Value))));
 }

@@ -67,7 +67,7 @@ internal sealed class VoterConnector(
     {
         // Shuffled, so that many members do not all follow the same voter. The one that was just left has probably failed.
         var current = voters.Addresses.Shuffle().OrderBy(address => address.Equals(_previous));
-        foreach (var address in current.Concat(voters.Join.Shuffle()).DistinctBy(ClusterPortOptions.Show))
+        foreach (var address in current.Concat(voters.Join.Shuffle()).DistinctBy(EndPointText.Format))
         {
             yield return address is DnsEndPoint name
                 ? token => TryNameAsync(search, name, network.ResolveAsync(name, useCache: true, token), isFresh: false, token)
@@ -125,7 +125,7 @@ internal sealed class VoterConnector(
         catch (Exception error) when (error is SocketException or TimeoutException or OperationCanceledException)
         {
             var reason = error is SocketException ? error.Message : "DNS did not respond";
-            search.Errors.Add(new IOException($"The member at {ClusterPortOptions.Show(name)} could not be reached: {reason}."));
+            search.Errors.Add(new IOException($"The member at {EndPointText.Format(name)} could not be reached: {reason}."));
             return null;
         }
 
@@ -157,7 +157,7 @@ internal sealed class VoterConnector(
         catch (Exception error) when (error is IOException or OperationCanceledException)
         {
             search.Errors.Add(error as IOException
-                ?? new IOException($"The member at {ClusterPortOptions.Show(address)} did not respond."));
+                ?? new IOException($"The member at {EndPointText.Format(address)} did not respond."));
             return null;
         }
         finally

@@ -1,6 +1,5 @@
 using Failover.Consensus;
 using Failover.Elections;
-using Failover.Transport;
 
 namespace Failover.Hosting.Offline;
 
@@ -61,7 +60,7 @@ internal static class AddressCorrection
     }
 
     private static string Normalize(Voter voter) =>
-        MemberAddress.TryParse(voter.Address, out var address, out _) ? ClusterPortOptions.Show(address.EndPoint) : voter.Address;
+        MemberAddress.TryParse(voter.Address, out var address, out _) ? EndPointText.Format(address.EndPoint) : voter.Address;
 
     private static void Write(string path, VoterList voters)
     {

@@ -60,7 +60,7 @@ internal static class ClusterStatusMapping
         ];
 
         string AddressOf(string member) => addresses.TryGetValue(member, out var address)
-            ? ClusterPortOptions.Show(address)
+            ? EndPointText.Format(address)
             : voters?.Voters.FirstOrDefault(voter => voter.Name == member)?.Address ?? "";
 
         MemberStatus Describe(string member, string clusterAddress, bool isJoined)

@@ -1,4 +1,5 @@
 using System.Net;
+using Failover.Consensus;
 using Failover.Sessions;
 
 namespace Failover.Hosting;
@@ -102,4 +103,16 @@ internal sealed record ClusterSettings
 
     /// <summary>Warnings about valid but doubtful settings, for the log.</summary>
     public required IReadOnlyList<string> Advice { get; init; }
+
+    /// <summary>The replicated log's settings.</summary>
+    public ConsensusSettings ToConsensusSettings() => new()
+    {
+        ClusterId = ClusterId,
+        Self = Self,
+        Members = Members,
+        DataDirectory = DataDirectory,
+        EarlierDirectory = EarlierDirectory,
+        LoneMember = LoneMember,
+        Timing = Timing,
+    };
 }

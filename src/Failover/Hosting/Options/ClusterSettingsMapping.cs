@@ -1,5 +1,4 @@
 using System.Collections.Frozen;
-using Failover.Consensus;
 using Failover.Coordination;
 using Failover.Elections;
 using Failover.Hosting.Driver;
@@ -41,7 +40,7 @@ internal static class ClusterSettingsMapping
     public static MemberNames ToMemberNames(this ClusterSettings settings) => new(settings.ClusterId, settings.Members)
     {
         FindKnownHost = member => member == settings.Self && settings.ClusterAddress is { } own
-            ? MemberNames.HostOf(own)
+            ? EndPointText.HostOf(own)
             : settings.Tls?.JoiningHosts.Where(entry => entry.Member == member).Select(entry => entry.Host).FirstOrDefault()
                 ?? ((VoterBook)settings.Members).FormerHosts.GetValueOrDefault(member),
     };
@@ -55,18 +54,6 @@ internal static class ClusterSettingsMapping
                 logger)
             : null;
 
-    /// <summary>The replicated log's settings.</summary>
-    public static ConsensusSettings ToConsensusSettings(this ClusterSettings settings) => new()
-    {
-        ClusterId = settings.ClusterId,
-        Self = settings.Self,
-        Members = settings.Members,
-        DataDirectory = settings.DataDirectory,
-        EarlierDirectory = settings.EarlierDirectory,
-        LoneMember = ClusterSettings.LoneMember,
-        Timing = settings.Timing,
-    };
-
     /// <summary>The settings of the driver and the core.</summary>
     public static DriverSettings ToDriverSettings(this ClusterSettings settings, Guid process)
     {
@@ -76,7 +63,7 @@ internal static class ClusterSettingsMapping
             Process = process,
             IsJoined = settings.IsJoined,
             CanVote = settings.CanVote,
-            ClusterAddress = settings.ClusterAddress is { } own ? ClusterPortOptions.Show(own) : null,
+            ClusterAddress = settings.ClusterAddress is { } own ? EndPointText.Format(own) : null,
             Address = settings.AdvertisedAddress,
             Labels = settings.Labels,
             Enrolments = settings.IsWitness
@@ -95,7 +82,7 @@ internal static class ClusterSettingsMapping
         {
             Self = settings.Self,
             Members = [.. settings.Members.Keys.Order(StringComparer.Ordinal)],
-            FindConfiguredAddress = member => voters.FindConfigured(member) is { } address ? ClusterPortOptions.Show(address) : null,
+            FindConfiguredAddress = member => voters.FindConfigured(member) is { } address ? EndPointText.Format(address) : null,
             FindStoredVoters = () => voters.Stored,
             Timing = settings.Timing,
             LookTimeout = settings.ProbeTimeout + LookMargin,

@@ -6,11 +6,9 @@ namespace Failover.Hosting;
 /// <param name="Election">The name of the election.</param>
 internal sealed record ElectionUse(string Method, Type Type, string Election)
 {
-    /// <summary>The application's type, even if <see cref="HostedLeaderService{TService}"/> wraps it.</summary>
-    public Type Job => IsHosted ? Type.GenericTypeArguments[0] : Type;
+    /// <summary>The application's type, which differs from <see cref="Type"/> if an adapter wraps a hosted service.</summary>
+    public Type Job { get; init; } = Type;
 
     /// <summary>The call as the application wrote it.</summary>
-    public string Call => $"{(IsHosted ? nameof(FailoverBuilderExtensions.AddLeaderHostedService) : Method)}<{Job.Name}>(\"{Election}\")";
-
-    private bool IsHosted => Type.IsGenericType && Type.GetGenericTypeDefinition() == typeof(HostedLeaderService<>);
+    public string Call => $"{Method}<{Job.Name}>(\"{Election}\")";
 }

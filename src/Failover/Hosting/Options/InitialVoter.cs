@@ -2,7 +2,6 @@ using System.Net;
 using Failover.Consensus;
 using Failover.Elections;
 using Failover.Hosting.Following;
-using Failover.Transport;
 
 namespace Failover.Hosting;
 
@@ -53,7 +52,7 @@ internal static class InitialVoter
     private static EndPoint FindAddress(ClusterSettings settings, string member) =>
         (member == settings.Self ? settings.ClusterAddress : null)
         ?? settings.Members.GetValueOrDefault(member)
-        ?? settings.Join.FirstOrDefault(address => VoterAddress.IsNamedAfter(ClusterPortOptions.Show(address), member))
+        ?? settings.Join.FirstOrDefault(address => VoterAddress.IsNamedAfter(EndPointText.Format(address), member))
         ?? (member == settings.Self ? settings.Join.FirstOrDefault(address => address.Equals(settings.ListenEndPoint)) : null)
         ?? VoterBook.Unknown;
 

@@ -1,4 +1,5 @@
 using System.Security.Cryptography.X509Certificates;
+using Failover.Hosting;
 
 namespace Failover;
 
@@ -53,7 +54,7 @@ public sealed class TlsOptions
     internal bool IsConfigured => Certificate is not null || Key is not null || Authority is not null || CertificateSource is not null;
 
     /// <summary>The entries of <see cref="JoiningMembers"/>. The host is empty if none is specified.</summary>
-    internal IEnumerable<(string Member, string Host)> JoiningHosts => JoiningMembers.SelectMany(Hosting.MemberList.Split)
+    internal IEnumerable<(string Member, string Host)> JoiningHosts => JoiningMembers.SelectMany(MemberList.Split)
         .Select(entry => entry.Split('=', 2, StringSplitOptions.TrimEntries))
         .Select(parts => (parts[0], parts is [_, var host] ? WithoutPort(host) : ""));
 
@@ -73,5 +74,5 @@ public sealed class TlsOptions
     }
 
     private static string WithoutPort(string host) =>
-        Hosting.MemberAddress.TryParse(host, out var address, out _) ? Transport.MemberNames.HostOf(address.EndPoint) : host;
+        MemberAddress.TryParse(host, out var address, out _) ? EndPointText.HostOf(address.EndPoint) : host;
 }

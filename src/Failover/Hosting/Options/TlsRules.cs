@@ -42,7 +42,7 @@ internal static class TlsRules
                 member => MemberAddress.TryParse(member.Address, out var address, out _) ? address.EndPoint : null!);
         var names = new MemberNames(options.ClusterId, members)
         {
-            FindKnownHost = _ => JoinRules.FindClusterAddress(options) is { } own ? MemberNames.HostOf(own) : null,
+            FindKnownHost = _ => JoinRules.FindClusterAddress(options) is { } own ? EndPointText.HostOf(own) : null,
         };
         try
         {

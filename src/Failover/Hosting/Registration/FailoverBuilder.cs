@@ -29,7 +29,7 @@ internal sealed class FailoverBuilder(IServiceCollection services, FailoverRegis
         string election)
         where TService : LeaderService
     {
-        Add(Registrations.LeaderServices, new ElectionUse(nameof(AddLeaderService), typeof(TService), election));
+        Add(Registrations.LeaderServices, DescribeLeaderService(typeof(TService), election));
         Services.TryAddScoped<TService>();
         return this;
     }
@@ -94,6 +94,14 @@ internal sealed class FailoverBuilder(IServiceCollection services, FailoverRegis
         Services.TryAddEnumerable(ServiceDescriptor.Singleton<IHostedService, AuditPump>());
         return this;
     }
+
+    private static ElectionUse DescribeLeaderService(Type type, string election) =>
+        type.IsGenericType && type.GetGenericTypeDefinition() == typeof(HostedLeaderService<>)
+            ? new ElectionUse(nameof(FailoverBuilderExtensions.AddLeaderHostedService), type, election)
+            {
+                Job = type.GenericTypeArguments[0],
+            }
+            : new ElectionUse(nameof(AddLeaderService), type, election);
 
     private static void Add(ElectionUses uses, ElectionUse use)
     {

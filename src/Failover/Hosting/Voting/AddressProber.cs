@@ -34,7 +34,7 @@ internal sealed class AddressProber(ClusterPort port, IClusterNetwork network, T
     }
 
     private static bool IsSame(EndPoint one, EndPoint other) =>
-        string.Equals(ClusterPortOptions.Show(one), ClusterPortOptions.Show(other), StringComparison.OrdinalIgnoreCase);
+        string.Equals(EndPointText.Format(one), EndPointText.Format(other), StringComparison.OrdinalIgnoreCase);
 
     private async Task<AddressFinding> ProbeAsync(string member, Dictionary<string, EndPoint> voters)
     {

@@ -27,7 +27,7 @@ internal sealed class FormerVoterProbe(
         var former = store.ReadFormerVoters();
         while (former.Length > 0)
         {
-            await Task.WhenAll(former.Except(voters.Values.Select(ClusterPortOptions.Show)).Select(address => ProbeAsync(address, stopping)));
+            await Task.WhenAll(former.Except(voters.Values.Select(EndPointText.Format)).Select(address => ProbeAsync(address, stopping)));
             await Task.Delay(Interval, timeProvider, stopping);
         }
     }

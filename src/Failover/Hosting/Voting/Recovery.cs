@@ -40,7 +40,7 @@ internal sealed class Recovery(RecoveryStore store, PresenceProbe probe, TimePro
         var now = timeProvider.GetUtcNow();
         var floor = ChooseFloor(request, state, now);
         var by = new OperatorNote("recovery", FindReason(request), $"recovery-{Guid.NewGuid():N}", "file");
-        var next = new VoterList(state.Generation + 1, [new Voter(self, ClusterPortOptions.Show(consensus.Members[self]))], by);
+        var next = new VoterList(state.Generation + 1, [new Voter(self, EndPointText.Format(consensus.Members[self]))], by);
         var recovered = VoterRules.Recover(
             state,
             next,
@@ -51,7 +51,7 @@ internal sealed class Recovery(RecoveryStore store, PresenceProbe probe, TimePro
             Describe(request, alive));
         return (
             new TakenState(next, new LogPosition(recovered.Index, raftTerm), CoreCodec.Encode(recovered)),
-            [.. others.Select(voter => ClusterPortOptions.Show(voter.Value))]);
+            [.. others.Select(voter => EndPointText.Format(voter.Value))]);
     }
 
     /// <summary>The log may end with a membership change that the others have committed. Its voters may be serving.</summary>

@@ -3,6 +3,7 @@ using System.Net;
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
 using System.Text;
+using Failover.Hosting;
 using Failover.Shared;
 
 namespace Failover.Transport;
@@ -73,13 +74,6 @@ internal sealed class MemberNames(string clusterId, IReadOnlyDictionary<string, 
                     "Tls:JoiningMembers",
                 isVoter: false);
 
-    public static string HostOf(EndPoint address) => address switch
-    {
-        DnsEndPoint name => name.Host,
-        IPEndPoint { Address: var host } => host.ToString(),
-        _ => "",
-    };
-
     private bool IsOwn(string name, string member) => name.Equals($"{Cluster}{member}", StringComparison.OrdinalIgnoreCase);
 
     /// <remarks>
@@ -89,11 +83,11 @@ internal sealed class MemberNames(string clusterId, IReadOnlyDictionary<string, 
     private string? FindProblemOfAny(X509Certificate2 certificate, EndPoint address) => FindProblem(
         certificate,
         name => name.StartsWith(Cluster, StringComparison.OrdinalIgnoreCase)
-            || IsSameHost(name, HostOf(address))
-            || members.Any(voter => name.Equals(voter.Key, StringComparison.OrdinalIgnoreCase) || IsSameHost(name, HostOf(voter.Value)))
+            || IsSameHost(name, EndPointText.HostOf(address))
+            || members.Any(voter => name.Equals(voter.Key, StringComparison.OrdinalIgnoreCase) || IsSameHost(name, EndPointText.HostOf(voter.Value)))
             || FindKnownHost(name) is not null,
-        $"a voter's certificate must be for {Cluster}… or {HostOf(address)}, or for its name in Failover:Join, " +
-            $"as in 'n1={ClusterPortOptions.Show(address)}'",
+        $"a voter's certificate must be for {Cluster}… or {EndPointText.HostOf(address)}, or for its name in Failover:Join, " +
+            $"as in 'n1={EndPointText.Format(address)}'",
         isVoter: true);
 
     /// <summary>A certificate for non-voting members never authenticates a voter, whatever other names it has.</summary>
@@ -116,8 +110,8 @@ internal sealed class MemberNames(string clusterId, IReadOnlyDictionary<string, 
 
     /// <summary>Returns a member's host, or null if several members share it, because it then identifies none of them.</summary>
     private string? OwnHostOf(string member) =>
-        (members.TryGetValue(member, out var address) ? HostOf(address) : FindKnownHost(member)) is { Length: > 0 } host
-        && !members.Any(other => other.Key != member && IsSameHost(HostOf(other.Value), host))
+        (members.TryGetValue(member, out var address) ? EndPointText.HostOf(address) : FindKnownHost(member)) is { Length: > 0 } host
+        && !members.Any(other => other.Key != member && IsSameHost(EndPointText.HostOf(other.Value), host))
             ? host
             : null;
 
