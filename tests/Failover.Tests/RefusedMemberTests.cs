@@ -1,6 +1,7 @@
 using System.Security.Cryptography.X509Certificates;
 using Failover.Diagnostics;
 using Failover.Tests.Shared;
+using Failover.Transport;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace Failover.Tests;
@@ -47,7 +48,7 @@ public sealed class RefusedMemberTests(ITestOutputHelper output)
         Assert.InRange(counts[^1], 1, MostConnections);
 
         _isRefused = false;
-        await cluster.Members[Refused].Host.Services.GetRequiredService<FailoverMetrics>().Certificates!
+        await ((CertificateStore)cluster.Members[Refused].Host.Services.GetRequiredService<FailoverMetrics>().Certificates!)
             .RefreshAsync((_, _) => Task.FromResult<string?>(null), TestContext.Current.CancellationToken);
         await cluster.Members.WaitForCandidatesAsync(Election);
     }

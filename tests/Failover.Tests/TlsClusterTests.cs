@@ -4,6 +4,7 @@ using Failover.Diagnostics;
 using Failover.Operations;
 using Failover.Testing;
 using Failover.Tests.Shared;
+using Failover.Transport;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace Failover.Tests;
@@ -149,7 +150,7 @@ public sealed class TlsClusterTests(ITestOutputHelper output)
     {
         foreach (var member in cluster.Running)
         {
-            await member.Host.Services.GetRequiredService<FailoverMetrics>().Certificates!
+            await ((CertificateStore)member.Host.Services.GetRequiredService<FailoverMetrics>().Certificates!)
                 .RefreshAsync((_, _) => Task.FromResult<string?>(null), TestContext.Current.CancellationToken);
         }
 

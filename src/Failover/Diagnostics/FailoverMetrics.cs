@@ -1,8 +1,7 @@
 using System.Collections.Concurrent;
 using System.Diagnostics.Metrics;
 using System.Text.Json;
-using Failover.Hosting;
-using Failover.Transport;
+using Failover.Elections;
 
 namespace Failover.Diagnostics;
 
@@ -18,8 +17,8 @@ internal sealed class FailoverMetrics : IDisposable
     private static readonly double[] VacancyBuckets = [0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5, 1, 2.5, 5, 10, 30, 60];
 
     private readonly KeyValuePair<string, object?> _cluster;
-    private readonly CurrentLease _lease;
-    private readonly ClusterFeed? _feed;
+    private readonly Func<TimeSpan?> _leaseRemaining;
+    private readonly Func<ClusterState>? _state;
     private readonly Meter _meter;
     private readonly Counter<long> _renewals;
     private readonly Counter<long> _promotions;
@@ -37,19 +36,20 @@ internal sealed class FailoverMetrics : IDisposable
     /// <summary>Never shrinks: an exporter may repeat the last value of a series that is no longer observed.</summary>
     private readonly ConcurrentDictionary<string, bool> _electionsWithRequestGauge = new(StringComparer.Ordinal);
     private Func<long>? _logSize;
-    private CertificateStore? _certificates;
+    private ICertificateValidity? _certificates;
     private bool _isStarted;
 
     /// <summary>Creates the instruments.</summary>
-    /// <param name="lease">The source of <c>failover.lease.remaining</c>.</param>
+    /// <param name="leaseRemaining">The source of <c>failover.lease.remaining</c>. Returns null without a session.</param>
     /// <param name="meterFactory">The host's factory, or null to create a meter.</param>
     /// <param name="clusterId">The <c>failover.cluster</c> tag of every measurement.</param>
-    /// <param name="feed">The source of <c>failover.requests.open</c>.</param>
-    public FailoverMetrics(CurrentLease lease, IMeterFactory? meterFactory = null, string clusterId = "", ClusterFeed? feed = null)
+    /// <param name="state">The source of <c>failover.requests.open</c>.</param>
+    public FailoverMetrics(
+        Func<TimeSpan?> leaseRemaining, IMeterFactory? meterFactory = null, string clusterId = "", Func<ClusterState>? state = null)
     {
         _cluster = new KeyValuePair<string, object?>("failover.cluster", clusterId);
-        _lease = lease;
-        _feed = feed;
+        _leaseRemaining = leaseRemaining;
+        _state = state;
         _meter = meterFactory?.Create(MeterName) ?? new Meter(MeterName);
         _renewals = _meter.CreateCounter<long>("failover.renewals", "{renewal}", "Renewals of this member's session, by result.");
         _promotions = _meter.CreateCounter<long>("failover.promotions", "{promotion}", "Promotions applied here, by cause.");
@@ -79,7 +79,7 @@ internal sealed class FailoverMetrics : IDisposable
     }
 
     /// <summary>The source of <c>failover.certificate.remaining</c>; null without TLS.</summary>
-    public CertificateStore? Certificates
+    public ICertificateValidity? Certificates
     {
         get => Volatile.Read(ref _certificates);
         set => Volatile.Write(ref _certificates, value);
@@ -164,8 +164,8 @@ internal sealed class FailoverMetrics : IDisposable
     /// <summary>A member without a valid lease reports 0: the request that it last saw may have been decided since.</summary>
     private IEnumerable<Measurement<int>> ObserveOpenRequests()
     {
-        HashSet<string> open = _feed is not null && _lease.Value?.Remaining > TimeSpan.Zero
-            ? [.. _feed.State.Elections.Values.Where(election => election.Request is not null).Select(election => election.Name)]
+        HashSet<string> open = _state is not null && _leaseRemaining() > TimeSpan.Zero
+            ? [.. _state().Elections.Values.Where(election => election.Request is not null).Select(election => election.Name)]
             : [];
         foreach (var election in open)
         {
@@ -179,7 +179,7 @@ internal sealed class FailoverMetrics : IDisposable
         LogSize is { } measure ? [new Measurement<long>(measure(), _cluster)] : [];
 
     private IEnumerable<Measurement<double>> ObserveLease() =>
-        _lease.Value is { } lease ? [new Measurement<double>(lease.Remaining.TotalSeconds, _cluster)]
+        _leaseRemaining() is { } remaining ? [new Measurement<double>(remaining.TotalSeconds, _cluster)]
         : Volatile.Read(ref _isStarted) ? [new Measurement<double>(0, _cluster)]
         : [];
 

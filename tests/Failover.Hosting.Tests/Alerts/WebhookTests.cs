@@ -88,7 +88,7 @@ public sealed class WebhookTests
         options.Alerts.Webhook = $"http://{server.Authority}/hook";
         var time = new FakeTimeProvider();
         var log = new WaitingLogger();
-        using var metrics = new FailoverMetrics(new CurrentLease());
+        using var metrics = new FailoverMetrics(() => null);
         using var receivers = new AlertReceivers(Microsoft.Extensions.Options.Options.Create(options), metrics, time);
         using var stopping = CancellationTokenSource.CreateLinkedTokenSource(Cancelled);
         var delivery = new AlertDelivery(receivers, receivers.All.Single(), time, log);

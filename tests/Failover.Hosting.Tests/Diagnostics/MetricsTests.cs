@@ -22,7 +22,7 @@ public sealed class MetricsTests : IDisposable
     public MetricsTests()
     {
         var factory = _provider.GetRequiredService<IMeterFactory>();
-        _metrics = new FailoverMetrics(_lease, factory, "shop", _feed);
+        _metrics = new FailoverMetrics(() => _lease.Value?.Remaining, factory, "shop", () => _feed.State);
         _listener.InstrumentPublished = (instrument, listener) =>
         {
             if (instrument.Meter.Name == FailoverMetrics.MeterName && instrument.Meter.Scope == factory)

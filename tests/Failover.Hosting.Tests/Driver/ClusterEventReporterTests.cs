@@ -30,7 +30,7 @@ public sealed class ClusterEventReporterTests
     [InlineData("request-escalated", 1503, LogLevel.Critical, "It stays open.")]
     public async Task It_says_what_follows_from_it(string what, int id, LogLevel expected, string follows)
     {
-        using var metrics = new FailoverMetrics(new CurrentLease());
+        using var metrics = new FailoverMetrics(() => null);
         using var logs = new LogRecorder();
         var member = new MemberSettings { Member = "n1", Process = Guid.NewGuid(), Timing = Timing.Default };
         var reporter = new ClusterEventReporter(member, ["n1", "n2"], metrics, logs);
@@ -84,7 +84,7 @@ public sealed class ClusterEventReporterTests
     /// <summary>Reports vacancies, and returns the levels of the messages about single ones.</summary>
     private static async Task<List<LogLevel>> VacateAsync(int count)
     {
-        using var metrics = new FailoverMetrics(new CurrentLease());
+        using var metrics = new FailoverMetrics(() => null);
         using var logs = new LogRecorder();
         var reporter = new ClusterEventReporter(new MemberSettings { Member = "n1", Process = Guid.NewGuid(), Timing = Timing.Default }, ["n1", "n2"], metrics, logs);
         var leader = new SessionId("n2", 1);

@@ -241,7 +241,7 @@ public sealed class MemberDriverTests
 
         public Parts(IClusterPort port, TimeProvider time, params string[] members)
         {
-            _metrics = new FailoverMetrics(_lease);
+            _metrics = new FailoverMetrics(() => _lease.Value?.Remaining);
             Driver = new MemberDriver(
                 new DriverSettings(
                     new MemberSettings { Member = "a", Process = OwnProcess, Timing = Timing.Default, RetryDelay = TimeSpan.Zero },

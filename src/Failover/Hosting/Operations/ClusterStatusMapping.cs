@@ -1,8 +1,8 @@
+using Failover.Diagnostics;
 using Failover.Elections;
 using Failover.Operations;
 using Failover.Promotion;
 using Failover.Sessions;
-using Failover.Transport;
 
 namespace Failover.Hosting.Operations;
 
@@ -17,7 +17,7 @@ internal static class ClusterStatusMapping
         string? coordinator,
         string? outage,
         SessionLease? lease,
-        CertificateStore? certificates)
+        ICertificateValidity? certificates)
     {
         var leaseRemaining = lease?.Remaining;
         return new ClusterStatus

@@ -77,11 +77,7 @@ internal static class FailoverServices
         services.AddSingleton<ClusterFeed>();
         services.AddSingleton<CurrentLease>();
         services.AddSingleton<MemberDriverProxy>();
-        services.AddSingleton(provider => new FailoverMetrics(
-            provider.GetRequiredService<CurrentLease>(),
-            provider.GetService<IMeterFactory>(),
-            provider.GetRequiredService<ClusterSettings>().ClusterId,
-            provider.GetRequiredService<ClusterFeed>()));
+        services.AddSingleton(CreateMetrics);
         services.AddSingleton(provider => new LeaseWatchdog(
             LeaseClock(provider), Logger(provider, LogCategories.LeaseWatchdog)));
         services.AddSingleton(provider => new PromotionPolicyInvoker(
@@ -90,6 +86,17 @@ internal static class FailoverServices
             Clock(provider),
             Logger(provider, LogCategories.PromotionPolicyInvoker)));
         services.AddSingleton<Func<ClusterSettings, IMemberRuntime>>(provider => settings => CreateRuntime(provider, settings));
+    }
+
+    private static FailoverMetrics CreateMetrics(IServiceProvider provider)
+    {
+        var lease = provider.GetRequiredService<CurrentLease>();
+        var feed = provider.GetRequiredService<ClusterFeed>();
+        return new FailoverMetrics(
+            () => lease.Value?.Remaining,
+            provider.GetService<IMeterFactory>(),
+            provider.GetRequiredService<ClusterSettings>().ClusterId,
+            () => feed.State);
     }
 
     private static IMemberRuntime CreateRuntime(IServiceProvider provider, ClusterSettings settings)

@@ -6,7 +6,7 @@ namespace Failover.Transport;
 
 /// <summary>Holds this member's current certificates. Rotated certificates apply to new connections only.</summary>
 /// <remarks><see cref="RefreshAsync"/> must not be called concurrently.</remarks>
-internal sealed class CertificateStore
+internal sealed class CertificateStore : ICertificateValidity
 {
     private static readonly TimeSpan Period = TimeSpan.FromMinutes(1);
 
@@ -35,13 +35,13 @@ internal sealed class CertificateStore
     /// <summary>The credentials for the next connection.</summary>
     public Credentials Current => _current;
 
-    /// <summary>When the current certificate became valid.</summary>
+    /// <inheritdoc />
     public DateTimeOffset Begins => _current.Certificate.NotBefore.ToUniversalTime();
 
-    /// <summary>When the current certificate expires.</summary>
+    /// <inheritdoc />
     public DateTimeOffset Expires => _current.Certificate.NotAfter.ToUniversalTime();
 
-    /// <summary>The certificate's remaining validity; negative if it has expired.</summary>
+    /// <inheritdoc />
     public TimeSpan Remaining => Expires - _timeProvider.GetUtcNow();
 
     /// <summary>Checks for new certificates once a minute.</summary>
