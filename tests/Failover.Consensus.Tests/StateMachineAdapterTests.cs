@@ -12,7 +12,7 @@ public sealed class StateMachineAdapterTests
         Exception? failure = null;
         var adapter = new StateMachineAdapter(machine, new SnapshotStore(""), 1_000, error => failure = error);
         adapter.OnLogVerified();
-        adapter.Restore(new StoredSnapshot("", new LogPosition(50, 1), 1), "[\"restored\"]"u8.ToArray());
+        adapter.Restore(new SnapshotFile("", new LogPosition(50, 1), 1), "[\"restored\"]"u8.ToArray());
 
         // Were it applied it would fail: nothing is in it.
         Assert.Equal(50, await adapter.ApplyAsync(CreateEntry(1, 40), TestContext.Current.CancellationToken));

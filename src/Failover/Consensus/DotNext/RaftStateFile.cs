@@ -1,15 +1,17 @@
 using System.Buffers.Binary;
-using DotNext.Net.Cluster;
 
 namespace Failover.Consensus;
 
 /// <summary>
 /// The file, without a checksum, in which DotNext 6.12 stored the Raft term and vote for earlier releases of Failover. It is kept up to
-/// date to allow a downgrade; <see cref="Promises"/> uses a separate file.
+/// date to allow a downgrade; the authoritative copy is in a separate file.
 /// </summary>
 internal static class RaftStateFile
 {
-    private static readonly int Length = 1 + ClusterMemberId.Size + sizeof(long);
+    /// <summary>The size of DotNext's member id in bytes.</summary>
+    private const int MemberIdLength = 28;
+
+    private const int Length = 1 + MemberIdLength + sizeof(long);
 
     /// <summary>Returns the Raft term and the vote, or null when the file is missing or short.</summary>
     public static Promise? Read(string path)
@@ -26,8 +28,8 @@ internal static class RaftStateFile
             return null;
         }
 
-        var vote = content[0] == 1 ? Convert.ToHexString(content.Slice(1, ClusterMemberId.Size)) : null;
-        return new Promise(BinaryPrimitives.ReadInt64LittleEndian(content[(1 + ClusterMemberId.Size)..]), vote);
+        var vote = content[0] == 1 ? Convert.ToHexString(content.Slice(1, MemberIdLength)) : null;
+        return new Promise(BinaryPrimitives.ReadInt64LittleEndian(content[(1 + MemberIdLength)..]), vote);
     }
 
     /// <summary>Writes the file without flushing it.</summary>
@@ -42,7 +44,7 @@ internal static class RaftStateFile
             Convert.FromHexString(vote).CopyTo(content[1..]);
         }
 
-        BinaryPrimitives.WriteInt64LittleEndian(content[(1 + ClusterMemberId.Size)..], promise.RaftTerm);
+        BinaryPrimitives.WriteInt64LittleEndian(content[(1 + MemberIdLength)..], promise.RaftTerm);
         using var handle = File.OpenHandle(path, FileMode.OpenOrCreate, FileAccess.Write, FileShare.ReadWrite);
         RandomAccess.Write(handle, content, 0);
         RandomAccess.SetLength(handle, Length);

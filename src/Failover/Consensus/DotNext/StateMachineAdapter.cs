@@ -31,13 +31,13 @@ internal sealed class StateMachineAdapter(
     public ISnapshot? Snapshot => _snapshot;
 
     /// <summary>Restores the state from a stored snapshot: at startup before the log is opened, or when one is installed.</summary>
-    public void Restore(StoredSnapshot snapshot, ReadOnlyMemory<byte> state)
+    public void Restore(SnapshotFile snapshot, ReadOnlyMemory<byte> state)
     {
         lock (_lock)
         {
-            var position = new LogPosition(snapshot.Index, snapshot.Term);
+            var position = snapshot.Position;
             machine.Restore(position, state);
-            (_snapshot, _applied, _snapshotRequestedAt) = (snapshot, position, position.Index);
+            (_snapshot, _applied, _snapshotRequestedAt) = (new StoredSnapshot(snapshot), position, position.Index);
         }
     }
 
@@ -152,9 +152,9 @@ internal sealed class StateMachineAdapter(
             // Keep a newer snapshot that a coordinator may have sent in the meantime.
             lock (_lock)
             {
-                if (_snapshot is not { } current || current.Index <= saved.Index)
+                if (_snapshot is not { } current || current.Index <= position.Index)
                 {
-                    _snapshot = saved;
+                    _snapshot = new StoredSnapshot(saved);
                 }
             }
         }

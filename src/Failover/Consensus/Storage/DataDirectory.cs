@@ -42,7 +42,7 @@ internal sealed class DataDirectory : IDisposable
     public DiskWatch Disk { get; }
 
     /// <summary>The newest valid snapshot and its state.</summary>
-    public (StoredSnapshot Snapshot, ReadOnlyMemory<byte> State)? Newest { get; private set; }
+    public (SnapshotFile Snapshot, ReadOnlyMemory<byte> State)? Newest { get; private set; }
 
     /// <summary>The persisted member record. Safe to read from any thread.</summary>
     public MemberRecord Record => _record!;
@@ -322,7 +322,7 @@ internal sealed class DataDirectory : IDisposable
     private void LoadSnapshot(LogProgress progress)
     {
         Newest = Snapshots.LoadNewest();
-        var index = Newest?.Snapshot.Index ?? 0;
+        var index = Newest?.Snapshot.Position.Index ?? 0;
         if (index < progress.InstalledSnapshot)
         {
             throw Damaged(
@@ -333,7 +333,7 @@ internal sealed class DataDirectory : IDisposable
 
     private void CheckLog(LogProgress progress)
     {
-        var snapshotIndex = Newest?.Snapshot.Index ?? 0;
+        var snapshotIndex = Newest?.Snapshot.Position.Index ?? 0;
         var stored = RaftCheckpointFile.Read(_files.RaftCheckpoint);
         var (commitIndex, lastIndex) = stored ?? (0, 0);
         if (Math.Max(lastIndex, snapshotIndex) < progress.LastIndex || commitIndex < 0 || lastIndex < 0)

@@ -15,7 +15,7 @@ internal sealed class SnapshotStore(string path)
     public bool Exists => Directory.Exists(path) && Files().Any();
 
     /// <summary>Returns the newest valid snapshot, or null if there is none.</summary>
-    public (StoredSnapshot Snapshot, ReadOnlyMemory<byte> State)? LoadNewest()
+    public (SnapshotFile Snapshot, ReadOnlyMemory<byte> State)? LoadNewest()
     {
         if (!Directory.Exists(path))
         {
@@ -32,7 +32,7 @@ internal sealed class SnapshotStore(string path)
             var content = DurableFile.Read(file);
             if (SnapshotFormat.TryDecode(content, out var position, out var state))
             {
-                return (new StoredSnapshot(file, position, content.Length), state);
+                return (new SnapshotFile(file, position, content.Length), state);
             }
         }
 
@@ -41,7 +41,7 @@ internal sealed class SnapshotStore(string path)
 
     /// <summary>Stores a snapshot durably, and verifies it by reading it back.</summary>
     /// <exception cref="IOException">The snapshot could not be written or read back.</exception>
-    public StoredSnapshot Save(LogPosition position, ReadOnlySpan<byte> content)
+    public SnapshotFile Save(LogPosition position, ReadOnlySpan<byte> content)
     {
         DurableFile.CreateDirectory(path);
         var file = System.IO.Path.Combine(path, position.Index.ToString("D20", CultureInfo.InvariantCulture) + Extension);
@@ -51,7 +51,7 @@ internal sealed class SnapshotStore(string path)
             throw new IOException($"The snapshot {file} does not read back as it was written.");
         }
 
-        return new StoredSnapshot(file, position, content.Length);
+        return new SnapshotFile(file, position, content.Length);
     }
 
     /// <summary>Deletes all but the newest two snapshots. A file that another program has open is deleted next time.</summary>
