@@ -2,7 +2,6 @@ using System.Net;
 using System.Text.Json;
 using Failover.Consensus;
 using Failover.Elections;
-using Failover.Hosting.Operations;
 using Failover.Hosting.Voting;
 using Failover.Sessions;
 
@@ -175,7 +174,7 @@ internal static class DirectoryExamination
             LastIndex = last.Index,
             LastRaftTerm = last.RaftTerm,
             LastRecordAt = state.Audit.Records is [.., var newest] ? newest.At : null,
-            Elections = ClusterStatusMapping.Elections(state),
+            Elections = ElectionStatusMapping.Elections(state),
             Origin = state.Origin,
             TermFloor = state.LowestTerm,
             IsChanging = state.Voters is { IsSettled: false },

@@ -1,8 +1,7 @@
 using Failover.Diagnostics;
 using Failover.Elections;
+using Failover.Hosting.Offline;
 using Failover.Operations;
-using Failover.Promotion;
-using Failover.Sessions;
 
 namespace Failover.Hosting.Operations;
 
@@ -32,17 +31,13 @@ internal static class ClusterStatusMapping
             Index = state.Index,
             MembersRevision = state.Generation,
             Members = Members(state, settings, coordinator),
-            Elections = Elections(state),
+            Elections = ElectionStatusMapping.Elections(state),
             AuditCount = state.Audit.Count,
             AuditHead = state.Audit.Head,
             CertificateBegins = certificates?.Begins,
             CertificateExpires = certificates?.Expires,
         }.WithOutageMarked();
     }
-
-    /// <summary>The status of every election in the state.</summary>
-    public static IReadOnlyList<ElectionStatus> Elections(ClusterState state) =>
-        [.. state.Elections.Values.Select(election => Of(state, election, VacancyReport.Of(state, election)))];
 
     private static MemberStatus[] Members(ClusterState state, ClusterSettings settings, string? coordinator)
     {
@@ -74,7 +69,7 @@ internal static class ClusterStatusMapping
                 CanGetVote = isJoined && known?.Session is { CanVote: true },
                 Session = known?.Session?.Id,
                 Address = known?.Session?.Address,
-                Labels = LabelsOf(known?.Session),
+                Labels = ElectionStatusMapping.LabelsOf(known?.Session),
                 Unfit = known?.Session?.Unfit,
                 Drained = known?.Drained,
                 IsCoordinator = member == coordinator,
@@ -82,45 +77,4 @@ internal static class ClusterStatusMapping
             };
         }
     }
-
-    private static ElectionStatus Of(ClusterState state, ElectionState election, VacancyReport? vacancy)
-    {
-        var configured = ConfiguredPolicy.Of(state, election);
-        return new ElectionStatus
-        {
-            Name = election.Name,
-            WhyVacant = vacancy?.Why,
-            NextStep = vacancy?.NextStep,
-            Term = election.Term,
-            Leader = election.Leader is { } leader
-                ? new LeaderInfo(leader.Member, leader.Incarnation, state.Find(leader)?.Address, LabelsOf(state.Find(leader)))
-                : null,
-            Cause = election.Cause,
-            Since = election.Since,
-            Policy = election.Policy,
-            PolicyRevision = election.PolicyRevision,
-            IsPolicySetByOperator = election.IsPolicySetByOperator,
-            ConfiguredPolicy = configured?.Policy,
-            ConfiguredOtherwise = configured?.ConfiguredOtherwise ?? [],
-            Candidates = [.. election.Candidates.Values.Select(candidate => Of(state, election, candidate))],
-            History = election.History,
-            Request = election.Request,
-            HandOver = election.HandOver,
-            Pause = election.Pause,
-            Quarantined = [.. election.Quarantined.Values],
-            PassedOver = election.PassedOver,
-        };
-    }
-
-    private static CandidateReport Of(ClusterState state, ElectionState election, Candidate candidate) => new()
-    {
-        Member = candidate.Member,
-        Session = state.SessionOf(candidate.Member)?.Id,
-        Priority = candidate.Priority,
-        Labels = LabelsOf(state.SessionOf(candidate.Member)),
-        Excluded = Eligibility.Check(state, election, candidate.Member)?.Describe(),
-    };
-
-    private static IReadOnlyDictionary<string, string> LabelsOf(SessionState? session) =>
-        session?.Labels ?? System.Collections.ObjectModel.ReadOnlyDictionary<string, string>.Empty;
 }
