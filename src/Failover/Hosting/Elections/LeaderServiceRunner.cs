@@ -1,4 +1,3 @@
-using Failover.Diagnostics;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
 
