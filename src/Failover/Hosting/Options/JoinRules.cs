@@ -42,8 +42,8 @@ internal static class JoinRules
             problems.Add(
                 nameof(options.Witness),
                 true,
-                $"a witness never leads, and a member that joins ({problems.Key(Key)}) without {problems.Key("DataDirectory")} cannot " +
-                "vote, so it would do nothing. Remove this setting.");
+                $"a witness never leads, and a member that joins ({problems.Key(Key)}) without " +
+                $"{problems.Key(nameof(options.DataDirectory))} cannot vote, so it would do nothing. Remove this setting.");
         }
 
         if (!string.IsNullOrEmpty(options.Member))
