@@ -5,7 +5,7 @@ namespace Failover.Consensus.Tests;
 /// <summary>Books of marks for members that nobody shakes hands with.</summary>
 internal static class TestMarks
 {
-    public static MarkBook Create() => Create(() => Transport.Membership.First);
+    public static MarkBook Create() => Create(() => Transport.MembershipInfo.First);
 
     public static MarkBook Create(Func<long> generation) =>
         new(TimeProvider.System, NullLogger<MarkBook>.Instance) { FindGeneration = generation };

@@ -58,7 +58,7 @@ public sealed class RaftStreamTests
         var code = Assert.IsType<HandshakeException>(refused.InnerException).Code;
         Assert.Equal(list == other ? AnswerCode.WrongMembers : AnswerCode.NotServing, code);
 
-        static Membership Under(long list, string id) => new(HasVote: true, list, list == Membership.First ? null : id);
+        static MembershipInfo Under(long list, string id) => new(HasVote: true, list, list == MembershipInfo.First ? null : id);
     }
 
     /// <summary>Streams between members change with their protocol. Both sides say so, and where to read on.</summary>

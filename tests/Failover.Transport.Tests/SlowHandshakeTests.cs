@@ -47,11 +47,11 @@ public sealed class SlowHandshakeTests
     [Theory]
     [InlineData(1, (int)AnswerCode.NotServing)]
     [InlineData(2, (int)AnswerCode.DuplicateMember)]
-    [InlineData(Membership.None, (int)AnswerCode.DuplicateMember)]
+    [InlineData(MembershipInfo.None, (int)AnswerCode.DuplicateMember)]
     public async Task A_new_voter_that_has_not_applied_the_change_is_not_taken_for_a_duplicate(long generation, int expected)
     {
         await using var cluster = new PortCluster(_network);
-        await cluster.StartAsync("a", options => options with { FindMembership = () => new Membership(HasVote: true, 2, "2 add-b") });
+        await cluster.StartAsync("a", options => options with { FindMembership = () => new MembershipInfo(HasVote: true, 2, "2 add-b") });
         var b = await cluster.StartAsync("b", options => options with { FindMembership = () => new(HasVote: false, generation) });
 
         var error = await Assert.ThrowsAsync<IOException>(() => b.DialSessionAsync("a", TestContext.Current.CancellationToken));

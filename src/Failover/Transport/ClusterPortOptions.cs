@@ -15,7 +15,7 @@ internal sealed record ClusterPortOptions
     public required string Self { get; init; }
 
     /// <summary>Returns the current membership. Default: the configured voter set, with this member as a voter.</summary>
-    public Func<Membership> FindMembership { get; init; } = static () => new Membership(HasVote: true);
+    public Func<MembershipInfo> FindMembership { get; init; } = static () => new MembershipInfo(HasVote: true);
 
     /// <summary>The history that this process belongs to. Default: none.</summary>
     public HistoryGuard History { get; init; } = new();

@@ -57,7 +57,7 @@ internal sealed class PortCluster : IAsyncDisposable
     /// <summary>Starts the port of a member without a vote, which the others do not know.</summary>
     public async Task<ClusterPort> JoinAsync(string member, Func<ClusterPortOptions, ClusterPortOptions> change)
     {
-        var port = Create(member, options => change(options with { FindMembership = () => new Membership(HasVote: false, Membership.None) }));
+        var port = Create(member, options => change(options with { FindMembership = () => new MembershipInfo(HasVote: false, MembershipInfo.None) }));
         await port.StartAsync(TestContext.Current.CancellationToken);
         return port;
     }

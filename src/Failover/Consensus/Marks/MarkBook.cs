@@ -34,7 +34,7 @@ internal sealed class MarkBook(TimeProvider time, ILogger logger) : IMarkBook
     public bool ListsMayDiffer { get; init; } = true;
 
     /// <summary>Returns the generation of the voter set that this member uses. It changes before the log of the next set opens.</summary>
-    public Func<long> FindGeneration { get; init; } = () => Membership.First;
+    public Func<long> FindGeneration { get; init; } = () => MembershipInfo.First;
 
     /// <summary>The members that must still report before the cluster bootstraps; empty afterwards.</summary>
     public IReadOnlyList<string> Awaited

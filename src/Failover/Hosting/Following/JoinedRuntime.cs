@@ -30,7 +30,7 @@ internal sealed class JoinedRuntime : IMemberRuntime
         metrics.Certificates = certificates;
         var marks = new NoMarks();
         _port = new ClusterPort(
-            settings.ToPortOptions(process, certificates, static () => new Membership(HasVote: false, Membership.None), timeProvider),
+            settings.ToPortOptions(process, certificates, static () => new MembershipInfo(HasVote: false, MembershipInfo.None), timeProvider),
             network,
             () => 0,
             marks,

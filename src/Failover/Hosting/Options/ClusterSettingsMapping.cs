@@ -17,7 +17,7 @@ internal static class ClusterSettingsMapping
 
     /// <summary>The cluster port's settings.</summary>
     public static ClusterPortOptions ToPortOptions(
-        this ClusterSettings settings, Guid process, CertificateStore? certificates, Func<Membership> membership, TimeProvider timeProvider) => new()
+        this ClusterSettings settings, Guid process, CertificateStore? certificates, Func<MembershipInfo> membership, TimeProvider timeProvider) => new()
         {
             ClusterId = settings.ClusterId,
             Self = settings.Self,

@@ -77,7 +77,7 @@ internal sealed class MemberLog : IReplicatedLog
     public Action<Abandonment>? Abandoned { get; init; }
 
     /// <summary>The voter set that this member currently uses.</summary>
-    public Membership Membership => _present?.Membership ?? new Membership(HasVote: !_settings.IsJoined);
+    public MembershipInfo Membership => _present?.Membership ?? new MembershipInfo(HasVote: !_settings.IsJoined);
 
     /// <summary>The followed log while this member is not a voter; otherwise null.</summary>
     public FollowedLog? Followed => _present?.Log as FollowedLog;
@@ -185,7 +185,7 @@ internal sealed class MemberLog : IReplicatedLog
     {
         var generation = voters?.Generation ?? VoterList.First;
         var machine = new ListedMachine(_machine, next => next.Generation > generation, EndWith);
-        return new Present(CreateOwn(SettingsOf(generation), machine), machine, new Membership(HasVote: true, generation, voters?.Id));
+        return new Present(CreateOwn(SettingsOf(generation), machine), machine, new MembershipInfo(HasVote: true, generation, voters?.Id));
     }
 
     private ConsensusSettings SettingsOf(long generation)
@@ -199,7 +199,7 @@ internal sealed class MemberLog : IReplicatedLog
     private Present Follow(long generation)
     {
         var machine = new ListedMachine(_machine, next => next.Generation > Membership.Generation && next.Has(_settings.Self), EndWith);
-        return new Present(CreateFollowed(machine, _machine.State), machine, new Membership(HasVote: false, generation));
+        return new Present(CreateFollowed(machine, _machine.State), machine, new MembershipInfo(HasVote: false, generation));
     }
 
     /// <summary>Generations start over in another history, and no log in the data directory belongs to it.</summary>
@@ -207,7 +207,7 @@ internal sealed class MemberLog : IReplicatedLog
     {
         if (_present is { Membership.HasVote: false } present)
         {
-            _present = present with { Membership = new Membership(HasVote: false), IsOtherHistory = true };
+            _present = present with { Membership = new MembershipInfo(HasVote: false), IsOtherHistory = true };
         }
     }
 
@@ -293,7 +293,7 @@ internal sealed class MemberLog : IReplicatedLog
         var hasVote = voters.Has(_settings.Self);
         if (hasVote)
         {
-            _store.Begin(voters, before.IsOtherHistory ? Membership.None : before.Membership.Generation, taken.Position, taken.State.Span);
+            _store.Begin(voters, before.IsOtherHistory ? MembershipInfo.None : before.Membership.Generation, taken.Position, taken.State.Span);
         }
 
         _book.Replace(voters);
@@ -328,7 +328,7 @@ internal sealed class MemberLog : IReplicatedLog
     }
 
     /// <summary>The log of the current voter set.</summary>
-    private sealed record Present(IReplicatedLog Log, ListedMachine Machine, Membership Membership)
+    private sealed record Present(IReplicatedLog Log, ListedMachine Machine, MembershipInfo Membership)
     {
         /// <summary>Whether this non-voting member has moved to another history since it last had a log.</summary>
         public bool IsOtherHistory { get; init; }

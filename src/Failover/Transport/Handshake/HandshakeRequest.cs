@@ -30,8 +30,8 @@ internal sealed record HandshakeRequest(
     /// <summary>The listening port of a non-voting sender, on the host that it connects from; null for a voter.</summary>
     public int? JoinedPort { get; init; }
 
-    /// <summary>The generation of the sender's voter set; see <see cref="Membership"/>.</summary>
-    public long Generation { get; init; } = Membership.First;
+    /// <summary>The generation of the sender's voter set; see <see cref="MembershipInfo"/>.</summary>
+    public long Generation { get; init; } = MembershipInfo.First;
 
     /// <summary>See <see cref="HistoryGuard.Stated"/>; null from releases before 1.0.</summary>
     public ClusterHistory? History { get; init; }

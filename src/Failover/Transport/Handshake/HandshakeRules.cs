@@ -53,7 +53,7 @@ internal static class HandshakeRules
     }
 
     /// <summary>A voter that finds its data directory empty requests the state, like a joining member.</summary>
-    private static bool HasLostItsData(HandshakeRequest request) => request is { Kind: StreamKind.State, Generation: not Membership.None };
+    private static bool HasLostItsData(HandshakeRequest request) => request is { Kind: StreamKind.State, Generation: not MembershipInfo.None };
 
     /// <summary>
     /// Generations compare only within one history. A member that states its history detects a stale state itself, so it may read any.
@@ -62,7 +62,7 @@ internal static class HandshakeRules
 
     /// <summary>A member that was just added may not have applied that change yet. It must retry without a backoff or a warning.</summary>
     private static bool MayBeNewVoter(HandshakeRequest request, ClusterPortOptions options) =>
-        request.Generation != Membership.None && request.Generation < options.FindMembership().Generation;
+        request.Generation != MembershipInfo.None && request.Generation < options.FindMembership().Generation;
 
     private static bool IsMeant(HandshakeRequest request, ClusterPortOptions options) =>
         request.Target == options.Self || request.Target == HandshakeRequest.AnyMember;

@@ -4,7 +4,7 @@ namespace Failover.Transport;
 /// <param name="HasVote">Whether the process is in that set.</param>
 /// <param name="Generation">The sequence number of the set. The configured set is the first.</param>
 /// <param name="ListId">The id of the set; null for the configured set, which is identified by its member names.</param>
-internal readonly record struct Membership(bool HasVote, long Generation = Membership.First, string? ListId = null)
+internal readonly record struct MembershipInfo(bool HasVote, long Generation = MembershipInfo.First, string? ListId = null)
 {
     /// <summary>The generation of the configured voter set, reported by a member that knows no later one.</summary>
     public const long First = 1;
