@@ -1,5 +1,6 @@
 using BenchmarkDotNet.Attributes;
-using Failover.Hosting;
+using Failover.Leaderships;
+using Failover.Leases;
 
 namespace Failover.Benchmarks.Calls;
 

@@ -1,4 +1,6 @@
 using System.Net;
+using Failover.Configuration;
+using Failover.Raft;
 using Failover.Sessions;
 using Failover.Transport;
 using Microsoft.AspNetCore.Connections;

@@ -1,4 +1,5 @@
 using System.Runtime.ExceptionServices;
+using Failover.Storage;
 
 namespace Failover.Consensus.Tests;
 

@@ -1,3 +1,6 @@
+using Failover.Raft;
+using Failover.Storage;
+
 namespace Failover.Consensus.Tests;
 
 /// <summary>A lost coordinator is replaced without waiting for any timeout, whatever arrives late or in the wrong order.</summary>

@@ -1,4 +1,6 @@
 using System.Text;
+using Failover.Raft;
+using Failover.Storage;
 
 namespace Failover.Consensus.Tests;
 

@@ -1,3 +1,5 @@
+using Failover.Raft;
+
 namespace Failover.Consensus.Tests;
 
 public sealed class ChurnTests

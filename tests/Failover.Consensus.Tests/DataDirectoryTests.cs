@@ -1,3 +1,7 @@
+using Failover.Configuration;
+using Failover.Raft;
+using Failover.Storage;
+
 namespace Failover.Consensus.Tests;
 
 public sealed class DataDirectoryTests

@@ -1,4 +1,5 @@
 using DotNext.Net.Cluster.Consensus.Raft;
+using Failover.Raft;
 
 namespace Failover.Consensus.Tests;
 

@@ -2,12 +2,13 @@ using System.Collections.Immutable;
 using System.Security.Cryptography;
 using System.Text;
 using System.Text.Json.Nodes;
+using Failover.Configuration;
 using Failover.Elections;
-using Failover.Hosting.Offline;
-using Failover.Hosting.Voting;
+using Failover.Membership;
 using Failover.Operations;
 using Failover.Serialization;
 using Failover.Sessions;
+using Failover.Storage;
 
 namespace Failover.Consensus.Tests;
 

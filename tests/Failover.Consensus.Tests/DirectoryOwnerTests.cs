@@ -1,7 +1,7 @@
 using Failover.Elections;
 using Failover.Hosting;
-using Failover.Hosting.Driver;
-using Failover.Hosting.Voting;
+using Failover.Membership;
+using Failover.Storage;
 using Failover.Transport;
 using Microsoft.Extensions.Logging.Abstractions;
 

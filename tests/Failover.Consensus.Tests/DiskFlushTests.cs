@@ -1,4 +1,5 @@
 using Failover.Fencing;
+using Failover.Storage;
 using Microsoft.Win32.SafeHandles;
 
 namespace Failover.Consensus.Tests;

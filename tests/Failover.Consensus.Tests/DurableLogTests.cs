@@ -1,5 +1,7 @@
 using DotNext.IO.Log;
 using DotNext.Net.Cluster.Consensus.Raft;
+using Failover.Raft;
+using Failover.Storage;
 
 namespace Failover.Consensus.Tests;
 

@@ -1,4 +1,6 @@
 using DotNext.Net.Cluster.Consensus.Raft;
+using Failover.Configuration;
+using Failover.Raft;
 
 namespace Failover.Consensus.Tests;
 

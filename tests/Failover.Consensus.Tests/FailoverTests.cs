@@ -1,3 +1,4 @@
+using Failover.Raft;
 using Failover.Tests.Shared;
 
 namespace Failover.Consensus.Tests;

@@ -1,5 +1,6 @@
 using System.Reflection;
 using DotNext.Net.Cluster.Consensus.Raft.StateMachine;
+using Failover.Raft;
 
 namespace Failover.Consensus.Tests;
 

@@ -1,6 +1,7 @@
 using DotNext.IO;
 using DotNext.IO.Log;
 using DotNext.Net.Cluster.Consensus.Raft;
+using Failover.Raft;
 
 namespace Failover.Consensus.Tests;
 

@@ -1,3 +1,4 @@
+using Failover.Raft;
 using Failover.Sessions;
 
 namespace Failover.Consensus.Tests;

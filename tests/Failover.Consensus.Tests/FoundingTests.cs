@@ -1,6 +1,8 @@
 using System.Net;
 using DotNext.Net.Cluster;
+using Failover.Configuration;
 using Failover.Sessions;
+using Failover.Storage;
 using Failover.Transport;
 
 namespace Failover.Consensus.Tests;

@@ -1,3 +1,4 @@
+using Failover.Raft;
 using Microsoft.Extensions.Time.Testing;
 
 namespace Failover.Consensus.Tests;

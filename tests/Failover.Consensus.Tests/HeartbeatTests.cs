@@ -1,3 +1,5 @@
+using Failover.Storage;
+
 namespace Failover.Consensus.Tests;
 
 /// <summary>Heartbeats keep a coordinator in office, and prove that it is.</summary>

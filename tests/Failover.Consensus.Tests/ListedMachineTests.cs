@@ -1,9 +1,9 @@
 using System.Collections.Immutable;
 using Failover.Elections;
-using Failover.Hosting.Driver;
-using Failover.Hosting.Voting;
+using Failover.Membership;
 using Failover.Operations;
 using Failover.Serialization;
+using Failover.Storage;
 
 namespace Failover.Consensus.Tests;
 

@@ -1,3 +1,5 @@
+using Failover.Raft;
+
 namespace Failover.Consensus.Tests;
 
 /// <summary>Clusters whose timeouts are longer than a test waits, so that only the test starts a campaign.</summary>

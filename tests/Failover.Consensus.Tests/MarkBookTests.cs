@@ -1,5 +1,7 @@
 using System.Net;
+using Failover.Configuration;
 using Failover.Sessions;
+using Failover.Storage;
 using Failover.Transport;
 
 namespace Failover.Consensus.Tests;

@@ -1,9 +1,9 @@
 using Failover.Diagnostics;
 using Failover.Elections;
 using Failover.Hosting;
-using Failover.Hosting.Driver;
-using Failover.Hosting.Voting;
+using Failover.Membership;
 using Failover.Operations;
+using Failover.Raft;
 using Failover.Serialization;
 using Failover.Transport;
 using Microsoft.Extensions.Logging.Abstractions;

@@ -1,5 +1,6 @@
 using Failover.Elections;
-using Failover.Hosting.Offline;
+using Failover.Membership;
+using Failover.Storage;
 
 namespace Failover.Consensus.Tests;
 

@@ -1,4 +1,6 @@
 using System.Net;
+using Failover.Configuration;
+using Failover.Raft;
 using Failover.Sessions;
 
 namespace Failover.Consensus.Tests;

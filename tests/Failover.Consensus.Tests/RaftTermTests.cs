@@ -1,4 +1,6 @@
 using DotNext.Net.Cluster.Consensus.Raft;
+using Failover.Raft;
+using Failover.Storage;
 
 namespace Failover.Consensus.Tests;
 

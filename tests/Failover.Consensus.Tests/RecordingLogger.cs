@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using Failover.Raft;
 using Microsoft.Extensions.Logging;
 
 namespace Failover.Consensus.Tests;

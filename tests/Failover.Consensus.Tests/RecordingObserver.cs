@@ -1,4 +1,5 @@
 using System.Collections.Concurrent;
+using Failover.Raft;
 
 namespace Failover.Consensus.Tests;
 

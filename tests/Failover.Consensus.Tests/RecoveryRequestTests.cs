@@ -1,3 +1,5 @@
+using Failover.Storage;
+
 namespace Failover.Consensus.Tests;
 
 /// <summary>The file <c>recover</c>, as the CLI writes it and as people type it.</summary>

@@ -1,3 +1,5 @@
+using Failover.Storage;
+
 namespace Failover.Consensus.Tests;
 
 public sealed class SnapshotTests

@@ -1,5 +1,7 @@
 using System.Runtime.CompilerServices;
 using DotNext.Net.Cluster.Consensus.Raft.StateMachine;
+using Failover.Raft;
+using Failover.Storage;
 
 namespace Failover.Consensus.Tests;
 

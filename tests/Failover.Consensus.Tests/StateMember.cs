@@ -1,5 +1,7 @@
+using Failover.Configuration;
 using Failover.Elections;
-using Failover.Hosting.Driver;
+using Failover.Membership;
+using Failover.Raft;
 using Microsoft.Extensions.Logging.Abstractions;
 
 namespace Failover.Consensus.Tests;

@@ -1,8 +1,9 @@
 using DotNext.Net.Cluster.Consensus.Raft;
+using Failover.Configuration;
 using Failover.Elections;
-using Failover.Hosting.Driver;
-using Failover.Hosting.Voting;
+using Failover.Membership;
 using Failover.Operations;
+using Failover.Raft;
 using Failover.Serialization;
 using Failover.Sessions;
 

@@ -1,5 +1,7 @@
 using System.Collections.Concurrent;
 using System.Net;
+using Failover.Configuration;
+using Failover.Raft;
 using Failover.Sessions;
 
 namespace Failover.Consensus.Tests;

@@ -1,4 +1,7 @@
 using System.Text;
+using Failover.Configuration;
+using Failover.Raft;
+using Failover.Storage;
 
 namespace Failover.Consensus.Tests;
 

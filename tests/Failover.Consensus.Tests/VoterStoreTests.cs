@@ -1,6 +1,8 @@
 using System.Text.Json;
 using Failover.Elections;
 using Failover.Operations;
+using Failover.Raft;
+using Failover.Storage;
 using Failover.Transport;
 
 namespace Failover.Consensus.Tests;

@@ -1,3 +1,4 @@
+using Failover.Storage;
 using Microsoft.Extensions.Time.Testing;
 
 namespace Failover.Consensus.Tests;

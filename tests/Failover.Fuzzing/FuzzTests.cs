@@ -1,6 +1,6 @@
 using System.Globalization;
-using Failover.Consensus;
 using Failover.Fuzzing.Targets;
+using Failover.Raft;
 
 namespace Failover.Fuzzing;
 

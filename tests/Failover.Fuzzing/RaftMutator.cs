@@ -1,4 +1,4 @@
-using Failover.Consensus;
+using Failover.Raft;
 
 namespace Failover.Fuzzing;
 

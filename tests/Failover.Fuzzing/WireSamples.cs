@@ -1,5 +1,6 @@
-using Failover.Consensus;
+using Failover.Raft;
 using Failover.Serialization;
+using Failover.Storage;
 using Failover.Transport;
 
 namespace Failover.Fuzzing;

@@ -50,7 +50,7 @@ public sealed class LayeringTests
     [Fact]
     public void One_folder_knows_DotNext()
     {
-        var folder = Path.Combine(Source, "Failover", "Consensus", "DotNext") + Path.DirectorySeparatorChar;
+        var folder = Path.Combine(Source, "Failover", "Raft", "DotNext") + Path.DirectorySeparatorChar;
         var others = Directory.EnumerateFiles(Source, "*.cs", SearchOption.AllDirectories)
             .Where(file => !file.StartsWith(folder, StringComparison.Ordinal))
             .Where(file => File.ReadLines(file).Any(line => line.StartsWith("using DotNext", StringComparison.Ordinal)));

@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using Failover.Consensus.Tests;
+using Failover.Raft;
 using Failover.RaftModel.Tests.Clusters;
 
 namespace Failover.RaftModel.Tests;

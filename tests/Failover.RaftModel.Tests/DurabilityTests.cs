@@ -1,4 +1,5 @@
 using Failover.RaftModel.Tests.Clusters;
+using Failover.Storage;
 
 namespace Failover.RaftModel.Tests;
 

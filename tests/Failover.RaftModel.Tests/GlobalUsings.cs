@@ -1,4 +1,3 @@
-global using Failover.Consensus;
 global using Failover.Elections;
 global using Failover.Operations;
 global using Failover.Sessions;

@@ -1,6 +1,6 @@
 using System.Collections.Concurrent;
 using System.Net;
-using Failover.Hosting;
+using Failover.Configuration;
 using Failover.Testing;
 using Failover.Transport;
 using Microsoft.AspNetCore.Connections;

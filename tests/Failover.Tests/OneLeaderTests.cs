@@ -1,5 +1,5 @@
 using System.Diagnostics;
-using Failover.Hosting;
+using Failover.Leaderships;
 using Failover.Operations;
 using Failover.Testing;
 using Failover.Tests.Shared;

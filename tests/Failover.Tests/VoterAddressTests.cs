@@ -1,6 +1,6 @@
 using System.Net;
 using System.Security.Cryptography.X509Certificates;
-using Failover.Hosting.Offline;
+using Failover.Membership;
 using Failover.Operations;
 using Failover.Testing;
 using Failover.Tests.Shared;

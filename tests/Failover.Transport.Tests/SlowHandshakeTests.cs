@@ -1,5 +1,6 @@
 using System.Threading.Channels;
-using Failover.Consensus;
+using Failover.Configuration;
+using Failover.Raft;
 using Failover.Sessions;
 using Failover.Testing;
 using Microsoft.Extensions.Time.Testing;

@@ -1,4 +1,4 @@
-using Failover.Hosting;
+using Failover.Configuration;
 
 namespace Failover.Cli.CommandLine;
 

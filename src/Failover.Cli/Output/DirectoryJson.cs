@@ -1,5 +1,5 @@
 using System.Text.Json.Serialization;
-using Failover.Hosting.Offline;
+using Failover.Membership;
 
 namespace Failover.Cli.Output;
 

@@ -1,5 +1,5 @@
 using Failover.Elections;
-using Failover.Hosting.Offline;
+using Failover.Membership;
 
 namespace Failover.Cli.Output;
 

@@ -1,5 +1,4 @@
-using Failover.Hosting;
-using Failover.Hosting.Following;
+using Failover.Configuration;
 
 namespace Failover.Cli.Serving;
 

@@ -1,5 +1,5 @@
 using System.Security.Cryptography;
-using Failover.Hosting;
+using Failover.Configuration;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Diagnostics.HealthChecks;
 using Microsoft.AspNetCore.Hosting;

@@ -1,4 +1,4 @@
-using Failover.Hosting.Offline;
+using Failover.Membership;
 
 namespace Failover.Cli.Verbs;
 

@@ -1,6 +1,6 @@
-using Failover.Consensus;
 using Failover.Elections;
-using Failover.Hosting.Offline;
+using Failover.Membership;
+using Failover.Storage;
 
 namespace Failover.Cli.Verbs;
 

@@ -1,7 +1,7 @@
 using System.Net;
 using System.Net.Sockets;
 using Failover.Cli.Serving;
-using Failover.Hosting;
+using Failover.Configuration;
 using Microsoft.AspNetCore.Connections;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.Options;

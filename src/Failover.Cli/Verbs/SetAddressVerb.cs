@@ -1,5 +1,5 @@
-using Failover.Hosting;
-using Failover.Hosting.Offline;
+using Failover.Configuration;
+using Failover.Membership;
 
 namespace Failover.Cli.Verbs;
 

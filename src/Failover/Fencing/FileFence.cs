@@ -1,7 +1,7 @@
 using System.Diagnostics.CodeAnalysis;
 using System.Globalization;
 using System.Text;
-using Failover.Consensus;
+using Failover.Storage;
 
 namespace Failover.Fencing;
 

@@ -1,5 +1,6 @@
-using Failover.Consensus;
+using Failover.Configuration;
 using Failover.Diagnostics;
+using Failover.Storage;
 using Microsoft.Extensions.Logging;
 
 namespace Failover.Hosting;

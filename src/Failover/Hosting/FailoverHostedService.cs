@@ -1,4 +1,8 @@
+using Failover.Configuration;
 using Failover.Diagnostics;
+using Failover.Driver;
+using Failover.Leaderships;
+using Failover.Membership;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
 

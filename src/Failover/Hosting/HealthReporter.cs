@@ -1,4 +1,7 @@
+using Failover.Configuration;
 using Failover.Diagnostics;
+using Failover.Driver;
+using Failover.Leases;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Diagnostics.HealthChecks;
 using Microsoft.Extensions.Hosting;

@@ -1,4 +1,4 @@
-using Failover.Hosting.Driver;
+using Failover.Driver;
 
 namespace Failover.Hosting;
 

@@ -1,3 +1,4 @@
+using Failover.Configuration;
 using Failover.Diagnostics;
 using Microsoft.Extensions.Logging;
 

@@ -1,11 +1,12 @@
 using System.Net;
-using Failover.Consensus;
+using Failover.Configuration;
 using Failover.Diagnostics;
+using Failover.Driver;
 using Failover.Elections;
-using Failover.Hosting.Driver;
-using Failover.Hosting.Following;
-using Failover.Hosting.Operations;
-using Failover.Hosting.Voting;
+using Failover.Leases;
+using Failover.Membership;
+using Failover.Raft;
+using Failover.Storage;
 using Failover.Transport;
 using Microsoft.Extensions.Logging;
 

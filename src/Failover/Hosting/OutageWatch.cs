@@ -1,3 +1,4 @@
+using Failover.Membership;
 using Failover.Sessions;
 using Failover.Transport;
 

@@ -2,7 +2,7 @@ using System.Buffers.Binary;
 using System.Net;
 using System.Security.Cryptography;
 using System.Text;
-using Failover.Hosting;
+using Failover.Configuration;
 
 namespace Failover.Transport;
 

@@ -1,6 +1,6 @@
 using System.Net;
 using System.Net.Sockets;
-using Failover.Hosting;
+using Failover.Configuration;
 
 namespace Failover.Transport;
 

@@ -1,6 +1,5 @@
 using System.Net;
 using System.Net.Sockets;
-using Failover.Diagnostics;
 using Microsoft.AspNetCore.Connections;
 
 namespace Failover.Transport;

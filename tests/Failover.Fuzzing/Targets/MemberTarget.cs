@@ -1,4 +1,4 @@
-using Failover.Consensus;
+using Failover.Raft;
 using Failover.Testing;
 using Failover.Transport;
 using Microsoft.Extensions.DependencyInjection;

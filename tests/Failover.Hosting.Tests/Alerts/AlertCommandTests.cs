@@ -1,4 +1,4 @@
-using Failover.Hosting.Alerts;
+using Failover.Administration;
 
 namespace Failover.Hosting.Tests.Alerts;
 

@@ -1,4 +1,4 @@
-using Failover.Hosting.Alerts;
+using Failover.Administration;
 using Failover.Operations;
 
 namespace Failover.Hosting.Tests.Alerts;

@@ -4,8 +4,8 @@ using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
 using System.Text;
 using System.Text.Json;
+using Failover.Administration;
 using Failover.Diagnostics;
-using Failover.Hosting.Alerts;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Time.Testing;
 

@@ -1,5 +1,5 @@
+using Failover.Administration;
 using Failover.Audit;
-using Failover.Hosting.Audit;
 
 namespace Failover.Hosting.Tests.Audit;
 

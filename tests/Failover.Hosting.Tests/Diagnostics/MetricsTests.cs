@@ -1,7 +1,9 @@
 using System.Diagnostics.Metrics;
 using Failover.Diagnostics;
+using Failover.Driver;
 using Failover.Elections;
-using Failover.Hosting.Driver;
+using Failover.Leases;
+using Failover.Membership;
 using Failover.Operations;
 using Failover.Sessions;
 using Microsoft.Extensions.DependencyInjection;

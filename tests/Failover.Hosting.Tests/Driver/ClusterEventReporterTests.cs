@@ -1,6 +1,6 @@
 using Failover.Diagnostics;
+using Failover.Driver;
 using Failover.Elections;
-using Failover.Hosting.Driver;
 using Failover.Operations;
 using Failover.Sessions;
 using Microsoft.Extensions.Logging;

@@ -1,4 +1,4 @@
-using Failover.Hosting.Driver;
+using Failover.Driver;
 using Failover.Sessions;
 using Failover.Transport;
 using Microsoft.Extensions.Logging;

@@ -1,5 +1,5 @@
+using Failover.Driver;
 using Failover.Elections;
-using Failover.Hosting.Driver;
 using Failover.Operations;
 using Failover.Sessions;
 using Microsoft.Extensions.Logging;

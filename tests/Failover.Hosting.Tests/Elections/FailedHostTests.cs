@@ -1,3 +1,4 @@
+using Failover.Leaderships;
 using Microsoft.Extensions.Hosting;
 
 namespace Failover.Hosting.Tests.Elections;

@@ -1,3 +1,5 @@
+using Failover.Leaderships;
+
 namespace Failover.Hosting.Tests.Elections;
 
 /// <summary>What <see cref="ILeaderElection"/> shows of what the driver tells (safety rule 5, and the invariant "events").</summary>

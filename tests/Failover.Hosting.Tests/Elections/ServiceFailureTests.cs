@@ -1,3 +1,6 @@
+using Failover.Leaderships;
+using Failover.Leases;
+
 namespace Failover.Hosting.Tests.Elections;
 
 /// <summary>What happens when a leader service fails.</summary>

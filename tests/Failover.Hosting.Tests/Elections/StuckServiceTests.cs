@@ -1,3 +1,4 @@
+using Failover.Leases;
 using Microsoft.Extensions.Logging;
 
 namespace Failover.Hosting.Tests.Elections;

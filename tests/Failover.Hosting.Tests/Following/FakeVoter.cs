@@ -1,6 +1,6 @@
 using System.Threading.Channels;
 using Failover.Following;
-using Failover.Hosting.Following;
+using Failover.Membership;
 using Failover.Serialization;
 using Failover.Transport;
 

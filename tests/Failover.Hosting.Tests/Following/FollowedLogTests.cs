@@ -1,5 +1,6 @@
 using System.Net;
-using Failover.Hosting.Following;
+using Failover.Configuration;
+using Failover.Membership;
 using Failover.Transport;
 using Microsoft.Extensions.Logging.Abstractions;
 

@@ -1,6 +1,6 @@
 using Failover.Elections;
 using Failover.Following;
-using Failover.Hosting.Following;
+using Failover.Membership;
 using Failover.Transport;
 
 namespace Failover.Hosting.Tests.Following;

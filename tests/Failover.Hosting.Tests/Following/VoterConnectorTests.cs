@@ -1,8 +1,9 @@
 using System.Collections.Concurrent;
 using System.Net;
 using System.Net.Sockets;
+using Failover.Configuration;
 using Failover.Following;
-using Failover.Hosting.Following;
+using Failover.Membership;
 using Failover.Transport;
 using Microsoft.Extensions.Time.Testing;
 

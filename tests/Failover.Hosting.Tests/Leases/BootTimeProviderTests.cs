@@ -1,4 +1,5 @@
 using System.Globalization;
+using Failover.Leases;
 
 namespace Failover.Hosting.Tests.Leases;
 

@@ -1,3 +1,5 @@
+using Failover.Leases;
+
 namespace Failover.Hosting.Tests.Leases;
 
 /// <summary>A debugger that holds the process does not end the leadership whose work is looked at.</summary>

@@ -1,3 +1,4 @@
+using Failover.Leases;
 using Microsoft.Extensions.Time.Testing;
 
 namespace Failover.Hosting.Tests.Leases;

@@ -1,3 +1,6 @@
+using Failover.Leaderships;
+using Failover.Leases;
+
 namespace Failover.Hosting.Tests.Leases;
 
 /// <summary>Safety rule 5: a starved thread pool cannot delay the end of a leadership.</summary>

@@ -1,5 +1,6 @@
 using System.Net;
 using System.Text;
+using Failover.Configuration;
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;
 

@@ -1,4 +1,5 @@
 using System.Diagnostics.CodeAnalysis;
+using Failover.Configuration;
 
 namespace Failover.Hosting.Tests.Options;
 

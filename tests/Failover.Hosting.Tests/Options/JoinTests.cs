@@ -1,5 +1,5 @@
 using System.Net;
-using Failover.Hosting.Following;
+using Failover.Configuration;
 
 namespace Failover.Hosting.Tests.Options;
 

@@ -1,4 +1,5 @@
 using System.Net;
+using Failover.Configuration;
 
 namespace Failover.Hosting.Tests.Options;
 

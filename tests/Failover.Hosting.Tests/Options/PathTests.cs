@@ -1,3 +1,4 @@
+using Failover.Configuration;
 using Microsoft.Extensions.DependencyInjection;
 
 namespace Failover.Hosting.Tests.Options;

@@ -1,3 +1,4 @@
+using Failover.Leaderships;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;

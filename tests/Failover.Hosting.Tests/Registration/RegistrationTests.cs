@@ -1,4 +1,6 @@
+using Failover.Configuration;
 using Failover.Hosting.Tests.Options;
+using Failover.Leases;
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;

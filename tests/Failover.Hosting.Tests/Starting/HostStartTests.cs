@@ -1,3 +1,4 @@
+using Failover.Driver;
 using Microsoft.Extensions.Logging;
 
 namespace Failover.Hosting.Tests.Starting;

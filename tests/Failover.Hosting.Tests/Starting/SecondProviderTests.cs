@@ -1,3 +1,5 @@
+using Failover.Driver;
+using Failover.Leases;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
 

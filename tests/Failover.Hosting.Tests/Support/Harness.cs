@@ -1,3 +1,6 @@
+using Failover.Driver;
+using Failover.Leaderships;
+using Failover.Leases;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;

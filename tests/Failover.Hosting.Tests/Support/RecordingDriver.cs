@@ -1,5 +1,5 @@
 using System.Threading.Channels;
-using Failover.Hosting.Driver;
+using Failover.Driver;
 using Failover.Operations;
 
 namespace Failover.Hosting.Tests;

@@ -1,3 +1,5 @@
+using Failover.Leaderships;
+
 namespace Failover.Hosting.Tests;
 
 /// <summary>Notes that the process would have been terminated.</summary>

@@ -1,3 +1,5 @@
+using Failover.Leases;
+
 namespace Failover.Hosting.Tests;
 
 /// <summary>Timestamps of the future, for leases.</summary>

@@ -1,7 +1,10 @@
 using System.Collections.Concurrent;
 using System.Net;
 using System.Text;
+using Failover.Configuration;
 using Failover.Consensus.Tests;
+using Failover.Raft;
+using Failover.Storage;
 using Microsoft.Extensions.Logging.Abstractions;
 
 namespace Failover.RaftModel.Tests.Clusters;

@@ -1,3 +1,5 @@
+using Failover.Storage;
+
 namespace Failover.RaftModel.Tests.Clusters;
 
 /// <summary>A cluster that scenarios run on: of the simulation's model, or of real members.</summary>

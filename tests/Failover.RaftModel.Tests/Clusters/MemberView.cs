@@ -1,5 +1,7 @@
 using System.Text;
 using System.Text.Json;
+using Failover.Raft;
+using Failover.Storage;
 
 namespace Failover.RaftModel.Tests.Clusters;
 

@@ -1,6 +1,7 @@
 using System.Text;
 using Failover.Simulation.Engine;
 using Failover.Simulation.Model;
+using Failover.Storage;
 
 namespace Failover.RaftModel.Tests.Clusters;
 

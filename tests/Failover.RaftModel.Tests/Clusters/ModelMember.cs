@@ -1,4 +1,5 @@
 using Failover.Simulation.Model;
+using Failover.Storage;
 
 namespace Failover.RaftModel.Tests.Clusters;
 

@@ -1,3 +1,5 @@
+using Failover.Raft;
+
 namespace Failover.RaftModel.Tests.Clusters;
 
 /// <summary>What the core relies on in whatever happens: the promises of <see cref="IReplicatedLog"/> and its observer.</summary>

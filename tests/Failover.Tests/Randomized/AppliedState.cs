@@ -1,6 +1,6 @@
 using System.Reflection;
 using System.Text;
-using Failover.Hosting;
+using Failover.Membership;
 
 namespace Failover.Tests.Randomized;
 

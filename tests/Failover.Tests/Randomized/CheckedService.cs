@@ -1,4 +1,4 @@
-using Failover.Hosting;
+using Failover.Membership;
 
 namespace Failover.Tests.Randomized;
 

@@ -1,4 +1,5 @@
-using Failover.Hosting;
+using Failover.Leaderships;
+using Failover.Membership;
 using Failover.Operations;
 using Failover.Testing;
 using Failover.Transport;

@@ -1,6 +1,8 @@
 using System.Diagnostics.CodeAnalysis;
+using Failover.Administration;
 using Failover.Audit;
-using Failover.Hosting.Audit;
+using Failover.Configuration;
+using Failover.Leaderships;
 using Failover.Shared;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.DependencyInjection.Extensions;

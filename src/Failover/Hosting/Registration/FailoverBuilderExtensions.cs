@@ -1,5 +1,7 @@
 using System.Diagnostics.CodeAnalysis;
+using Failover.Configuration;
 using Failover.Hosting;
+using Failover.Leaderships;
 using Microsoft.Extensions.DependencyInjection.Extensions;
 using Microsoft.Extensions.Hosting;
 

@@ -1,8 +1,11 @@
 using System.Diagnostics.Metrics;
+using Failover.Administration;
+using Failover.Configuration;
 using Failover.Diagnostics;
-using Failover.Hosting.Alerts;
-using Failover.Hosting.Following;
-using Failover.Hosting.Operations;
+using Failover.Driver;
+using Failover.Leaderships;
+using Failover.Leases;
+using Failover.Membership;
 using Failover.Operations;
 using Failover.Transport;
 using Microsoft.Extensions.Configuration;

@@ -1,5 +1,7 @@
 using System.Reflection;
+using Failover.Configuration;
 using Failover.Diagnostics;
+using Failover.Leaderships;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;

@@ -1,4 +1,6 @@
+using Failover.Configuration;
 using Failover.Diagnostics;
+using Failover.Leaderships;
 using Microsoft.Extensions.Logging;
 
 namespace Failover.Hosting;

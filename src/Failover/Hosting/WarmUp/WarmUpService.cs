@@ -1,6 +1,9 @@
 using System.Diagnostics;
 using System.Runtime.CompilerServices;
+using Failover.Configuration;
 using Failover.Diagnostics;
+using Failover.Leases;
+using Failover.Membership;
 using Failover.Transport;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;

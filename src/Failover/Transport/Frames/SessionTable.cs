@@ -1,4 +1,3 @@
-using Failover.Diagnostics;
 using Microsoft.AspNetCore.Connections;
 using Microsoft.Extensions.Logging;
 

@@ -1,4 +1,3 @@
-using Failover.Diagnostics;
 using Microsoft.Extensions.Logging;
 
 namespace Failover.Transport;

@@ -1,4 +1,3 @@
-using Failover.Diagnostics;
 using Failover.Sessions;
 using Microsoft.Extensions.Logging;
 

@@ -3,7 +3,7 @@ using System.Net;
 using System.Security.Cryptography;
 using System.Security.Cryptography.X509Certificates;
 using System.Text;
-using Failover.Hosting;
+using Failover.Configuration;
 using Failover.Shared;
 
 namespace Failover.Transport;

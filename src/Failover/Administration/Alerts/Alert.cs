@@ -1,0 +1,30 @@
+using System.Text.Json.Serialization;
+
+namespace Failover.Administration;
+
+/// <summary>An event that needs an operator's attention, in the form sent to receivers.</summary>
+/// <param name="Id">Unique to the event, and the same whichever member sends it, so receivers can deduplicate.</param>
+/// <param name="Event">The machine-readable event type.</param>
+/// <param name="Cluster">The cluster id.</param>
+/// <param name="Election">The election, or null for a cluster-wide event.</param>
+/// <param name="Member">The member that sends the alert.</param>
+/// <param name="Text">A one-line, human-readable description.</param>
+internal sealed record Alert(string Id, string Event, string Cluster, string? Election, string Member, string Text)
+{
+    public const string RequestOpened = "request-opened";
+    public const string RequestEscalated = "request-escalated";
+    public const string NobodyLeads = "nobody-leads";
+    public const string NoMajority = "no-majority";
+    public const string HistoryAbandoned = "history-abandoned";
+    public const string LeadsAgain = "leads-again";
+    public const string MajorityAgain = "majority-again";
+    public const string Test = "test";
+
+    /// <summary>The ids of the alerts that this event resolves, so that a pager can close them; null if there are none.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public IReadOnlyList<string>? Ends { get; init; }
+}
+
+[JsonSourceGenerationOptions(PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase)]
+[JsonSerializable(typeof(Alert))]
+internal sealed partial class AlertJson : JsonSerializerContext;

@@ -1,0 +1,80 @@
+using System.ComponentModel;
+using System.Diagnostics;
+using System.Text.Json;
+
+namespace Failover.Administration;
+
+/// <summary>Runs a program for each alert. No shell is involved, so the alert text is never interpreted.</summary>
+internal sealed class AlertCommand(string program) : IAlertReceiver
+{
+    /// <summary>Limits the wait for stderr, which a child process may keep open after the program has exited.</summary>
+    private static readonly TimeSpan ComplaintPatience = TimeSpan.FromSeconds(1);
+
+    public string Name => $"The command '{program}'";
+
+    public string Kind => "command";
+
+    public Task<AlertProblem?> CheckAsync(CancellationToken cancellationToken) =>
+        Task.FromResult(CommandFile.FindProblem(program) is { } problem ? new AlertProblem(problem, MayPass: false) : null);
+
+    public async Task<AlertProblem?> TellAsync(Alert alert, CancellationToken cancellationToken)
+    {
+        try
+        {
+            using var process = Process.Start(
+                new ProcessStartInfo(program, [alert.Text]) { RedirectStandardInput = true, RedirectStandardError = true })!;
+            try
+            {
+                var complaint = ReadComplaintAsync(process.StandardError);
+                await WriteAsync(process, alert, cancellationToken);
+                await process.WaitForExitAsync(cancellationToken);
+                return process.ExitCode == 0
+                    ? null
+                    : new AlertProblem($"it exited with code {process.ExitCode}{await DescribeAsync(complaint)}");
+            }
+            catch (OperationCanceledException)
+            {
+                process.Kill(entireProcessTree: true);
+                throw;
+            }
+        }
+        catch (Win32Exception error)
+        {
+            return new AlertProblem(CommandFile.FindProblem(program) ?? error.Message, MayPass: false);
+        }
+    }
+
+    private static async Task WriteAsync(Process process, Alert alert, CancellationToken cancellationToken)
+    {
+        try
+        {
+            await JsonSerializer.SerializeAsync(process.StandardInput.BaseStream, alert, AlertJson.Default.Alert, cancellationToken);
+            process.StandardInput.Close();
+        }
+        catch (IOException)
+        {
+            // The program is not required to read its standard input.
+        }
+    }
+
+    /// <summary>Forwards the program's stderr until it closes, and returns the last non-blank line.</summary>
+    private static async Task<string?> ReadComplaintAsync(StreamReader errors)
+    {
+        string? last = null;
+        while (await errors.ReadLineAsync() is { } line)
+        {
+            await Console.Error.WriteLineAsync(line);
+            last = string.IsNullOrWhiteSpace(line) ? last : line;
+        }
+
+        return last;
+    }
+
+    private static async Task<string> DescribeAsync(Task<string?> complaint)
+    {
+        await ((Task)complaint).WaitAsync(ComplaintPatience, TimeProvider.System).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        return complaint.IsCompletedSuccessfully && await complaint is { } text
+            ? $": {AlertProblem.Quote(text)}"
+            : "";
+    }
+}

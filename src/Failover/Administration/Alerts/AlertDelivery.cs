@@ -1,0 +1,76 @@
+using System.Threading.Channels;
+using Microsoft.Extensions.Logging;
+
+namespace Failover.Administration;
+
+/// <summary>Delivers alerts to one receiver in order, so that a resolution never arrives before its alert.</summary>
+internal sealed class AlertDelivery(AlertReceivers receivers, IAlertReceiver receiver, TimeProvider time, ILogger logger)
+{
+    /// <summary>How long an alert is retried. A network that failed along with the leader may have recovered by then.</summary>
+    public static readonly TimeSpan Limit = TimeSpan.FromMinutes(10);
+
+    /// <summary>The delays between attempts. The last one repeats.</summary>
+    private static readonly TimeSpan[] Pauses = [.. new[] { 1, 2, 4, 8, 16, 30, 60 }.Select(seconds => TimeSpan.FromSeconds(seconds))];
+
+    /// <summary>The maximum Retry-After delay that is honored.</summary>
+    private static readonly TimeSpan LongestAsked = TimeSpan.FromHours(1);
+
+    private readonly Channel<(Alert Alert, long Since)> _waiting = Channel.CreateUnbounded<(Alert, long)>();
+
+    /// <summary>Queues an alert.</summary>
+    public void Post(Alert alert) => _waiting.Writer.TryWrite((alert, time.GetTimestamp()));
+
+    /// <summary>Delivers queued alerts until cancelled.</summary>
+    public async Task RunAsync(CancellationToken stoppingToken)
+    {
+        await foreach (var (alert, since) in _waiting.Reader.ReadAllAsync(stoppingToken))
+        {
+            await DeliverAsync(alert, since, stoppingToken);
+        }
+    }
+
+    /// <summary>
+    /// Logs a warning if the receiver is unusable. Transient problems, such as a network that is not up yet, are retried for about 30 s.
+    /// </summary>
+    public async Task CheckAsync(CancellationToken stoppingToken)
+    {
+        for (var tries = 0; await receivers.CheckAsync(receiver, stoppingToken) is { } problem; tries++)
+        {
+            if (!problem.MayPass || tries == 5)
+            {
+                logger.AlertsWouldBeLost(receiver.Name, problem.Text);
+                return;
+            }
+
+            await Task.Delay(Pauses[tries], time, stoppingToken);
+        }
+    }
+
+    private async Task DeliverAsync(Alert alert, long since, CancellationToken stoppingToken)
+    {
+        for (var tries = 0; ; tries++)
+        {
+            if (await receivers.TellAsync(receiver, alert, stoppingToken) is not { } problem)
+            {
+                logger.AlertTold(receiver.Name, alert.Text);
+                return;
+            }
+
+            var pause = PauseAfter(tries, problem.RetryAfter);
+            if (!problem.MayPass || time.GetElapsedTime(since) > Limit)
+            {
+                logger.AlertLost(receiver.Name, problem.Text, alert.Text);
+                return;
+            }
+
+            logger.AlertDelayed(receiver.Name, problem.Text, pause.TotalSeconds);
+            await Task.Delay(pause, time, stoppingToken);
+        }
+    }
+
+    private static TimeSpan PauseAfter(int tries, TimeSpan? asked)
+    {
+        var own = Pauses[Math.Min(tries, Pauses.Length - 1)];
+        return asked is not { } wanted || wanted <= own ? own : wanted < LongestAsked ? wanted : LongestAsked;
+    }
+}

@@ -1,0 +1,20 @@
+using Microsoft.Extensions.Logging;
+
+namespace Failover.Administration;
+
+/// <summary>Log messages for alerts. Event ids 1530 to 1539 never change their meaning.</summary>
+internal static partial class AlertLog
+{
+    [LoggerMessage(1530, LogLevel.Information, "{Receiver} accepted an alert: {Text}")]
+    public static partial void AlertTold(this ILogger logger, string receiver, string text);
+
+    [LoggerMessage(1531, LogLevel.Warning, "{Receiver} did not accept an alert: {Problem}. Retrying in {Seconds} s.")]
+    public static partial void AlertDelayed(this ILogger logger, string receiver, string problem, double seconds);
+
+    [LoggerMessage(1532, LogLevel.Error, "{Receiver} did not accept an alert: {Problem}. The alert was dropped: {Text}")]
+    public static partial void AlertLost(this ILogger logger, string receiver, string problem, string text);
+
+    [LoggerMessage(1533, LogLevel.Warning,
+        "{Receiver} failed its startup check and may not receive alerts: {Problem}. Fix it, then run 'failover alerts test'.")]
+    public static partial void AlertsWouldBeLost(this ILogger logger, string receiver, string problem);
+}

@@ -1,0 +1,88 @@
+using Failover.Diagnostics;
+using Failover.Leases;
+using Failover.Operations;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Options;
+
+namespace Failover.Administration;
+
+/// <summary>The configured alert receivers. Thread-safe.</summary>
+internal sealed class AlertReceivers : IDisposable
+{
+    /// <summary>The timeout for one delivery attempt or check.</summary>
+    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(10);
+
+    private readonly FailoverMetrics _metrics;
+    private readonly TimeProvider _time;
+    private readonly Webhook? _webhook;
+
+    public AlertReceivers(
+        IOptions<FailoverOptions> options,
+        FailoverMetrics metrics,
+        [FromKeyedServices(FailoverClock.Key)] TimeProvider time)
+    {
+        _metrics = metrics;
+        _time = time;
+        var alerts = options.Value.Alerts;
+        _webhook = alerts.Webhook is { } address ? new Webhook(new Uri(address)) : null;
+        var command = alerts.Command is { } program ? new AlertCommand(program) : null;
+        All = [.. new IAlertReceiver?[] { _webhook, command }.OfType<IAlertReceiver>()];
+        foreach (var receiver in All)
+        {
+            metrics.AlertsGoTo(receiver.Kind);
+        }
+    }
+
+    public IReadOnlyList<IAlertReceiver> All { get; }
+
+    /// <summary>Checks whether the receiver is usable, without sending an alert.</summary>
+    public Task<AlertProblem?> CheckAsync(IAlertReceiver receiver, CancellationToken cancellationToken) =>
+        AskAsync(receiver.CheckAsync, cancellationToken);
+
+    /// <summary>Makes one delivery attempt.</summary>
+    /// <returns>Null if the receiver accepted the alert.</returns>
+    public async Task<AlertProblem?> TellAsync(IAlertReceiver receiver, Alert alert, CancellationToken cancellationToken)
+    {
+        var problem = await AskAsync(token => receiver.TellAsync(alert, token), cancellationToken);
+        _metrics.AlertSent(receiver.Kind, isTaken: problem is null);
+        return problem;
+    }
+
+    /// <summary>Sends a test alert to each receiver, without retries.</summary>
+    public async Task<AlertTest> TestAsync(string cluster, string member, CancellationToken cancellationToken)
+    {
+        var alert = new Alert(
+            $"{cluster}/test-{Guid.NewGuid():N}",
+            Alert.Test,
+            cluster,
+            Election: null,
+            member,
+            $"This is a test alert from member {member} of cluster {cluster}. Alerts about elections without a leader will arrive here.");
+        return new AlertTest
+        {
+            Member = member,
+            Receivers = await Task.WhenAll(All.Select(async receiver => new AlertTestResult
+            {
+                Receiver = receiver.Name,
+                Problem = (await TellAsync(receiver, alert, cancellationToken))?.Text,
+            })),
+        };
+    }
+
+    public void Dispose() => _webhook?.Dispose();
+
+    private async Task<AlertProblem?> AskAsync(
+        Func<CancellationToken, Task<AlertProblem?>> ask, CancellationToken cancellationToken)
+    {
+        using var patience = new CancellationTokenSource(Patience, _time);
+        using var ending = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, patience.Token);
+        try
+        {
+            return await ask(ending.Token);
+        }
+        catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
+        {
+            return new AlertProblem($"no response within {Patience.TotalSeconds} s");
+        }
+    }
+}

@@ -1,0 +1,50 @@
+using Failover.Diagnostics;
+using Failover.Leases;
+using Failover.Membership;
+using Failover.Operations;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Hosting;
+using Microsoft.Extensions.Logging;
+using Microsoft.Extensions.Options;
+
+namespace Failover.Administration;
+
+/// <summary>Monitors the cluster and sends alerts to the configured receivers. Does nothing if there are none.</summary>
+internal sealed class AlertService(
+    IFailoverOperations operations,
+    ClusterFeed feed,
+    AlertReceivers receivers,
+    IOptions<FailoverOptions> options,
+    [FromKeyedServices(FailoverClock.Key)] TimeProvider time,
+    ILoggerFactory loggers) : BackgroundService
+{
+    private static readonly TimeSpan Interval = TimeSpan.FromSeconds(1);
+
+    private readonly ILogger _logger = loggers.CreateLogger(LogCategories.AlertService);
+
+    protected override async Task ExecuteAsync(CancellationToken stoppingToken)
+    {
+        if (receivers.All.Count == 0)
+        {
+            return;
+        }
+
+        AlertDelivery[] deliveries = [.. receivers.All.Select(receiver => new AlertDelivery(receivers, receiver, time, _logger))];
+        var running = deliveries.SelectMany(delivery => new[] { delivery.CheckAsync(stoppingToken), delivery.RunAsync(stoppingToken) });
+        await Task.WhenAll([WatchAsync(deliveries, stoppingToken), .. running]);
+    }
+
+    private async Task WatchAsync(AlertDelivery[] deliveries, CancellationToken stoppingToken)
+    {
+        var watch = new AlertWatch(options.Value.Alerts.NobodyLeadsFor);
+        var began = time.GetTimestamp();
+        using var timer = new PeriodicTimer(Interval, time);
+        while (await timer.WaitForNextTickAsync(stoppingToken))
+        {
+            foreach (var alert in watch.Look(operations.Status, time.GetElapsedTime(began), feed.Abandonment))
+            {
+                Array.ForEach(deliveries, delivery => delivery.Post(alert));
+            }
+        }
+    }
+}

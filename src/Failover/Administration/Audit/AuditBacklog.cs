@@ -1,0 +1,62 @@
+using Failover.Audit;
+
+namespace Failover.Administration;
+
+/// <summary>
+/// Buffers the records that one sink has not received yet. The replicated state retains too few, because one crash can vacate thousands of
+/// elections at once. Thread-safe.
+/// </summary>
+internal sealed class AuditBacklog
+{
+    /// <summary>
+    /// Enough for a vacancy and a promotion in every election of the largest cluster. On overflow, the oldest records are dropped.
+    /// </summary>
+    public const int Length = 120_000;
+
+    private readonly Lock _gate = new();
+    private readonly Queue<AuditRecord> _records = [];
+
+    public void Add(IReadOnlyList<AuditRecord> records)
+    {
+        lock (_gate)
+        {
+            foreach (var record in records)
+            {
+                _records.Enqueue(record);
+                if (_records.Count > Length)
+                {
+                    _records.Dequeue();
+                }
+            }
+        }
+    }
+
+    public void Clear()
+    {
+        lock (_gate)
+        {
+            _records.Clear();
+        }
+    }
+
+    /// <summary>Discards the records that the sink already has, and returns the next contiguous batch.</summary>
+    /// <param name="number">The number of the sink's last record.</param>
+    /// <param name="most">The maximum batch size.</param>
+    /// <param name="trail">The trail in the replicated state, which is the only source of records that arrived in a snapshot.</param>
+    public IReadOnlyList<AuditRecord> After(long number, int most, AuditTrail trail)
+    {
+        var kept = trail.After(number, most);
+        lock (_gate)
+        {
+            AuditRecord? first;
+            while (_records.TryPeek(out first) && first.Number <= number)
+            {
+                _records.Dequeue();
+            }
+
+            return first is null || kept.Count == 0 || kept[0].Number <= first.Number
+                ? kept
+                : [.. _records.Take(most).TakeWhile((record, place) => record.Number == first.Number + place)];
+        }
+    }
+}

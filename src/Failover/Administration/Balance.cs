@@ -1,0 +1,143 @@
+using System.Security.Cryptography;
+using System.Text;
+using Failover.Audit;
+using Failover.Elections;
+using Failover.Membership;
+using Failover.Operations;
+using Failover.Promotion;
+using Failover.Shared;
+
+namespace Failover.Administration;
+
+/// <summary>
+/// Balances leaderships through handovers. Plans on the local state, then queries the coordinator for each election that would move,
+/// because only the coordinator knows the reported positions and which members are reachable. Each handover is conditional on the term that
+/// was planned for.
+/// </summary>
+internal sealed class Balance(
+    FailoverOperations operations, ClusterFeed feed, OperatorNote by, IReadOnlySet<string>? elections, TimeProvider timeProvider)
+{
+    private const string Purpose = OperatorDecisions.BalanceReason;
+
+    /// <summary>Keeps a batch small, so that applications can keep up and the response arrives in time.</summary>
+    private const int MostMoves = 40;
+    private const int MostAtOnce = 4;
+    private const int MostQuestionsAtOnce = 16;
+
+    /// <summary>No handover starts after this time, because leader services may be slow to stop.</summary>
+    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(5);
+
+    /// <summary>The members that may lead each election, according to the coordinator.</summary>
+    private readonly Dictionary<string, IReadOnlyCollection<string>> _confirmed = new(StringComparer.Ordinal);
+
+    /// <summary>Returns the planned handovers without performing them.</summary>
+    public async Task<BalanceReport> RehearseAsync(CancellationToken cancellationToken)
+    {
+        var state = feed.State;
+        return Report(state, await PlanAsync(state, int.MaxValue, cancellationToken)) with { IsDryRun = true };
+    }
+
+    /// <summary>Performs the next batch of handovers.</summary>
+    public async Task<BalanceReport> GoAsync(CancellationToken cancellationToken)
+    {
+        var started = timeProvider.GetTimestamp();
+        var state = feed.State;
+        var moves = await PlanAsync(state, MostMoves, cancellationToken);
+        var done = new BalanceMove?[Math.Min(moves.Count, MostMoves)];
+        await Parallel.ForEachAsync(
+            Enumerable.Range(0, done.Length),
+            new ParallelOptions { MaxDegreeOfParallelism = MostAtOnce, CancellationToken = cancellationToken },
+            async (index, token) =>
+            {
+                if (timeProvider.GetElapsedTime(started) < Patience)
+                {
+                    done[index] = await HandOverAsync(moves[index], token);
+                }
+            });
+        BalanceMove[] tried = [.. done.OfType<BalanceMove>()];
+        return Report(state, tried) with { Remaining = moves.Count - tried.Length };
+    }
+
+    private async Task<BalanceMove> HandOverAsync(BalanceMove move, CancellationToken cancellationToken)
+    {
+        var result = await operations.ExecuteAsync(
+            new OperatorCommand.HandOverLeadership(move.Election, move.To, Sign(move)) { ExpectedTerm = move.Term, IsRoutine = true },
+            cancellationToken);
+        return move with { Outcome = result.Outcome, Problem = result.Done ? null : result.Message };
+    }
+
+    /// <summary>Plans the handovers for the most even distribution. Only the first ones are confirmed with the coordinator.</summary>
+    private async Task<IReadOnlyList<BalanceMove>> PlanAsync(ClusterState state, int first, CancellationToken cancellationToken)
+    {
+        while (true)
+        {
+            var moves = LeadershipSpread.Plan([.. Seats(state)]);
+            var unknown = moves.Take(first).Where(move => !_confirmed.ContainsKey(move.Election)).ToArray();
+            if (unknown.Length == 0)
+            {
+                return [.. moves.Select(move => new BalanceMove(move.Election, state.Elections[move.Election].Term, move.From, move.To))];
+            }
+
+            var answers = new IReadOnlyCollection<string>[unknown.Length];
+            await Parallel.ForEachAsync(
+                Enumerable.Range(0, unknown.Length),
+                new ParallelOptions { MaxDegreeOfParallelism = MostQuestionsAtOnce, CancellationToken = cancellationToken },
+                async (index, token) => answers[index] = FindBest(await operations.ExplainAsync(unknown[index].Election, token), unknown[index].From));
+            foreach (var (move, best) in unknown.Zip(answers))
+            {
+                _confirmed[move.Election] = best;
+            }
+        }
+    }
+
+    private IEnumerable<Seat> Seats(ClusterState state) =>
+        from election in state.Elections.Values
+        where election.Leader is not null
+        let leader = election.Leader!.Value.Member
+        let holders = elections?.Contains(election.Name) == false ? [] : BalanceRules.FindHolders(state, election)
+        select new Seat(
+            election.Name,
+            leader,
+            _confirmed.TryGetValue(election.Name, out var best) ? [.. holders.Where(best.Contains)] : holders);
+
+    /// <summary>
+    /// Returns the candidates with the highest priority. If their positions differ, position takes precedence over balance: the leader
+    /// stays if it is one of them, and otherwise yields to the highest position.
+    /// </summary>
+    private static IReadOnlyCollection<string> FindBest(Explanation? explanation, string leader)
+    {
+        CandidateReport[] able = [.. explanation?.Candidates.Where(candidate => candidate.Rank is not null) ?? []];
+        if (able.All(candidate => candidate.Member != leader))
+        {
+            return [];
+        }
+
+        var priority = able.Max(candidate => candidate.Priority);
+        var highest = able.Where(candidate => candidate.Priority == priority).ToArray();
+        var position = highest.Max(candidate => candidate.Position);
+        return highest.All(candidate => candidate.Position == position) ? [.. highest.Select(candidate => candidate.Member)]
+            : highest.Any(candidate => candidate.Member == leader) ? [leader]
+            : [.. highest.Where(candidate => candidate.Position == position).Select(candidate => candidate.Member)];
+    }
+
+    private BalanceReport Report(ClusterState state, IReadOnlyList<BalanceMove> moves) => new()
+    {
+        Moves = moves,
+        LeftOut =
+        [
+            .. state.Elections.Values
+                .Where(election => election.Leader is not null && elections?.Contains(election.Name) != false)
+                .Select(election => (election.Name, Why: BalanceRules.WhyLeftOut(state, election)))
+                .Where(election => election.Why is not null)
+                .GroupBy(election => election.Why!, election => election.Name, StringComparer.Ordinal)
+                .Select(group => new BalanceExclusion(group.Key, [.. group])),
+        ],
+    };
+
+    private OperatorNote Sign(BalanceMove move) => by with
+    {
+        Key = Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes($"{by.Key} {move.Election} {move.Term}"))),
+        Reason = $"{Purpose}{PlainText.Shorten(by.Reason ?? "spreads the leaderships", CommandLimits.Reason - Purpose.Length)}",
+        Digest = null,
+    };
+}

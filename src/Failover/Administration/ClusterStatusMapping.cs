@@ -1,0 +1,82 @@
+using Failover.Configuration;
+using Failover.Diagnostics;
+using Failover.Elections;
+using Failover.Leases;
+using Failover.Membership;
+using Failover.Operations;
+
+namespace Failover.Administration;
+
+/// <summary>Maps the replicated state to the status that operators see.</summary>
+internal static class ClusterStatusMapping
+{
+    private const int MostLedListed = 100;
+
+    public static ClusterStatus Of(
+        ClusterState state,
+        ClusterSettings settings,
+        string? coordinator,
+        string? outage,
+        SessionLease? lease,
+        ICertificateValidity? certificates)
+    {
+        var leaseRemaining = lease?.Remaining;
+        return new ClusterStatus
+        {
+            ClusterId = settings.ClusterId,
+            Member = settings.Self,
+            Coordinator = coordinator,
+            HasSession = leaseRemaining > TimeSpan.Zero,
+            Outage = outage,
+            LeaseRemainingMs = Math.Max(0, leaseRemaining?.TotalMilliseconds ?? 0),
+            LeaseMs = settings.Timing.Lease.TotalMilliseconds,
+            Index = state.Index,
+            MembersRevision = state.Generation,
+            Members = Members(state, settings, coordinator),
+            Elections = ElectionStatusMapping.Elections(state),
+            AuditCount = state.Audit.Count,
+            AuditHead = state.Audit.Head,
+            CertificateBegins = certificates?.Begins,
+            CertificateExpires = certificates?.Expires,
+        }.WithOutageMarked();
+    }
+
+    private static MemberStatus[] Members(ClusterState state, ClusterSettings settings, string? coordinator)
+    {
+        var led = state.Elections.Values.Where(election => election.Leader is not null)
+            .ToLookup(election => election.Leader!.Value.Member, StringComparer.Ordinal);
+
+        // The settings pick up a membership change shortly after the replicated state does.
+        var (addresses, voters) = (settings.Members, state.Voters);
+        var names = state.VotersOr([.. addresses.Keys]);
+        return
+        [
+            .. names.Order(StringComparer.Ordinal).Select(member => Describe(member, AddressOf(member), isJoined: false)),
+            .. state.Members.Values.Where(member => !names.Contains(member.Name) && member is { Session: not null } or { HasLeft: true })
+                .Select(member => Describe(member.Name, member.Session?.EndPoint ?? "", isJoined: true)),
+        ];
+
+        string AddressOf(string member) => addresses.TryGetValue(member, out var address)
+            ? EndPointText.Format(address)
+            : voters?.Voters.FirstOrDefault(voter => voter.Name == member)?.Address ?? "";
+
+        MemberStatus Describe(string member, string clusterAddress, bool isJoined)
+        {
+            var known = state.Members.GetValueOrDefault(member);
+            return new MemberStatus
+            {
+                Name = member,
+                ClusterAddress = clusterAddress,
+                IsJoined = isJoined,
+                CanGetVote = isJoined && known?.Session is { CanVote: true },
+                Session = known?.Session?.Id,
+                Address = known?.Session?.Address,
+                Labels = ElectionStatusMapping.LabelsOf(known?.Session),
+                Unfit = known?.Session?.Unfit,
+                Drained = known?.Drained,
+                IsCoordinator = member == coordinator,
+                Leads = [.. led[member].Take(MostLedListed).Select(election => election.Name)],
+            };
+        }
+    }
+}

@@ -1,0 +1,106 @@
+using System.Security.Cryptography;
+using System.Text;
+using Failover.Operations;
+using Failover.Shared;
+
+namespace Failover.Administration;
+
+/// <summary>
+/// A practice handover to another member and back. Each step has its own idempotency key, so a repeated drill resumes where it stopped.
+/// </summary>
+internal sealed class Drill(FailoverOperations operations, OperatorCommand.HandOverLeadership first)
+{
+    private const string Purpose = "drill: ";
+
+    private string Election => first.Election;
+
+    private OperatorNote By => first.By;
+
+    public Task<OperatorResult> RunAsync(CancellationToken cancellationToken) =>
+        first.DryRun ? RehearseAsync(cancellationToken) : GoAsync(cancellationToken);
+
+    private async Task<OperatorResult> GoAsync(CancellationToken cancellationToken)
+    {
+        var before = StatusNow();
+        var there = await operations.ExecuteAsync(first with { By = Sign("there"), IsRoutine = true }, cancellationToken);
+        if (!there.Done)
+        {
+            return there with { Key = By.Key };
+        }
+
+        var middle = StatusNow()!;
+        var gapThere = await operations.FindGapAsync(Election, there.Term, cancellationToken);
+        var (from, to) = (LeaderIn(middle, there.Term - 1) ?? before?.Leader?.Member, LeaderIn(middle, there.Term));
+        if (from is null || to is null)
+        {
+            return new OperatorResult(
+                By.Key,
+                OperatorOutcome.Conflict,
+                $"{Election} changed during the drill, so the leadership was not handed back",
+                Election,
+                there.Term);
+        }
+
+        var back = await operations.ExecuteAsync(
+            new OperatorCommand.HandOverLeadership(Election, from, Sign("back")) { ExpectedTerm = there.Term, IsRoutine = true }, cancellationToken);
+        if (!back.Done)
+        {
+            // The first handover succeeded, so the outcome must not suggest that nothing was done.
+            var outcome = back.Outcome == OperatorOutcome.Unavailable ? OperatorOutcome.Unknown : back.Outcome;
+            return back with
+            {
+                Key = By.Key,
+                Outcome = outcome,
+                Message = $"{to} leads {Election} now; the return handover failed: {back.Message}",
+            };
+        }
+
+        var gapBack = await operations.FindGapAsync(Election, back.Term, cancellationToken);
+        return gapThere is { } gap && gapBack is { } second
+            ? await operations.ExecuteAsync(new OperatorCommand.RecordDrill(Election, from, to, [gap, second], By), cancellationToken)
+            : new OperatorResult(
+                By.Key,
+                OperatorOutcome.Done,
+                $"{Election} was handed over from {from} to {to} and back; the gaps were not measured because the coordinator changed",
+                Election,
+                back.Term);
+    }
+
+    /// <summary>The coordinator dry-runs the first handover. The local state shows whether the current leader could lead again.</summary>
+    private async Task<OperatorResult> RehearseAsync(CancellationToken cancellationToken)
+    {
+        var there = await operations.ExecuteAsync(first, cancellationToken);
+        return there.Done && StatusNow()?.Leader?.Member is { } leader
+            ? there with { Message = $"{there.Message}; then back: {WhyNotBack(leader) ?? $"{leader} leads in term {there.Term + 2}"}" }
+            : there;
+    }
+
+    private string? WhyNotBack(string leader)
+    {
+        var why = StatusNow()?.Candidates.FirstOrDefault(candidate => candidate.Member == leader)?.Excluded;
+        return why is null ? null : $"{leader} could not lead again: {why}";
+    }
+
+    private ElectionStatus? StatusNow() => operations.Status.Elections.FirstOrDefault(found => found.Name == Election);
+
+    /// <summary>
+    /// Derives a step's key and reason from the drill's. If they would be too long, the key is hashed and the reason is truncated.
+    /// </summary>
+    private OperatorNote Sign(string step)
+    {
+        var key =
+            By.Key.Length + 1 + step.Length <= CommandLimits.Key
+                ? By.Key
+                : Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(By.Key)));
+        var reason = By.Reason ?? "rehearsed hand-over";
+        return By with
+        {
+            Key = $"{key}.{step}",
+            Reason = $"{Purpose}{PlainText.Shorten(reason, CommandLimits.Reason - Purpose.Length)}",
+            Digest = null,
+        };
+    }
+
+    private static string? LeaderIn(ElectionStatus status, long term) =>
+        status.History.FirstOrDefault(record => record.Term == term)?.Leader.Member;
+}

@@ -1,0 +1,268 @@
+using System.Runtime.CompilerServices;
+using Failover.Audit;
+using Failover.Configuration;
+using Failover.Diagnostics;
+using Failover.Driver;
+using Failover.Leaderships;
+using Failover.Leases;
+using Failover.Membership;
+using Failover.Operations;
+using Failover.Sessions;
+using Failover.Shared;
+using Microsoft.Extensions.DependencyInjection;
+
+namespace Failover.Administration;
+
+/// <summary>Implements the management operations on this member. Thread-safe.</summary>
+internal sealed class FailoverOperations(
+    ClusterSettings settings,
+    FailoverRegistrations registrations,
+    MemberDriverProxy driver,
+    HostStart start,
+    ClusterFeed feed,
+    CurrentLease lease,
+    FailoverMetrics metrics,
+    AlertReceivers alerts,
+    [FromKeyedServices(FailoverClock.Key)] TimeProvider timeProvider) : IFailoverOperations
+{
+    private const string NotRunning = "this member has not started yet, or is stopping";
+    private const string RepeatToKnow = "the outcome is unknown; repeat the command with the same key to find out";
+    private const int MostAuditRecords = AuditTrail.Length;
+
+    /// <summary>Two seconds in total. The new leader usually starts immediately, but takes longer on a busy machine.</summary>
+    private const int MostGapPolls = 100;
+
+    private static readonly TimeSpan GapPoll = TimeSpan.FromMilliseconds(20);
+
+    /// <inheritdoc/>
+    public ClusterStatus Status => ClusterStatusMapping.Of(
+        feed.State, settings, feed.Coordinator, feed.Outage, lease.Value, metrics.Certificates);
+
+    /// <inheritdoc/>
+    public string? Outage => lease.Value?.Remaining > TimeSpan.Zero ? null : OutageText.Of(settings.Self, feed.Outage);
+
+    /// <inheritdoc/>
+    public async IAsyncEnumerable<ClusterStatus> WatchAsync([EnumeratorCancellation] CancellationToken cancellationToken = default)
+    {
+        while (true)
+        {
+            var changed = feed.NextChange;
+            yield return Status;
+            start.ThrowIfHeldUp("changes of the cluster", cancellationToken);
+            await changed.WaitAsync(cancellationToken);
+        }
+    }
+
+    /// <inheritdoc/>
+    public IReadOnlyList<AuditRecord> ReadAudit(long after, int most)
+    {
+        ArgumentOutOfRangeException.ThrowIfNegative(after);
+        ArgumentOutOfRangeException.ThrowIfLessThan(most, 1);
+        ArgumentOutOfRangeException.ThrowIfGreaterThan(most, MostAuditRecords);
+        return feed.State.Audit.After(after, most);
+    }
+
+    /// <inheritdoc/>
+    public IReadOnlyList<AuditRecord> ReadDecisions(long after)
+    {
+        ArgumentOutOfRangeException.ThrowIfNegative(after);
+        return [.. feed.State.Audit.Decisions.Records.Where(record => record.Number > after)];
+    }
+
+    /// <inheritdoc/>
+    public async Task<OperatorResult> ExecuteAsync(OperatorCommand command, CancellationToken cancellationToken = default)
+    {
+        ArgumentNullException.ThrowIfNull(command);
+        if (command.By.Reason is { } reason && PlainText.OneLine(reason) is var line && line != reason)
+        {
+            command = command with { By = command.By with { Reason = line } };
+        }
+
+        if (FindProblem(command) is var (field, message))
+        {
+            await RecordRefusalAsync(command, field, message, cancellationToken);
+            return new OperatorResult(command.By.Key, OperatorOutcome.Invalid, $"{field}: {message}", command.About) { Field = field };
+        }
+
+        if (!driver.IsAttached)
+        {
+            return Unavailable(command, NotRunning);
+        }
+
+        // Avoid a deadlock: the command waits for the release of the leadership, which waits for the calling leader service.
+        var callersLeadership = EndsLeadershipOfCaller(command) ? LeaderServiceRunner.CurrentLeadership!.Token : CancellationToken.None;
+        using var patience = new CancellationTokenSource(settings.OperationTimeout, timeProvider);
+        using var ending = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, patience.Token, callersLeadership);
+        var reply = await driver.ExecuteAsync(command, ending.Token);
+        if (reply.Result is { } result)
+        {
+            return result;
+        }
+
+        cancellationToken.ThrowIfCancellationRequested();
+        if (callersLeadership.IsCancellationRequested)
+        {
+            return reply.WasSent
+                ? Unknown(
+                    command,
+                    "the command is in progress and is waiting for the leader service that sent it: let ExecuteAsync return. " +
+                    "To get the outcome, repeat the command with the same key from outside the service")
+                : Unavailable(
+                    command,
+                    $"the leader service that sent it must end first, because its leadership of {command.About} is being released; " +
+                    "nothing was done");
+        }
+
+        if (!patience.IsCancellationRequested)
+        {
+            return reply.WasSent
+                ? Unknown(command, $"this member stopped before the response arrived: {RepeatToKnow}")
+                : Unavailable(command, NotRunning);
+        }
+
+        var missing = await DescribeMissingAsync();
+        return reply.WasSent
+            ? Unknown(command, $"no response within {settings.OperationTimeout.TotalSeconds:0.###} s: {RepeatToKnow}{missing}")
+            : Unavailable(
+                command,
+                $"no coordinator was reached within {settings.OperationTimeout.TotalSeconds:0.###} s, and nothing was done{missing}");
+    }
+
+    /// <inheritdoc/>
+    public async Task<OperatorResult> DrillAsync(OperatorCommand.HandOverLeadership there, CancellationToken cancellationToken = default)
+    {
+        ArgumentNullException.ThrowIfNull(there);
+
+        // Reject a malformed command under the drill's own key, not a step's key.
+        return FindProblem(there) is null
+            ? await new Drill(this, there).RunAsync(cancellationToken)
+            : await ExecuteAsync(there, cancellationToken);
+    }
+
+    /// <inheritdoc/>
+    public Task<BalanceReport> BalanceAsync(
+        OperatorNote by, IReadOnlySet<string>? elections = null, bool dryRun = false, CancellationToken cancellationToken = default)
+    {
+        ArgumentNullException.ThrowIfNull(by);
+        var balance = new Balance(this, feed, by, elections, timeProvider);
+        return dryRun ? balance.RehearseAsync(cancellationToken) : balance.GoAsync(cancellationToken);
+    }
+
+    /// <inheritdoc/>
+    public async Task<Explanation?> ExplainAsync(string election, CancellationToken cancellationToken = default)
+    {
+        ArgumentNullException.ThrowIfNull(election);
+        if (!driver.IsAttached)
+        {
+            throw new FailoverException("This member has not started yet, or is stopping.");
+        }
+
+        using var patience = new CancellationTokenSource(settings.OperationTimeout, timeProvider);
+        using var ending = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, patience.Token);
+        try
+        {
+            return await driver.ExplainAsync(election, ending.Token);
+        }
+        catch (OperationCanceledException error) when (!cancellationToken.IsCancellationRequested)
+        {
+            throw new FailoverException(
+                $"No coordinator responded to the request to explain '{election}' within {settings.OperationTimeout.TotalSeconds:0.###} " +
+                $"s{await DescribeMissingAsync()}.",
+                error);
+        }
+    }
+
+    /// <summary>
+    /// The time without an acting leader before the given term, in milliseconds, as measured by the coordinator; null if unknown.
+    /// </summary>
+    public async Task<double?> FindGapAsync(string election, long term, CancellationToken cancellationToken)
+    {
+        using var timer = new PeriodicTimer(GapPoll, timeProvider);
+        for (var tries = 0; tries < MostGapPolls; tries++)
+        {
+            Explanation? explanation;
+            try
+            {
+                explanation = await ExplainAsync(election, cancellationToken);
+            }
+            catch (FailoverException)
+            {
+                return null;
+            }
+
+            if (explanation is null || explanation.Term != term)
+            {
+                return null;
+            }
+
+            if (explanation.GapMs is { } gap)
+            {
+                return gap;
+            }
+
+            await timer.WaitForNextTickAsync(cancellationToken);
+        }
+
+        return null;
+    }
+
+    /// <inheritdoc/>
+    public Task<AlertTest> TestAlertsAsync(CancellationToken cancellationToken = default) =>
+        alerts.TestAsync(settings.ClusterId, settings.Self, cancellationToken);
+
+    private (string Field, string Message)? FindProblem(OperatorCommand command)
+    {
+        if (command.FindProblem() is { } problem)
+        {
+            return problem;
+        }
+
+        if (command is OperatorCommand.ChangeMember { GivenAddress: { } address } && !MemberAddress.TryParse(address.Trim(), out _, out var wrong))
+        {
+            return ("address", wrong);
+        }
+
+        return command is OperatorCommand.SetPolicy { Policy.Name: var name } && !registrations.PolicyNames.Contains(name)
+            ? ("policy.name", $"'{name}' is not a policy; there are {string.Join(", ", registrations.PolicyNames)}")
+            : null;
+    }
+
+    /// <summary>Records the rejection of a malformed command in the audit trail, if the command has a valid actor.</summary>
+    private async Task RecordRefusalAsync(OperatorCommand command, string field, string message, CancellationToken cancellationToken)
+    {
+        if (CommandFields.CheckActor(command.By.Actor) is null)
+        {
+            var election = command.About is { } about && NameSyntax.IsValid(about) ? about : null;
+            await new RefusalRecorder(this, timeProvider).RecordAsync(
+                command.VerbName, election, field, $"{field}: {message}", command.By, cancellationToken);
+        }
+    }
+
+    private static bool EndsLeadershipOfCaller(OperatorCommand command) =>
+        command
+            is OperatorCommand.HandOverLeadership
+                or OperatorCommand.ResignLeader
+                or OperatorCommand.DeposeLeader
+                or OperatorCommand.PromoteMember
+        && string.Equals(LeaderServiceRunner.CurrentLeadership?.Election, command.About, StringComparison.Ordinal);
+
+    private static OperatorResult Unknown(OperatorCommand command, string message) =>
+        new(command.By.Key, OperatorOutcome.Unknown, message, command.About);
+
+    private static OperatorResult Unavailable(OperatorCommand command, string message) =>
+        new(command.By.Key, OperatorOutcome.Unavailable, message, command.About);
+
+    private async Task<string> DescribeMissingAsync()
+    {
+        if (settings.IsJoined)
+        {
+            return feed.Outage is { } outage ? $"; {outage}" : "";
+        }
+
+        var missing = await driver.FindMissingAsync();
+        return missing.Count == 0
+            ? "; all members are reachable"
+            : $"; no response from {string.Join(", ", missing)} ({settings.Members.Count - missing.Count} of {settings.Members.Count} " +
+                $"members are reachable, and a quorum is {Roster.QuorumOf(settings.Members.Count)})";
+    }
+}

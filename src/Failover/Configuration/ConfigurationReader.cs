@@ -1,0 +1,169 @@
+using System.Diagnostics.CodeAnalysis;
+using System.Reflection;
+using Microsoft.Extensions.Configuration;
+
+namespace Failover.Configuration;
+
+/// <summary>
+/// Reports unknown keys and invalid values before binding. The configuration binder ignores unknown keys and stops at the first invalid
+/// value.
+/// </summary>
+internal sealed class ConfigurationReader(ConfigurationProblems problems, KeySpelling spelling)
+{
+    private const int MaxTypoDistance = 3;
+    private const string QuotesProblem = "the quotes are part of the value. Remove them: unlike a shell, docker --env-file keeps quotes.";
+
+    /// <summary>The values that the binder can read, by their key below the section.</summary>
+    private readonly Dictionary<string, string> _values = new(StringComparer.OrdinalIgnoreCase);
+
+    /// <summary>Binds the valid values of a section to the options, and reports the others.</summary>
+    [DynamicDependency(DynamicallyAccessedMemberTypes.PublicProperties, typeof(FailoverOptions))]
+    [DynamicDependency(DynamicallyAccessedMemberTypes.PublicProperties, typeof(QuarantineOptions))]
+    [DynamicDependency(DynamicallyAccessedMemberTypes.PublicProperties, typeof(TlsOptions))]
+    [DynamicDependency(DynamicallyAccessedMemberTypes.PublicProperties, typeof(AlertOptions))]
+    [DynamicDependency(DynamicallyAccessedMemberTypes.PublicProperties, typeof(ElectionOptions))]
+    [DynamicDependency(DynamicallyAccessedMemberTypes.PublicProperties, typeof(PromotionOptions))]
+    public void Bind(IConfiguration section, FailoverOptions options)
+    {
+        Inspect(section, typeof(FailoverOptions), string.Empty);
+        var readable = _values.ToDictionary(pair => spelling.Of(pair.Key), string? (pair) => pair.Value, StringComparer.OrdinalIgnoreCase);
+
+        // An election with only defaults ("orders": {}) has no value, and the binder would drop it.
+        var elections = section.GetSection(nameof(options.Elections)).GetChildren();
+        foreach (var election in elections.Where(child => string.IsNullOrEmpty(child.Value)))
+        {
+            readable.TryAdd(spelling.Of($"{nameof(options.Elections)}:{election.Key}"), string.Empty);
+        }
+
+        new ConfigurationBuilder().AddInMemoryCollection(readable).Build().Bind(options);
+        options.IsJoinPresent |= section.GetChildren().Any(child => IsKey(child.Key, nameof(options.Join)));
+    }
+
+    private void Inspect(IConfiguration node, Type type, string path)
+    {
+        foreach (var child in node.GetChildren())
+        {
+            var key = path.Length == 0 ? child.Key : $"{path}:{child.Key}";
+            if (TypeOfChild(type, child.Key) is not { } childType)
+            {
+                ReportUnknown(key, child, type);
+            }
+            else if (IsSingleValue(childType))
+            {
+                InspectValue(key, child, childType);
+            }
+            else
+            {
+                InspectSection(key, child, childType);
+            }
+        }
+    }
+
+    private void InspectSection(string key, IConfigurationSection node, Type type)
+    {
+        var isList = type == typeof(IList<string>) || IsKey(key, nameof(FailoverOptions.Members));
+        if (node.GetChildren().Any())
+        {
+            if (!string.IsNullOrWhiteSpace(node.Value))
+            {
+                problems.Warn(
+                    key,
+                    isList ? node.Value : "…",
+                    $"is ignored, because keys below it are also set, such as {node.GetChildren().First().Path}. Use only one form.");
+            }
+
+            Inspect(node, type, key);
+        }
+        else if (isList && MemberList.Split(node.Value).Length > 0)
+        {
+            InspectList(key, node.Value!);
+        }
+        else if (!isList && !string.IsNullOrEmpty(node.Value))
+        {
+            problems.Add(key, node.Value, "is a section and cannot have a single value. Set the keys below it.");
+        }
+    }
+
+    [UnconditionalSuppressMessage("Trimming", "IL2070", Justification = "Bind keeps the properties of all types that are inspected.")]
+    private static Type? TypeOfChild(Type type, string key) =>
+        ValueOf(type)
+        ?? type.GetProperty(key, BindingFlags.Public | BindingFlags.Instance | BindingFlags.IgnoreCase)?.PropertyType;
+
+    /// <summary>Returns the element type of a dictionary or a list, or null for any other type.</summary>
+    private static Type? ValueOf(Type type) =>
+        type == typeof(IList<string>) ? typeof(string)
+        : type.IsGenericType && type.GetGenericTypeDefinition() == typeof(IDictionary<,>) ? type.GenericTypeArguments[1]
+        : null;
+
+    private static bool IsSingleValue(Type type) => type == typeof(string) || type.IsValueType;
+
+    private void InspectValue(string key, IConfigurationSection node, Type type)
+    {
+        if (node.GetChildren().Any())
+        {
+            problems.Add(key, null, "must be a single value, not a section.");
+        }
+        else if (node.Value is { } value)
+        {
+            var plainType = Nullable.GetUnderlyingType(type) ?? type;
+            var normalized = SettingValues.Normalize(value, plainType);
+            if ((IsQuoted(key, value) ? QuotesProblem : SettingValues.FindProblem(normalized, plainType)) is { } problem)
+            {
+                problems.Add(key, IsSecret(key) ? "…" : value, problem);
+                return;
+            }
+
+            _values[key] = normalized;
+            if (SettingValues.FindWarning(normalized, plainType) is { } warning)
+            {
+                problems.Warn(key, value, warning);
+            }
+        }
+    }
+
+    /// <summary>Treats the single value of a list as its only entry, which may hold several items.</summary>
+    private void InspectList(string key, string value)
+    {
+        var problem = IsQuoted(key, value) ? QuotesProblem
+            : value.Trim() is ['[', .., ']'] or ['{', .., '}'] ? "a single value cannot contain a JSON or YAML list. " + ListAdvice(key)
+            : IsKey(key, nameof(FailoverOptions.Members)) && !MemberList.IsListOfNamed(value)
+                ? $"every voter needs a name. {ListAdvice(key)}"
+            : null;
+        if (problem is null)
+        {
+            _values[$"{key}:0"] = value;
+        }
+        else
+        {
+            problems.Add(key, value, problem);
+        }
+    }
+
+    private static string ListAdvice(string key) => IsKey(key, nameof(FailoverOptions.Members))
+        ? "Separate the voters with commas: n1=host1:7101,n2=host2:7101,n3=host3:7101"
+        : "Separate the addresses with commas: host1:7101,host2:7101,host3:7101";
+
+    private static bool IsKey(string key, string name) => key.Equals(name, StringComparison.OrdinalIgnoreCase);
+
+    /// <summary>A webhook URL is a secret, because anyone who knows it can post to it.</summary>
+    private static bool IsSecret(string key) => EndsWith(key, nameof(AlertOptions.Webhook)) || EndsWith(key, nameof(TlsOptions.Password));
+
+    private static bool EndsWith(string key, string name) => key.EndsWith($":{name}", StringComparison.OrdinalIgnoreCase);
+
+    /// <summary>Whether the value is enclosed in quotes by mistake. Labels and passwords may contain quotes.</summary>
+    private static bool IsQuoted(string key, string value) =>
+        value.Trim() is ['"', .., '"'] or ['\'', .., '\'']
+        && !EndsWith(key, nameof(TlsOptions.Password))
+        && !key.StartsWith($"{nameof(FailoverOptions.Labels)}:", StringComparison.OrdinalIgnoreCase);
+
+    [UnconditionalSuppressMessage("Trimming", "IL2070", Justification = "Bind keeps the properties of all types that are inspected.")]
+    private void ReportUnknown(string key, IConfigurationSection node, Type type)
+    {
+        var names = type.GetProperties(BindingFlags.Public | BindingFlags.Instance).Select(property => property.Name).ToList();
+        var nearest = names.MinBy(name => EditDistance.Between(name, node.Key))!;
+        var advice = EditDistance.Between(nearest, node.Key) <= MaxTypoDistance
+            ? $"did you mean {nearest}?"
+            : $"the valid settings are {string.Join(", ", names)}.";
+        problems.Add(key, node.Value, $"is not a setting; {advice}");
+    }
+}

@@ -1,0 +1,91 @@
+using Failover.Operations;
+using Failover.Shared;
+
+namespace Failover.Configuration;
+
+/// <summary>Validates the elections and the types that are registered for them.</summary>
+internal static class ElectionOptionsRules
+{
+    private static readonly TimeSpan Hour = TimeSpan.FromHours(1);
+
+    public static void Check(FailoverOptions options, FailoverRegistrations registrations, ConfigurationProblems problems)
+    {
+        foreach (var (name, election) in options.Elections)
+        {
+            var key = $"Elections:{name}";
+            problems.CheckName(key, name, "an election's name");
+            var own = problems.Within(key);
+            CheckElection(election, own);
+            CheckPromotion(election.Promotion, registrations, own.Within(nameof(election.Promotion)));
+        }
+
+        var known = options.Elections.Count == 0
+            ? "none is registered"
+            : $"the registered elections are {string.Join(", ", options.Elections.Keys)}";
+        foreach (var use in registrations.Uses.Where(use => !options.Elections.ContainsKey(use.Election)))
+        {
+            problems.Add(
+                $"Elections:{use.Election}",
+                null,
+                $"{use.Call} needs an election of that name; {known}. " +
+                $"Call AddElection(\"{use.Election}\"), or add it to the configuration.");
+        }
+    }
+
+    private static void CheckPromotion(PromotionOptions promotion, FailoverRegistrations registrations, ConfigurationProblems problems)
+    {
+        var (shortest, longest) = (PolicyLimits.ShortestTime, PolicyLimits.LongestTime);
+        if (!registrations.PolicyNames.Contains(promotion.Policy))
+        {
+            problems.Add(
+                nameof(promotion.Policy),
+                promotion.Policy,
+                $"is not a policy; the available policies are {string.Join(", ", registrations.PolicyNames)}. " +
+                "Register a custom one with AddPromotionPolicy.");
+        }
+
+        problems.CheckRange(nameof(promotion.Approvals), promotion.Approvals, 1, PolicyLimits.Approvals);
+        problems.CheckEnum(nameof(promotion.OnRequestTimeout), promotion.OnRequestTimeout);
+        problems.CheckRange(nameof(promotion.Window), promotion.Window, shortest, longest);
+        if (promotion.RequestTimeout is { } timeout)
+        {
+            problems.CheckRange(nameof(promotion.RequestTimeout), timeout, shortest, longest);
+        }
+
+        if (promotion.MostPromotions is { } most)
+        {
+            problems.CheckRange(nameof(promotion.MostPromotions), most, 1, PolicyLimits.Promotions);
+        }
+
+        if (promotion.WithinLabel is { } label)
+        {
+            problems.CheckName(nameof(promotion.WithinLabel), label, "a label's name");
+        }
+
+        if (promotion is { Policy: PromotionPolicy.WithinLimitsName, MostPromotions: null, WithinLabel: null })
+        {
+            problems.Add(
+                nameof(promotion.MostPromotions),
+                null,
+                $"the policy {PromotionPolicy.WithinLimitsName} needs a limit: {nameof(promotion.MostPromotions)}, " +
+                $"{nameof(promotion.WithinLabel)}, or both.");
+        }
+    }
+
+    private static void CheckElection(ElectionOptions election, ConfigurationProblems problems)
+    {
+        problems.CheckRange(nameof(election.Priority), election.Priority, -1000, 1000);
+        problems.CheckRange(nameof(election.StopTimeout), election.StopTimeout, TimeSpan.Zero, Hour);
+        problems.CheckEnum(nameof(election.ServiceFailureAction), election.ServiceFailureAction);
+        problems.CheckEnum(nameof(election.StuckServiceAction), election.StuckServiceAction);
+        problems.CheckRange(nameof(election.MaxRestartDelay), election.MaxRestartDelay, TimeSpan.FromMilliseconds(1), Hour);
+        problems.CheckRange(nameof(election.RestartDelay), election.RestartDelay, TimeSpan.FromMilliseconds(1), Hour);
+        if (election.RestartDelay > election.MaxRestartDelay)
+        {
+            problems.Add(
+                nameof(election.RestartDelay),
+                election.RestartDelay,
+                $"must be at most {nameof(election.MaxRestartDelay)} ({ConfigurationProblems.Show(election.MaxRestartDelay)}).");
+        }
+    }
+}

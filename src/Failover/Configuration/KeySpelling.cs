@@ -1,0 +1,28 @@
+using Microsoft.Extensions.Configuration;
+
+namespace Failover.Configuration;
+
+/// <summary>
+/// Chooses the letter case of a name that appears in several configuration sources. The first source wins, because environment variables
+/// come after files and are often in upper case.
+/// </summary>
+/// <param name="root">The whole configuration, or null if it is unknown.</param>
+/// <param name="section">The path of the section.</param>
+internal sealed class KeySpelling(IConfigurationRoot? root, string section)
+{
+    private static readonly string[] Named =
+        [nameof(FailoverOptions.Members), nameof(FailoverOptions.Elections), nameof(FailoverOptions.Labels)];
+
+    /// <summary>Returns a key below the section, with the name in it spelled as in the first source.</summary>
+    public string Of(string key)
+    {
+        var parts = key.Split(':', 3);
+        return parts.Length > 1 && Named.Contains(parts[0], StringComparer.OrdinalIgnoreCase)
+            ? string.Join(':', [parts[0], First(parts[0], parts[1]), .. parts[2..]])
+            : key;
+    }
+
+    private string First(string parent, string name) => root?.Providers
+        .SelectMany(provider => provider.GetChildKeys([], ConfigurationPath.Combine(section, parent)))
+        .FirstOrDefault(key => key.Equals(name, StringComparison.OrdinalIgnoreCase)) ?? name;
+}

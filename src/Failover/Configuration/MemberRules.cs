@@ -1,0 +1,164 @@
+using Failover.Shared;
+using Microsoft.Extensions.Hosting;
+
+namespace Failover.Configuration;
+
+/// <summary>Validates the names and addresses of the members.</summary>
+internal static class MemberRules
+{
+    private const int MaxMembers = 15;
+
+    public static void Check(FailoverOptions options, IHostEnvironment? environment, ConfigurationProblems problems)
+    {
+        if (options.ClusterAddress is { } own && !MemberAddress.TryParse(own.Trim(), out _, out var problem))
+        {
+            problems.Add(nameof(options.ClusterAddress), own, problem);
+        }
+
+        if (options.Join.Count > 0 || options.IsJoinEmpty)
+        {
+            JoinRules.Check(options, problems);
+            return;
+        }
+
+        var members = MemberList.Read(options.Members).ToList();
+        var names = new Dictionary<string, MemberEntry>(StringComparer.OrdinalIgnoreCase);
+        var addresses = new Dictionary<string, MemberEntry>(StringComparer.OrdinalIgnoreCase);
+        var exposed = new List<MemberEntry>();
+
+        foreach (var member in members)
+        {
+            CheckEntry(member, names, addresses, exposed, problems);
+        }
+
+        if (members.Count > MaxMembers)
+        {
+            problems.Add("Members", members.Count, $"a cluster has at most {MaxMembers} members; 3 or 5 are usual.");
+        }
+
+        if (options.Witness && members.Count == 0)
+        {
+            problems.Add(
+                nameof(options.Witness),
+                true,
+                "a witness never leads, and no member could join this one because its port is random. List all voters in " +
+                $"{problems.Key("Members")}, or remove this setting.");
+        }
+
+        if (JoinRules.JoinsMembers(options))
+        {
+            problems.CheckName("Member", options.Member!, "a member's name");
+        }
+        else
+        {
+            CheckSelf(options.Member, members, environment, problems);
+        }
+
+        CheckListenAddress(options.ListenAddress, exposed, problems);
+        var protects = options.Tls is { IsConfigured: true, Mode: TlsMode.Required };
+        if (exposed.Count > 0 && !options.TrustNetwork && !protects)
+        {
+            var list = string.Join(", ", exposed.Select(member => $"{problems.Key(member.Key)} ('{member.Address}')"));
+            problems.Add(
+                "TrustNetwork",
+                false,
+                $"other machines can reach {list}, and members without certificates neither encrypt nor authenticate. " +
+                $"Configure certificates ({problems.Key("Tls")}; 'failover certs' creates them), " +
+                "use loopback addresses, or set this to true if only members can reach these ports.");
+        }
+    }
+
+    private static void CheckEntry(
+        MemberEntry member,
+        Dictionary<string, MemberEntry> names,
+        Dictionary<string, MemberEntry> addresses,
+        List<MemberEntry> exposed,
+        ConfigurationProblems problems)
+    {
+        problems.CheckName(member.Key, member.Name, "a member's name");
+        if (!names.TryAdd(member.Name, member))
+        {
+            var other = names[member.Name];
+            problems.Add(
+                member.Key,
+                member.Name,
+                $"the same name as in {problems.Key(other.Key)}; names are case-insensitive and must be unique.");
+        }
+
+        if (!MemberAddress.TryParse(member.Address, out var address, out var problem))
+        {
+            problems.Add(member.Key, member.Address, problem);
+            return;
+        }
+
+        if (!addresses.TryAdd(address.EndPoint.ToString() ?? member.Address, member))
+        {
+            var neighbour = addresses[address.EndPoint.ToString() ?? member.Address];
+            problems.Add(member.Key, member.Address, $"the same address as {problems.Key(neighbour.Key)}; addresses must be unique.");
+        }
+
+        if (!address.IsLoopback)
+        {
+            exposed.Add(member);
+        }
+    }
+
+    private static void CheckListenAddress(string? text, List<MemberEntry> exposed, ConfigurationProblems problems)
+    {
+        const string Key = nameof(FailoverOptions.ListenAddress);
+        if (text is null)
+        {
+            return;
+        }
+
+        if (!MemberAddress.TryParseListen(text, out var address, out var problem))
+        {
+            problems.Add(Key, text, problem);
+        }
+        else if (!address.IsLoopback)
+        {
+            exposed.Add(new MemberEntry(Key, Key, text));
+        }
+    }
+
+    private static void CheckSelf(string? self, List<MemberEntry> members, IHostEnvironment? environment, ConfigurationProblems problems)
+    {
+        if (members.Count == 0)
+        {
+            CheckLoneMember(self, environment, problems);
+            return;
+        }
+
+        var known = string.Join(", ", members.Select(member => member.Name));
+        if (string.IsNullOrEmpty(self))
+        {
+            problems.Add("Member", self, $"must be the name of this member, one of {known}.");
+        }
+        else if (!members.Any(member => member.Name == self))
+        {
+            problems.Add(
+                "Member",
+                self,
+                $"is not in {problems.Key("Members")}: {known}. Correct the name. To run an additional member, set its ListenAddress and " +
+                "DataDirectory, and then run 'failover members add'.");
+        }
+    }
+
+    private static void CheckLoneMember(string? self, IHostEnvironment? environment, ConfigurationProblems problems)
+    {
+        if (string.IsNullOrEmpty(self))
+        {
+            return;
+        }
+
+        problems.CheckName("Member", self, "a member's name");
+        if (NameSyntax.IsValid(self))
+        {
+            problems.Add(
+                "Member",
+                self,
+                $"{problems.Key("Members")} is not set, so this member would form a cluster of one and lead alongside the others. " +
+                $"List all voters there, including this one.{SettingsSearch.Describe(environment)}");
+        }
+    }
+}

@@ -1,0 +1,27 @@
+using Microsoft.Extensions.Hosting;
+
+namespace Failover.Configuration;
+
+/// <summary>
+/// Describes where the host looks for its settings. They are most often missing because it was started in another directory.
+/// </summary>
+internal static class SettingsSearch
+{
+    private const string File = "appsettings.json";
+
+    /// <summary>Returns text to append to a message, which is empty without a host.</summary>
+    public static string Describe(IHostEnvironment? environment)
+    {
+        if (environment is null)
+        {
+            return string.Empty;
+        }
+
+        var program = AppContext.BaseDirectory;
+        var isElsewhere = !Exists(environment.ContentRootPath) && Exists(program);
+        return $" {File} is read from the content root, which is '{environment.ContentRootPath}'"
+            + (isElsewhere ? $"; that file exists in '{program}', so start the program there, or pass --contentRoot." : ".");
+    }
+
+    private static bool Exists(string directory) => System.IO.File.Exists(Path.Combine(directory, File));
+}

@@ -1,0 +1,270 @@
+using Failover.Elections;
+using Failover.Membership;
+using Failover.Operations;
+using Failover.Sessions;
+using Failover.Shared;
+using Failover.Transport;
+
+namespace Failover.Driver;
+
+/// <summary>
+/// Handles the application's calls, and forwards those that need the coordinator to the current one. The <see cref="IMemberDriver"/>
+/// methods are thread-safe; the others are for the loop thread only.
+/// </summary>
+internal sealed class ApplicationCalls(DriverSettings settings, IClusterPort port, Inbox inbox, MemberSession session, ClusterFeed feed)
+    : IMemberDriver
+{
+    private const string HasStopped = "This member has stopped.";
+
+    private readonly List<PendingCommand> _commands = [];
+    private readonly List<OperatorResult> _answersAhead = [];
+    private readonly Dictionary<string, TaskCompletionSource<Explanation?>> _queries = new(StringComparer.Ordinal);
+    private readonly Dictionary<long, TaskCompletionSource<bool>> _confirmations = [];
+    private long _lastConfirmation;
+
+    /// <inheritdoc />
+    public void ReportHealth(bool isHealthy, string? reason) =>
+        inbox.Post(now => session.SetFitness(isHealthy ? null : PlainText.Shorten(reason ?? "unhealthy", CommandLimits.Reason), now));
+
+    /// <inheritdoc />
+    public void ReportReleased(string election, long term) => inbox.Post(now => session.Released(election, term, now));
+
+    /// <inheritdoc />
+    public void ReportPosition(string election, long position) => inbox.Post(_ => session.SetPosition(election, position));
+
+    /// <inheritdoc />
+    public void Resign(string election, long term, VacancyCause cause, string? reason)
+    {
+        var quarantine = cause switch
+        {
+            VacancyCause.Resigned => settings.QuarantineAfterResignation,
+            VacancyCause.ServiceFailed => settings.QuarantineAfterServiceFailure,
+            _ => TimeSpan.Zero,
+        };
+        inbox.Post(_ => session.Resign(
+            election, term, cause, reason is null ? null : PlainText.Shorten(reason, CommandLimits.Reason), (int)quarantine.TotalMilliseconds));
+    }
+
+    /// <inheritdoc />
+    public async Task<ElectionSnapshot> HandOverAsync(string election, string? target, CancellationToken cancellationToken)
+    {
+        var by = new OperatorNote(settings.Session.Member, Reason: null, Guid.NewGuid().ToString("N"), OperatorNote.Application);
+        var reply = await ExecuteAsync(new OperatorCommand.HandOverLeadership(election, target, by), cancellationToken);
+        cancellationToken.ThrowIfCancellationRequested();
+        return reply.Result switch
+        {
+            { Done: true } => await ReadAsync(
+                _ => ElectionSnapshots.Of(feed.State, feed.State.Elections[election], session.Id), cancellationToken),
+            { Message: var reason } => throw new FailoverException($"The handover of '{election}' was rejected: {reason}."),
+            null => throw new FailoverException(HasStopped),
+        };
+    }
+
+    /// <inheritdoc />
+    public async Task<CommandReply> ExecuteAsync(OperatorCommand command, CancellationToken cancellationToken)
+    {
+        var pending = new PendingCommand(command.By);
+        var isPosted = inbox.Post(_ =>
+        {
+            // Two callers may wait for the same key, if a retry arrives while the first attempt is in progress.
+            _commands.Add(pending);
+            session.Ask(command);
+        });
+        if (!isPosted)
+        {
+            return default;
+        }
+
+        Task answered = pending.Answer.Task.WaitAsync(cancellationToken);
+        await answered.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        if (!pending.Answer.Task.IsCompleted)
+        {
+            await WithdrawAsync(pending);
+        }
+
+        return pending.Answer.Task.IsCompleted
+            ? new CommandReply(await pending.Answer.Task, pending.WasSent)
+            : new CommandReply(null, pending.WasSent);
+    }
+
+    /// <inheritdoc />
+    public async Task<Explanation?> ExplainAsync(string election, CancellationToken cancellationToken)
+    {
+        var key = Guid.NewGuid().ToString("N");
+        var answer = new TaskCompletionSource<Explanation?>(TaskCreationOptions.RunContinuationsAsynchronously);
+        var isPosted = inbox.Post(_ =>
+        {
+            _queries[key] = answer;
+            session.Ask(new SessionMessage.Query(key, election, feed.State.Index));
+        });
+        if (!isPosted)
+        {
+            throw new FailoverException(HasStopped);
+        }
+
+        try
+        {
+            return await answer.Task.WaitAsync(cancellationToken);
+        }
+        finally
+        {
+            inbox.Post(_ =>
+            {
+                _queries.Remove(key);
+                session.Forget(key);
+            });
+        }
+    }
+
+    /// <inheritdoc />
+    public async Task<bool> ConfirmAsync(string election, long term, CancellationToken cancellationToken)
+    {
+        var confirmed = new TaskCompletionSource<bool>(TaskCreationOptions.RunContinuationsAsynchronously);
+        var isPosted = inbox.Post(now =>
+        {
+            var request = ++_lastConfirmation;
+            _confirmations[request] = confirmed;
+            session.Confirm(request, now);
+        });
+
+        // A confirmed renewal proves that the session was open at that time. Whether it still leads in this term is known locally.
+        return isPosted && await confirmed.Task.WaitAsync(cancellationToken)
+            && await ReadAsync(now => session.ActsIn(election, term, now), cancellationToken);
+    }
+
+    /// <inheritdoc />
+    public async Task<IReadOnlyList<string>> FindMissingAsync()
+    {
+        var others = feed.State.VotersOr(settings.Coordinator.Members).Where(member => member != settings.Session.Member).ToArray();
+        var answers = await Task.WhenAll(others.Select(member => port.ProbeAsync(member, CancellationToken.None)));
+        return [.. others.Where((_, index) => answers[index].Outcome != ProbeOutcome.Answered)];
+    }
+
+    /// <summary>Marks the pending commands as sent if a session channel is open.</summary>
+    public void NoteSent()
+    {
+        if (session.IsOpen)
+        {
+            foreach (var pending in _commands)
+            {
+                pending.WasSent = true;
+            }
+        }
+    }
+
+    /// <summary>Handles the coordinator's response to a command, which may arrive before its entry is applied locally.</summary>
+    public void OnAnswered(OperatorResult result)
+    {
+        if (result.IsDryRun || feed.State.Results.ContainsKey(result.Key))
+        {
+            Complete(result);
+        }
+        else
+        {
+            _answersAhead.Add(result);
+        }
+    }
+
+    /// <summary>Completes the commands whose results have been applied.</summary>
+    public void OnApplied(IReadOnlyList<ClusterEvent> events)
+    {
+        foreach (var answered in events.OfType<ClusterEvent.OperatorAnswered>())
+        {
+            Complete(answered.Result);
+        }
+
+        foreach (var ahead in _answersAhead.Where(ahead => feed.State.Results.ContainsKey(ahead.Key)).ToArray())
+        {
+            Complete(ahead);
+        }
+    }
+
+    public void OnExplained(string key, Explanation? explanation)
+    {
+        if (_queries.Remove(key, out var waiting))
+        {
+            waiting.TrySetResult(explanation);
+        }
+    }
+
+    /// <summary>Called when a majority has confirmed the lease.</summary>
+    public void OnLeaseConfirmed(long request)
+    {
+        if (_confirmations.Remove(request, out var waiting))
+        {
+            waiting.TrySetResult(true);
+        }
+    }
+
+    /// <summary>Fails the pending confirmations, because the session has ended.</summary>
+    public void OnLeaseEnded()
+    {
+        foreach (var waiting in _confirmations.Values)
+        {
+            waiting.TrySetResult(false);
+        }
+
+        _confirmations.Clear();
+    }
+
+    /// <summary>Ends all pending calls, because the loop has ended.</summary>
+    public void Close()
+    {
+        OnLeaseEnded();
+        _commands.ForEach(pending => pending.Answer.TrySetResult(null));
+        foreach (var waiting in _queries.Values)
+        {
+            waiting.TrySetException(new FailoverException(HasStopped));
+        }
+    }
+
+    /// <summary>Reads state that the loop thread owns.</summary>
+    /// <exception cref="FailoverException">The loop has ended.</exception>
+    private Task<T> ReadAsync<T>(Func<TimeSpan, T> read, CancellationToken cancellationToken)
+    {
+        var result = new TaskCompletionSource<T>(TaskCreationOptions.RunContinuationsAsynchronously);
+        return inbox.Post(now => result.SetResult(read(now)))
+            ? result.Task.WaitAsync(cancellationToken)
+            : throw new FailoverException(HasStopped);
+    }
+
+    /// <summary>Withdraws a command. On completion it is known whether the command was sent.</summary>
+    private Task WithdrawAsync(PendingCommand pending)
+    {
+        var withdrawn = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        var isPosted = inbox.Post(_ =>
+        {
+            Remove(pending);
+            withdrawn.SetResult();
+        });
+        return isPosted ? withdrawn.Task : Task.CompletedTask;
+    }
+
+    private void Complete(OperatorResult result)
+    {
+        _answersAhead.RemoveAll(ahead => ahead.Key == result.Key);
+        foreach (var pending in _commands.Where(pending => pending.By.Key == result.Key).ToArray())
+        {
+            Remove(pending);
+            pending.Answer.TrySetResult(result.For(pending.By));
+        }
+    }
+
+    private void Remove(PendingCommand pending)
+    {
+        _commands.Remove(pending);
+        if (_commands.TrueForAll(other => other.By.Key != pending.By.Key))
+        {
+            session.Forget(pending.By.Key);
+        }
+    }
+
+    private sealed class PendingCommand(OperatorNote by)
+    {
+        public OperatorNote By => by;
+
+        public TaskCompletionSource<OperatorResult?> Answer { get; } = new(TaskCreationOptions.RunContinuationsAsynchronously);
+
+        public bool WasSent { get; set; }
+    }
+}

@@ -1,0 +1,265 @@
+using Failover.Coordination;
+using Failover.Diagnostics;
+using Failover.Elections;
+using Failover.Membership;
+using Failover.Raft;
+using Failover.Serialization;
+using Failover.Sessions;
+using Failover.Transport;
+using Microsoft.Extensions.Logging;
+
+namespace Failover.Driver;
+
+/// <summary>
+/// Passes session messages to the core's coordinator, and executes its outputs. Slow operations are started here, and their results return
+/// through the inbox. For the loop thread only.
+/// </summary>
+internal sealed class CoordinatorRole(
+    DriverSettings settings,
+    Coordinator coordinator,
+    IReplicatedLog log,
+    IClusterPort port,
+    PromotionPolicyInvoker policies,
+    Inbox inbox,
+    ChannelTable channels,
+    ClusterFeed feed,
+    Func<bool> isStopping,
+    TimeProvider timeProvider,
+    ILogger logger)
+{
+    /// <summary>
+    /// The delay of a probe on which no promotion depends, which leaves the CPU to the coordinator and the next leader. A member that
+    /// becomes the coordinator during this delay has to wait for its probe.
+    /// </summary>
+    private static readonly TimeSpan Courtesy = TimeSpan.FromMilliseconds(25);
+
+    private readonly DisconnectionReporter _disconnections = new(port, Courtesy, timeProvider, logger);
+
+    /// <summary>Cancels the idle connections that watch other processes.</summary>
+    private readonly Dictionary<ProcessAddress, CancellationTokenSource> _watches = [];
+
+    /// <summary>The channels of members that have announced their shutdown.</summary>
+    private readonly HashSet<int> _leaving = [];
+
+    /// <summary>Accepts the session channels of other members until the port closes.</summary>
+    public async Task AcceptAsync()
+    {
+        await foreach (var channel in port.AcceptedSessions.ReadAllAsync())
+        {
+            inbox.Post(_ => channels.Add(channel, OnMemberMessage, OnMemberGone));
+        }
+    }
+
+    /// <summary>Executes one output of the coordinator.</summary>
+    public void Do(CoordinatorOutput output)
+    {
+        switch (output)
+        {
+            case CoordinatorOutput.Propose propose:
+                _ = ProposeAsync(propose);
+                break;
+            case CoordinatorOutput.RaftRoundTrip roundTrip:
+                _ = ConfirmLeadershipAsync(roundTrip);
+                break;
+            case CoordinatorOutput.Probe probe:
+                _ = ProbeAsync(probe);
+                break;
+            case CoordinatorOutput.ProbeAddresses request:
+                _ = ProbeAddressesAsync(request);
+                break;
+            case CoordinatorOutput.Watch watch:
+                Watch(watch.Process);
+                break;
+            case CoordinatorOutput.Unwatch unwatch when _watches.Remove(unwatch.Process, out var watching):
+                watching.Cancel();
+                break;
+            case CoordinatorOutput.StepDown stepDown:
+                _ = StepDownAsync();
+                logger.SteppedDown(stepDown.RaftTerm);
+                break;
+            case CoordinatorOutput.Consult consult:
+                _ = ConsultAsync(consult);
+                break;
+            case CoordinatorOutput.Send send:
+                channels.Send(send.Channel, send.Message);
+                break;
+            case CoordinatorOutput.CloseChannel close:
+                channels.Close(close.Channel);
+                break;
+        }
+    }
+
+    /// <summary>Closes the idle connections, which would otherwise be retried forever. Called when the loop ends.</summary>
+    public void Stop()
+    {
+        foreach (var watching in _watches.Values)
+        {
+            watching.Cancel();
+        }
+    }
+
+    private void Watch(ProcessAddress process)
+    {
+        var watching = new CancellationTokenSource();
+        _watches.Add(process, watching);
+        _ = port.WatchAsync(new PeerIdentity(process.Member, process.Process), process.EndPoint, Ended, watching.Token);
+
+        void Ended()
+        {
+            inbox.Post(now => coordinator.WatchEnded(process, now));
+            TieredCompilationPause.Shared.Begin();
+        }
+    }
+
+    private void OnMemberMessage(int number, SessionMessage message, TimeSpan now)
+    {
+        if (message is SessionMessage.Hello hello && channels.Find(number) is { } channel)
+        {
+            var claimed = new PeerIdentity(hello.Session.Id.Member, hello.Session.Process);
+            if (claimed != channel.Remote)
+            {
+                logger.GreetingMismatch(channel.Remote.Member, claimed.Member);
+                channels.Close(number);
+                return;
+            }
+
+            // Do not trust the address in the message, or a member could direct probes to any host.
+            message = hello with { Session = hello.Session with { EndPoint = channel.EndPoint } };
+        }
+
+        if (message is SessionMessage.Goodbye or SessionMessage.Renew { Leaving: true })
+        {
+            _leaving.Add(number);
+            TieredCompilationPause.Shared.Begin();
+        }
+
+        coordinator.Received(number, message, now);
+    }
+
+    private void OnMemberGone(int number, string reason, string member, TimeSpan now)
+    {
+        var isLeaving = _leaving.Remove(number);
+        if (coordinator.IsLeading)
+        {
+            // Do not probe a member that has no session yet, or this member itself.
+            var isExpected = isLeaving || isStopping() || coordinator.IsOver || member == settings.Session.Member;
+            _ = _disconnections.ReportAsync(member, reason, isExpected ? null : feed.State.SessionOf(member));
+        }
+
+        coordinator.Disconnected(number, now);
+    }
+
+    private async Task ProposeAsync(CoordinatorOutput.Propose propose)
+    {
+        var entry = new LogEntry(settings.Session.Member, timeProvider.GetUtcNow(), propose.Commands)
+        {
+            Origin = feed.State.Origin is null ? Guid.NewGuid().ToString("N") : null,
+        };
+        var isApplied = false;
+        using var timeout = new CancellationTokenSource(settings.CallTimeout, timeProvider);
+        Failpoints.Reach(Failpoint.Proposing);
+        if (Failpoints.Reached is not null)
+        {
+            ReachChangeOfVoters(propose.Commands);
+        }
+
+        try
+        {
+            await log.ProposeAsync(CoreCodec.Encode(entry), propose.RaftTerm, timeout.Token);
+            isApplied = true;
+            Failpoints.Reach(Failpoint.Proposed);
+        }
+        catch (Exception error) when (error is NotCoordinatorException or OperationCanceledException)
+        {
+            logger.EntryRefused(Severity.Of(isStopping()), error.Message);
+        }
+        catch (Exception error)
+        {
+            // The entry was not appended. The coordinator must still be notified, or it would never propose again.
+            logger.EntryFailed(error);
+        }
+
+        inbox.Post(now => coordinator.Proposed(propose.Proposal, isApplied, now));
+    }
+
+    private static void ReachChangeOfVoters(IEnumerable<Command> commands)
+    {
+        foreach (var command in commands)
+        {
+            if (command is Command.ChangeVoters or Command.SettleVoters)
+            {
+                Failpoints.Reach(command is Command.ChangeVoters ? Failpoint.VotersProposing : Failpoint.VotersSettling);
+            }
+        }
+    }
+
+    private async Task ConfirmLeadershipAsync(CoordinatorOutput.RaftRoundTrip roundTrip)
+    {
+        var isConfirmed = false;
+        using var timeout = new CancellationTokenSource(settings.CallTimeout, timeProvider);
+        try
+        {
+            isConfirmed = await log.ConfirmLeadershipAsync(roundTrip.RaftTerm, roundTrip.IsUrgent, timeout.Token);
+        }
+        catch (Exception)
+        {
+            // Any failure counts as not confirmed. Once the coordinator is notified, the next renewal retries.
+        }
+
+        inbox.Post(now => coordinator.RoundTripEnded(roundTrip.Id, isConfirmed, now));
+    }
+
+    private async Task StepDownAsync()
+    {
+        using var timeout = new CancellationTokenSource(settings.CallTimeout, timeProvider);
+        try
+        {
+            await log.ResignAsync(timeout.Token);
+        }
+        catch (OperationCanceledException)
+        {
+            // This member remains the coordinator, and retries in a later Raft term.
+        }
+    }
+
+    private async Task ProbeAsync(CoordinatorOutput.Probe probe)
+    {
+        if (probe.Member == settings.Session.Member && feed.State.VotersOr(settings.Coordinator.Members).Count == 1)
+        {
+            // The only voter needs no probe, and its port may be an ephemeral one. The data directory is locked by one process at a time,
+            // so the previous process has exited.
+            inbox.Post(now => coordinator.Probed(probe.Id, new ProbeAnswer(false, settings.Session.Process, SessionState.Nowhere), now));
+            return;
+        }
+
+        if (!coordinator.IsLeading)
+        {
+            await Task.Delay(Courtesy, timeProvider);
+        }
+
+        var result = await port.ProbeAsync(probe.Member, probe.EndPoint, CancellationToken.None);
+        var process = result.Identity is { } identity && identity.Member == probe.Member ? identity.Process : (Guid?)null;
+        logger.Probed(probe.Member, result.Outcome.ToString());
+        inbox.Post(now =>
+            coordinator.Probed(probe.Id, new ProbeAnswer(result.Outcome == ProbeOutcome.Refused, process, result.EndPoint), now));
+    }
+
+    private async Task ProbeAddressesAsync(CoordinatorOutput.ProbeAddresses request)
+    {
+        // Off the driver's thread, because TLS handshakes use a lot of CPU.
+        var findings = await Task.Run(() => settings.ProbeAddresses!(request));
+        inbox.Post(now => coordinator.AddressesProbed(request.Id, findings, now));
+    }
+
+    private async Task ConsultAsync(CoordinatorOutput.Consult consult)
+    {
+        if (!policies.Has(consult.Policy))
+        {
+            inbox.Post(now => coordinator.MissesPolicy(consult.Policy, now));
+            return;
+        }
+
+        var verdict = await policies.AskAsync(consult.Policy, consult.Context);
+        inbox.Post(now => coordinator.Consulted(consult.Id, verdict, now));
+    }
+}

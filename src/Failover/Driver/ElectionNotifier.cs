@@ -1,0 +1,145 @@
+using Failover.Diagnostics;
+using Failover.Elections;
+using Failover.Membership;
+using Failover.Sessions;
+
+namespace Failover.Driver;
+
+/// <summary>Notifies the application's elections of state changes. For the loop thread only.</summary>
+internal sealed class ElectionNotifier(MemberSettings member, MemberSession session, ClusterFeed feed)
+{
+    private readonly Dictionary<string, IElectionObserver> _observers = new(StringComparer.Ordinal);
+    private bool _knowsPresent;
+
+    /// <summary>The coordinator when the current state was last due to be published.</summary>
+    private string? _coordinator;
+
+    /// <summary>When to publish the current state if no more entries arrive; null once it has been published.</summary>
+    public TimeSpan? PresentDueAt { get; private set; }
+
+    public void Add(string election, IElectionObserver observer) => _observers.Add(election, observer);
+
+    /// <summary>Returns an election's observer; null if the application has no such election.</summary>
+    public IElectionObserver? Find(string election) => _observers.GetValueOrDefault(election);
+
+    /// <summary>
+    /// Whether the entry being applied is new rather than replayed. Until its session opens, this process replays history, and the
+    /// application sees only the result. A member that gets no session publishes the state once the log has been idle for a lease under the
+    /// same coordinator. With no coordinator or a new one, other members may have later entries.
+    /// </summary>
+    public bool IsNews(TimeSpan now)
+    {
+        if (!_knowsPresent)
+        {
+            PresentDueAt = now + member.Timing.Lease;
+        }
+
+        return _knowsPresent;
+    }
+
+    /// <summary>Publishes the changes of an applied entry, or the current state when this process gets its first session.</summary>
+    /// <param name="before">The state before it.</param>
+    /// <param name="events">What changed; null if a snapshot replaced the state.</param>
+    public void TellChanges(ClusterState before, IReadOnlyList<ClusterEvent>? events)
+    {
+        if (before.Origin is not null && before.Origin != feed.State.Origin)
+        {
+            SwitchHistory(before);
+        }
+        else if (_knowsPresent)
+        {
+            Tell(events is null ? ChangesSince(before) : ChangesOf(events));
+        }
+        else if (feed.State.SessionOf(member.Member)?.Process == member.Process)
+        {
+            TellPresent();
+        }
+    }
+
+    /// <summary>Publishes the current state when it is due.</summary>
+    public void Tick(TimeSpan now)
+    {
+        if (PresentDueAt is not { } due || now < due)
+        {
+            return;
+        }
+
+        if (feed.Coordinator is { } coordinator && coordinator == _coordinator)
+        {
+            TellPresent();
+        }
+        else
+        {
+            _coordinator = feed.Coordinator;
+            PresentDueAt = now + member.Timing.Lease;
+        }
+    }
+
+    private void TellPresent()
+    {
+        _knowsPresent = true;
+        PresentDueAt = null;
+        var state = feed.State;
+        Tell(state.Elections.Values.Where(election => election.Term > 0).Select(election => ElectionSnapshots.Of(state, election, session.Id)));
+    }
+
+    /// <summary>Terms and leaders of different histories cannot be compared, so every election starts over from the new state.</summary>
+    private void SwitchHistory(ClusterState before)
+    {
+        foreach (var observer in _observers.Values)
+        {
+            observer.OnHistoryEnded();
+        }
+
+        if (_knowsPresent)
+        {
+            Tell(before.Elections.Values
+                .Where(election => election.Term > 0 && feed.State.Elections.GetValueOrDefault(election.Name) is not { Term: > 0 })
+                .Select(election => new ElectionSnapshot { Election = election.Name, Term = 0, Cause = VacancyCause.FirstElection }));
+            TellPresent();
+        }
+    }
+
+    private void Tell(IEnumerable<ElectionSnapshot> changes)
+    {
+        ElectionSnapshot[] known = [.. changes.Where(snapshot => _observers.ContainsKey(snapshot.Election))];
+        var many = ManyVacancies.Of(known.Where(snapshot => snapshot.IsVacant).Select(snapshot => snapshot.Cause));
+        foreach (var snapshot in known)
+        {
+            _observers[snapshot.Election].OnChanged(snapshot, snapshot.IsVacant ? many : null);
+        }
+    }
+
+    private IEnumerable<ElectionSnapshot> ChangesSince(ClusterState before)
+    {
+        var state = feed.State;
+        foreach (var election in state.Elections.Values)
+        {
+            var known = before.Elections.GetValueOrDefault(election.Name);
+            if (known is null || known.Term != election.Term || known.Leader != election.Leader)
+            {
+                foreach (var snapshot in ElectionSnapshots.Missed(state, election, known?.Term ?? 0, session.Id))
+                {
+                    yield return snapshot;
+                }
+            }
+        }
+    }
+
+    private IEnumerable<ElectionSnapshot> ChangesOf(IReadOnlyList<ClusterEvent> events)
+    {
+        foreach (var change in events)
+        {
+            var snapshot = change switch
+            {
+                ClusterEvent.Vacated vacated => ElectionSnapshots.Of(feed.State, vacated),
+                ClusterEvent.Promoted promoted => ElectionSnapshots.Of(feed.State, promoted, session.Id),
+                _ => null,
+            };
+            if (snapshot is not null)
+            {
+                yield return snapshot;
+            }
+        }
+    }
+}

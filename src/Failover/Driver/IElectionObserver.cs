@@ -1,0 +1,30 @@
+using Failover.Diagnostics;
+using Failover.Leases;
+
+namespace Failover.Driver;
+
+/// <summary>
+/// The application-facing side of an election. Called on the driver's loop thread, so methods only enqueue work and never block or throw.
+/// </summary>
+internal interface IElectionObserver
+{
+    /// <summary>The term, the leader or the vacancy changed. Called for every change, in order.</summary>
+    /// <param name="snapshot">The new state.</param>
+    /// <param name="among">The batch that this vacancy belongs to, if many began at once. Used for logging.</param>
+    void OnChanged(ElectionSnapshot snapshot, ManyVacancies? among = null);
+
+    /// <summary>This process is now the leader, for as long as <paramref name="lease"/> is valid.</summary>
+    void OnLeadershipBegan(long term, SessionLease lease);
+
+    /// <summary>
+    /// Requests a release for a handover, resignation, drain or shutdown. Cancels the token, stops the services and calls
+    /// <see cref="IMemberDriver.ReportReleased"/> when they have ended. The leadership is held until then.
+    /// </summary>
+    void OnReleaseRequested(long term, string reason);
+
+    /// <summary>The leadership has ended, even if its services are still running.</summary>
+    void OnLeadershipEnded(long term, string reason);
+
+    /// <summary>This process has moved to another history of the cluster, whose terms may be lower than those seen so far.</summary>
+    void OnHistoryEnded();
+}

@@ -1,0 +1,6 @@
+namespace Failover.Driver;
+
+/// <summary>One item in the driver's inbox.</summary>
+/// <param name="Handle">Called on the driver's thread with the current time.</param>
+/// <param name="ArrivedAt">When it was posted, on the driver's clock.</param>
+internal readonly record struct Input(Action<TimeSpan> Handle, TimeSpan ArrivedAt);

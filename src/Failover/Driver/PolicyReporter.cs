@@ -1,0 +1,93 @@
+using Failover.Diagnostics;
+using Failover.Elections;
+using Failover.Operations;
+using Failover.Sessions;
+using Microsoft.Extensions.Logging;
+
+namespace Failover.Driver;
+
+/// <summary>Logs when and why the cluster's policy differs from this member's configuration (events 1511 and 1513).</summary>
+internal sealed class PolicyReporter(MemberSettings member, IReadOnlyCollection<string> members, ILogger logger)
+{
+    private readonly Dictionary<string, PromotionPolicy> _configured = member.Enrolments.ToDictionary(
+        enrolment => enrolment.Election, enrolment => enrolment.Policy, StringComparer.Ordinal);
+
+    /// <summary>The elections for which this process has not registered yet.</summary>
+    private readonly HashSet<string> _waiting = [.. member.Enrolments.Select(enrolment => enrolment.Election)];
+
+    private ElectionTable _compared = ElectionTable.Empty;
+    private int _differences;
+
+    /// <summary>
+    /// Compares the elections for which this process has just registered. One changed setting may affect thousands, so only the first few
+    /// are named, and the rest are counted.
+    /// </summary>
+    public void CompareEnrolled(ClusterState state)
+    {
+        if (_waiting.Count == 0)
+        {
+            return;
+        }
+
+        foreach (var name in state.Elections.FindChanged(_compared).Where(name => IsEnrolled(state, name)))
+        {
+            if (_waiting.Remove(name) && Compare(state, name, _differences < ManyVacancies.Most ? LogLevel.Warning : LogLevel.Debug))
+            {
+                _differences++;
+            }
+        }
+
+        _compared = _waiting.Count > 0 ? state.Elections : ElectionTable.Empty;
+        if (_waiting.Count == 0 && _differences > ManyVacancies.Most)
+        {
+            logger.ManyPoliciesDiffer(_differences - ManyVacancies.Most);
+        }
+    }
+
+    /// <summary>Compares a changed policy. Changes from before this process registered are skipped, because they may be obsolete.</summary>
+    public void CompareChanged(ClusterState state, string name)
+    {
+        if (!_waiting.Contains(name))
+        {
+            Compare(state, name, LogLevel.Warning);
+        }
+    }
+
+    private bool IsEnrolled(ClusterState state, string name) =>
+        state.Elections.TryGetValue(name, out var election)
+        && election.Candidates.TryGetValue(member.Member, out var candidate)
+        && candidate.Process == member.Process;
+
+    /// <returns>Whether there was a difference to log.</returns>
+    private bool Compare(ClusterState state, string name, LogLevel level)
+    {
+        var election = state.Elections[name];
+        if (!_configured.TryGetValue(name, out var configured)
+            || election.Policy == configured
+            || WhyNotFollowed(state, election, configured) is not { } why)
+        {
+            return false;
+        }
+
+        var replicated = election.Policy.Name == configured.Name ? $"{configured.Name} with other settings" : election.Policy.Name;
+        logger.PolicyDiffers(level, name, configured.Name, replicated, why);
+        return true;
+    }
+
+    /// <summary>Returns why the configured policy is not in effect; null if the coordinator is about to apply it.</summary>
+    private string? WhyNotFollowed(ClusterState state, ElectionState election, PromotionPolicy configured)
+    {
+        if (election.IsPolicySetByOperator)
+        {
+            return $"An operator has set it. Run 'failover policy reset {election.Name}' to use the configured policy again";
+        }
+
+        var others = state.VotersOr(members)
+            .Where(other => state.SessionOf(other) is null
+                || (election.Candidates.TryGetValue(other, out var candidate) && candidate.Policy != configured))
+            .ToArray();
+        return others.Length == 0
+            ? null
+            : $"It changes when every member runs with the same settings. Waiting for {string.Join(", ", others)}";
+    }
+}

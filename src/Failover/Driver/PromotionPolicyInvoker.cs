@@ -1,0 +1,49 @@
+using Failover.Diagnostics;
+using Failover.Shared;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Logging;
+
+namespace Failover.Driver;
+
+/// <summary>Invokes custom promotion policies. Any failure falls back to operator approval, with the failure as the reason.</summary>
+internal sealed class PromotionPolicyInvoker(IServiceProvider services, TimeSpan timeout, TimeProvider timeProvider, ILogger logger)
+{
+    /// <summary>Whether a policy with this name is registered in this process.</summary>
+    public bool Has(string name) => services.GetService<IServiceProviderIsKeyedService>()?.IsKeyedService(typeof(IPromotionPolicy), name) != false;
+
+    public async Task<PromotionVerdict> AskAsync(string name, PromotionContext context)
+    {
+        // A blocking policy must not block the caller, and one that hangs is abandoned.
+        using var ending = new CancellationTokenSource(timeout, timeProvider);
+        try
+        {
+            if (services.GetKeyedService<IPromotionPolicy>(name) is not { } policy)
+            {
+                return PromotionVerdict.RequireApproval($"the policy '{name}' is not registered on the member that was asked");
+            }
+
+            var verdict = await Task.Run(() => policy.DecideAsync(context, ending.Token).AsTask(), CancellationToken.None)
+                .WaitAsync(timeout, timeProvider);
+            return Bounded(verdict) ?? PromotionVerdict.RequireApproval($"the policy '{name}' decided nothing");
+        }
+        catch (TimeoutException)
+        {
+            logger.PolicyFailed(null, context.Election, name, $"no decision within {timeout.TotalSeconds:0.###} s");
+            return PromotionVerdict.RequireApproval($"the policy '{name}' did not decide within {timeout.TotalSeconds:0.###} s");
+        }
+#pragma warning disable CA1031 // The application's code may throw anything.
+        catch (Exception error)
+#pragma warning restore CA1031
+        {
+            logger.PolicyFailed(error, context.Election, name, error.Message);
+            return PromotionVerdict.RequireApproval(PlainText.Shorten($"the policy '{name}' failed: {error.Message}", CommandLimits.Reason));
+        }
+    }
+
+    private static PromotionVerdict? Bounded(PromotionVerdict? verdict) => verdict switch
+    {
+        { Kind: PromotionVerdictKind.RequireApproval, Reason: { } reason } => PromotionVerdict.RequireApproval(PlainText.Shorten(reason, CommandLimits.Reason)),
+        { Kind: PromotionVerdictKind.Wait, Reason: { } reason } => PromotionVerdict.Wait(PlainText.Shorten(reason, CommandLimits.Reason)),
+        _ => verdict,
+    };
+}

@@ -1,0 +1,60 @@
+using Failover.Diagnostics;
+using Failover.Elections;
+using Microsoft.Extensions.Logging;
+
+namespace Failover.Driver;
+
+/// <summary>
+/// Logs one entry's changes to promotion requests. If many changed in the same way, as after a crash, one message summarizes them. The
+/// first is still logged at its normal level, because operators alert on these events.
+/// </summary>
+/// <param name="events">All events of the entry.</param>
+/// <param name="logger">Receives events 1500 to 1506.</param>
+internal sealed class RequestReporter(IReadOnlyList<ClusterEvent> events, ILogger logger)
+{
+    /// <summary>The number of requests for each kind of change that has been logged so far.</summary>
+    private readonly Dictionary<string, int> _counts = [];
+
+    public void Log(ClusterEvent.RequestChanged changed)
+    {
+        if (_counts.TryGetValue(changed.What, out var count))
+        {
+            Log(changed, isCounted: count > ManyVacancies.Most);
+            return;
+        }
+
+        _counts[changed.What] = count = events.OfType<ClusterEvent.RequestChanged>().Count(other => other.What == changed.What);
+        if (Log(changed, isCounted: false) && count > ManyVacancies.Most)
+        {
+            logger.ManyRequestsChanged(count - 1, changed.What);
+        }
+    }
+
+    /// <returns>Whether this kind of change is logged as a warning or higher.</returns>
+    private bool Log(ClusterEvent.RequestChanged changed, bool isCounted)
+    {
+        var request = changed.Request;
+        var candidate = request.Candidate?.Member ?? "nobody";
+        var level = isCounted ? LogLevel.Debug : LogLevel.Warning;
+        switch (changed.What)
+        {
+            case "request-opened":
+                logger.RequestOpened(level, request.Election, request.Number, request.ApprovalsNeeded, candidate, request.Term + 1, request.Why);
+                return true;
+            case "request-revised":
+                logger.RequestRevised(level, request.Election, request.Number, request.Revision, candidate);
+                return true;
+            case "request-timed-out":
+                logger.RequestTimedOut(level, request.Election, request.Number, candidate);
+                return true;
+            case "request-escalated":
+                logger.RequestEscalated(isCounted ? LogLevel.Debug : LogLevel.Critical, request.Election, request.Number);
+                return true;
+            case "request-approved":
+                logger.RequestApproved(request.Election, request.Number, request.Revision, request.Approvals.Count, request.ApprovalsNeeded);
+                return false;
+            default:
+                return false;
+        }
+    }
+}

@@ -1,0 +1,77 @@
+using Failover.Diagnostics;
+using Failover.Leases;
+using Failover.Sessions;
+
+namespace Failover.Driver;
+
+/// <summary>
+/// Maintains and publishes the session's lease as the core directs (rules 1 and 5). For the loop thread only.
+/// </summary>
+/// <param name="safetyMargin">How long before the coordinator's deadline this process stops acting.</param>
+/// <param name="timeProvider">The clock of the driver and the lease.</param>
+/// <param name="watchdog">Ends a lease that expires while the loop is late.</param>
+/// <param name="current">Publishes the lease to other threads.</param>
+/// <param name="metrics">Counts the renewals.</param>
+/// <param name="onLapsed">Called on the watchdog's thread when a session's lease has expired; must not block.</param>
+internal sealed class SessionLeaseKeeper(
+    TimeSpan safetyMargin,
+    TimeProvider timeProvider,
+    LeaseWatchdog watchdog,
+    CurrentLease current,
+    FailoverMetrics metrics,
+    Action<SessionId> onLapsed)
+{
+    private SessionId _session;
+    private DateTimeOffset _since;
+    private DateTimeOffset? _renewalSentAt;
+
+    /// <summary>The lease of the current session, or null.</summary>
+    public SessionLease? Current => current.Value;
+
+    /// <summary>Starts the trace span of a renewal that is about to be sent.</summary>
+    public void OnRenewalSent() => _renewalSentAt = FailoverActivity.IsListenedTo ? timeProvider.GetUtcNow() : null;
+
+    /// <summary>Extends the session's lease; a new session gets a new one.</summary>
+    /// <param name="session">The session.</param>
+    /// <param name="until">The coordinator's deadline for this session, on the driver's clock.</param>
+    /// <returns>Whether the session is new.</returns>
+    public bool Extend(SessionId session, TimeSpan until)
+    {
+        if (_renewalSentAt is { } sentAt)
+        {
+            _renewalSentAt = null;
+            FailoverActivity.Record("renewal", sentAt, timeProvider.GetUtcNow(), ("failover.session", session.ToString()));
+        }
+
+        var timestamp = timeProvider.ToTimestampTicks(until);
+        if (current.Value is { } lease && _session == session)
+        {
+            metrics.Renewed(confirmed: lease.TryExtend(timestamp));
+            return false;
+        }
+
+        _session = session;
+        _since = timeProvider.GetUtcNow();
+        lease = new SessionLease(timeProvider, timestamp, safetyMargin);
+        metrics.Renewed(confirmed: lease.IsRunning);
+        current.Value = lease;
+        watchdog.Watch(lease, () => onLapsed(session));
+        return true;
+    }
+
+    /// <summary>Ends the session's lease, and every leadership under it.</summary>
+    /// <returns>False if the session had no lease.</returns>
+    public bool End(SessionId session, string reason)
+    {
+        if (current.Value is not { } lease || _session != session)
+        {
+            return false;
+        }
+
+        lease.End(reason);
+        FailoverActivity.Record(
+            "session", _since, timeProvider.GetUtcNow(), ("failover.session", session.ToString()), ("failover.reason", reason));
+        current.Value = null;
+        return true;
+    }
+}

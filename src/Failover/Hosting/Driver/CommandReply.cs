@@ -1,8 +1,0 @@
-using Failover.Operations;
-
-namespace Failover.Hosting.Driver;
-
-/// <summary>How the wait for an operator command ended.</summary>
-/// <param name="Result">The response; null if none arrived before the wait ended.</param>
-/// <param name="WasSent">Whether a coordinator may have received the command.</param>
-internal readonly record struct CommandReply(OperatorResult? Result, bool WasSent);

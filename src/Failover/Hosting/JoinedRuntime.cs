@@ -1,0 +1,115 @@
+using Failover.Configuration;
+using Failover.Diagnostics;
+using Failover.Driver;
+using Failover.Leases;
+using Failover.Membership;
+using Failover.Transport;
+using Microsoft.Extensions.Logging;
+
+namespace Failover.Hosting;
+
+/// <summary>The runtime of a non-voting member: the same driver as a voter's, over a log that it follows but does not store.</summary>
+internal sealed class JoinedRuntime : IMemberRuntime
+{
+    private readonly ClusterPort _port;
+    private readonly FollowedLog _log;
+    private readonly BackgroundLoop _reports;
+
+    public JoinedRuntime(
+        ClusterSettings settings,
+        IClusterNetwork network,
+        LeaseWatchdog watchdog,
+        CurrentLease lease,
+        FailoverMetrics metrics,
+        ClusterFeed feed,
+        PromotionPolicyInvoker policies,
+        TimeProvider timeProvider,
+        ILoggerFactory loggerFactory)
+    {
+        var loggers = new RepeatFilter(loggerFactory, timeProvider);
+        var process = Guid.NewGuid();
+        var certificates = settings.LoadCertificates(timeProvider, loggers.CreateLogger(LogCategories.CertificateStore));
+        metrics.Certificates = certificates;
+        var marks = new NoMarks();
+        _port = new ClusterPort(
+            settings.ToPortOptions(process, certificates, static () => new MembershipInfo(HasVote: false, MembershipInfo.None), timeProvider),
+            network,
+            () => 0,
+            marks,
+            timeProvider,
+            loggers.CreateLogger(LogCategories.ClusterPort));
+        Driver = new MemberDriver(
+            settings.ToDriverSettings(process),
+            _port,
+            timeProvider,
+            watchdog,
+            lease,
+            metrics,
+            feed,
+            policies,
+            loggers.CreateLogger(LogCategories.MemberDriver));
+        Driver.StateMachine.HistoryEntered = _port.Options.History.Enter;
+        _log = new FollowedLog(
+            (VoterBook)settings.Members,
+            new VoterConnector((VoterBook)settings.Members, network, _port.DialStateAsync, settings.Timing.Lease, timeProvider),
+            Driver.StateMachine,
+            Driver,
+            _port.Options.History,
+            state: null,
+            settings.Timing.Lease,
+            timeProvider,
+            loggers.CreateLogger(LogCategories.FollowedLog));
+        var reporter = new FollowReporter(
+            () => _log,
+            () => lease.Value is not null,
+            settings.Members,
+            _port.ProbeAsync,
+            feed,
+            timeProvider,
+            loggers.CreateLogger(LogCategories.FollowedLog));
+        var trial = new CertificateTrial(
+            _port.Options, network, marks, _port.Peers, settings.ToMemberNames(), settings.Tls?.Mode ?? TlsMode.Required, timeProvider);
+        _reports = BackgroundLoop.EverySecond(
+            async token =>
+            {
+                await reporter.CheckAsync(token);
+                if (certificates is not null)
+                {
+                    await certificates.RefreshWhenDueAsync(trial.FindRefusalAsync, token);
+                }
+            },
+            timeProvider);
+    }
+
+    public MemberDriver Driver { get; }
+
+    public async Task StartAsync(CancellationToken cancellationToken)
+    {
+        Driver.Start(_log);
+        try
+        {
+            await _port.StartAsync(cancellationToken);
+            await _log.StartAsync(cancellationToken);
+        }
+        catch
+        {
+            await DisposeAsync();
+            throw;
+        }
+    }
+
+    public async Task CloseAsync()
+    {
+        await _reports.DisposeAsync();
+        await _log.DisposeAsync();
+        await _port.CloseSessionsAsync();
+        await Driver.CloseAsync();
+    }
+
+    /// <summary>Closes everything, the listener last (rule 6). Call it only when no leader service is running in this process.</summary>
+    public async ValueTask DisposeAsync()
+    {
+        await CloseAsync();
+        await _port.DisposeAsync();
+    }
+}

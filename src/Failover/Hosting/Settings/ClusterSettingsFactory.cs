@@ -1,0 +1,132 @@
+using System.Collections.Frozen;
+using System.Net;
+using Failover.Configuration;
+using Failover.Membership;
+using Failover.Sessions;
+using Failover.Shared;
+
+namespace Failover.Hosting;
+
+/// <summary>Converts validated options to the driver's settings.</summary>
+internal static class ClusterSettingsFactory
+{
+    /// <summary>Converts the options.</summary>
+    /// <param name="options">Options that passed validation.</param>
+    /// <param name="applicationName">The host's application name, for the default data directory.</param>
+    /// <param name="advice">Warnings about the options, for the log.</param>
+    /// <exception cref="InvalidOperationException">The default data directory cannot be determined.</exception>
+    public static ClusterSettings Create(FailoverOptions options, string applicationName, IEnumerable<string>? advice = null) =>
+        InitialVoter.Apply(
+            (options.Join.Count > 0 || JoinRules.JoinsMembers(options) ? CreateJoined(options) : CreateVoter(options, applicationName)) with
+            {
+                Application = applicationName,
+                Advice = [.. advice ?? []],
+            });
+
+    private static ClusterSettings CreateJoined(FailoverOptions options)
+    {
+        var entries = MemberList.Read(options.Join).Concat(MemberList.Read(options.Members))
+            .Select(entry => (entry.Name, Address: Read(entry.Address)))
+            .ToArray();
+        MemberAddress[] join = [.. entries.Select(entry => entry.Address)];
+
+        // Listen only on loopback if all voters are there, and otherwise on all interfaces.
+        EndPoint anywhere = join.All(address => address.IsLoopback) && join[0].EndPoint is IPEndPoint { Address: var loopback }
+            ? new IPEndPoint(loopback, 0)
+            : new DnsEndPoint("*", 0);
+        return CreateCommon(
+            options,
+            string.IsNullOrEmpty(options.Member) ? DefaultMemberName.Create() : options.Member,
+            new VoterBook(
+                [.. join.Select(address => address.EndPoint)],
+                entries.Where(entry => entry.Name.Length > 0).ToFrozenDictionary(entry => entry.Name, entry => entry.Address.EndPoint)),
+            options.DataDirectory is { } directory ? Path.GetFullPath(directory) : "") with
+        {
+            Join = [.. join.Select(address => address.EndPoint)],
+            ClusterAddress = JoinRules.FindClusterAddress(options),
+            ListenEndPoint = options.ListenAddress is { } listen ? ParseListen(listen) : anywhere,
+        };
+    }
+
+    private static ClusterSettings CreateVoter(FailoverOptions options, string applicationName)
+    {
+        var members = MemberList.Read(options.Members).ToFrozenDictionary(member => member.Name, member => Read(member.Address).EndPoint);
+        var self = string.IsNullOrEmpty(options.Member) ? ClusterSettings.LoneMember : options.Member;
+        if (members.Count == 0)
+        {
+            members = new Dictionary<string, EndPoint> { [self] = new IPEndPoint(IPAddress.Loopback, 0) }.ToFrozenDictionary();
+        }
+
+        var directory = Path.GetFullPath(options.DataDirectory ?? DefaultDirectory(applicationName, options.ClusterId, self));
+        return CreateCommon(options, self, new VoterBook([], members), directory) with
+        {
+            ClusterAddress = options.ClusterAddress is { } own ? Read(own).EndPoint : null,
+            ListenEndPoint = options.ListenAddress is { } address ? ParseListen(address) : null,
+            EarlierDirectory = options.DataDirectory is null && self != ClusterSettings.LoneMember
+                ? DefaultDirectory(applicationName, options.ClusterId, ClusterSettings.LoneMember)
+                : null,
+            IsWithoutSettings = options.Members.Count == 0 && options.DataDirectory is null,
+        };
+    }
+
+    private static ClusterSettings CreateCommon(
+        FailoverOptions options, string self, IReadOnlyDictionary<string, EndPoint> members, string dataDirectory) => new()
+        {
+            ClusterId = options.ClusterId,
+            Self = self,
+            Members = members,
+            DataDirectory = dataDirectory,
+            Elections = options.Elections.ToDictionary(),
+            Labels = options.Labels.ToFrozenDictionary(),
+            AdvertisedAddress = options.AdvertisedAddress,
+            IsWitness = options.Witness,
+            WarmUp = options.WarmUp,
+            Timing = new Timing
+            {
+                Lease = options.LeaseDuration,
+                SafetyMargin = options.LeaseSafetyMargin,
+                ClockRateTolerance = options.ClockRateTolerance,
+                RenewalInterval = options.RenewalInterval,
+                LowerElectionTimeout = options.ElectionTimeoutLower,
+                UpperElectionTimeout = options.ElectionTimeoutUpper,
+                RequestTimeout = options.RequestTimeout,
+                ConnectTimeout = options.ConnectTimeout,
+            },
+            CrashDetection = options.CrashDetection,
+            NonVoterCommands = options.NonVoterCommands,
+            Tls = options.Tls.IsConfigured ? options.Tls : null,
+            ConfirmTimeout = options.ConfirmTimeout,
+            OperationTimeout = options.OperationTimeout,
+            PolicyTimeout = options.PolicyTimeout,
+            ShutdownHandOverTimeout = options.ShutdownHandOverTimeout,
+            UnhealthyGracePeriod = options.UnhealthyGracePeriod,
+            HealthCheckInterval = options.HealthCheckInterval,
+            QuarantineAfterResignation = options.Quarantine.AfterResignation,
+            QuarantineAfterServiceFailure = options.Quarantine.AfterServiceFailure,
+            Advice = [],
+        };
+
+    private static MemberAddress Read(string address) =>
+        MemberAddress.TryParse(address.Trim(), out var parsed, out var problem)
+            ? parsed
+            : throw new InvalidOperationException($"'{address}': {problem}");
+
+    private static EndPoint ParseListen(string address) =>
+        MemberAddress.TryParseListen(address, out var parsed, out var problem)
+            ? parsed.EndPoint
+            : throw new InvalidOperationException($"'{address}': {problem}");
+
+    private static string DefaultDirectory(string applicationName, string clusterId, string self)
+    {
+        var root = Environment.GetFolderPath(Environment.SpecialFolder.LocalApplicationData, Environment.SpecialFolderOption.DoNotVerify);
+        if (root.Length == 0)
+        {
+            throw new InvalidOperationException(
+                "This user has no local application data folder (on Linux: neither XDG_DATA_HOME nor HOME is set). " +
+                "Set Failover:DataDirectory to a directory that survives restarts.");
+        }
+
+        var application = string.Concat(applicationName.Select(c => NameSyntax.IsValid($"a{c}") ? c : '_')).Trim('.');
+        return Path.Combine(root, "Failover", application.Length == 0 ? "application" : application, clusterId, self);
+    }
+}

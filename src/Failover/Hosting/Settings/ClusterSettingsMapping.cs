@@ -1,0 +1,99 @@
+using System.Collections.Frozen;
+using Failover.Configuration;
+using Failover.Coordination;
+using Failover.Driver;
+using Failover.Elections;
+using Failover.Sessions;
+using Failover.Transport;
+using Microsoft.Extensions.Logging;
+
+namespace Failover.Hosting;
+
+/// <summary>Derives each component's settings from the member's.</summary>
+internal static class ClusterSettingsMapping
+{
+    /// <summary>How much longer than a probe the members may take to report their view of a peer.</summary>
+    private static readonly TimeSpan LookMargin = TimeSpan.FromMilliseconds(100);
+
+    /// <summary>The cluster port's settings.</summary>
+    public static ClusterPortOptions ToPortOptions(
+        this ClusterSettings settings, Guid process, CertificateStore? certificates, Func<MembershipInfo> membership, TimeProvider timeProvider) => new()
+        {
+            ClusterId = settings.ClusterId,
+            Self = settings.Self,
+            FindMembership = membership,
+            ServesState = settings.CanVote,
+            TrustsNonVoters = settings.NonVoterCommands == NonVoterCommands.All,
+            Process = process,
+            Members = settings.Members,
+            ListenEndPoint = settings.ListenEndPoint,
+            Application = settings.Application,
+            ProbeTimeout = settings.ProbeTimeout,
+            EarlierProcessTimeout = settings.EarlierProcessTimeout,
+            TrustsProxies = settings.CrashDetection == CrashDetection.ConnectionRefusedByProxy,
+            Security = certificates is null
+                ? PlainConnections.Instance
+                : new TlsConnections(settings.ToMemberNames(), settings.Tls!.Mode, () => certificates.Current, timeProvider),
+        };
+
+    /// <summary>The names that identify each member in a certificate.</summary>
+    public static MemberNames ToMemberNames(this ClusterSettings settings) => new(settings.ClusterId, settings.Members)
+    {
+        FindKnownHost = member => member == settings.Self && settings.ClusterAddress is { } own
+            ? EndPointText.HostOf(own)
+            : settings.Tls?.JoiningHosts.Where(entry => entry.Member == member).Select(entry => entry.Host).FirstOrDefault()
+                ?? ((VoterBook)settings.Members).FormerHosts.GetValueOrDefault(member),
+    };
+
+    /// <summary>Loads this member's certificates; null without TLS.</summary>
+    public static CertificateStore? LoadCertificates(this ClusterSettings settings, TimeProvider timeProvider, ILogger logger) =>
+        settings.Tls is { } tls
+            ? new CertificateStore(
+                new CertificateLoader(tls, settings.ToMemberNames().JudgeOf(settings.Self, settings.IsJoined, settings.CanVote)).Load,
+                timeProvider,
+                logger)
+            : null;
+
+    /// <summary>The settings of the driver and the core.</summary>
+    public static DriverSettings ToDriverSettings(this ClusterSettings settings, Guid process)
+    {
+        var session = new MemberSettings
+        {
+            Member = settings.Self,
+            Process = process,
+            IsJoined = settings.IsJoined,
+            CanVote = settings.CanVote,
+            ClusterAddress = settings.ClusterAddress is { } own ? EndPointText.Format(own) : null,
+            Address = settings.AdvertisedAddress,
+            Labels = settings.Labels,
+            Enrolments = settings.IsWitness
+                ? []
+                : [.. settings.Elections.OrderBy(election => election.Key, StringComparer.Ordinal).Select(election =>
+                    new Enrolment(election.Key, election.Value.Priority, election.Value.Promotion.ToPolicy()))],
+            Timing = settings.Timing,
+            LeaseExpiryOnly = settings.CrashDetection == CrashDetection.LeaseExpiryOnly,
+            EndsWithServicesOf = settings
+                .Elections.Where(election => election.Value.StuckServiceAction == StuckServiceAction.TerminateProcess)
+                .Select(election => election.Key)
+                .ToFrozenSet(StringComparer.Ordinal),
+        };
+        var voters = (VoterBook)settings.Members;
+        var coordinator = new CoordinatorSettings
+        {
+            Self = settings.Self,
+            Members = [.. settings.Members.Keys.Order(StringComparer.Ordinal)],
+            FindConfiguredAddress = member => voters.FindConfigured(member) is { } address ? EndPointText.Format(address) : null,
+            FindStoredVoters = () => voters.Stored,
+            Timing = settings.Timing,
+            LookTimeout = settings.ProbeTimeout + LookMargin,
+            NonVoterCommands = settings.NonVoterCommands,
+            ResignationQuarantine = settings.QuarantineAfterResignation,
+            ConfirmCrashes = settings.CanVote && settings.CrashDetection != CrashDetection.LeaseExpiryOnly,
+        };
+        return new DriverSettings(session, coordinator)
+        {
+            QuarantineAfterResignation = settings.QuarantineAfterResignation,
+            QuarantineAfterServiceFailure = settings.QuarantineAfterServiceFailure,
+        };
+    }
+}

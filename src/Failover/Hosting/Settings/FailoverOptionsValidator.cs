@@ -1,0 +1,27 @@
+using Failover.Configuration;
+using Microsoft.Extensions.Hosting;
+using Microsoft.Extensions.Options;
+
+namespace Failover.Hosting;
+
+/// <summary>Validates the options when the host starts, and reports all errors together.</summary>
+internal sealed class FailoverOptionsValidator(FailoverRegistrations registrations, IHostEnvironment? environment = null)
+    : IValidateOptions<FailoverOptions>
+{
+    /// <inheritdoc />
+    public ValidateOptionsResult Validate(string? name, FailoverOptions options)
+    {
+        var problems = new ConfigurationProblems(registrations.SectionPath);
+        GeneralRules.Check(options, problems);
+        MemberRules.Check(options, environment, problems);
+        TlsRules.Check(options, problems);
+
+        AlertRules.Check(options.Alerts, problems);
+        TimingRules.Check(options, problems);
+        ElectionOptionsRules.Check(options, registrations, problems);
+        List<string> messages = [.. registrations.ConfigurationMessages, .. problems.Messages];
+
+        // A misread value may be the cause of an error, so the warnings are included.
+        return messages.Count == 0 ? ValidateOptionsResult.Success : ValidateOptionsResult.Fail([.. messages, .. registrations.Warnings]);
+    }
+}

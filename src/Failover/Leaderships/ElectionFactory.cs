@@ -1,0 +1,44 @@
+using Failover.Configuration;
+using Failover.Diagnostics;
+using Failover.Driver;
+using Failover.Leases;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Logging;
+
+namespace Failover.Leaderships;
+
+/// <summary>Creates elections, leader service runners and handler pumps with their dependencies from the host.</summary>
+internal sealed class ElectionFactory(
+    ClusterSettings settings,
+    FailoverRegistrations registrations,
+    IServiceScopeFactory scopes,
+    HostStart start,
+    MemberDriverProxy driver,
+    LeaseWatchdog watchdog,
+    FailoverMetrics metrics,
+    IProcessTerminator terminator,
+    FailedHost host,
+    [FromKeyedServices(FailoverClock.Key)] TimeProvider timeProvider,
+    ILoggerFactory loggerFactory)
+{
+    private readonly ILogger _electionLogger = loggerFactory.CreateLogger(LogCategories.LeaderElection);
+    private readonly ILogger _handlerLogger = loggerFactory.CreateLogger(LogCategories.HandlerPump);
+    private readonly ILogger _serviceLogger = loggerFactory.CreateLogger(LogCategories.LeaderServiceRunner);
+
+    /// <summary>Creates an election and its leader service runners without starting them.</summary>
+    public LeaderElection Create(string name, ElectionOptions options) => new(
+        name,
+        [.. registrations.LeaderServices.Of(name).Select(use => CreateRunner(use, options))],
+        start,
+        driver,
+        watchdog,
+        settings.ConfirmTimeout,
+        timeProvider,
+        _electionLogger);
+
+    /// <summary>Creates and starts a handler's event queue.</summary>
+    public HandlerPump CreatePump(ILeadershipHandler handler) => new(handler, metrics, timeProvider, _handlerLogger);
+
+    private LeaderServiceRunner CreateRunner(ElectionUse use, ElectionOptions options) => new(
+        use, options, scopes, driver, new StuckServiceGuard(watchdog, terminator, metrics, _serviceLogger), host, timeProvider, _serviceLogger);
+}

@@ -1,0 +1,131 @@
+using System.Collections.Concurrent;
+using Failover.Configuration;
+using Failover.Diagnostics;
+using Failover.Driver;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Logging;
+
+namespace Failover.Leaderships;
+
+/// <summary>The elections of this host. Thread-safe.</summary>
+internal sealed class ElectionRegistry : ILeaderElectionFactory
+{
+    private readonly Dictionary<string, LeaderElection> _elections;
+    private readonly ClusterSettings _settings;
+    private readonly FailoverRegistrations _registrations;
+    private readonly ElectionFactory _factory;
+    private readonly MemberDriverProxy _driver;
+    private readonly IServiceScopeFactory _scopes;
+    private readonly FailoverMetrics _metrics;
+    private readonly ILoggerFactory _loggerFactory;
+    private readonly List<AsyncServiceScope> _handlerScopes = [];
+    private readonly ConcurrentQueue<HandlerPump> _pumps = [];
+
+    /// <summary>Creates the elections without starting them.</summary>
+    public ElectionRegistry(
+        ClusterSettings settings,
+        FailoverRegistrations registrations,
+        ElectionFactory factory,
+        MemberDriverProxy driver,
+        IServiceScopeFactory scopes,
+        FailoverMetrics metrics,
+        ILoggerFactory loggerFactory)
+    {
+        _settings = settings;
+        _registrations = registrations;
+        _factory = factory;
+        _driver = driver;
+        _scopes = scopes;
+        _metrics = metrics;
+        _loggerFactory = loggerFactory;
+        _elections = settings.Elections.ToDictionary(
+            election => election.Key,
+            election => factory.Create(election.Key, election.Value),
+            StringComparer.OrdinalIgnoreCase);
+    }
+
+    /// <inheritdoc />
+    public IReadOnlyCollection<string> Names => _elections.Keys;
+
+    /// <summary>The host's only election, used to resolve an unkeyed ILeaderElection.</summary>
+    /// <exception cref="InvalidOperationException">The host does not have exactly one election.</exception>
+    public ILeaderElection Only => _elections.Count switch
+    {
+        1 => _elections.Values.Single(),
+        0 => throw new InvalidOperationException(
+            "Cannot resolve ILeaderElection because no election is registered. Call AddElection(\"name\"), " +
+            "or add one to the configuration."),
+        _ => throw new InvalidOperationException(
+            "Cannot resolve ILeaderElection without a name because several elections are registered: " +
+            $"{string.Join(", ", Names.Order(StringComparer.Ordinal))}. " +
+            $"Use [FromKeyedServices(\"{Names.Min(StringComparer.Ordinal)}\")] ILeaderElection, or ILeaderElectionFactory.Get."),
+    };
+
+    /// <summary>The elections as observers for the driver to notify.</summary>
+    public IEnumerable<KeyValuePair<string, IElectionObserver>> Observers =>
+        _elections.Select(election => KeyValuePair.Create(election.Key, (IElectionObserver)election.Value));
+
+    public IReadOnlyCollection<LeaderElection> Elections => _elections.Values;
+
+    /// <inheritdoc />
+    public ILeaderElection Get(string name)
+    {
+        ArgumentNullException.ThrowIfNull(name);
+        return _elections.GetValueOrDefault(name) ?? throw new ArgumentException(
+            $"No election '{name}' is registered. Registered elections: {(Names.Count == 0 ? "none" : string.Join(", ", Names))}. " +
+            $"Call AddElection(\"{name}\"), or add it to the configuration.",
+            nameof(name));
+    }
+
+    /// <summary>Creates the leadership handlers and attaches the driver. Call once, before the driver raises any event.</summary>
+    public void Start(IMemberDriver driver)
+    {
+        var logger = _loggerFactory.CreateLogger(LogCategories.ElectionRegistry);
+        foreach (var advice in _settings.Advice)
+        {
+            logger.ConfigurationAdvice(advice);
+        }
+
+        _metrics.Started(Names);
+        _driver.Attach(driver);
+
+        // All elections share one queue, because there may be thousands.
+        var reporter = StartPump(new LeadershipReporter(_metrics, _loggerFactory.CreateLogger(LogCategories.LeadershipReporter)));
+        foreach (var election in _elections.Values)
+        {
+            election.AddHandler(reporter);
+        }
+
+        foreach (var (_, type, election) in _registrations.Handlers)
+        {
+            var scope = _scopes.CreateAsyncScope();
+            _handlerScopes.Add(scope);
+            var handler = (ILeadershipHandler)scope.ServiceProvider.GetRequiredService(type);
+            _elections[election].AddHandler(StartPump(handler));
+        }
+    }
+
+    /// <summary>Completes the elections and stops their handlers. Call after the driver has stopped.</summary>
+    public async Task CompleteAsync(CancellationToken cancellationToken)
+    {
+        foreach (var election in _elections.Values)
+        {
+            election.Complete();
+        }
+
+        await Task.WhenAll(_pumps.Select(pump => pump.StopAsync(cancellationToken)));
+        foreach (var scope in _handlerScopes)
+        {
+            await scope.DisposeAsync();
+        }
+
+        _handlerScopes.Clear();
+    }
+
+    private HandlerPump StartPump(ILeadershipHandler handler)
+    {
+        var pump = _factory.CreatePump(handler);
+        _pumps.Enqueue(pump);
+        return pump;
+    }
+}

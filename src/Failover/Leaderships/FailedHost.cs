@@ -1,0 +1,59 @@
+using Microsoft.Extensions.Hosting;
+
+namespace Failover.Leaderships;
+
+/// <summary>
+/// Stops a failed host in a way that makes its supervisor restart it. systemd, Docker and Kubernetes check the exit code. Windows instead
+/// treats a service as failed if its process exits without reporting that the service stopped.
+/// </summary>
+internal sealed class FailedHost(IProcessTerminator terminator, IHostLifetime? platform = null, IHostApplicationLifetime? lifetime = null)
+{
+    private const int ExitCode = 1;
+
+    /// <summary>How long loggers get to flush before the process is terminated.</summary>
+    private static readonly TimeSpan LastWords = TimeSpan.FromSeconds(1);
+
+    /// <summary>Whether there is a host to stop.</summary>
+    public bool CanStop => lifetime is not null;
+
+    // Matched by name to avoid a dependency on Microsoft.Extensions.Hosting.WindowsServices.
+    private bool IsWindowsService
+    {
+        get
+        {
+            var type = platform?.GetType();
+            while (type is not null && type.Name != "WindowsServiceLifetime")
+            {
+                type = type.BaseType;
+            }
+
+            return type is not null;
+        }
+    }
+
+    /// <summary>Stops the host gracefully.</summary>
+    /// <param name="reason">The reason, which is logged if the process is a Windows service.</param>
+    public void Stop(string reason)
+    {
+        if (lifetime is null)
+        {
+            // There is no host (for example, during warm-up), so leave the exit code to the application.
+            return;
+        }
+
+        if (Environment.ExitCode == 0)
+        {
+            Environment.ExitCode = ExitCode;
+        }
+
+        if (IsWindowsService)
+        {
+            // At this point every hosted service has stopped, but Windows has not been notified yet.
+            lifetime.ApplicationStopped.Register(() => terminator.Terminate(
+                $"{reason} Terminating the process without reporting a clean stop, so that Windows runs the service's recovery actions.",
+                LastWords));
+        }
+
+        lifetime.StopApplication();
+    }
+}

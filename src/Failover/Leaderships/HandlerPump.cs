@@ -1,0 +1,99 @@
+using System.Threading.Channels;
+using Failover.Diagnostics;
+using Microsoft.Extensions.Logging;
+
+namespace Failover.Leaderships;
+
+/// <summary>
+/// Delivers events to one handler, one at a time and in order. Each handler has a dedicated queue, so a slow one delays nothing else.
+/// Thread-safe.
+/// </summary>
+#pragma warning disable CA1001 // An abandoned handler may still use the token, and its source holds no timer.
+internal sealed class HandlerPump
+#pragma warning restore CA1001
+{
+    private static readonly TimeSpan SlowCall = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan DrainGrace = TimeSpan.FromSeconds(5);
+
+    // Not a single-reader channel, which does not support Count.
+    private readonly Channel<LeadershipEvent> _events = Channel.CreateUnbounded<LeadershipEvent>();
+    private readonly CancellationTokenSource _stopping = new();
+    private readonly ILeadershipHandler _handler;
+    private readonly FailoverMetrics _metrics;
+    private readonly TimeProvider _timeProvider;
+    private readonly ILogger _logger;
+    private readonly Task _pump;
+    private volatile LeadershipEvent? _calling;
+
+    /// <summary>Starts the pump.</summary>
+    public HandlerPump(ILeadershipHandler handler, FailoverMetrics metrics, TimeProvider timeProvider, ILogger logger)
+    {
+        _handler = handler;
+        _metrics = metrics;
+        _timeProvider = timeProvider;
+        _logger = logger;
+        _pump = Task.Run(PumpAsync);
+    }
+
+    private string HandlerName => _handler.GetType().Name;
+
+    /// <summary>Queues an event.</summary>
+    public void Post(LeadershipEvent leadershipEvent) => _events.Writer.TryWrite(leadershipEvent);
+
+    /// <summary>Drains the queue for a grace period, then cancels the handler's token and keeps waiting.</summary>
+    /// <param name="cancellationToken">Ends the wait and abandons the handler.</param>
+    public async Task StopAsync(CancellationToken cancellationToken)
+    {
+        _events.Writer.TryComplete();
+        try
+        {
+            await _pump.WaitAsync(DrainGrace, _timeProvider, cancellationToken);
+        }
+        catch (TimeoutException)
+        {
+            await _stopping.CancelAsync();
+            await _pump.WaitAsync(cancellationToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        }
+        catch (OperationCanceledException)
+        {
+            await _stopping.CancelAsync();
+        }
+
+        // An idle pump may take a moment to complete, so report it only if events are outstanding.
+        if (!_pump.IsCompleted && (_calling is { } first || _events.Reader.TryPeek(out first)))
+        {
+            _logger.HandlerAbandoned(first.Election, HandlerName, _events.Reader.Count);
+        }
+    }
+
+    private async Task PumpAsync()
+    {
+        await foreach (var leadershipEvent in _events.Reader.ReadAllAsync())
+        {
+            var started = _timeProvider.GetTimestamp();
+            _calling = leadershipEvent;
+            try
+            {
+                await leadershipEvent.TellAsync(_handler, _stopping.Token);
+            }
+            catch (OperationCanceledException) when (_stopping.IsCancellationRequested)
+            {
+                return;
+            }
+#pragma warning disable CA1031 // The next event is delivered whatever the application's handler throws.
+            catch (Exception error)
+#pragma warning restore CA1031
+            {
+                _metrics.HandlerFailed(leadershipEvent.Election, HandlerName);
+                _logger.HandlerFailed(error, leadershipEvent.Election, HandlerName, leadershipEvent.Method);
+            }
+
+            _calling = null;
+            var elapsed = _timeProvider.GetElapsedTime(started);
+            if (elapsed >= SlowCall)
+            {
+                _logger.HandlerSlow(leadershipEvent.Election, HandlerName, leadershipEvent.Method, elapsed.TotalSeconds, _events.Reader.Count);
+            }
+        }
+    }
+}

@@ -1,0 +1,122 @@
+using Failover.Leases;
+
+namespace Failover.Leaderships;
+
+/// <summary>
+/// A leadership held by this process. It ends with its session's lease, or when <see cref="End"/> is called. Reads are thread-safe; the
+/// election serializes changes.
+/// </summary>
+#pragma warning disable CA1001 // The application may keep the token indefinitely, and its source holds no timer.
+internal sealed class HeldLeadership : Leadership
+#pragma warning restore CA1001
+{
+    private readonly SessionLease _lease;
+    private readonly LeaseWatchdog _watchdog;
+    private readonly long _terminationGrace;
+    private readonly TaskCompletionSource _ended = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private readonly TaskCompletionSource _stopRequested = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private Action<string>? _leaseHandler;
+    private volatile bool _isStopRequested;
+    private volatile bool _isEnded;
+    private long _lapsesAtWhenEnded;
+
+    private readonly CancellationTokenSource _stop = new();
+
+    /// <summary>Creates a leadership that is held while <paramref name="lease"/> is valid.</summary>
+    public HeldLeadership(string election, long term, SessionLease lease, LeaseWatchdog watchdog)
+    {
+        Election = election;
+        Term = term;
+        _lease = lease;
+        _watchdog = watchdog;
+        _terminationGrace = lease.TimeProvider.ToTimestampTicks(lease.SafetyMargin / 2);
+        LastWords = lease.SafetyMargin / 4;
+    }
+
+    /// <inheritdoc />
+    public override string Election { get; }
+
+    /// <inheritdoc />
+    public override long Term { get; }
+
+    /// <inheritdoc />
+    public override bool IsHeld => !_isEnded && _lease.IsRunning;
+
+    /// <inheritdoc />
+    public override TimeSpan Remaining => _isEnded ? TimeSpan.Zero : _lease.Remaining;
+
+    /// <inheritdoc />
+    public override CancellationToken Token => _stop.Token;
+
+    /// <summary>Whether new work may start: the leadership is held and no stop has been requested.</summary>
+    public bool MayBegin => !_isStopRequested && IsHeld;
+
+    /// <summary>Completes when the leadership has ended.</summary>
+    public Task Ended => _ended.Task;
+
+    /// <summary>Completes when the leadership has ended or a stop has been requested.</summary>
+    public Task StopRequested => _stopRequested.Task;
+
+    /// <summary>The reason the leadership ended, or null until then.</summary>
+    public string? EndReason { get; private set; }
+
+    /// <summary>Completes when every leader service that ran in this leadership has ended.</summary>
+    public Task ServicesEnded { get; set; } = Task.CompletedTask;
+
+    /// <summary>
+    /// The timestamp at which to terminate a process that must not outlive its leadership. It is halfway through the safety margin between
+    /// local lease expiry and the coordinator's deadline, which gives services the first half to stop on their own.
+    /// </summary>
+    public long TerminateAt => (_isEnded ? _lapsesAtWhenEnded : _lease.LapsesAt) + _terminationGrace;
+
+    /// <summary>
+    /// How long a process that terminates at <see cref="TerminateAt"/> may spend logging the reason: half of the remaining safety margin.
+    /// </summary>
+    public TimeSpan LastWords { get; }
+
+    /// <summary>
+    /// Registers a callback for when the lease ends before the leadership. Runs it immediately if the lease has already ended.
+    /// </summary>
+    public void FollowLease(Action<string> onLeaseEnded)
+    {
+        _leaseHandler = onLeaseEnded;
+        _lease.OnEnded(onLeaseEnded);
+    }
+
+    /// <summary>Cancels the token without ending the leadership. Not thread-safe.</summary>
+    /// <returns>False if a stop was already requested.</returns>
+    public bool RequestStop()
+    {
+        if (_isStopRequested)
+        {
+            return false;
+        }
+
+        _isStopRequested = true;
+        _watchdog.Cancel(_stop);
+        _stopRequested.TrySetResult();
+        return true;
+    }
+
+    /// <summary>Ends the leadership immediately. Not thread-safe.</summary>
+    /// <returns>False if it had already ended.</returns>
+    public bool End(string reason)
+    {
+        if (_isEnded)
+        {
+            return false;
+        }
+
+        EndReason = reason;
+        _lapsesAtWhenEnded = _lease.LapsesAt;
+        _isEnded = true;
+        RequestStop();
+        if (_leaseHandler is { } handler)
+        {
+            _lease.Forget(handler);
+        }
+
+        _ended.TrySetResult();
+        return true;
+    }
+}

@@ -1,0 +1,66 @@
+using System.Runtime.ExceptionServices;
+using Microsoft.Extensions.Hosting;
+
+namespace Failover.Leaderships;
+
+/// <summary>Runs a hosted service while this process is the leader, calling its lifecycle methods as a host would.</summary>
+internal sealed class HostedLeaderService<TService>(TService service) : LeaderService
+    where TService : class, IHostedService
+{
+    private readonly IHostedLifecycleService? _lifecycle = service as IHostedLifecycleService;
+
+    protected internal override async Task ExecuteAsync(Leadership leadership, CancellationToken lost)
+    {
+        List<Exception> failures = [];
+        await TryAsync(() => RunAsync(lost));
+
+        // Stop it even if it failed to start. Unlike after a failed host start, the process keeps running, and so would partly started
+        // work.
+        await TryAsync(() => _lifecycle?.StoppingAsync(CancellationToken.None));
+        await TryAsync(() => service.StopAsync(CancellationToken.None));
+        await TryAsync(() => _lifecycle?.StoppedAsync(CancellationToken.None));
+        if (failures is [var only])
+        {
+            ExceptionDispatchInfo.Throw(only);
+        }
+        else if (failures.Count > 1)
+        {
+            throw new AggregateException(failures);
+        }
+
+        // As in a host, each method is called even if an earlier one threw.
+        async Task TryAsync(Func<Task?> call)
+        {
+            try
+            {
+                await (call() ?? Task.CompletedTask);
+            }
+            catch (OperationCanceledException) when (lost.IsCancellationRequested)
+            {
+                // The service stopped as requested.
+            }
+#pragma warning disable CA1031 // Rethrown after the service has been stopped.
+            catch (Exception error)
+#pragma warning restore CA1031
+            {
+                failures.Add(error);
+            }
+        }
+    }
+
+    private async Task RunAsync(CancellationToken lost)
+    {
+        await (_lifecycle?.StartingAsync(lost) ?? Task.CompletedTask);
+        lost.ThrowIfCancellationRequested();
+        await service.StartAsync(lost);
+        lost.ThrowIfCancellationRequested();
+        await (_lifecycle?.StartedAsync(lost) ?? Task.CompletedTask);
+
+        var untilLost = Task.Delay(Timeout.InfiniteTimeSpan, TimeProvider.System, lost);
+        var ended = await Task.WhenAny((service as BackgroundService)?.ExecuteTask ?? untilLost, untilLost);
+        if (ended != untilLost)
+        {
+            await ended; // Propagate a failure, so it is handled as for any leader service.
+        }
+    }
+}

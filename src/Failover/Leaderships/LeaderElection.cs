@@ -1,0 +1,374 @@
+using System.Runtime.CompilerServices;
+using Failover.Diagnostics;
+using Failover.Driver;
+using Failover.Leases;
+using Failover.Shared;
+using Microsoft.Extensions.Logging;
+
+namespace Failover.Leaderships;
+
+/// <summary>
+/// The application-facing side of an election. Turns the driver's calls into leaderships, service runs, events and streams.
+/// </summary>
+/// <remarks><see cref="_gate"/> serializes changes and is held only briefly. Application code never runs under it.</remarks>
+internal sealed class LeaderElection : ILeaderElection, IElectionObserver
+{
+    private readonly Lock _gate = new();
+    private readonly IReadOnlyList<LeaderServiceRunner> _runners;
+    private readonly HostStart _start;
+    private readonly IMemberDriver _driver;
+    private readonly LeaseWatchdog _watchdog;
+    private readonly TimeSpan _confirmTimeout;
+    private readonly TimeProvider _timeProvider;
+    private readonly ILogger _logger;
+    private readonly ElectionWatchers _watchers;
+    private readonly List<HandlerPump> _handlers = [];
+    private TaskCompletionSource _began = new(TaskCreationOptions.RunContinuationsAsynchronously);
+
+    // The most recent leadership of this process, which may have ended.
+    private HeldLeadership? _leadership;
+    private long _releasedTerm;
+    private bool _isStopping;
+
+    public LeaderElection(
+        string name,
+        IReadOnlyList<LeaderServiceRunner> runners,
+        HostStart start,
+        IMemberDriver driver,
+        LeaseWatchdog watchdog,
+        TimeSpan confirmTimeout,
+        TimeProvider timeProvider,
+        ILogger logger)
+    {
+        Name = name;
+        _runners = runners;
+        _start = start;
+        _driver = driver;
+        _watchdog = watchdog;
+        _confirmTimeout = confirmTimeout;
+        _timeProvider = timeProvider;
+        _logger = logger;
+        _watchers = new ElectionWatchers(new ElectionSnapshot { Election = name, Term = 0, Cause = VacancyCause.FirstElection });
+    }
+
+    /// <inheritdoc />
+    public string Name { get; }
+
+    /// <inheritdoc />
+    public ElectionSnapshot Current => _watchers.Current;
+
+    /// <inheritdoc />
+    public bool IsLeader => Leadership is not null;
+
+    /// <inheritdoc />
+    public Leadership? Leadership => Held;
+
+    private HeldLeadership? Held => Volatile.Read(ref _leadership) is { IsHeld: true } leadership ? leadership : null;
+
+    /// <inheritdoc />
+    public async Task<Leadership> WaitForLeadershipAsync(CancellationToken cancellationToken = default)
+    {
+        while (true)
+        {
+            // Read before the check, so that a leadership that begins in between is not missed.
+            var began = Volatile.Read(ref _began).Task;
+            cancellationToken.ThrowIfCancellationRequested();
+            if (Held is { MayBegin: true } leadership)
+            {
+                return leadership;
+            }
+
+            _start.ThrowIfHeldUp($"the leadership of election '{Name}'", cancellationToken);
+            await began.WaitAsync(cancellationToken);
+        }
+    }
+
+    /// <inheritdoc />
+    public async IAsyncEnumerable<ElectionSnapshot> WatchAsync([EnumeratorCancellation] CancellationToken cancellationToken = default)
+    {
+        await foreach (var snapshot in _watchers.WatchAsync(cancellationToken))
+        {
+            yield return snapshot;
+            _start.ThrowIfHeldUp($"changes of election '{Name}'", cancellationToken);
+        }
+    }
+
+    /// <inheritdoc />
+    public async Task ResignAsync(string? reason = null, CancellationToken cancellationToken = default)
+    {
+        if (reason is { Length: > CommandLimits.Reason })
+        {
+            throw new ArgumentException(
+                $"The reason must be at most {CommandLimits.Reason} characters long, but has {reason.Length}.", nameof(reason));
+        }
+
+        var leadership = Held ?? throw new LeadershipLostException(Name, Current.Term);
+        _driver.Resign(Name, leadership.Term, VacancyCause.Resigned, reason);
+
+        // A leader service that waited for its own end would deadlock.
+        await (LeaderServiceRunner.CurrentLeadership == leadership ? leadership.StopRequested : leadership.Ended).WaitAsync(
+            cancellationToken);
+    }
+
+    /// <inheritdoc />
+    public void ReportPosition(long position) => _driver.ReportPosition(Name, position);
+
+    /// <inheritdoc />
+    public async Task<ElectionSnapshot> HandOverAsync(string? target = null, CancellationToken cancellationToken = default)
+    {
+        if (target is not null)
+        {
+            ArgumentException.ThrowIfNullOrWhiteSpace(target);
+        }
+
+        using var activity = FailoverActivity.Start("hand_over", Name, Current.Term);
+        try
+        {
+            var handOver = _driver.HandOverAsync(Name, target, cancellationToken);
+            return Held is { } leadership && LeaderServiceRunner.CurrentLeadership == leadership
+                ? await LetGoAsync(leadership, handOver)
+                : await handOver;
+        }
+        catch (FailoverException error)
+        {
+            activity.Fail(error);
+            throw;
+        }
+    }
+
+    /// <inheritdoc />
+    public async Task<Leadership> ConfirmAsync(CancellationToken cancellationToken = default)
+    {
+        var leadership = Held ?? throw new LeadershipLostException(Name, Current.Term);
+        using var activity = FailoverActivity.Start("confirm", Name, leadership.Term);
+        using var ending = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
+        bool isConfirmed;
+        try
+        {
+            isConfirmed = await _driver.ConfirmAsync(Name, leadership.Term, ending.Token)
+                .WaitAsync(_confirmTimeout, _timeProvider, cancellationToken);
+        }
+        catch (TimeoutException error)
+        {
+            activity.Fail(error);
+            throw new FailoverException(
+                $"Election '{Name}': no quorum confirmed the leadership in term {leadership.Term} " +
+                $"within {_confirmTimeout.TotalSeconds:0.###} s.",
+                error);
+        }
+        finally
+        {
+            await ending.CancelAsync();
+        }
+
+        return isConfirmed ? leadership
+            : !leadership.IsHeld ? throw new LeadershipLostException(Name, leadership.Term)
+            : throw new FailoverException(
+                $"Election '{Name}': the leadership in term {leadership.Term} could not be confirmed with a quorum.");
+    }
+
+    /// <inheritdoc />
+    public void OnChanged(ElectionSnapshot snapshot, ManyVacancies? among = null)
+    {
+        lock (_gate)
+        {
+            // The log may name another leader before the driver reports the end of our leadership. IsLeader must not contradict the log.
+            if (_leadership is { } leadership
+                && (snapshot.Term > leadership.Term || (snapshot.Term == leadership.Term && !snapshot.IsSelf)))
+            {
+                End(leadership, "the replicated log no longer names this member as leader");
+            }
+
+            _watchers.Publish(snapshot);
+            Tell(LeadershipEvent.LeaderChanged(snapshot, among));
+        }
+    }
+
+    /// <inheritdoc />
+    public void OnLeadershipBegan(long term, SessionLease lease)
+    {
+        lock (_gate)
+        {
+            // Terms never repeat (rule 9), so ignore a term that has already expired, or was released before it began here.
+            if (term <= _leadership?.Term || term <= _releasedTerm)
+            {
+                return;
+            }
+
+            End(_leadership, $"term {term} began");
+            var leadership = new HeldLeadership(Name, term, lease, _watchdog);
+            if (_isStopping)
+            {
+                leadership.RequestStop();
+            }
+
+            leadership.ServicesEnded = Task.WhenAll(_runners.Select(runner => runner.Run(leadership)));
+            Volatile.Write(ref _leadership, leadership);
+            Tell(LeadershipEvent.Elected(leadership));
+            Interlocked.Exchange(ref _began, new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously)).TrySetResult();
+            leadership.FollowLease(reason => EndFromOutside(leadership, reason));
+            if (_isStopping)
+            {
+                GiveBack(leadership);
+            }
+        }
+    }
+
+    /// <inheritdoc />
+    public void OnReleaseRequested(long term, string reason)
+    {
+        lock (_gate)
+        {
+            if (term <= _releasedTerm)
+            {
+                return;
+            }
+
+            _releasedTerm = term;
+            var leadership = _leadership?.Term == term ? _leadership : null;
+            leadership?.RequestStop();
+            _ = Task.Run(() => ReleaseAsync(term, leadership, reason));
+        }
+    }
+
+    /// <inheritdoc />
+    public void OnLeadershipEnded(long term, string reason)
+    {
+        lock (_gate)
+        {
+            var leadership = _leadership?.Term == term ? _leadership : null;
+            End(leadership, reason);
+            _ = ReportStoppedAsync(term, leadership);
+        }
+    }
+
+    /// <inheritdoc />
+    public void OnHistoryEnded()
+    {
+        lock (_gate)
+        {
+            End(_leadership, "the cluster was recovered or bootstrapped again");
+            Volatile.Write(ref _leadership, null);
+            _releasedTerm = 0;
+        }
+    }
+
+    /// <summary>Adds a handler, which receives all subsequent events.</summary>
+    public void AddHandler(HandlerPump handler)
+    {
+        lock (_gate)
+        {
+            _handlers.Add(handler);
+        }
+    }
+
+    /// <summary>Releases the current leadership and any later one, because the host is stopping.</summary>
+    /// <returns>A task that completes when no leadership is held and no leader service is running.</returns>
+    public Task ReleaseForShutdown()
+    {
+        lock (_gate)
+        {
+            _isStopping = true;
+            var ended = Task.CompletedTask;
+            if (Held is { } leadership)
+            {
+                GiveBack(leadership);
+                ended = leadership.Ended;
+            }
+
+            return Task.WhenAll([ended, .. _runners.Select(runner => runner.Idle)]);
+        }
+    }
+
+    /// <summary>Ends any remaining leadership and completes the streams.</summary>
+    public void Complete()
+    {
+        lock (_gate)
+        {
+            End(_leadership, "the host is stopping");
+            _watchers.Complete();
+        }
+    }
+
+    /// <summary>
+    /// Handles a leader service that hands over its own leadership. The handover waits for the service to end, so the service must not wait
+    /// for the handover.
+    /// </summary>
+    /// <returns>The state after the service ends: no leader, until the successor is promoted.</returns>
+    private async Task<ElectionSnapshot> LetGoAsync(HeldLeadership leadership, Task<ElectionSnapshot> handOver)
+    {
+        if (await Task.WhenAny(handOver, leadership.StopRequested) == handOver)
+        {
+            return await handOver;
+        }
+
+        // Observe any exception, because no caller awaits the result.
+        _ = handOver.ContinueWith(
+            static ended => ended.Exception, CancellationToken.None, TaskContinuationOptions.OnlyOnFaulted, TaskScheduler.Default);
+        return leadership.IsHeld
+            ? Current with { Leader = null, IsSelf = false, Cause = VacancyCause.HandedOver }
+            : throw new LeadershipLostException(Name, leadership.Term);
+    }
+
+    private async Task ReleaseAsync(long term, HeldLeadership? leadership, string reason)
+    {
+        _logger.ReleaseRequested(Name, term, reason);
+        if (leadership is not null)
+        {
+            await leadership.ServicesEnded;
+            Failpoints.Reach(Failpoint.ServicesEnded);
+
+            // End the leadership first, because the coordinator promotes a successor as soon as it receives the release.
+            EndFromOutside(leadership, reason);
+        }
+
+        _logger.Released(Name, term);
+        Failpoints.Reach(Failpoint.Releasing);
+        ReportReleased(term, leadership);
+    }
+
+    /// <summary>
+    /// Reports when the services have ended. A member may have to stay silent until no work from its last session is running.
+    /// </summary>
+    private async Task ReportStoppedAsync(long term, HeldLeadership? leadership)
+    {
+        await (leadership?.ServicesEnded ?? Task.CompletedTask).ConfigureAwait(ConfigureAwaitOptions.ForceYielding);
+        ReportReleased(term, leadership);
+    }
+
+    /// <summary>A service of the previous history may end late, while this process holds the same term in the current one.</summary>
+    private void ReportReleased(long term, HeldLeadership? leadership)
+    {
+        if (Held is not { } held || held.Term != term || held == leadership)
+        {
+            _driver.ReportReleased(Name, term);
+        }
+    }
+
+    private void EndFromOutside(HeldLeadership leadership, string reason)
+    {
+        lock (_gate)
+        {
+            End(leadership, reason);
+        }
+    }
+
+    private void End(HeldLeadership? leadership, string reason)
+    {
+        if (leadership?.End(reason) == true)
+        {
+            Tell(LeadershipEvent.Revoked(leadership));
+        }
+    }
+
+    private void GiveBack(HeldLeadership leadership) =>
+        _driver.Resign(Name, leadership.Term, VacancyCause.HandedOver, "the host is stopping");
+
+    private void Tell(LeadershipEvent leadershipEvent)
+    {
+        foreach (var handler in _handlers)
+        {
+            handler.Post(leadershipEvent);
+        }
+    }
+}

@@ -1,0 +1,55 @@
+using Microsoft.Extensions.Logging;
+
+namespace Failover.Leaderships;
+
+/// <summary>Log events of leader services: event ids 1200 to 1299.</summary>
+internal static partial class LeaderServiceLog
+{
+    [LoggerMessage(1200, LogLevel.Information, "Election {Election}: leader service {Service} starts in term {Term}.")]
+    public static partial void ServiceStarting(this ILogger logger, string election, string service, long term);
+
+    [LoggerMessage(1201, LogLevel.Information, "Election {Election}: leader service {Service} ended in term {Term}.")]
+    public static partial void ServiceEnded(this ILogger logger, string election, string service, long term);
+
+    [LoggerMessage(1202, LogLevel.Error, "Election {Election}: leader service {Service} failed in term {Term}; action: {Action}.")]
+    public static partial void ServiceFailed(
+        this ILogger logger, Exception error, string election, string service, long term, ServiceFailureAction action);
+
+    [LoggerMessage(1203, LogLevel.Warning,
+        "Election {Election}: leader service {Service} threw an exception while stopping in term {Term}.")]
+    public static partial void ServiceFailedWhileStopping(
+        this ILogger logger, Exception error, string election, string service, long term);
+
+    [LoggerMessage(1204, LogLevel.Information, "Election {Election}: leader service {Service} will restart in {Seconds:0.0} s.")]
+    public static partial void ServiceRestarting(this ILogger logger, string election, string service, double seconds);
+
+    [LoggerMessage(1205, LogLevel.Critical,
+        "Election {Election}: leader service {Service} has not stopped {Seconds:0.0} s after its cancellation in term {Term}. A handover " +
+        "waits for it, but if the leadership was lost, it may now be running concurrently with the new leader's service. Make " +
+        "ExecuteAsync observe its cancellation token, or set StuckServiceAction to TerminateProcess.")]
+    public static partial void ServiceStuck(this ILogger logger, string election, string service, double seconds, long term);
+
+    [LoggerMessage(1206, LogLevel.Warning,
+        "Election {Election}: leader service {Service} of term {Term}, which was reported as stuck, has ended.")]
+    public static partial void StuckServiceEnded(this ILogger logger, string election, string service, long term);
+
+    [LoggerMessage(1207, LogLevel.Critical, "{Message}")]
+    public static partial void Terminating(this ILogger logger, string message);
+
+    [LoggerMessage(1208, LogLevel.Information,
+        "Election {Election}: leader service {Service} of term {Term} is waiting for its run from an earlier term to end.")]
+    public static partial void ServiceWaitsForEarlierRun(this ILogger logger, string election, string service, long term);
+
+    [LoggerMessage(1209, LogLevel.Error, "Election {Election}: leader service {Service} could not be disposed of after term {Term}.")]
+    public static partial void ServiceDisposalFailed(
+        this ILogger logger, Exception error, string election, string service, long term);
+
+    [LoggerMessage(1210, LogLevel.Warning,
+        "Election {Election}: leader service {Service} returned immediately, and this member remains the leader without it in term " +
+        "{Term}. ExecuteAsync must await its work until that work ends. Use an ILeadershipHandler for one-time actions.")]
+    public static partial void ServiceReturnedAtOnce(this ILogger logger, string election, string service, long term);
+
+    [LoggerMessage(1211, LogLevel.Error,
+        "{Call}: {Service} will fail whenever this member leads, because no service of type {Missing} is registered. Register one.")]
+    public static partial void ServiceLacksDependency(this ILogger logger, string call, string service, string missing);
+}

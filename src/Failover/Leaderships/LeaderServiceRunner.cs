@@ -1,0 +1,191 @@
+using Failover.Configuration;
+using Failover.Driver;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Logging;
+
+namespace Failover.Leaderships;
+
+/// <summary>
+/// Runs one leader service of an election once per leadership, never concurrently, and applies the configured failure action. The service
+/// is a <see cref="LeaderService"/> that is resolved from a new scope for each run.
+/// </summary>
+internal sealed class LeaderServiceRunner(
+    ElectionUse use,
+    ElectionOptions options,
+    IServiceScopeFactory scopes,
+    IMemberDriver driver,
+    StuckServiceGuard stuckServices,
+    FailedHost host,
+    TimeProvider timeProvider,
+    ILogger logger)
+{
+    /// <summary>A service that returns sooner than this probably did not await its work.</summary>
+    private static readonly TimeSpan ShortestWork = TimeSpan.FromMilliseconds(100);
+
+    private static readonly AsyncLocal<HeldLeadership?> RunningIn = new();
+
+    private readonly RestartDelay _restartDelay = new(options.RestartDelay, options.MaxRestartDelay);
+
+    /// <summary>Completes when no run is active or pending. Never faults.</summary>
+    public Task Idle { get; private set; } = Task.CompletedTask;
+
+    /// <summary>The leadership of the leader service in the current async flow, or null outside a leader service.</summary>
+    public static HeldLeadership? CurrentLeadership => RunningIn.Value;
+
+    /// <summary>Starts the service as soon as its previous run has ended. Not thread-safe.</summary>
+    /// <returns>A task that completes when the service has ended in this leadership, or will not start in it. Never faults.</returns>
+    public Task Run(HeldLeadership leadership)
+    {
+        var done = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        var earlier = Idle;
+        Idle = Task.Run(async () =>
+        {
+            if (await HasEndedAsync(earlier, leadership))
+            {
+                await RunUntilDoneAsync(leadership);
+            }
+
+            done.SetResult();
+            await earlier;
+        });
+        return done.Task;
+    }
+
+    /// <summary>Waits for the previous run. Returns false if the leadership is asked to stop first.</summary>
+    private async Task<bool> HasEndedAsync(Task earlier, HeldLeadership leadership)
+    {
+        if (earlier.IsCompleted)
+        {
+            return true;
+        }
+
+        logger.ServiceWaitsForEarlierRun(leadership.Election, use.Job.Name, leadership.Term);
+        try
+        {
+            await Task.WhenAny(earlier, leadership.StopRequested).WaitAsync(options.StopTimeout, timeProvider);
+        }
+        catch (TimeoutException)
+        {
+            Resign(leadership, $"leader service {use.Job.Name} still runs since an earlier term");
+            await Task.WhenAny(earlier, leadership.StopRequested);
+        }
+
+        return earlier.IsCompleted;
+    }
+
+    private async Task RunUntilDoneAsync(HeldLeadership leadership)
+    {
+        var failuresInARow = 0;
+        while (leadership.MayBegin)
+        {
+            var started = timeProvider.GetTimestamp();
+            if (await RunOnceAsync(leadership) is not { } error)
+            {
+                return;
+            }
+
+            failuresInARow = timeProvider.GetElapsedTime(started) > options.MaxRestartDelay ? 1 : failuresInARow + 1;
+            if (!await HandleFailureAsync(error, failuresInARow, leadership))
+            {
+                return;
+            }
+        }
+    }
+
+    /// <summary>Applies the configured failure action. Returns true if the service should be restarted.</summary>
+    private async Task<bool> HandleFailureAsync(Exception error, int failuresInARow, HeldLeadership leadership)
+    {
+        logger.ServiceFailed(error, leadership.Election, use.Job.Name, leadership.Term, options.ServiceFailureAction);
+        switch (options.ServiceFailureAction)
+        {
+            case ServiceFailureAction.Restart:
+                var delay = _restartDelay.After(failuresInARow);
+                logger.ServiceRestarting(leadership.Election, use.Job.Name, delay.TotalSeconds);
+                await Task.Delay(delay, timeProvider, leadership.Token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+                return true;
+            case ServiceFailureAction.StopHost when host.CanStop:
+                host.Stop($"Leader service {use.Job.Name} failed: {error.GetType().Name}: {error.Message}");
+                return false;
+            default:
+                Resign(leadership, $"leader service {use.Job.Name} failed: {error.GetType().Name}: {error.Message}");
+                return false;
+        }
+    }
+
+    /// <summary>Runs the service once, and reports it if it fails to stop.</summary>
+    /// <returns>The exception if the service failed before a stop was requested; otherwise null.</returns>
+    private async Task<Exception?> RunOnceAsync(HeldLeadership leadership)
+    {
+        logger.ServiceStarting(leadership.Election, use.Job.Name, leadership.Term);
+        var started = timeProvider.GetTimestamp();
+        var run = Task.Run(() => ExecuteAsync(leadership));
+        if (options.StuckServiceAction == StuckServiceAction.TerminateProcess)
+        {
+            stuckServices.TerminateProcessWith(run, use.Job.Name, leadership);
+        }
+
+        await Task.WhenAny(run, leadership.StopRequested);
+        try
+        {
+            await run.WaitAsync(options.StopTimeout, timeProvider);
+        }
+        catch (TimeoutException)
+        {
+            await stuckServices.ReportAsync(run, use.Job.Name, leadership, options.StopTimeout);
+        }
+
+        var error = await run;
+        if (error is null)
+        {
+            logger.ServiceEnded(leadership.Election, use.Job.Name, leadership.Term);
+            if (leadership.MayBegin && timeProvider.GetElapsedTime(started) < ShortestWork)
+            {
+                logger.ServiceReturnedAtOnce(leadership.Election, use.Job.Name, leadership.Term);
+            }
+        }
+        else if (!leadership.MayBegin)
+        {
+            logger.ServiceFailedWhileStopping(error, leadership.Election, use.Job.Name, leadership.Term);
+            return null;
+        }
+
+        return error;
+    }
+
+    /// <summary>Creates the service in a scope, runs it and disposes of it. Returns the exception that it threw, if any.</summary>
+    private async Task<Exception?> ExecuteAsync(HeldLeadership leadership)
+    {
+        RunningIn.Value = leadership;
+        Exception? failure = null;
+        var scope = scopes.CreateAsyncScope();
+#pragma warning disable CA1031 // Any exception from the application's service triggers the configured failure action.
+        try
+        {
+            var service = (LeaderService)scope.ServiceProvider.GetRequiredService(use.Type);
+            await service.ExecuteAsync(leadership, leadership.Token);
+        }
+        catch (OperationCanceledException) when (leadership.Token.IsCancellationRequested)
+        {
+            // The service stopped as requested.
+        }
+        catch (Exception error)
+        {
+            failure = error;
+        }
+
+        try
+        {
+            await scope.DisposeAsync();
+        }
+        catch (Exception error)
+        {
+            logger.ServiceDisposalFailed(error, leadership.Election, use.Job.Name, leadership.Term);
+        }
+#pragma warning restore CA1031
+
+        return failure;
+    }
+
+    private void Resign(HeldLeadership leadership, string reason) =>
+        driver.Resign(leadership.Election, leadership.Term, VacancyCause.ServiceFailed, reason);
+}

@@ -1,0 +1,24 @@
+using Failover.Diagnostics;
+
+namespace Failover.Leaderships;
+
+/// <summary>An event to deliver to every leadership handler of an election.</summary>
+/// <param name="Election">The election name, for logging.</param>
+/// <param name="Method">The name of the handler method, for logging.</param>
+/// <param name="TellAsync">Invokes the handler.</param>
+internal sealed record LeadershipEvent(string Election, string Method, Func<ILeadershipHandler, CancellationToken, Task> TellAsync)
+{
+    public static LeadershipEvent Elected(Leadership leadership) =>
+        new(leadership.Election, nameof(ILeadershipHandler.OnElectedAsync), (handler, cancellationToken) =>
+            handler.OnElectedAsync(leadership, cancellationToken));
+
+    public static LeadershipEvent Revoked(Leadership leadership) =>
+        new(leadership.Election, nameof(ILeadershipHandler.OnRevokedAsync), (handler, cancellationToken) =>
+            handler.OnRevokedAsync(leadership, cancellationToken));
+
+    public static LeadershipEvent LeaderChanged(ElectionSnapshot snapshot, ManyVacancies? among) =>
+        new(snapshot.Election, nameof(ILeadershipHandler.OnLeaderChangedAsync), (handler, cancellationToken) =>
+            handler is LeadershipReporter reporter && among is not null
+                ? reporter.OnOneOfManyVacantAsync(snapshot, among)
+                : handler.OnLeaderChangedAsync(snapshot, cancellationToken));
+}

@@ -1,0 +1,73 @@
+using System.Runtime.InteropServices;
+using Failover.Diagnostics;
+using Microsoft.Extensions.Logging;
+
+namespace Failover.Leaderships;
+
+/// <summary>
+/// Terminates the process with a direct system call. A normal exit would run application handlers, which may hang like the stuck service.
+/// <see cref="Environment.FailFast(string)"/> first writes to stderr, which may be a full pipe (docs/design/leases.md).
+/// </summary>
+internal sealed partial class ProcessTerminator(ILoggerFactory loggers) : IProcessTerminator
+{
+    // The same exit codes as Environment.FailFast: 128 + SIGABRT on Unix, and COR_E_FAILFAST on Windows.
+    private const int UnixExitCode = 134;
+    private const uint WindowsExitCode = 0x80131623;
+    private const nint ThisProcess = -1;
+
+    private readonly ILogger _logger = loggers.CreateLogger(LogCategories.ProcessTerminator);
+
+    /// <inheritdoc />
+    public void Terminate(string message, TimeSpan lastWords)
+    {
+        // Both writes may block, and a logger may only enqueue the message, so run them in the background and wait a fixed time.
+        InBackground(() => _logger.Terminating(message));
+        InBackground(() => Console.Error.WriteLine(message));
+        using var never = new ManualResetEvent(initialState: false);
+        never.WaitOne(lastWords);
+        try
+        {
+            End();
+        }
+        catch (Exception error) when (error is DllNotFoundException or EntryPointNotFoundException)
+        {
+            Environment.FailFast(message);
+        }
+    }
+
+    private static void InBackground(Action tell) =>
+        new Thread(() => Try(tell)) { IsBackground = true, Name = "Failover last words" }.Start();
+
+    private static void Try(Action tell)
+    {
+        try
+        {
+            tell();
+        }
+#pragma warning disable CA1031 // The process is about to terminate anyway.
+        catch (Exception)
+#pragma warning restore CA1031
+        {
+        }
+    }
+
+    private static void End()
+    {
+        if (OperatingSystem.IsWindows())
+        {
+            _ = TerminateProcess(ThisProcess, WindowsExitCode);
+        }
+        else
+        {
+            // Not a signal, because PID 1 in a container ignores signals that it sends to itself.
+            ExitProcess(UnixExitCode);
+        }
+    }
+
+    [LibraryImport("libc", EntryPoint = "_exit")]
+    private static partial void ExitProcess(int code);
+
+    [LibraryImport("kernel32")]
+    [return: MarshalAs(UnmanagedType.Bool)]
+    private static partial bool TerminateProcess(nint process, uint code);
+}

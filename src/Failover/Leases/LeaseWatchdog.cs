@@ -1,0 +1,175 @@
+using Failover.Diagnostics;
+using Microsoft.Extensions.Logging;
+using Microsoft.Extensions.Logging.Abstractions;
+
+namespace Failover.Leases;
+
+/// <summary>
+/// Enforces deadlines on a dedicated thread, so that thread pool starvation cannot delay them (rule 5). Ends expired leases and cancels
+/// leadership tokens. Thread-safe.
+/// </summary>
+/// <remarks>
+/// While any deadline is pending, the clock is read at least every 200 ms. One long wait would be unsafe, because operating system waits
+/// pause while the machine is suspended and the lease clock does not.
+/// </remarks>
+internal sealed class LeaseWatchdog : IDisposable
+{
+    private static readonly TimeSpan LongestWait = TimeSpan.FromMilliseconds(200);
+    private static readonly TimeSpan ShortestWait = TimeSpan.FromMilliseconds(1);
+    private static readonly TimeSpan WaitWhileCancelling = TimeSpan.FromMilliseconds(5);
+
+    private readonly Lock _gate = new();
+    private readonly List<Deadline> _deadlines = [];
+    private readonly AutoResetEvent _wake = new(initialState: false);
+    private readonly TimeProvider _timeProvider;
+    private readonly ILogger _logger;
+    private readonly TokenCanceller _canceller;
+    private readonly Thread _thread;
+    private volatile bool _disposed;
+
+    /// <summary>Starts the thread.</summary>
+    public LeaseWatchdog(TimeProvider timeProvider, ILogger? logger = null)
+    {
+        _timeProvider = timeProvider;
+        _logger = logger ?? NullLogger.Instance;
+        _canceller = new TokenCanceller(_logger);
+        _thread = new Thread(Run) { IsBackground = true, Name = "Failover lease watchdog", Priority = ThreadPriority.AboveNormal };
+        _thread.Start();
+    }
+
+    /// <summary>Ends the lease when it expires.</summary>
+    /// <param name="lease">The lease to watch until it ends. It may be extended in the meantime.</param>
+    /// <param name="onLapsed">
+    /// Called on the watchdog thread if the lease expires, but not if it is ended explicitly. Must not block.
+    /// </param>
+    public void Watch(SessionLease lease, Action onLapsed) =>
+        Watch(
+            () => lease.IsEndTold ? null : lease.IsRunning ? lease.LapsesAt : long.MinValue,
+            () =>
+            {
+                if (lease.TellEnd("the session lease expired"))
+                {
+                    onLapsed();
+                }
+            });
+
+    /// <summary>Invokes a callback once, on the watchdog thread, when a movable deadline is reached.</summary>
+    /// <param name="due">Returns the deadline's current timestamp, or null to stop watching it.</param>
+    /// <param name="onDue">Called when the deadline is reached. Must not block.</param>
+    /// <param name="outlivesHost">Whether to keep watching after <see cref="Dispose"/>, until the process exits.</param>
+    public void Watch(Func<long?> due, Action onDue, bool outlivesHost = false)
+    {
+        lock (_gate)
+        {
+            _deadlines.Add(new Deadline(due, onDue, outlivesHost));
+        }
+
+        _wake.Set();
+    }
+
+    /// <summary>Cancels a token on a dedicated thread. Returns immediately.</summary>
+    public void Cancel(CancellationTokenSource source)
+    {
+        _canceller.Cancel(source);
+        _wake.Set();
+    }
+
+    /// <inheritdoc />
+    public void Dispose()
+    {
+        if (_disposed)
+        {
+            return;
+        }
+
+        // The event is left to the GC, because a late Watch or Cancel may still set it.
+        bool goesOn;
+        lock (_gate)
+        {
+            _deadlines.RemoveAll(deadline => !deadline.OutlivesHost);
+            goesOn = _deadlines.Count > 0;
+            _disposed = true;
+        }
+
+        _wake.Set();
+        if (!goesOn && Thread.CurrentThread != _thread)
+        {
+            _thread.Join();
+        }
+    }
+
+    private void Run()
+    {
+        var due = new List<Action>();
+        while (!IsDone)
+        {
+            var wait = TakeDue(due);
+            foreach (var onDue in due)
+            {
+                Call(onDue);
+            }
+
+            due.Clear();
+            _canceller.Prod();
+            _wake.WaitOne(_canceller.IsBusy ? WaitWhileCancelling : wait);
+        }
+    }
+
+    private bool IsDone
+    {
+        get
+        {
+            lock (_gate)
+            {
+                return _disposed && _deadlines.TrueForAll(deadline => !deadline.OutlivesHost);
+            }
+        }
+    }
+
+    /// <summary>
+    /// Moves the callbacks of reached deadlines to <paramref name="due"/>, and returns how long to wait before the next check.
+    /// </summary>
+    private TimeSpan TakeDue(List<Action> due)
+    {
+        lock (_gate)
+        {
+            var wait = _deadlines.Count == 0 ? Timeout.InfiniteTimeSpan : LongestWait;
+            var now = _timeProvider.GetTimestamp();
+            _deadlines.RemoveAll(deadline =>
+            {
+                if (deadline.Due() is not { } timestamp)
+                {
+                    return true;
+                }
+
+                if (timestamp <= now)
+                {
+                    due.Add(deadline.OnDue);
+                    return true;
+                }
+
+                var remaining = _timeProvider.GetElapsedTime(now, timestamp);
+                wait = remaining >= wait ? wait : remaining > ShortestWait ? remaining : ShortestWait;
+                return false;
+            });
+
+            return due.Count == 0 ? wait : ShortestWait;
+        }
+    }
+
+    private void Call(Action onDue)
+    {
+        try
+        {
+            onDue();
+        }
+#pragma warning disable CA1031 // The watchdog must survive any exception from a callback.
+        catch (Exception error)
+#pragma warning restore CA1031
+        {
+            _logger.WatchdogCallbackFailed(error);
+        }
+    }
+
+    private readonly record struct Deadline(Func<long?> Due, Action OnDue, bool OutlivesHost);
+}

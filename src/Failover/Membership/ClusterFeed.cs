@@ -1,0 +1,62 @@
+using Failover.Audit;
+using Failover.Elections;
+
+namespace Failover.Membership;
+
+/// <summary>This member's latest cluster state, for readers outside the driver loop. Thread-safe; readers never block the driver.</summary>
+internal sealed class ClusterFeed
+{
+    private TaskCompletionSource? _changed;
+
+    /// <summary>Raised with the audit records of each entry, because the state keeps only the latest. Handlers must not block.</summary>
+    public event Action<IReadOnlyList<AuditRecord>>? Audited;
+
+    /// <summary>The state after the entries applied here so far.</summary>
+    public ClusterState State
+    {
+        get => Volatile.Read(ref field);
+        set => Volatile.Write(ref field, value);
+    } = ClusterState.Initial;
+
+    /// <summary>The current coordinator, or null if none is known.</summary>
+    public string? Coordinator
+    {
+        get => Volatile.Read(ref field);
+        set => Volatile.Write(ref field, value);
+    }
+
+    /// <summary>A user-facing description of the outage; null while this member has a session or the cause is unknown.</summary>
+    public string? Outage
+    {
+        get => Abandonment ?? Volatile.Read(ref field);
+        set => Volatile.Write(ref field, value);
+    }
+
+    /// <summary>Why this voter has stopped serving permanently, if a recovery has replaced its history; otherwise null.</summary>
+    public string? Abandonment
+    {
+        get => Volatile.Read(ref field);
+        set => Volatile.Write(ref field, value);
+    }
+
+    /// <summary>Completes at the next change. Get it before reading the state, so that no change is missed.</summary>
+    public Task NextChange
+    {
+        get
+        {
+            if (Volatile.Read(ref _changed) is { } waiting)
+            {
+                return waiting.Task;
+            }
+
+            var mine = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+            return (Interlocked.CompareExchange(ref _changed, mine, null) ?? mine).Task;
+        }
+    }
+
+    /// <summary>Raises <see cref="Audited"/>.</summary>
+    public void Audit(IReadOnlyList<AuditRecord> records) => Audited?.Invoke(records);
+
+    /// <summary>Signals a change to the state, the coordinator or this member's lease.</summary>
+    public void Signal() => Interlocked.Exchange(ref _changed, null)?.TrySetResult();
+}

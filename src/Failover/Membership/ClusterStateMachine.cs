@@ -1,0 +1,64 @@
+using Failover.Audit;
+using Failover.Elections;
+using Failover.Following;
+using Failover.Raft;
+using Failover.Serialization;
+using Failover.Storage;
+
+namespace Failover.Membership;
+
+/// <summary>Applies log entries to the core's state, and notifies the driver. Called by the log, never concurrently.</summary>
+/// <param name="applied">Receives the new state and its events, which are null after a snapshot. Must only enqueue.</param>
+/// <param name="snapshotTaken">Receives the size of each snapshot, in bytes. Must not block.</param>
+internal sealed class ClusterStateMachine(Action<ClusterState, IReadOnlyList<ClusterEvent>?> applied, Action<int> snapshotTaken)
+    : IReplicatedStateMachine
+{
+    private volatile ClusterState _state = ClusterState.Initial;
+
+    /// <summary>Keeps the recent entries for non-voting members that follow this one; null if none can.</summary>
+    public RecentEntries? Recent { get; init; }
+
+    /// <summary>Receives the audit records of each entry, before the driver receives its state. Must not block.</summary>
+    public Action<IReadOnlyList<AuditRecord>>? Audited { get; init; }
+
+    /// <summary>
+    /// Receives the first state of each history, before the driver does. Must be set before the log starts, and must not block.
+    /// </summary>
+    public Action<ClusterState>? HistoryEntered { get; set; }
+
+    /// <summary>The state after the last applied entry.</summary>
+    public ClusterState State => _state;
+
+    public void Apply(LogPosition position, ReadOnlyMemory<byte> entry)
+    {
+        var result = StateMachine.Apply(_state, position.Index, position.RaftTerm, CoreCodec.DecodeEntry(entry.Span));
+        Set(result.State);
+        Recent?.Applied(new CommittedEntry(position.Index, position.RaftTerm, entry), _state);
+        Audited?.Invoke(result.Audit);
+        applied(result.State, result.Events);
+    }
+
+    public ReadOnlyMemory<byte> CreateSnapshot()
+    {
+        var snapshot = CoreCodec.Encode(_state);
+        snapshotTaken(snapshot.Length);
+        return snapshot;
+    }
+
+    public void Restore(LogPosition position, ReadOnlyMemory<byte> snapshot)
+    {
+        Set(CoreCodec.DecodeState(snapshot.Span));
+        Recent?.Restored(_state, position.RaftTerm);
+        applied(_state, null);
+    }
+
+    private void Set(ClusterState state)
+    {
+        var isOtherHistory = state.Origin != _state.Origin;
+        _state = state;
+        if (isOtherHistory)
+        {
+            HistoryEntered?.Invoke(state);
+        }
+    }
+}

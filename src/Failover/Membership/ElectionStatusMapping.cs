@@ -1,0 +1,55 @@
+using Failover.Elections;
+using Failover.Operations;
+using Failover.Promotion;
+using Failover.Sessions;
+
+namespace Failover.Membership;
+
+/// <summary>Maps the elections in a replicated state to their status, for a running member or a data directory.</summary>
+internal static class ElectionStatusMapping
+{
+    /// <summary>The status of every election in the state.</summary>
+    public static IReadOnlyList<ElectionStatus> Elections(ClusterState state) =>
+        [.. state.Elections.Values.Select(election => Of(state, election, VacancyReport.Of(state, election)))];
+
+    public static IReadOnlyDictionary<string, string> LabelsOf(SessionState? session) =>
+        session?.Labels ?? System.Collections.ObjectModel.ReadOnlyDictionary<string, string>.Empty;
+
+    private static ElectionStatus Of(ClusterState state, ElectionState election, VacancyReport? vacancy)
+    {
+        var configured = ConfiguredPolicy.Of(state, election);
+        return new ElectionStatus
+        {
+            Name = election.Name,
+            WhyVacant = vacancy?.Why,
+            NextStep = vacancy?.NextStep,
+            Term = election.Term,
+            Leader = election.Leader is { } leader
+                ? new LeaderInfo(leader.Member, leader.Incarnation, state.Find(leader)?.Address, LabelsOf(state.Find(leader)))
+                : null,
+            Cause = election.Cause,
+            Since = election.Since,
+            Policy = election.Policy,
+            PolicyRevision = election.PolicyRevision,
+            IsPolicySetByOperator = election.IsPolicySetByOperator,
+            ConfiguredPolicy = configured?.Policy,
+            ConfiguredOtherwise = configured?.ConfiguredOtherwise ?? [],
+            Candidates = [.. election.Candidates.Values.Select(candidate => Of(state, election, candidate))],
+            History = election.History,
+            Request = election.Request,
+            HandOver = election.HandOver,
+            Pause = election.Pause,
+            Quarantined = [.. election.Quarantined.Values],
+            PassedOver = election.PassedOver,
+        };
+    }
+
+    private static CandidateReport Of(ClusterState state, ElectionState election, Candidate candidate) => new()
+    {
+        Member = candidate.Member,
+        Session = state.SessionOf(candidate.Member)?.Id,
+        Priority = candidate.Priority,
+        Labels = LabelsOf(state.SessionOf(candidate.Member)),
+        Excluded = Eligibility.Check(state, election, candidate.Member)?.Describe(),
+    };
+}

@@ -1,0 +1,45 @@
+using Failover.Configuration;
+using Failover.Storage;
+
+namespace Failover.Membership;
+
+/// <summary>
+/// Persists <see cref="VoterBook.FormerHosts"/>, so that a removed voter's certificate stays valid across restarts. Earlier releases ignore
+/// the file. Losing it affects only certificates without the cluster's URI, so a failure never stops the member.
+/// </summary>
+internal sealed class FormerHostFile(string directory, VoterBook voters)
+{
+    private readonly string _path = Path.Combine(directory, "former-hosts");
+    private Dictionary<string, string> _saved = [];
+
+    public void Load()
+    {
+        try
+        {
+            _saved = (File.Exists(_path) ? CheckedFile.Read(_path, ConsensusJson.Default.DictionaryStringString) : null) ?? [];
+            voters.RememberFormer(_saved);
+        }
+        catch (Exception error) when (error is IOException or UnauthorizedAccessException)
+        {
+            // The voters in the settings are still known, and the next save replaces the file.
+        }
+    }
+
+    /// <summary>Writes the file if the former voters have changed. Call it only while this member is a voter and owns the directory.</summary>
+    public void Save()
+    {
+        var former = voters.FormerHosts.ToDictionary();
+        try
+        {
+            if (former.Except(_saved).Any())
+            {
+                CheckedFile.Write(_path, former, ConsensusJson.Default.DictionaryStringString);
+                _saved = former;
+            }
+        }
+        catch (Exception error) when (error is IOException or UnauthorizedAccessException)
+        {
+            // The next call tries again, and the Raft log reports a failing disk.
+        }
+    }
+}

@@ -1,0 +1,50 @@
+using System.Net;
+using Failover.Configuration;
+using Failover.Storage;
+using Failover.Transport;
+
+namespace Failover.Membership;
+
+/// <summary>Exchanges handshakes with the voters that a recovery has left behind, in case they return.</summary>
+/// <remarks>
+/// Two members that were recovered separately have no other reason to connect, and would both lead forever. The handshake alone resolves
+/// this: the side with the lower term floor abandons its history.
+/// </remarks>
+/// <param name="store">Holds their addresses.</param>
+/// <param name="voters">The current voters, which Raft connects to anyway.</param>
+/// <param name="connect">Opens a state channel to whichever member is at an address.</param>
+/// <param name="timeProvider">Measures the interval.</param>
+internal sealed class FormerVoterProbe(
+    RecoveryStore store,
+    IReadOnlyDictionary<string, EndPoint> voters,
+    Func<EndPoint, CancellationToken, Task<IFrameChannel>> connect,
+    TimeProvider timeProvider)
+{
+    private static readonly TimeSpan Interval = TimeSpan.FromSeconds(5);
+
+    /// <summary>Runs until it is cancelled; returns at once if this member was never recovered.</summary>
+    public async Task RunAsync(CancellationToken stopping)
+    {
+        var former = store.ReadFormerVoters();
+        while (former.Length > 0)
+        {
+            await Task.WhenAll(former.Except(voters.Values.Select(EndPointText.Format)).Select(address => ProbeAsync(address, stopping)));
+            await Task.Delay(Interval, timeProvider, stopping);
+        }
+    }
+
+    private async Task ProbeAsync(string address, CancellationToken stopping)
+    {
+        try
+        {
+            if (MemberAddress.TryParse(address, out var parsed, out _))
+            {
+                await (await connect(parsed.EndPoint, stopping)).DisposeAsync();
+            }
+        }
+        catch (IOException)
+        {
+            // Expected: it is still gone, or it has stopped serving.
+        }
+    }
+}

@@ -1,0 +1,63 @@
+using System.Buffers;
+using Failover.Transport;
+
+namespace Failover.Membership;
+
+/// <summary>
+/// The framing that transfers state from a voter to a non-voting member. A response is split into chunks, and the reader requests each one,
+/// so that data never queues up for a slow reader.
+/// </summary>
+internal static class StateFrames
+{
+    /// <summary>The maximum chunk size, in bytes.</summary>
+    public const int PieceLength = 256 * 1024;
+
+    /// <summary>Requests the next chunk. It is shorter than any query.</summary>
+    public static readonly ReadOnlyMemory<byte> GoOn = new byte[] { 0 };
+
+    private const int MostBytes = 512 * 1024 * 1024;
+
+    /// <summary>Removes the next chunk from a response, and returns its frame. The first byte indicates whether more follow.</summary>
+    public static byte[] Cut(ref ReadOnlyMemory<byte> rest)
+    {
+        var piece = rest[..Math.Min(rest.Length, PieceLength)];
+        rest = rest[piece.Length..];
+        var frame = new byte[1 + piece.Length];
+        frame[0] = rest.IsEmpty ? (byte)0 : (byte)1;
+        piece.Span.CopyTo(frame.AsSpan(1));
+        return frame;
+    }
+
+    /// <summary>Sends a request, and reads the whole response.</summary>
+    /// <param name="channel">The channel.</param>
+    /// <param name="frames">The channel's incoming frames.</param>
+    /// <param name="question">The request.</param>
+    /// <param name="patience">Called before each chunk, to restart the timeout.</param>
+    /// <exception cref="IOException">The channel has closed.</exception>
+    /// <exception cref="InvalidDataException">The response is too large.</exception>
+    public static async Task<ReadOnlyMemory<byte>> AskAsync(
+        IFrameChannel channel, IAsyncEnumerator<ReadOnlyMemory<byte>> frames, ReadOnlyMemory<byte> question, Action patience)
+    {
+        var answer = new ArrayBufferWriter<byte>();
+        while (true)
+        {
+            patience();
+            if (!channel.TrySend(answer.WrittenCount == 0 ? question : GoOn) || !await frames.MoveNextAsync())
+            {
+                throw new IOException($"the channel closed: {channel.CloseReason}");
+            }
+
+            var frame = frames.Current;
+            if (answer.WrittenCount + frame.Length > MostBytes)
+            {
+                throw new InvalidDataException($"the state is larger than {MostBytes} bytes");
+            }
+
+            answer.Write(frame.Span[1..]);
+            if (frame.Span[0] == 0)
+            {
+                return answer.WrittenMemory;
+            }
+        }
+    }
+}

@@ -1,0 +1,88 @@
+using System.Threading.Channels;
+using Failover.Configuration;
+using Failover.Following;
+using Failover.Serialization;
+using Failover.Transport;
+
+namespace Failover.Membership;
+
+/// <summary>Sends committed entries to non-voting members as soon as they are applied locally.</summary>
+/// <param name="recent">The state and the recent entries.</param>
+/// <param name="feed">Signals changes, and names the coordinator.</param>
+/// <param name="voters">The voters.</param>
+/// <param name="hasVote">Whether this member is a voter.</param>
+/// <param name="timeProvider">Measures how long a request has waited.</param>
+internal sealed class StateServer(
+    RecentEntries recent, ClusterFeed feed, VoterBook voters, Func<bool> hasVote, TimeProvider timeProvider)
+{
+    private static readonly TimeSpan LongestWait = TimeSpan.FromMinutes(1);
+
+    private Dictionary<string, string> Voters =>
+        voters.ToDictionary(voter => voter.Key, voter => EndPointText.Format(voter.Value), StringComparer.Ordinal);
+
+    /// <summary>Serves incoming channels until the port closes.</summary>
+    public async Task RunAsync(ChannelReader<IFrameChannel> channels)
+    {
+        await foreach (var channel in channels.ReadAllAsync())
+        {
+            _ = ServeAsync(channel);
+        }
+    }
+
+    private async Task ServeAsync(IFrameChannel channel)
+    {
+        // Leave the accepting thread.
+        await Task.CompletedTask.ConfigureAwait(ConfigureAwaitOptions.ForceYielding);
+        ReadOnlyMemory<byte> rest = default;
+        StateNews? told = null;
+        try
+        {
+            await foreach (var frame in channel.ReadAllAsync(CancellationToken.None))
+            {
+                if (frame.Length > StateFrames.GoOn.Length)
+                {
+                    told = await WaitForNewsAsync(CoreCodec.DecodeQuery(frame.Span), told);
+                    rest = CoreCodec.Encode(told);
+                }
+
+                if (!channel.TrySend(StateFrames.Cut(ref rest)))
+                {
+                    break;
+                }
+            }
+        }
+        catch (InvalidDataException)
+        {
+            // After a malformed request the peer has to reconnect.
+        }
+
+        await channel.DisposeAsync();
+    }
+
+    /// <summary>Returns what the peer does not have yet. After the query's timeout it returns an empty response as a heartbeat.</summary>
+    private async Task<StateNews> WaitForNewsAsync(StateQuery query, StateNews? told)
+    {
+        var began = timeProvider.GetTimestamp();
+        var patience = TimeSpan.FromMilliseconds(Math.Clamp(query.PatienceMs, 1, LongestWait.TotalMilliseconds));
+        while (true)
+        {
+            // Taken first, so that no change is missed.
+            var change = feed.NextChange;
+            var news = recent.FindNews(query) with
+            {
+                Coordinator = feed.Coordinator,
+                Outage = feed.Outage,
+                Voters = Voters,
+                FormerVoters = voters.FormerHosts is { Count: > 0 } former ? former : null,
+                IsJoined = !hasVote(),
+            };
+            var left = patience - timeProvider.GetElapsedTime(began);
+            if (!news.IsEmpty || told is null || (news.Coordinator, news.Outage, news.IsJoined) != (told.Coordinator, told.Outage, told.IsJoined) || left <= TimeSpan.Zero)
+            {
+                return news;
+            }
+
+            await change.WaitAsync(left, timeProvider).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        }
+    }
+}

@@ -1,0 +1,60 @@
+using System.Net;
+using Failover.Following;
+using Failover.Serialization;
+using Failover.Transport;
+
+namespace Failover.Membership;
+
+/// <summary>A channel on which a non-voting member requests the committed state from a voter. One request at a time.</summary>
+internal sealed class VoterConnection : IAsyncDisposable
+{
+    private readonly TimeSpan _timeout;
+    private readonly CancellationTokenSource _closing;
+    private readonly IAsyncEnumerator<ReadOnlyMemory<byte>> _frames;
+
+    /// <param name="channel">The open channel, which this object owns from now on.</param>
+    /// <param name="timeout">How long the voter may be silent during a request.</param>
+    /// <param name="timeProvider">Measures the timeout.</param>
+    public VoterConnection(IFrameChannel channel, TimeSpan timeout, TimeProvider timeProvider)
+    {
+        Channel = channel;
+        _timeout = timeout;
+        _closing = new CancellationTokenSource(Timeout.InfiniteTimeSpan, timeProvider);
+        _frames = channel.ReadAllAsync(_closing.Token).GetAsyncEnumerator(CancellationToken.None);
+    }
+
+    public IFrameChannel Channel { get; }
+
+    /// <summary>The address as it is written in <c>Join</c> or in the voter set.</summary>
+    public required EndPoint Address { get; init; }
+
+    /// <summary>
+    /// Whether the settings point at this peer right now: the address is in <c>Join</c>, and is an IP address or was resolved by DNS for
+    /// this search. False for a cached DNS answer and for an address from the voter set, which another installation may have taken over.
+    /// </summary>
+    public required bool IsFreshJoinAddress { get; init; }
+
+    /// <summary>The latest response.</summary>
+    public StateNews News { get; private set; } = new();
+
+    /// <summary>Sends a request, and stores the response in <see cref="News"/>. After an exception the connection is unusable.</summary>
+    /// <exception cref="IOException">The channel closed.</exception>
+    /// <exception cref="OperationCanceledException">The voter did not respond in time, or the caller cancelled.</exception>
+    /// <exception cref="InvalidDataException">The response is malformed.</exception>
+    public async Task RequestAsync(StateQuery query, CancellationToken cancellationToken)
+    {
+        await using var registration = cancellationToken.Register(_closing.Cancel);
+        var response = await StateFrames.AskAsync(Channel, _frames, CoreCodec.Encode(query), () => _closing.CancelAfter(_timeout));
+        _closing.CancelAfter(Timeout.InfiniteTimeSpan);
+        News = CoreCodec.DecodeNews(response.Span);
+    }
+
+    public async ValueTask DisposeAsync()
+    {
+        await _frames.DisposeAsync();
+        _closing.Dispose();
+
+        // Not awaited: a dead peer never drains the channel.
+        _ = Channel.DisposeAsync().AsTask();
+    }
+}

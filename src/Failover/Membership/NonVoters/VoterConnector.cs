@@ -1,0 +1,198 @@
+using System.Collections.Concurrent;
+using System.Net;
+using System.Net.Sockets;
+using Failover.Configuration;
+using Failover.Following;
+using Failover.Transport;
+
+namespace Failover.Membership;
+
+/// <summary>
+/// Chooses the voter that a non-voting member follows, and connects to it. It tries the current voters before the <c>Join</c> addresses,
+/// several in parallel, and every IP address of a host name. One search at a time.
+/// </summary>
+/// <param name="voters">The addresses to try.</param>
+/// <param name="network">Resolves host names.</param>
+/// <param name="connect">Opens a state channel to the member at an address.</param>
+/// <param name="lease">This member's lease, from which the timeouts derive: a search must end before the lease expires.</param>
+/// <param name="timeProvider">Measures the timeouts.</param>
+internal sealed class VoterConnector(
+    VoterBook voters,
+    IClusterNetwork network,
+    Func<EndPoint, CancellationToken, Task<IFrameChannel>> connect,
+    TimeSpan lease,
+    TimeProvider timeProvider)
+{
+    private static readonly TimeSpan MaxHeadStart = TimeSpan.FromMilliseconds(50);
+    private static readonly TimeSpan RetryDelay = TimeSpan.FromMilliseconds(100);
+
+    private readonly ConcurrentDictionary<DnsEndPoint, (Task<IReadOnlyList<EndPoint>> Answer, long StartedAt)> _lookups = new();
+    private EndPoint? _previous;
+
+    /// <summary>What each address did in the last search, if that found no member; otherwise null.</summary>
+    public string? Problem { get; private set; }
+
+    /// <summary>How long to wait after a search that found no member.</summary>
+    public TimeSpan Backoff { get; private set; }
+
+    private TimeSpan AttemptTimeout => lease / 2;
+
+    /// <summary>
+    /// Returns the best connection, with its first response in <see cref="VoterConnection.News"/>; null if there is none.
+    /// </summary>
+    /// <param name="query">The state that this member has.</param>
+    /// <param name="rate">
+    /// Rates a connection by its latest response, or rejects it by throwing an <see cref="IOException"/> with the reason. It is called
+    /// repeatedly, from any thread.
+    /// </param>
+    /// <param name="cancellationToken">Ends the search.</param>
+    /// <exception cref="InvalidDataException">A response is malformed.</exception>
+    public async Task<VoterConnection?> ConnectAsync(
+        StateQuery query, Func<VoterConnection, VoterRating> rate, CancellationToken cancellationToken)
+    {
+        var race = new VoterRace(lease / 40 < MaxHeadStart ? lease / 40 : MaxHeadStart, rate, timeProvider);
+        var search = new Search(query, rate, race, timeProvider.GetTimestamp());
+        var connection = await race.RunAsync(ListAttempts(search), cancellationToken);
+        _previous = connection?.Address;
+        Problem = connection is null ? string.Join(" ", search.Errors.Select(error => error.Message).Distinct().Order()) : null;
+
+        // A rejected certificate or name stays rejected until an operator changes it.
+        Backoff = !search.Errors.IsEmpty && search.Errors.All(IsRejection) ? RefusedMembers.LongestDelay : RetryDelay;
+        return connection;
+    }
+
+    private static bool IsRejection(IOException error) =>
+        error.InnerException is HandshakeException { Code: not (null or AnswerCode.NotServing) };
+
+    private IEnumerable<Func<CancellationToken, Task<VoterConnection?>>> ListAttempts(Search search)
+    {
+        // Shuffled, so that many members do not all follow the same voter. The one that was just left has probably failed.
+        var current = voters.Addresses.Shuffle().OrderBy(address => address.Equals(_previous));
+        foreach (var address in current.Concat(voters.Join.Shuffle()).DistinctBy(EndPointText.Format))
+        {
+            yield return address is DnsEndPoint name
+                ? token => TryNameAsync(search, name, network.ResolveAsync(name, useCache: true, token), isFresh: false, token)
+                : token => TryAddressAsync(search, address, address, voters.Join.Contains(address), token);
+        }
+
+        foreach (var name in voters.Join.OfType<DnsEndPoint>())
+        {
+            yield return token => TryNameAsync(search, name, ResolveAgainAsync(name), isFresh: true, token);
+        }
+    }
+
+    /// <summary>Bypasses the DNS cache, at most once a second. A lookup that outlasts its search serves the next one.</summary>
+    private Task<IReadOnlyList<EndPoint>> ResolveAgainAsync(DnsEndPoint name)
+    {
+        if (_lookups.TryGetValue(name, out var last))
+        {
+            if (!last.Answer.IsCompleted)
+            {
+                return last.Answer;
+            }
+
+            if (timeProvider.GetElapsedTime(last.StartedAt) < AddressBook.Fresh)
+            {
+                return Task.FromResult<IReadOnlyList<EndPoint>>([]);
+            }
+        }
+
+        var answer = LookUpAsync();
+        _lookups[name] = (answer, timeProvider.GetTimestamp());
+        return answer;
+
+        async Task<IReadOnlyList<EndPoint>> LookUpAsync()
+        {
+            try
+            {
+                return await network.ResolveAsync(name, useCache: false, CancellationToken.None);
+            }
+            catch (SocketException)
+            {
+                // The attempt that uses the cache reports the failure.
+                return [];
+            }
+        }
+    }
+
+    private async Task<VoterConnection?> TryNameAsync(
+        Search search, DnsEndPoint name, Task<IReadOnlyList<EndPoint>> lookup, bool isFresh, CancellationToken cancellationToken)
+    {
+        try
+        {
+            var targets = await lookup.WaitAsync(AttemptTimeout, timeProvider, cancellationToken);
+            return await search.Race.RunAsync(targets.Shuffle().Select(Attempt), cancellationToken);
+        }
+        catch (Exception error) when (error is SocketException or TimeoutException or OperationCanceledException)
+        {
+            var reason = error is SocketException ? error.Message : "DNS did not respond";
+            search.Errors.Add(new IOException($"The member at {EndPointText.Format(name)} could not be reached: {reason}."));
+            return null;
+        }
+
+        Func<CancellationToken, Task<VoterConnection?>> Attempt(EndPoint target) =>
+            token => TryAddressAsync(search, name, target, isFresh, token);
+    }
+
+    private async Task<VoterConnection?> TryAddressAsync(
+        Search search, EndPoint address, EndPoint target, bool isFresh, CancellationToken cancellationToken)
+    {
+        VoterConnection? connection = null;
+        try
+        {
+            connection = new VoterConnection(await OpenAsync(target, cancellationToken), AttemptTimeout, timeProvider)
+            {
+                Address = address,
+                IsFreshJoinAddress = isFresh,
+            };
+            await PollAsync(search, connection, cancellationToken);
+            if (target is ResolvedEndPoint resolved)
+            {
+                // A session with this voter may use the same name, and should not begin with an address that hangs.
+                network.Learn(address, resolved.Target, isRight: true);
+            }
+
+            (var opened, connection) = (connection, null);
+            return opened;
+        }
+        catch (Exception error) when (error is IOException or OperationCanceledException)
+        {
+            search.Errors.Add(error as IOException
+                ?? new IOException($"The member at {EndPointText.Format(address)} did not respond."));
+            return null;
+        }
+        finally
+        {
+            if (connection is not null)
+            {
+                await connection.DisposeAsync();
+            }
+        }
+    }
+
+    private async Task<IFrameChannel> OpenAsync(EndPoint target, CancellationToken cancellationToken)
+    {
+        using var deadline = new CancellationTokenSource(AttemptTimeout, timeProvider);
+        using var ended = CancellationTokenSource.CreateLinkedTokenSource(deadline.Token, cancellationToken);
+        return await connect(target, ended.Token);
+    }
+
+    /// <summary>
+    /// During a Raft election all voters are polled, so that the first to learn the result wins without another handshake.
+    /// </summary>
+    private async Task PollAsync(Search search, VoterConnection connection, CancellationToken cancellationToken)
+    {
+        do
+        {
+            await connection.RequestAsync(search.Query, cancellationToken);
+        }
+        while (search.Rate(connection) == VoterRating.Waiting
+            && connection.News.IsEmpty
+            && timeProvider.GetElapsedTime(search.StartedAt) < lease / 4);
+    }
+
+    private sealed record Search(StateQuery Query, Func<VoterConnection, VoterRating> Rate, VoterRace Race, long StartedAt)
+    {
+        public ConcurrentBag<IOException> Errors { get; } = [];
+    }
+}

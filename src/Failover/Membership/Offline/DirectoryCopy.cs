@@ -1,0 +1,84 @@
+using Failover.Storage;
+
+namespace Failover.Membership;
+
+/// <summary>
+/// A temporary copy of a member's data. Opening a log writes to it, so the copy is opened and the original stays unchanged.
+/// </summary>
+internal sealed class DirectoryCopy : IDisposable
+{
+    private DirectoryCopy() => Write(() => Path = Directory.CreateTempSubdirectory("failover-doctor-").FullName);
+
+    /// <summary>Where the copy is. Only this user can read it.</summary>
+    public string Path { get; private set; } = "";
+
+    /// <summary>Copies the files and directories recursively.</summary>
+    /// <exception cref="IOException">One of them cannot be read.</exception>
+    /// <exception cref="UnauthorizedAccessException">This user may not read one of them.</exception>
+    /// <exception cref="ExaminationException">The temporary directory is missing, read-only or full, or has no file locks.</exception>
+    public static DirectoryCopy Of(IEnumerable<string> stored, CancellationToken cancellationToken)
+    {
+        var copy = new DirectoryCopy();
+        try
+        {
+            copy.CheckLocks();
+            foreach (var path in stored)
+            {
+                Copy(path, System.IO.Path.Combine(copy.Path, System.IO.Path.GetFileName(path)), cancellationToken);
+            }
+
+            return copy;
+        }
+        catch
+        {
+            copy.Dispose();
+            throw;
+        }
+    }
+
+    public void Dispose() => Directory.Delete(Path, recursive: true);
+
+    private static void Copy(string from, string to, CancellationToken cancellationToken)
+    {
+        cancellationToken.ThrowIfCancellationRequested();
+        if (!Directory.Exists(from))
+        {
+            // Read and written separately, so that an error is attributed to the right side.
+            var content = DurableFile.Read(from);
+            Write(() => File.WriteAllBytes(to, content));
+            return;
+        }
+
+        Write(() => Directory.CreateDirectory(to));
+        foreach (var path in Directory.EnumerateFileSystemEntries(from))
+        {
+            Copy(path, System.IO.Path.Combine(to, System.IO.Path.GetFileName(path)), cancellationToken);
+        }
+    }
+
+    private static void Write(Action write)
+    {
+        try
+        {
+            write();
+        }
+        catch (Exception error) when (error is IOException or UnauthorizedAccessException)
+        {
+            throw ExaminationException.OfTemporaryDirectory(error.Message, error);
+        }
+    }
+
+    private void CheckLocks()
+    {
+        try
+        {
+            Write(() => DirectoryLock.Acquire(Path).Dispose());
+        }
+        catch (DataDirectoryException error)
+        {
+            throw ExclusiveFile.TurnedOff is { } advice
+                ? new ExaminationException($"without file locks a running member cannot be detected. {advice}", error)
+                : ExaminationException.OfTemporaryDirectory("file locks have no effect there", error);
+        }
+    }
+}

@@ -1,0 +1,91 @@
+using System.Net;
+using Failover.Configuration;
+using Failover.Elections;
+using Failover.Operations;
+using Failover.Serialization;
+using Failover.Shared;
+using Failover.Storage;
+using Failover.Transport;
+
+namespace Failover.Membership;
+
+/// <summary>
+/// Recovers from permanent quorum loss by making this member the only voter, with everything in its data directory, committed or not.
+/// </summary>
+/// <param name="store">Holds the operator's request.</param>
+/// <param name="probe">Detects voters that are still alive.</param>
+/// <param name="timeProvider">The time for the audit trail and for the term floor.</param>
+internal sealed class Recovery(RecoveryStore store, PresenceProbe probe, TimeProvider timeProvider)
+{
+    /// <summary>Returns the first state of the recovered history, and the addresses of the voters that it leaves behind.</summary>
+    /// <param name="request">The operator's request.</param>
+    /// <param name="consensus">Where the log is, and who its voters are.</param>
+    /// <param name="generation">The number of that voter set.</param>
+    /// <param name="cancellationToken">Cancels the recovery; nothing is changed then.</param>
+    /// <exception cref="DataDirectoryException">Another voter is alive, or the directory must not be used.</exception>
+    public async Task<(TakenState State, string[] FormerVoters)> PrepareAsync(
+        RecoveryRequest request, ConsensusSettings consensus, long generation, CancellationToken cancellationToken)
+    {
+        var self = consensus.Self;
+        var (state, _, raftTerm) = await StoredState.ReadAsync(consensus, generation, timeProvider, cancellationToken);
+        KeyValuePair<string, EndPoint>[] others = [.. consensus.Members.Concat(FindProposed(state, generation)).Where(voter => voter.Key != self)];
+        var alive = string.Join(", ", await probe.FindPresentAsync(others, cancellationToken));
+        if (alive.Length > 0 && !request.IsForced)
+        {
+            throw store.Reject(
+                $"A process accepts connections at the address of {alive}, so a recovery could leave two clusters with two leaders. If a " +
+                "majority of the voters can run, start them. Otherwise stop the others and run 'failover recover' again; add --force " +
+                "only if something other than a voter, such as a proxy, accepts these connections.");
+        }
+
+        var now = timeProvider.GetUtcNow();
+        var floor = ChooseFloor(request, state, now);
+        var by = new OperatorNote("recovery", FindReason(request), $"recovery-{Guid.NewGuid():N}", "file");
+        var next = new VoterList(state.Generation + 1, [new Voter(self, EndPointText.Format(consensus.Members[self]))], by);
+        var recovered = VoterRules.Recover(
+            state,
+            next,
+            [.. consensus.Members.Keys.Order(StringComparer.Ordinal)],
+            raftTerm,
+            new LogEntry(self, now, []) { Origin = Guid.NewGuid().ToString("N") },
+            floor,
+            Describe(request, alive));
+        return (
+            new TakenState(next, new LogPosition(recovered.Index, raftTerm), CoreCodec.Encode(recovered)),
+            [.. others.Select(voter => EndPointText.Format(voter.Value))]);
+    }
+
+    /// <summary>The log may end with a membership change that the others have committed. Its voters may be serving.</summary>
+    private static IEnumerable<KeyValuePair<string, EndPoint>> FindProposed(ClusterState state, long generation)
+    {
+        foreach (var voter in state.Generation > generation ? state.Voters!.Voters : [])
+        {
+            if (MemberAddress.TryParse(voter.Address, out var address, out _))
+            {
+                yield return KeyValuePair.Create(voter.Name, address.EndPoint);
+            }
+        }
+    }
+
+    private static string FindReason(RecoveryRequest request) =>
+        PlainText.OneLine(request.Reason) is { Length: > 0 and <= CommandLimits.Reason } text && PlainText.IsPlain(text) ? text : "no reason given";
+
+    private long ChooseFloor(RecoveryRequest request, ClusterState state, DateTimeOffset now)
+    {
+        var aboveSuccessor = store.FindAbandonment()?.Successor.Floor + TermFloor.Leap ?? 0;
+        var floor = TermFloor.Choose(state, now, Math.Max(request.MinimumTerm, aboveSuccessor));
+        return floor <= TermFloor.Max
+            ? floor
+            : throw store.Reject($"Terms would continue from {floor}, above the limit of {TermFloor.Max}. Check the system clock, which reads {now:u}.");
+    }
+
+    private string? Describe(RecoveryRequest request, string alive)
+    {
+        string?[] remarks =
+        [
+            store.FindAbandonment() is { } abandoned ? $"replaces the recovery with terms from {abandoned.Successor.Floor}" : null,
+            !request.IsForced ? null : alive.Length > 0 ? $"forced, although {alive} accepted connections" : "forced",
+        ];
+        return string.Join("; ", remarks.OfType<string>()) is { Length: > 0 } text ? text : null;
+    }
+}

@@ -1,0 +1,62 @@
+using Failover.Configuration;
+using Failover.Elections;
+using Failover.Raft;
+using Failover.Storage;
+using Microsoft.Extensions.Logging.Abstractions;
+
+namespace Failover.Membership;
+
+/// <summary>The state in a member's data directory, including uncommitted entries.</summary>
+/// <param name="State">The state after the last effective entry.</param>
+/// <param name="Last">The last entry of the log, or the membership change that ended it.</param>
+/// <param name="RaftTerm">The highest Raft term that the member knows.</param>
+internal sealed record StoredState(ClusterState State, LogPosition Last, long RaftTerm)
+{
+    /// <summary>
+    /// The state that the member reaches at an ordinary start without any peer: after the entries known to be committed, or after all
+    /// entries if it is the only voter.
+    /// </summary>
+    public required ClusterState AtStart { get; init; }
+
+    /// <summary>Opens the log as the member would, and applies all its entries.</summary>
+    /// <param name="consensus">The log's location and voters.</param>
+    /// <param name="generation">The number of the voter set; a later one ends the log.</param>
+    /// <param name="timeProvider">Measures the timeouts.</param>
+    /// <param name="cancellationToken">Cancels the read.</param>
+    /// <exception cref="DataDirectoryException">The directory is in use, damaged or inaccessible.</exception>
+    /// <exception cref="InvalidDataException">An entry is intact, but this version cannot apply it.</exception>
+    public static async Task<StoredState> ReadAsync(
+        ConsensusSettings consensus, long generation, TimeProvider timeProvider, CancellationToken cancellationToken)
+    {
+        var machine = new ClusterStateMachine((_, _) => { }, _ => { });
+        TakenState? end = null;
+        Exception? failure = null;
+        await using var log = await OpenLog.OpenAsync(
+            consensus,
+            new ListedMachine(machine, voters => voters.Generation > generation, taken => end = taken),
+            new MarkBook(timeProvider, NullLogger.Instance),
+            () => long.MaxValue,
+            error => failure ??= error,
+            cancellationToken);
+        await log.Storage.WaitForApplyAsync(log.Storage.LastCommittedEntryIndex, cancellationToken);
+        var committed = machine.State;
+        await log.Storage.CommitAllAsync();
+        if (failure is not null)
+        {
+            throw new InvalidDataException($"The log could not be read: {failure.Message}", failure);
+        }
+
+        return new StoredState(machine.State, end?.Position ?? await FindLastAsync(log), log.Storage.RaftTerm)
+        {
+            AtStart = consensus.Members.Count == 1 ? machine.State : committed,
+        };
+    }
+
+    private static async Task<LogPosition> FindLastAsync(OpenLog log)
+    {
+        var index = log.Storage.LastEntryIndex;
+
+        // Raft terms never decrease along the log, and a snapshot may have replaced all entries.
+        return new LogPosition(index, Math.Max(log.Machine.Snapshot?.Term ?? 0, await log.Storage.ReadTermAsync(index)));
+    }
+}

@@ -1,0 +1,141 @@
+using Failover.Sessions;
+
+namespace Failover.Raft;
+
+/// <summary>Runs this member's campaigns: waits for its turn, collects the votes, and settles a tie with another candidate.</summary>
+/// <param name="node">This member.</param>
+/// <param name="roster">The voters.</param>
+/// <param name="clock">Schedules the campaigns.</param>
+/// <param name="votes">Sends the vote requests.</param>
+/// <param name="time">Bounds the wait of a rival's request.</param>
+internal sealed class Candidacy(RaftNode node, Roster roster, ElectionClock clock, VoteCollector votes, TimeProvider time)
+{
+    /// <summary>
+    /// The maximum time that a rival's request waits for this member's campaign. Bounded because shutdown waits for that request.
+    /// </summary>
+    private static readonly TimeSpan MaxRivalWait = TimeSpan.FromSeconds(1);
+
+    private volatile Campaign? _campaign;
+    private volatile Ballot? _won;
+    private volatile bool _hasLed;
+
+    /// <summary>Raised when a campaign has ended, because the next one may now be due sooner.</summary>
+    public event Action? Ended;
+
+    public CampaignTurn Turn { get; } = new();
+
+    /// <summary>The campaign that this member has won, and in which it may lead.</summary>
+    public Ballot? Won => _won;
+
+    /// <summary>Records that DotNext has made this member the leader.</summary>
+    public void OnLeading() => _hasLed = true;
+
+    /// <summary>Waits for this member's turn, then collects votes. False sends DotNext back to its timer.</summary>
+    /// <remarks>
+    /// These are votes, not pre-votes: DotNext gives a candidate no longer than its short timer, so it becomes one when it has won. That is
+    /// safe, because it proceeds only if its Raft term is still the one before the ballot's, and votes for itself in the same step.
+    /// </remarks>
+    public async Task<bool> ElectAsync(Ballot ballot, CancellationToken token)
+    {
+        var isRepeated = WasVictoryDiscarded(ballot);
+        _won = null;
+        if (isRepeated)
+        {
+            return await RunAsync(ballot, needsPreVote: false, token).ConfigureAwait(false);
+        }
+
+        while (await Turn.WaitAsync(token).ConfigureAwait(false) && IsCurrent(ballot))
+        {
+            // Pre-vote first: a real vote would pull followers away from a live leader.
+            var isElected = await RunAsync(ballot, needsPreVote: !clock.IsLeaderGone, token).ConfigureAwait(false);
+
+            // DotNext forgets the leader after a failed campaign, so it is not notified if that leader has turned out to be alive.
+            if (isElected || !clock.HearsLeader)
+            {
+                return isElected;
+            }
+        }
+
+        return false;
+    }
+
+    /// <summary>
+    /// Whether this member may vote for a candidate. Of two that campaign for the same Raft term, the one with the better log or else the
+    /// greater name has priority; it yields as soon as its own campaign has failed.
+    /// </summary>
+    public async ValueTask<bool> YieldsToAsync(string candidate, RaftRequest.Vote vote)
+    {
+        if (!vote.IsBinding
+            || _campaign is not var (own, outcome)
+            || own.RaftTerm != vote.RaftTerm
+            || (vote.LastTerm, vote.LastIndex, candidate).CompareTo((own.LastTerm, own.LastIndex, roster.Self)) > 0)
+        {
+            return true;
+        }
+
+        await ((Task)outcome).WaitAsync(MaxRivalWait, time).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        return outcome.IsCompleted && !await outcome.ConfigureAwait(false);
+    }
+
+    /// <summary>
+    /// DotNext discards a victory if a late message restarted its timer during the campaign, or if its short timer expired before it had
+    /// counted the votes. A member that has voted for another since, or follows a new leader, has won nothing.
+    /// </summary>
+    private bool WasVictoryDiscarded(Ballot next) =>
+        !_hasLed
+        && _won is { } won
+        && (won.RaftTerm == next.RaftTerm || (won.RaftTerm == next.RaftTerm - 1 && node.Log.HasVotedFor(RaftMember.IdOf(roster.Self))));
+
+    private bool IsCurrent(Ballot ballot) => ballot.RaftTerm == node.Log.RaftTerm + 1 && ballot.LastIndex == node.Log.LastEntryIndex;
+
+    private async Task<bool> RunAsync(Ballot ballot, bool needsPreVote, CancellationToken token)
+    {
+        var schedule = clock.Schedule;
+        var outcome = new TaskCompletionSource<bool>(TaskCreationOptions.RunContinuationsAsynchronously);
+        try
+        {
+            if (!node.MayCampaign || (needsPreVote && !await HasVotesAsync(ballot, isBinding: false, token).ConfigureAwait(false)))
+            {
+                return false;
+            }
+
+            _campaign = new Campaign(ballot, outcome.Task);
+            if (!await HasVotesAsync(ballot, isBinding: true, token).ConfigureAwait(false))
+            {
+                return false;
+            }
+
+            (_won, _hasLed) = (ballot, false);
+            outcome.SetResult(true);
+            return true;
+        }
+        catch (Exception error) when (error is not OperationCanceledException)
+        {
+            // This member has failed, which is already reported. An exception would permanently stop DotNext's node.
+            return false;
+        }
+        finally
+        {
+            outcome.TrySetResult(false);
+            clock.Campaigned(schedule);
+            Turn.End();
+            Ended?.Invoke();
+        }
+    }
+
+    private async Task<bool> HasVotesAsync(Ballot ballot, bool isBinding, CancellationToken token)
+    {
+        await node.PrepareAsync(token).ConfigureAwait(false);
+        var request = new RaftRequest.Vote(ballot.RaftTerm, ballot.LastIndex, ballot.LastTerm, isBinding);
+        var (areEnough, latest) = await votes.CollectAsync(request, token).ConfigureAwait(false);
+        if (!areEnough)
+        {
+            // Otherwise a member with a better log and a lower Raft term would never be elected.
+            await node.TryAdoptTermAsync(latest).ConfigureAwait(false);
+        }
+
+        return areEnough;
+    }
+
+    private sealed record Campaign(Ballot Ballot, Task<bool> Outcome);
+}

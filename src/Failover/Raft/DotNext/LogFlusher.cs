@@ -1,0 +1,136 @@
+using DotNext.Net.Cluster.Consensus.Raft.StateMachine;
+using DotNext.Threading;
+using Failover.Diagnostics;
+using Failover.Storage;
+
+namespace Failover.Raft;
+
+/// <summary>
+/// Flushes the log, then writes the progress record that states how much of it is durable (safety rule 10). Only entries that the record
+/// covers may be acknowledged or committed.
+/// </summary>
+/// <remarks>
+/// A write failure is fatal: it is reported and never retried. Flushes and commits are serialized, because two concurrent waits for a flush
+/// would crash the process in DotNext 6.12.
+/// </remarks>
+internal sealed class LogFlusher(
+    DataDirectory directory,
+    WriteAheadLog log,
+    Promises promises,
+    Func<long> freeSpace,
+    Action<Exception> fail)
+{
+    private readonly AsyncLock _turn = AsyncLock.Semaphore(1, 1);
+    private (long Data, long Metadata) _durablePages = (-1, -1);
+    private bool _isClosed;
+
+    /// <summary>Measures the log's flushes.</summary>
+    public WriteClock Clock { get; } = new(TimeProvider.System);
+
+    /// <summary>The last entry that is flushed and covered by the progress record.</summary>
+    public long DurableIndex => directory.Progress.Current.LastIndex;
+
+    /// <summary>Acquires the flush lock, which blocks other flushes and commits until the result is disposed.</summary>
+    public ValueTask<AsyncLock.Scope> TakeTurnAsync(CancellationToken token) => _turn.AcquireAsync(token);
+
+    /// <summary>Flushes the log up to the index, and updates the progress record.</summary>
+    /// <exception cref="ObjectDisposedException">The log is closed, and the entry may not be on disk.</exception>
+    public async ValueTask EnsureDurableAsync(long index)
+    {
+        if (DurableIndex >= index)
+        {
+            return;
+        }
+
+        using var turn = await TakeTurnAsync(CancellationToken.None).ConfigureAwait(false);
+        if (DurableIndex >= index)
+        {
+            return;
+        }
+
+        ObjectDisposedException.ThrowIf(_isClosed, this);
+        await WriteAsync(async () =>
+        {
+            var lastIndex = log.LastEntryIndex;
+            var keeping = promises.KeepAsync(CancellationToken.None);
+            await FlushAsync().ConfigureAwait(false);
+            await keeping.ConfigureAwait(false);
+            Failpoints.Reach(Failpoint.EntriesFlushed);
+            Record(lastIndex);
+            Failpoints.Reach(Failpoint.ProgressWritten);
+        }).ConfigureAwait(false);
+    }
+
+    /// <summary>Rolls the progress record back to before an entry that is about to be replaced. Requires the flush lock.</summary>
+    public void Withdraw(long index)
+    {
+        if (DurableIndex >= index)
+        {
+            Record(index - 1);
+        }
+    }
+
+    /// <summary>Flushes and records a received snapshot. Requires the flush lock.</summary>
+    public ValueTask InstallAsync(long snapshotIndex) => WriteAsync(async () =>
+    {
+        await FlushAsync().ConfigureAwait(false);
+        Record(Math.Max(DurableIndex, snapshotIndex), installed: snapshotIndex);
+    });
+
+    /// <summary>Checks that an append of that many bytes can be flushed. Must not run concurrently with another append.</summary>
+    /// <exception cref="IOException">The disk has no room, or another program keeps a page open.</exception>
+    public void PrepareAppend(long length)
+    {
+        if (DurableIndex >= log.LastEntryIndex)
+        {
+            var pages = _durablePages is (-1, -1) ? RaftPageFiles.Newest(directory.RaftPath) : _durablePages;
+            RaftPageFiles.WaitUntilWritable(directory.RaftPath, pages);
+        }
+
+        var free = freeSpace();
+        if (free < length + DiskSpace.MinFree)
+        {
+            throw new IOException(
+                $"The disk of {directory.RaftPath} has {free} bytes left; {length + DiskSpace.MinFree} are needed to append an entry of " +
+                $"{length} bytes.");
+        }
+    }
+
+    /// <summary>Runs a disk write, and reports its failure.</summary>
+    public async ValueTask WriteAsync(Func<ValueTask> write)
+    {
+        try
+        {
+            await Clock.MeasureAsync(write).ConfigureAwait(false);
+        }
+        catch (Exception error) when (error is not (OperationCanceledException or ObjectDisposedException))
+        {
+            fail(error);
+            throw;
+        }
+    }
+
+    /// <summary>Waits for a pending flush and prevents new ones, so that the log's memory can be released.</summary>
+    public async ValueTask CloseAsync()
+    {
+        using var turn = await TakeTurnAsync(CancellationToken.None).ConfigureAwait(false);
+        _isClosed = true;
+    }
+
+    private async ValueTask FlushAsync()
+    {
+        using var watched = directory.Disk.Begin();
+        await log.FlushAsync(CancellationToken.None).ConfigureAwait(false);
+        var pages = RaftPageFiles.Newest(directory.RaftPath);
+        if (pages != _durablePages)
+        {
+            RaftPageFiles.FlushNames(directory.RaftPath);
+            _durablePages = pages;
+        }
+    }
+
+    private void Record(long lastIndex, long? installed = null) => directory.Progress.Write(new LogProgress(
+        lastIndex,
+        Math.Min(log.LastCommittedEntryIndex, lastIndex),
+        installed ?? directory.Progress.Current.InstalledSnapshot));
+}

@@ -1,0 +1,115 @@
+using Failover.Configuration;
+using Failover.Diagnostics;
+using Failover.Storage;
+
+namespace Failover.Raft;
+
+/// <summary>This member's open log: the data directory, the state machine and DotNext's log.</summary>
+internal sealed class OpenLog : IAsyncDisposable
+{
+    private readonly DataDirectory _directory;
+    private readonly MarkBook _marks;
+
+    private OpenLog(DataDirectory directory, MarkBook marks, StateMachineAdapter machine, DurableLog storage)
+    {
+        _directory = directory;
+        _marks = marks;
+        Machine = machine;
+        Storage = storage;
+    }
+
+    public StateMachineAdapter Machine { get; }
+
+    public DurableLog Storage { get; }
+
+    /// <summary>
+    /// Locks and checks the directory, restores the snapshot, verifies the log, and applies what is known to be committed.
+    /// </summary>
+    public static async Task<OpenLog> OpenAsync(
+        ConsensusSettings settings,
+        IReplicatedStateMachine machine,
+        MarkBook marks,
+        Func<long> freeSpace,
+        Action<Exception> fail,
+        CancellationToken token,
+        DiskWatch? disk = null)
+    {
+        var directory = DataDirectory.Open(settings, disk);
+        DurableLog? storage = null;
+        try
+        {
+            directory.EnsureSpace(freeSpace());
+            var adapter = new StateMachineAdapter(
+                machine, directory.Snapshots, Failpoints.EntriesPerSnapshot ?? settings.EntriesPerSnapshot, fail);
+            RestoreNewest(directory, adapter);
+            storage = new DurableLog(directory, adapter, freeSpace, fail);
+            await InitializeAsync(directory, storage, token).ConfigureAwait(false);
+            marks.Open(directory, fail);
+            return new OpenLog(directory, marks, adapter, storage);
+        }
+        catch (Exception error)
+        {
+            if (storage is not null)
+            {
+                await storage.DisposeAsync().ConfigureAwait(false);
+            }
+
+            directory.Dispose();
+            if (StorageErrors.IsRefusal(error))
+            {
+                throw directory.NotOpened(error);
+            }
+
+            throw;
+        }
+    }
+
+    public async ValueTask DisposeAsync()
+    {
+        try
+        {
+            await Machine.FlushAsync().ConfigureAwait(false);
+            await Storage.DisposeAsync().ConfigureAwait(false);
+        }
+        finally
+        {
+            ReleaseDirectory();
+        }
+    }
+
+    /// <summary>Unlocks the data directory. Also called on its own when disposal cannot complete.</summary>
+    public void ReleaseDirectory()
+    {
+        _marks.Close();
+        _directory.Dispose();
+    }
+
+    private static void RestoreNewest(DataDirectory directory, StateMachineAdapter adapter)
+    {
+        if (directory.Newest is not { } newest)
+        {
+            return;
+        }
+
+        try
+        {
+            adapter.Restore(newest.Snapshot, newest.State);
+        }
+        catch (InvalidDataException error)
+        {
+            throw directory.Damaged(newest.Snapshot.Path, "The snapshot is intact, but this version cannot read the state in it.", error);
+        }
+    }
+
+    private static async Task InitializeAsync(DataDirectory directory, DurableLog storage, CancellationToken token)
+    {
+        try
+        {
+            await storage.InitializeAsync(token).ConfigureAwait(false);
+        }
+        catch (Exception error) when (error is not OperationCanceledException)
+        {
+            throw directory.NotOpened(error);
+        }
+    }
+}

@@ -1,0 +1,146 @@
+using DotNext.IO.Log;
+using Failover.Configuration;
+using Failover.Diagnostics;
+using Failover.Sessions;
+using Microsoft.Extensions.Logging;
+
+namespace Failover.Raft;
+
+/// <summary>
+/// Detects what DotNext does not report: a node or log that has stopped permanently, and elections that fail or repeat because the system
+/// is slow (docs/design/raft.md).
+/// </summary>
+internal sealed class RaftHealth(
+    RaftNode node,
+    DurableLog log,
+    ConsensusSettings settings,
+    Roster roster,
+    RaftPace pace,
+    IReadOnlyDictionary<string, MemberLink> links,
+    InboundChannels inbound,
+    Action<Exception> fail,
+    ILogger logger,
+    TimeProvider time)
+{
+    /// <summary>
+    /// The check interval while there is a leader. Each check costs a dozen context switches. A long interval is safe, because a failed log
+    /// acknowledges nothing.
+    /// </summary>
+    private static readonly TimeSpan CalmInterval = TimeSpan.FromSeconds(1);
+
+    /// <summary>Long enough for another voter to open its log and connect.</summary>
+    private static readonly TimeSpan UnreachableWarningDelay = TimeSpan.FromSeconds(5);
+
+    private int _timesTooFar;
+    private bool _wasUnreachable;
+
+    /// <summary>Runs until <paramref name="stopping"/> is cancelled, or until it has reported that Raft has stopped permanently.</summary>
+    public async Task RunAsync(CancellationToken stopping)
+    {
+        using var timer = new PeriodicTimer(settings.Timing.UpperElectionTimeout, time);
+        var began = time.GetTimestamp();
+        while (await timer.WaitForNextTickAsync(stopping).ConfigureAwait(false))
+        {
+            if ((Diagnose() ?? await FindLogFailureAsync().ConfigureAwait(false)) is { } error)
+            {
+                fail(error);
+                return;
+            }
+
+            AdaptPace(time.GetElapsedTime(began));
+            WarnIfFarApart();
+            WarnIfUnreachable();
+            foreach (var link in links.Values)
+            {
+                link.RefreshRoundTrip();
+            }
+
+            var interval = node.Leader is not null && CalmInterval > settings.Timing.UpperElectionTimeout ? CalmInterval : settings.Timing.UpperElectionTimeout;
+            if (timer.Period != interval)
+            {
+                timer.Period = interval;
+            }
+        }
+    }
+
+    private void AdaptPace(TimeSpan now)
+    {
+        var factor = pace.Factor;
+        pace.Tick(now, log.RaftTerm, node.Leader is not null);
+        if (pace.IsLeaderlessTooLong(now))
+        {
+            if (node.MayCampaign && roster.ReachedByQuorum(member => links[member].IsOpen ? 1 : 0) > 0)
+            {
+                pace.OnElectionsFail();
+            }
+
+            pace.RestartWait(now);
+        }
+
+        if (pace.Factor != factor)
+        {
+            logger.PaceChanged(settings.Timing.LowerElectionTimeout * pace.Factor, settings.Timing.UpperElectionTimeout * pace.Factor);
+        }
+    }
+
+    /// <summary>
+    /// Logs once which settings to raise if the round trip to a majority is so long that a member may campaign against a live leader.
+    /// Requires several samples, because a single one may be due to a busy machine.
+    /// </summary>
+    private void WarnIfFarApart()
+    {
+        var roundTrip = new TimeSpan(-roster.ReachedByQuorum(member => links[member].IsOpen ? -links[member].RoundTrip.Ticks : -TimeSpan.MaxValue.Ticks));
+        _timesTooFar = roster.Quorum > 1 && roundTrip > settings.Timing.LowerElectionTimeout && roundTrip < TimeSpan.MaxValue ? _timesTooFar + 1 : 0;
+        if (_timesTooFar == 3)
+        {
+            var step = RoundedUp(roundTrip / 2, TimeSpan.FromMilliseconds(10));
+            var (lower, upper) = (3 * step, 6 * step);
+            var lease = RoundedUp((4 * upper) + (2 * settings.Timing.RenewalInterval) + settings.Timing.SafetyMargin, TimeSpan.FromSeconds(1));
+            logger.MembersAreFarApart((int)roundTrip.TotalMilliseconds, step, lower, upper, lease);
+        }
+
+        static TimeSpan RoundedUp(TimeSpan time, TimeSpan to) => to * Math.Ceiling(time / to);
+    }
+
+    private void WarnIfUnreachable()
+    {
+        var isUnreachable = inbound.MissingFor >= UnreachableWarningDelay;
+        if (isUnreachable && !_wasUnreachable)
+        {
+            logger.NoVoterConnects(EndPointText.Format(settings.Members[settings.Self]));
+        }
+
+        _wasUnreachable = isUnreachable;
+    }
+
+    private InvalidOperationException? Diagnose()
+    {
+        try
+        {
+            _ = node.ConsensusToken;
+            return node.Standby ? new InvalidOperationException("The Raft node left the cluster after an internal failure.") : null;
+        }
+        catch (Exception error)
+        {
+            return new InvalidOperationException("The Raft node has stopped after an internal failure.", error);
+        }
+    }
+
+    /// <summary>
+    /// DotNext writes the checkpoint and applies entries in the background. After a failure there it stops applying entries, and throws
+    /// only on the next call.
+    /// </summary>
+    private async ValueTask<Exception?> FindLogFailureAsync()
+    {
+        try
+        {
+            // Entry 0 is always applied, so this returns immediately or throws the failure.
+            await log.WaitForApplyAsync(0, CancellationToken.None).ConfigureAwait(false);
+            return null;
+        }
+        catch (IntegrityException error)
+        {
+            return error;
+        }
+    }
+}

@@ -1,0 +1,306 @@
+using DotNext.Net.Cluster.Consensus.Raft;
+using Failover.Configuration;
+using Failover.Diagnostics;
+using Failover.Sessions;
+using Failover.Storage;
+using Failover.Transport;
+using Microsoft.Extensions.Logging;
+
+namespace Failover.Raft;
+
+/// <summary>The replicated log, implemented with DotNext's Raft. Thread-safe once started.</summary>
+internal sealed class RaftLog : IReplicatedLog
+{
+    private readonly ConsensusSettings _settings;
+    private readonly IReplicatedStateMachine _machine;
+    private readonly IReplicatedLogObserver _observer;
+    private readonly IRaftPort _port;
+    private readonly Func<string, CancellationToken, Task> _probe;
+    private readonly MarkBook _marks;
+    private readonly ILogger _logger;
+    private readonly TimeProvider _time;
+    private readonly RaftPace _pace;
+    private readonly FatalError _failure;
+    private readonly OneRun _disposal;
+    private readonly Stack<IAsyncDisposable> _parts = new();
+    private OpenLog? _log;
+    private volatile Member? _member;
+
+    /// <param name="settings">The cluster settings.</param>
+    /// <param name="machine">The state machine to which entries are applied.</param>
+    /// <param name="observer">Is notified of coordinator changes and failures.</param>
+    /// <param name="port">Opens and accepts Raft channels.</param>
+    /// <param name="probe">Performs a handshake with the named member, without throwing on failure.</param>
+    /// <param name="marks">Receives the data directory once it is open.</param>
+    /// <param name="logger">The logger.</param>
+    /// <param name="time">The clock for all timeouts.</param>
+    public RaftLog(
+        ConsensusSettings settings,
+        IReplicatedStateMachine machine,
+        IReplicatedLogObserver observer,
+        IRaftPort port,
+        Func<string, CancellationToken, Task> probe,
+        MarkBook marks,
+        ILogger logger,
+        TimeProvider time)
+    {
+        _settings = settings;
+        _machine = machine;
+        _observer = observer;
+        _port = port;
+        _probe = probe;
+        _marks = marks;
+        _logger = logger;
+        _time = time;
+        _pace = new RaftPace(settings);
+        _failure = new FatalError(observer, logger);
+        _disposal = new OneRun(CloseAsync);
+    }
+
+    /// <inheritdoc />
+    public long RaftTerm => _log?.Storage.RaftTerm ?? 0;
+
+    /// <summary>Whether the log has fully stopped and released its data directory.</summary>
+    public bool HasClosed { get; private set; }
+
+    /// <summary>The log's storage, once started. For tests.</summary>
+    internal DurableLog Storage => _log!.Storage;
+
+    /// <summary>The Raft node, once started. For tests.</summary>
+    internal RaftNode Node => _member!.Node;
+
+    /// <summary>The campaign schedule. For tests.</summary>
+    internal ElectionClock Clock => _member!.Clock;
+
+    /// <summary>Bytes free on the disk of the data directory. Tests lower it.</summary>
+    internal Func<string, long> FreeSpace { get; init; } = DiskSpace.Free;
+
+    /// <summary>Monitors this member's writes, or null.</summary>
+    public DiskWatch? Disk { get; init; }
+
+    /// <inheritdoc />
+    /// <exception cref="DataDirectoryException">The data directory is in use, another member's, or damaged.</exception>
+    public async Task StartAsync(CancellationToken cancellationToken)
+    {
+        try
+        {
+            _log = await OpenLog
+                .OpenAsync(_settings, _machine, _marks, () => FreeSpace(_settings.DataDirectory), _failure.Report, cancellationToken, Disk)
+                .ConfigureAwait(false);
+            if (_failure.Error is { } error)
+            {
+                throw new InvalidOperationException("The log could not be applied.", error);
+            }
+
+            var storage = _log.Storage;
+            _logger.LogOpened(
+                _settings.DataDirectory,
+                storage.RaftTerm,
+                storage.LastEntryIndex,
+                storage.LastCommittedEntryIndex,
+                _log.Machine.Snapshot?.Index ?? 0);
+            await JoinAsync(storage, cancellationToken).ConfigureAwait(false);
+        }
+        catch
+        {
+            await DisposeAsync().ConfigureAwait(false);
+            _failure.ThrowRefusal();
+            throw;
+        }
+    }
+
+    /// <inheritdoc />
+    public async Task<long> ProposeAsync(ReadOnlyMemory<byte> entry, long raftTerm, CancellationToken cancellationToken)
+    {
+        ArgumentOutOfRangeException.ThrowIfGreaterThan(entry.Length, EntryEnvelope.MaxEntryLength);
+        var leadership = LeadershipIn(raftTerm) ?? throw new NotCoordinatorException($"This member does not lead in Raft term {raftTerm}.");
+        var proposal = new PendingProposal(raftTerm);
+        var (storage, node) = (Storage, Node);
+        long appended;
+        try
+        {
+            appended = await storage.AppendProposalAsync(
+                new BinaryLogEntry { Term = raftTerm, Content = EntryEnvelope.Seal(raftTerm, entry.Span), Context = proposal },
+                cancellationToken).ConfigureAwait(false);
+        }
+        catch (Exception error) when (error is not (OperationCanceledException or NotCoordinatorException))
+        {
+            throw new NotCoordinatorException("The entry could not be appended.", error);
+        }
+
+        node.BeginRound();
+        _ = storage.FlushInBackgroundAsync(appended);
+        await using var registration = leadership.Ended.UnsafeRegister(
+            static pending => ((PendingProposal)pending!).Abandon("The leadership ended before the entry was committed."),
+            proposal)
+        .ConfigureAwait(false);
+        return await proposal.Applied.WaitAsync(cancellationToken).ConfigureAwait(false);
+    }
+
+    /// <inheritdoc />
+    public async Task<bool> ConfirmLeadershipAsync(long raftTerm, bool isUrgent, CancellationToken cancellationToken)
+    {
+        if (LeadershipIn(raftTerm) is not { } leadership || Storage.Followers is not { } followers || followers.RaftTerm != raftTerm)
+        {
+            return false;
+        }
+
+        var proof = followers.ProveAsync();
+        if (isUrgent)
+        {
+            Node.Beat();
+        }
+
+        using var either = CancellationTokenSource.CreateLinkedTokenSource(leadership.Ended, cancellationToken);
+        try
+        {
+            await proof.WaitAsync(either.Token).ConfigureAwait(false);
+
+            // A committed entry that is not yet applied here may end this member's role as coordinator (docs/design/membership.md).
+            await Storage.WaitForApplyAsync(Storage.LastCommittedEntryIndex, either.Token).ConfigureAwait(false);
+        }
+        catch (Exception) when (!cancellationToken.IsCancellationRequested)
+        {
+            // The leadership has ended, or the log is closing.
+            return false;
+        }
+
+        // Check the local state last, because the leadership may have ended during the waits.
+        return ReferenceEquals(LeadershipIn(raftTerm), leadership);
+    }
+
+    /// <inheritdoc />
+    public async Task ResignAsync(CancellationToken cancellationToken)
+    {
+        if (_member is { } member)
+        {
+            await member.Node.ResignLocallyAsync(cancellationToken).ConfigureAwait(false);
+            await member.Leadership.SettleAsync().ConfigureAwait(false);
+        }
+    }
+
+    /// <inheritdoc />
+    public void ReplaceCoordinator(string coordinator, long? raftTerm, int rank)
+    {
+        // Never replace this member: it is alive, even if its session with itself has ended.
+        if (coordinator != _settings.Self
+            && _member is { } member
+            && (raftTerm ?? member.Leadership.RaftTermOf(coordinator)) is { } ended
+            && ended == RaftTerm
+            && member.Clock.Lost(ended, rank))
+        {
+            _logger.CampaigningEarly(coordinator, ended);
+            member.Pulse.Wake();
+        }
+    }
+
+    /// <inheritdoc />
+    public ValueTask DisposeAsync() => new(_disposal.StartAsync());
+
+    private RaftLeadership? LeadershipIn(long raftTerm) =>
+        !_failure.HasOccurred && _member?.Leadership.Held is { Ended.IsCancellationRequested: false } held
+        && held.RaftTerm == raftTerm && RaftTerm == raftTerm
+            ? held
+            : null;
+
+    /// <summary>Creates the components in order and joins the cluster. They are disposed in reverse order.</summary>
+    private async Task JoinAsync(DurableLog storage, CancellationToken token)
+    {
+        if (_settings.Members.Count == 1)
+        {
+            // DotNext makes a single voter the leader without an election, but each leadership still needs a new Raft term.
+            await ((IPersistentState)storage).IncrementTermAsync(RaftMember.IdOf(_settings.Self), token).ConfigureAwait(false);
+            await storage.KeepPromisesAsync(token).ConfigureAwait(false);
+        }
+
+        var roster = new Roster(_settings.Self, [.. _settings.Members.Keys]);
+        var clock = new ElectionClock(_settings, _pace, () => storage.FlushTime, _time);
+        var terms = new RaftTermGuard(() => storage.RaftTerm, (member, theirs) =>
+        {
+            _logger.RaftTermRefused(member, theirs, storage.RaftTerm);
+            _observer.OnRaftTermRefused(member);
+        });
+        var links = roster.Others.ToDictionary(
+            member => member, member => Add(new MemberLink(member, _port, _settings, () => clock.Patience, _time)));
+        var inbound = new InboundChannels(links.Values, _time);
+        var node = new RaftNode(roster, links.Values, clock, terms, _failure, () => _marks.MayCampaign && IsReachable(), _logger, _time)
+        {
+            AuditTrail = storage,
+        };
+
+        var leadership = Add(new LeadershipWatcher(node, _settings.Self, _observer));
+        Add(node);
+        var driver = Watch(() => _observer.BusySince);
+        var pulse = Add(new Pulse(node, clock, _settings, _failure, driver, Watch(() => storage.WritingSince), IsReachable, _logger));
+
+        // Set before the node starts, because the observer may call back as soon as this member leads.
+        _member = new Member(node, leadership, clock, pulse);
+
+        // Notify followers of a commit immediately instead of with the next heartbeat.
+        storage.Committed = node.Beat;
+        await node.JoinAsync(
+            _settings.Members.Select(each => new RaftMember(each.Key, each.Value, node, links.GetValueOrDefault(each.Key), _logger)),
+            token)
+            .ConfigureAwait(false);
+        Add(new RaftServer(_port, node, inbound));
+        pulse.Wake();
+        var health = new RaftHealth(node, storage, _settings, roster, _pace, links, inbound, _failure.Report, _logger, _time);
+        Add(new BackgroundLoop(health.RunAsync));
+        Add(new BackgroundLoop(new MarkAnnouncer(_marks, _settings, _probe, _time).RunAsync));
+
+        bool IsReachable() => _port.IsReachable && !clock.IsUnreachable(inbound.MissingFor);
+
+        HangWatch Watch(Func<TimeSpan?> busySince) =>
+            new(busySince, () => (_settings.HungDriverTimeout * _pace.Factor) + (8 * storage.FlushTime), _settings.Timing.HeartbeatInterval, _time);
+
+        TPart Add<TPart>(TPart part)
+            where TPart : IAsyncDisposable
+        {
+            _parts.Push(part);
+            return part;
+        }
+    }
+
+    private async Task CloseAsync()
+    {
+        try
+        {
+            await DisposePartsAsync().WaitAsync(_settings.SnapshotTimeout, _time).ConfigureAwait(false);
+            HasClosed = true;
+        }
+        catch (TimeoutException)
+        {
+            _logger.CloseTimedOut(_settings.SnapshotTimeout);
+        }
+        catch (Exception error)
+        {
+            _logger.CloseFailed(error);
+        }
+    }
+
+    private async Task DisposePartsAsync()
+    {
+        if (_log is not { } log)
+        {
+            return;
+        }
+
+        try
+        {
+            // Close the log last, when nothing can read it any more.
+            while (_parts.TryPop(out var part))
+            {
+                await part.DisposeAsync().ConfigureAwait(false);
+            }
+
+            await log.DisposeAsync().ConfigureAwait(false);
+        }
+        finally
+        {
+            log.ReleaseDirectory();
+        }
+    }
+
+    /// <summary>The components that participate in the cluster.</summary>
+    private sealed record Member(RaftNode Node, LeadershipWatcher Leadership, ElectionClock Clock, Pulse Pulse);
+}

@@ -1,0 +1,346 @@
+using System.Net;
+using System.Security.Cryptography;
+using System.Text;
+using DotNext.IO;
+using DotNext.Net.Cluster;
+using DotNext.Net.Cluster.Consensus.Raft;
+using Microsoft.Extensions.Logging;
+
+namespace Failover.Raft;
+
+/// <summary>DotNext's proxy for a voter, which sends its requests over our transport.</summary>
+/// <param name="name">The voter's name.</param>
+/// <param name="address">Its address, used only in DotNext's messages.</param>
+/// <param name="node">The local node.</param>
+/// <param name="link">The channel to the voter; null for the local member.</param>
+/// <param name="logger">Receives event 3102.</param>
+internal sealed class RaftMember(string name, EndPoint address, RaftNode node, MemberLink? link, ILogger logger)
+    : IRaftClusterMember, IDisposable
+{
+    private IRaftClusterMember.ReplicationState _state;
+
+    /// <summary>The last request to this member; incomplete until it responds.</summary>
+    private Task _sending = Task.CompletedTask;
+
+    /// <summary>Whether the last request is still pending, or has made no progress.</summary>
+    private volatile bool _isStalled;
+
+    private bool _wasIdle;
+
+    /// <inheritdoc />
+    event Action<ClusterMemberStatusChangedEventArgs>? IClusterMember.MemberStatusChanged
+    {
+        add { }
+        remove { }
+    }
+
+    public string Name => name;
+
+    /// <summary>Null for the local member.</summary>
+    public MemberLink? Link => link;
+
+    /// <summary>Whether this follower is missing entries. A stalled follower is retried after a heartbeat.</summary>
+    public bool NeedsRound => link is { IsOpen: true } && !_isStalled && node.Log.Followers?.StoredBy(name) < node.Log.LastEntryIndex;
+
+    /// <inheritdoc />
+    public EndPoint EndPoint => address;
+
+    /// <summary>Derived from the name, because hosts may use different addresses for the same member (docs/design/raft.md).</summary>
+    public ClusterMemberId Id { get; } = IdOf(name);
+
+    /// <inheritdoc />
+    public bool IsRemote => link is not null;
+
+    /// <inheritdoc />
+    public bool IsLeader => node.Leader == this;
+
+    /// <inheritdoc />
+    public ClusterMemberStatus Status => ClusterMemberStatus.Available;
+
+    /// <inheritdoc />
+    ref IRaftClusterMember.ReplicationState IRaftClusterMember.State => ref _state;
+
+    public static ClusterMemberId IdOf(string name) => new(SHA256.HashData(Encoding.UTF8.GetBytes(name)));
+
+    /// <summary>Sends this follower a heartbeat with the commit index, if this process leads. Does not wait.</summary>
+    public void Beat()
+    {
+        if (!node.Leads || node.Log.Followers is not { } followers || !node.Log.ArePromisesKept || node.HasFailed)
+        {
+            return;
+        }
+
+        // Never send a commit index beyond what the follower is known to have stored.
+        var (stored, question) = (followers.StoredBy(name), followers.NextQuestion());
+        var commitIndex = Math.Min(stored, node.Log.LastCommittedEntryIndex);
+        link!.Ask(
+            new RaftRequest.Append(followers.RaftTerm, stored, stored == 0 ? 0 : followers.RaftTerm, commitIndex, []),
+            answer => OnBeatAnswered(followers, question, answer));
+    }
+
+    /// <inheritdoc />
+    public ValueTask<IReadOnlyDictionary<string, string>> GetMetadataAsync(bool refresh, CancellationToken token) =>
+        ValueTask.FromResult<IReadOnlyDictionary<string, string>>(new Dictionary<string, string>());
+
+    /// <inheritdoc />
+    public Task<bool> ResignAsync(CancellationToken token) => Task.FromResult(false);
+
+    /// <inheritdoc />
+    public Task<long?> SynchronizeAsync(long commitIndex, CancellationToken token) => Task.FromResult<long?>(null);
+
+    /// <inheritdoc />
+    public ValueTask CancelPendingRequestsAsync() => ValueTask.CompletedTask;
+
+    /// <inheritdoc />
+    public void Dispose()
+    {
+        // The log owns the links.
+    }
+
+    /// <summary>
+    /// Called when DotNext wants to campaign; it waits for the result without a timeout. The local member runs the election against all
+    /// voters and decides the result, so remote members always accept.
+    /// </summary>
+    public async Task<Result<PreVoteResult>> PreVoteAsync(long term, long lastLogIndex, long lastLogTerm, CancellationToken token)
+    {
+        var isElected = IsRemote
+            || await node.Candidacy.ElectAsync(new Ballot(term + 1, lastLogIndex, lastLogTerm), token).ConfigureAwait(false);
+        return new() { Term = term, Value = isElected ? PreVoteResult.Accepted : PreVoteResult.RejectedByLeader };
+    }
+
+    /// <summary>
+    /// Called when DotNext counts the votes. They were collected earlier, and are valid only for exactly this Raft term and log.
+    /// </summary>
+    public Task<Result<bool>> VoteAsync(long term, long lastLogIndex, long lastLogTerm, CancellationToken token) =>
+        Task.FromResult(new Result<bool> { Term = term, Value = node.Candidacy.Won == new Ballot(term, lastLogIndex, lastLogTerm) });
+
+    /// <inheritdoc />
+    public Task<Result<ReplicationStatus>> AppendEntriesAsync<TEntry, TList>(
+        long term, TList entries, long prevLogIndex, long prevLogTerm, long commitIndex, CancellationToken token)
+        where TEntry : IRaftLogEntry
+        where TList : IReadOnlyList<TEntry>
+    {
+        var (followers, batch) = (FollowersIn(term), entries as IReadOnlyList<BinaryLogEntry> ?? []);
+        if (batch.Count == 0 && followers.StoredBy(name) >= prevLogIndex)
+        {
+            return IdleAsync(term, prevLogIndex, token);
+        }
+
+        _wasIdle = false;
+        return SendOrSkipAsync(
+            () => AppendAsync(followers, batch, (prevLogIndex, prevLogTerm), commitIndex, token),
+            ResultOf(new RaftAnswer(term, RaftVerdict.Yes), prevLogIndex + batch.Count),
+            token);
+    }
+
+    /// <inheritdoc />
+    public Task<Result<HeartbeatResult>> InstallSnapshotAsync(
+        long term, IRaftLogEntry snapshot, long snapshotIndex, IDataTransferObject configuration, long configurationVersion, CancellationToken token)
+    {
+        var followers = FollowersIn(term);
+        return SendOrSkipAsync(
+            () => InstallAsync(followers, (StoredSnapshot)snapshot, token), new() { Term = term, Value = HeartbeatResult.Replicated }, token);
+    }
+
+    private void OnBeatAnswered(Followers followers, long question, RaftAnswer answer)
+    {
+        if (!node.Answered(followers, name, question, answer))
+        {
+            return;
+        }
+
+        if (answer.Verdict == RaftVerdict.No)
+        {
+            // The follower has lost entries that it had acknowledged.
+            node.Log.Stored(followers, name, 0);
+        }
+
+        node.BeginRoundIfLater(followers.StoredBy(name));
+    }
+
+    /// <summary>Completes a round that has nothing for this follower, without a request: heartbeats carry the commit index.</summary>
+    private async Task<Result<ReplicationStatus>> IdleAsync(long term, long lastIndex, CancellationToken token)
+    {
+        var isIdle = node.IdleRounds.IsIdle;
+        if (isIdle)
+        {
+            // DotNext changes the process's GC latency mode during a round that nobody requested, so only a requested one is held.
+            node.RequestNextRound();
+            if (_wasIdle)
+            {
+                await node.IdleRounds.HoldAsync(token).ConfigureAwait(false);
+            }
+        }
+
+        _wasIdle = isIdle;
+        return ResultOf(new RaftAnswer(term, RaftVerdict.Stored), lastIndex);
+    }
+
+    /// <summary>Sends a batch, and the earlier entries that the follower lacks. DotNext would take several rounds.</summary>
+    private async Task<Result<ReplicationStatus>> AppendAsync(
+        Followers followers, IReadOnlyList<BinaryLogEntry> batch, (long Index, long Term) before, long commitIndex, CancellationToken token)
+    {
+        var (log, term, target) = (node.Log, followers.RaftTerm, before.Index + batch.Count);
+
+        // An empty request would pass as a heartbeat, whose response proves nothing about the follower's log. So the last entry is sent.
+        var preceding = Math.Min(before.Index, target - 1);
+        for (var copied = batch.Count > 0 ? batch : null; ; copied = null)
+        {
+            // The term is read first: if a snapshot covers that entry by then, the copy fails.
+            var precedingTerm = copied is null ? await log.ReadTermAsync(preceding).ConfigureAwait(false) : before.Term;
+            if ((copied ?? await log.CopyAsync(preceding + 1, target, token).ConfigureAwait(false)) is not { } entries)
+            {
+                // A snapshot has replaced them. This result makes DotNext send it.
+                log.Stored(followers, name, 0);
+                node.BeginRound();
+                return ResultOf(new RaftAnswer(term, RaftVerdict.No), preceding);
+            }
+
+            // After this leadership the log may hold another leader's entries.
+            token.ThrowIfCancellationRequested();
+            SentEntry[] sent = [.. entries.Select(entry => new SentEntry(entry.Term, entry.Content))];
+            var answer = await AskAsync(
+                followers, new RaftRequest.Append(term, preceding, precedingTerm, commitIndex, sent), token).ConfigureAwait(false);
+            if (answer.Verdict == RaftVerdict.No)
+            {
+                preceding = Math.Min(preceding - 1, answer.LastIndex);
+                if (answer.RaftTerm > term || preceding < 0)
+                {
+                    // Another round would be rejected in the same way.
+                    _isStalled = true;
+                    return ResultOf(answer, Math.Max(answer.LastIndex, 0));
+                }
+
+                continue;
+            }
+
+            preceding += sent.Length;
+            log.Stored(followers, name, answer.Verdict == RaftVerdict.Stored ? preceding : 0);
+            if (preceding == target)
+            {
+                node.BeginRoundIfLater(target);
+                if (log.LastCommittedEntryIndex > commitIndex)
+                {
+                    // More entries were committed in the meantime.
+                    Beat();
+                }
+
+                return ResultOf(answer, target);
+            }
+        }
+    }
+
+    private async Task<Result<HeartbeatResult>> InstallAsync(Followers followers, StoredSnapshot snapshot, CancellationToken token)
+    {
+        var term = followers.RaftTerm;
+        if (await ReadOrReplaceAsync(snapshot, token).ConfigureAwait(false) is not { } content)
+        {
+            return new() { Term = term, Value = HeartbeatResult.Rejected };
+        }
+
+        var answer = await AskAsync(followers, new RaftRequest.Install(term, content), token).ConfigureAwait(false);
+        if (answer.Verdict == RaftVerdict.No)
+        {
+            _isStalled = true;
+        }
+        else
+        {
+            // A follower that had committed those entries already responds with Yes, whatever the snapshot's Raft term.
+            node.Log.Stored(followers, name, snapshot.Term == term ? snapshot.Index : 0);
+            node.BeginRoundIfLater(snapshot.Index);
+        }
+
+        return new() { Term = answer.RaftTerm, Value = ResultOf(answer, snapshot.Index).Value.Result };
+    }
+
+    /// <returns>Null if the file is damaged or gone; the next round sends its replacement.</returns>
+    private async Task<byte[]?> ReadOrReplaceAsync(StoredSnapshot snapshot, CancellationToken token)
+    {
+        try
+        {
+            return await snapshot.ToByteArrayAsync(token: token).ConfigureAwait(false);
+        }
+        catch (Exception error) when (error is InvalidDataException or IOException or UnauthorizedAccessException)
+        {
+            token.ThrowIfCancellationRequested();
+            _isStalled = true;
+            if (await node.Log.ReplaceSnapshotAsync(snapshot).ConfigureAwait(false))
+            {
+                logger.SnapshotRewritten(snapshot.Path, name, error.Message);
+                node.BeginRound();
+            }
+
+            return null;
+        }
+    }
+
+    /// <summary>
+    /// Returns the response to a request, or <paramref name="skipped"/> if the follower is disconnected, busy or slow. That result counts
+    /// for no commit, but lets DotNext continue with the others and move past these entries instead of reading them in every round.
+    /// The follower rejects the next request that it gets, and is then sent what it lacks.
+    /// </summary>
+    private async Task<Result<T>> SendOrSkipAsync<T>(Func<Task<Result<T>>> send, Result<T> skipped, CancellationToken token)
+    {
+        // A skipped follower makes the round wait for all others, so a channel that was lost a moment ago gets time to reopen.
+        await link!.WaitUntilOpenAsync(token).ConfigureAwait(false);
+        if (!link.IsOpen || !_sending.IsCompleted)
+        {
+            return skipped;
+        }
+
+        var sending = send();
+        _sending = sending;
+        if (!await link.IsInTimeAsync(sending).ConfigureAwait(false))
+        {
+            _ = BeginRoundAfterAsync(sending);
+            return skipped;
+        }
+
+        try
+        {
+            return await sending.ConfigureAwait(false);
+        }
+        catch (Exception error) when (error is IOException or TimeoutException or InvalidDataException)
+        {
+            // The channel has ended, or the response was rejected.
+            return skipped;
+        }
+    }
+
+    private async Task BeginRoundAfterAsync(Task sending)
+    {
+        await sending.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        node.BeginRound();
+    }
+
+    private static Result<ReplicationStatus> ResultOf(RaftAnswer answer, long lastIndex) => new()
+    {
+        Term = answer.RaftTerm,
+        Value = new ReplicationStatus
+        {
+            LastIndex = lastIndex,
+            Result = answer.Verdict switch
+            {
+                RaftVerdict.Stored => HeartbeatResult.ReplicatedWithLeaderTerm,
+                RaftVerdict.Yes => HeartbeatResult.Replicated,
+                _ => HeartbeatResult.Rejected,
+            },
+        },
+    };
+
+    /// <exception cref="MemberUnavailableException">This member has failed, or no longer leads in that Raft term.</exception>
+    private Followers FollowersIn(long term) => !node.HasFailed && node.Log.Followers is { } followers && followers.RaftTerm == term
+        ? followers
+        : throw new MemberUnavailableException(this, "This member no longer leads.");
+
+    private async Task<RaftAnswer> AskAsync(Followers followers, RaftRequest request, CancellationToken token)
+    {
+        _isStalled = true;
+        await node.PrepareAsync(token).ConfigureAwait(false);
+        var question = followers.NextQuestion();
+        var answer = await link!.AskAsync(request, limit: null, token).ConfigureAwait(false);
+        node.Answered(followers, name, question, answer);
+        _isStalled = false;
+        return answer;
+    }
+}

@@ -1,0 +1,392 @@
+using DotNext.IO.Log;
+using DotNext.Net.Cluster;
+using DotNext.Net.Cluster.Consensus.Raft;
+using Failover.Sessions;
+using Failover.Storage;
+using Microsoft.Extensions.Logging;
+
+namespace Failover.Raft;
+
+/// <summary>
+/// The local Raft node. DotNext enforces the Raft rules, and this class decides when to campaign. DotNext's short timer expires once, after
+/// which it requests pre-votes and waits until <see cref="Candidacy.ElectAsync"/> returns. A campaign can therefore begin at any time.
+/// </summary>
+internal sealed class RaftNode : RaftCluster<RaftMember>
+{
+    private readonly Roster _roster;
+    private readonly ElectionClock _clock;
+    private readonly RaftTermGuard _terms;
+    private readonly FatalError _failure;
+    private readonly Func<bool> _mayCampaign;
+    private readonly Dictionary<string, RaftMember> _members = new(StringComparer.Ordinal);
+    private readonly TimeProvider _time;
+
+    /// <param name="roster">The voters.</param>
+    /// <param name="links">The channels to the other voters.</param>
+    /// <param name="clock">Schedules the campaigns.</param>
+    /// <param name="terms">Rejects Raft terms that are far ahead.</param>
+    /// <param name="failure">Stops all messages after a fatal error.</param>
+    /// <param name="mayCampaign">See <see cref="MayCampaign"/>.</param>
+    /// <param name="logger">Receives DotNext's warnings and errors.</param>
+    /// <param name="time">Measures the time since a majority last responded.</param>
+    public RaftNode(
+        Roster roster,
+        IReadOnlyCollection<MemberLink> links,
+        ElectionClock clock,
+        RaftTermGuard terms,
+        FatalError failure,
+        Func<bool> mayCampaign,
+        ILogger logger,
+        TimeProvider time)
+        : base(new NodeConfiguration(roster.Members.Length))
+    {
+        _roster = roster;
+        _clock = clock;
+        _terms = terms;
+        _failure = failure;
+        _mayCampaign = mayCampaign;
+        _time = time;
+        Logger = new DotNextLogger(logger, () => Leads, time, LifecycleToken);
+        IdleRounds = new IdleRounds(() => Log.IsCommitted && !Others.Any(member => member.NeedsRound), time);
+        Candidacy = new Candidacy(this, roster, clock, new VoteCollector(roster, links, clock, terms), time);
+        Candidacy.Ended += () => Turned?.Invoke();
+        LeaderChanged += OnLeaderChanged;
+    }
+
+    /// <summary>The leader has changed, or a campaign has ended. DotNext's lock may be held, so handlers must return at once.</summary>
+    public event Action? Turned;
+
+    public DurableLog Log => (DurableLog)AuditTrail;
+
+    public Candidacy Candidacy { get; }
+
+    public IdleRounds IdleRounds { get; }
+
+    /// <summary>Whether this member has failed and no longer sends messages.</summary>
+    public bool HasFailed => _failure.HasOccurred;
+
+    /// <summary>Whether this member may coordinate: it has the cluster's bootstrap history, and other voters can reach it.</summary>
+    public bool MayCampaign => _mayCampaign();
+
+    /// <summary>Whether this member is the Raft leader, even if its first entry is not committed yet.</summary>
+    /// <remarks>DotNext keeps reporting a leader that has resigned until it learns of the next one.</remarks>
+    public bool Leads => Leader is { IsRemote: false } && Log.Followers is { Ended.IsCancellationRequested: false };
+
+    /// <summary>Whether a leader's message arrived recently, or this member leads and a majority responded recently.</summary>
+    public bool HearsLeader => Leads && Log.Followers is { } followers ? !_clock.IsTooLong(followers.Unproved) : _clock.HearsLeader;
+
+    /// <inheritdoc />
+    protected override ILogger Logger { get; }
+
+    private IEnumerable<RaftMember> Others => _members.Values.Where(member => member.IsRemote);
+
+    /// <summary>Starts the node with a fixed set of members.</summary>
+    public async Task JoinAsync(IEnumerable<RaftMember> members, CancellationToken token)
+    {
+        await using (var change = await ChangeConfigurationAsync(token).ConfigureAwait(false))
+        {
+            foreach (var member in members)
+            {
+                _members.Add(member.Name, member);
+                change.MarkAsAdded(member);
+            }
+        }
+
+        await StartAsync(token).ConfigureAwait(false);
+        StartFollowing();
+    }
+
+    /// <summary>Signals that it is this member's turn to campaign.</summary>
+    public void Campaign() => Candidacy.Turn.Begin();
+
+    /// <summary>
+    /// Responds to a heartbeat from the current leader without waiting for the disk or DotNext's lock. Returns null for any other request.
+    /// </summary>
+    public RaftAnswer? TryAnswer(string sender, RaftRequest request)
+    {
+        if (request is not RaftRequest.Append { Entries.Count: 0 } beat
+            || beat.RaftTerm != Log.RaftTerm
+            || beat.PrecedingIndex > Log.LastEntryIndex
+            || Leader?.Name != sender
+            || !Log.ArePromisesKept
+            || _failure.HasOccurred)
+        {
+            return null;
+        }
+
+        Heard(beat.RaftTerm);
+        return new RaftAnswer(beat.RaftTerm, RaftVerdict.Yes);
+    }
+
+    /// <summary>Whether a heartbeat advances the commit index, and must therefore be passed to DotNext.</summary>
+    public bool IsNews(RaftRequest request) => request is RaftRequest.Append append && append.CommitIndex > Log.LastCommittedEntryIndex;
+
+    /// <summary>Handles a request, and returns the response once the state that it depends on is persisted.</summary>
+    /// <exception cref="InvalidDataException">The request's Raft term is rejected, or its content is corrupt.</exception>
+    /// <exception cref="IOException">This member has failed and no longer responds.</exception>
+    public async Task<RaftAnswer> AnswerAsync(string sender, RaftRequest request)
+    {
+        _terms.Check(sender, request.RaftTerm);
+        var member = _members[sender];
+        var answer = request switch
+        {
+            RaftRequest.Vote vote => await OnVoteAsync(member, vote).ConfigureAwait(false),
+            RaftRequest.Append append => await OnAppendAsync(member, append).ConfigureAwait(false),
+            RaftRequest.Install install => await OnInstallAsync(member, install).ConfigureAwait(false),
+            _ => throw new InvalidDataException("unknown Raft request type"),
+        };
+        await PrepareAsync(LifecycleToken).ConfigureAwait(false);
+        return answer;
+    }
+
+    /// <summary>Persists the Raft term and vote, so that this member may send a message.</summary>
+    /// <exception cref="IOException">Nothing may be sent.</exception>
+    public ValueTask PrepareAsync(CancellationToken token) => _failure.Error is { } error
+        ? throw new IOException("This member has failed and no longer sends messages.", error)
+        : Log.KeepPromisesAsync(token);
+
+    /// <summary>Sends a heartbeat to all followers if this member leads. Does not wait.</summary>
+    public void Beat()
+    {
+        foreach (var member in Others)
+        {
+            member.Beat();
+        }
+    }
+
+    /// <summary>Records a response as proof of this leadership, or ends the leadership if it has a later Raft term.</summary>
+    /// <returns>Whether the leadership continues.</returns>
+    /// <exception cref="InvalidDataException">Its Raft term is rejected.</exception>
+    public bool Answered(Followers followers, string member, long question, RaftAnswer answer)
+    {
+        _terms.Check(member, answer.RaftTerm);
+        if (answer.RaftTerm > followers.RaftTerm)
+        {
+            // DotNext never sees a heartbeat's response, and discards every response that arrives after a majority.
+            _ = Task.Run(() => StepDownAsync(followers, answer.RaftTerm));
+            return false;
+        }
+
+        followers.Answered(member, question);
+        return true;
+    }
+
+    /// <summary>Begins a round of replication if this member leads, without waiting for it.</summary>
+    public void BeginRound()
+    {
+        RequestNextRound();
+        IdleRounds.Release();
+    }
+
+    /// <summary>Lets the next round begin as soon as the current one has ended.</summary>
+    public void RequestNextRound()
+    {
+        if (Leads)
+        {
+            _ = ObserveAsync(ForceReplicationAsync());
+        }
+
+        static async Task ObserveAsync(ValueTask round)
+        {
+            try
+            {
+                await round.ConfigureAwait(false);
+            }
+            catch (Exception)
+            {
+                // The leadership has ended.
+            }
+        }
+    }
+
+    /// <summary>Begins a round if the log has entries after the index.</summary>
+    public void BeginRoundIfLater(long index)
+    {
+        if (index < Log.LastEntryIndex)
+        {
+            BeginRound();
+        }
+    }
+
+    /// <summary>
+    /// Resigns if this member leads, and lets all other members campaign first. Unlike DotNext's public method, this never makes a remote
+    /// leader resign.
+    /// </summary>
+    public async ValueTask<bool> ResignLocallyAsync(CancellationToken token)
+    {
+        _clock.Resigned();
+        Candidacy.Turn.End();
+        return await ResignAsync(token).ConfigureAwait(false);
+    }
+
+    /// <summary>Adopts a later Raft term. False if DotNext ignored it, as it does for a moment after a leader's message or round.</summary>
+    public async ValueTask<bool> TryAdoptTermAsync(long raftTerm)
+    {
+        if (raftTerm > Log.RaftTerm)
+        {
+            // A request with an empty log gets no vote, but DotNext adopts the Raft term under its own lock.
+            await RequestVoteAsync(RaftMember.IdOf(_roster.Self), new Ballot(raftTerm, 0, 0)).ConfigureAwait(false);
+        }
+
+        return raftTerm <= Log.RaftTerm;
+    }
+
+    private static RaftVerdict VerdictOf(HeartbeatResult result) => result switch
+    {
+        HeartbeatResult.ReplicatedWithLeaderTerm => RaftVerdict.Stored,
+        HeartbeatResult.Replicated => RaftVerdict.Yes,
+        _ => RaftVerdict.No,
+    };
+
+    /// <summary>
+    /// DotNext would discard a campaign that it had requested before its timer restarted, so that wait is interrupted. No other wait may
+    /// be: DotNext would take that for a failed election, and forget its leader.
+    /// </summary>
+    private static void OnTimerRestarted(TaskCompletionSource<bool> earlierWait) => earlierWait.TrySetResult(false);
+
+    private async Task StepDownAsync(Followers followers, long laterTerm)
+    {
+        try
+        {
+            if (Leads && Log.Followers == followers)
+            {
+                await ResignLocallyAsync(LifecycleToken).ConfigureAwait(false);
+            }
+
+            while (!await TryAdoptTermAsync(laterTerm).ConfigureAwait(false))
+            {
+                await Task.Delay(ElectionTimeout, _time, LifecycleToken).ConfigureAwait(false);
+            }
+        }
+        catch (Exception)
+        {
+            // The node is being closed, or has failed, which RaftHealth reports.
+        }
+    }
+
+    // DotNext calls this under the lock that guards the Raft term, before it sends anything as the leader. The term read here is therefore
+    // the leader's, and this method must not block.
+    private void OnLeaderChanged(RaftCluster<RaftMember> node, RaftMember? leader)
+    {
+        if (leader is { IsRemote: false })
+        {
+            Candidacy.OnLeading();
+
+            // A single voter leads for as long as it runs, and DotNext raises this event before its token exists.
+            Log.BeginLeading(new Followers(_roster, AuditTrail.Term, _time) { Ended = _roster.Quorum == 1 ? default : ConsensusToken });
+            Heard(AuditTrail.Term);
+        }
+
+        Turned?.Invoke();
+    }
+
+    private async Task<RaftAnswer> OnVoteAsync(RaftMember candidate, RaftRequest.Vote vote)
+    {
+        var yields = await Candidacy.YieldsToAsync(candidate.Name, vote).ConfigureAwait(false);
+        while (yields && !HearsLeader)
+        {
+            if (!vote.IsBinding)
+            {
+                var promise = await PreVoteAsync(candidate.Id, vote.RaftTerm, vote.LastIndex, vote.LastTerm, AuditTrail.Version, LifecycleToken)
+                    .ConfigureAwait(false);
+                return new RaftAnswer(Log.RaftTerm, promise.Value == PreVoteResult.Accepted ? RaftVerdict.Yes : RaftVerdict.No);
+            }
+
+            if (await RequestVoteAsync(candidate.Id, new Ballot(vote.RaftTerm, vote.LastIndex, vote.LastTerm)).ConfigureAwait(false))
+            {
+                _clock.Voted();
+                Candidacy.Turn.End();
+                return new RaftAnswer(Log.RaftTerm, RaftVerdict.Yes);
+            }
+
+            if (Log.RaftTerm >= vote.RaftTerm)
+            {
+                break;
+            }
+
+            // DotNext denies votes shortly after a leader's message.
+            await Task.Delay(ElectionTimeout, _time, LifecycleToken).ConfigureAwait(false);
+            yields = await Candidacy.YieldsToAsync(candidate.Name, vote).ConfigureAwait(false);
+        }
+
+        return new RaftAnswer(Log.RaftTerm, RaftVerdict.No);
+    }
+
+    private async ValueTask<bool> RequestVoteAsync(ClusterMemberId candidate, Ballot ballot)
+    {
+        var (wait, before) = (Candidacy.Turn.CurrentWait, Log.RaftTerm);
+        var vote = await VoteAsync(candidate, ballot.RaftTerm, ballot.LastIndex, ballot.LastTerm, AuditTrail.Version, LifecycleToken)
+            .ConfigureAwait(false);
+        if (vote.Value || Log.RaftTerm > before)
+        {
+            OnTimerRestarted(wait);
+        }
+
+        return vote.Value;
+    }
+
+    private async Task<RaftAnswer> OnAppendAsync(RaftMember leader, RaftRequest.Append append)
+    {
+        // Every leader has the entries that are committed here, so they need no comparison. Nor can they be compared if this log begins
+        // later than the leader's, as after a membership change: this member would reject every request, and no member has an earlier state
+        // to send.
+        var committed = Log.LastCommittedEntryIndex;
+        var fresh = append.PrecedingIndex > 0 && append.PrecedingIndex < committed
+            ? append.After(committed, await Log.ReadTermAsync(committed).ConfigureAwait(false))
+            : append;
+        await using var entries = new LogEntryProducer<BinaryLogEntry>(
+            [.. fresh.Entries.Select(entry => new BinaryLogEntry { Term = entry.Term, Content = entry.Content })]);
+        var wait = Candidacy.Turn.CurrentWait;
+        var answer = await AppendEntriesAsync(
+            leader.Id,
+            append.RaftTerm,
+            entries,
+            fresh.PrecedingIndex,
+            fresh.PrecedingTerm,
+            fresh.CommitIndex,
+            AuditTrail.Version,
+            LifecycleToken).ConfigureAwait(false);
+        if (answer.Term <= append.RaftTerm)
+        {
+            Heard(append.RaftTerm);
+            OnTimerRestarted(wait);
+        }
+
+        var hadAll = fresh.Entries.Count == 0 && append.Entries is [.., var last] && last.Term == append.RaftTerm;
+        var result = hadAll && answer.Value.Result == HeartbeatResult.Replicated ? HeartbeatResult.ReplicatedWithLeaderTerm : answer.Value.Result;
+        return new RaftAnswer(answer.Term, VerdictOf(result), answer.Value.LastIndex);
+    }
+
+    private async Task<RaftAnswer> OnInstallAsync(RaftMember leader, RaftRequest.Install install)
+    {
+        if (!SnapshotFormat.TryDecode(install.Snapshot, out var position, out _))
+        {
+            throw new InvalidDataException("A truncated or corrupt snapshot was received and rejected.");
+        }
+
+        if (install.RaftTerm >= Log.RaftTerm && position.Index <= Log.LastCommittedEntryIndex)
+        {
+            // A retry after a lost response. DotNext would reject it, and the leader would resend it forever.
+            return new RaftAnswer(Log.RaftTerm, RaftVerdict.Yes);
+        }
+
+        var (snapshot, wait) = (new ReceivedSnapshot(position, install.Snapshot), Candidacy.Turn.CurrentWait);
+        var answer = await InstallSnapshotAsync(leader.Id, install.RaftTerm, snapshot, position.Index, AuditTrail.Version, LifecycleToken)
+            .ConfigureAwait(false);
+        if (answer.Value != HeartbeatResult.Rejected)
+        {
+            Heard(install.RaftTerm);
+            OnTimerRestarted(wait);
+        }
+
+        return new RaftAnswer(answer.Term, VerdictOf(answer.Value));
+    }
+
+    private void Heard(long raftTerm)
+    {
+        if (_clock.Heard(raftTerm))
+        {
+            Candidacy.Turn.End();
+        }
+    }
+}

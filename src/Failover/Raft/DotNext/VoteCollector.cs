@@ -1,0 +1,72 @@
+using Failover.Sessions;
+using Failover.Storage;
+
+namespace Failover.Raft;
+
+/// <summary>Requests the votes of the other voters.</summary>
+/// <param name="roster">Defines the majority.</param>
+/// <param name="links">The channels to the other voters.</param>
+/// <param name="clock">Supplies the timeout of a vote.</param>
+/// <param name="terms">Rejects Raft terms that are far ahead.</param>
+internal sealed class VoteCollector(Roster roster, IReadOnlyCollection<MemberLink> links, ElectionClock clock, RaftTermGuard terms)
+{
+    /// <summary>Returns as soon as there are enough votes, or no connected voter is left to respond.</summary>
+    /// <param name="request">The vote or pre-vote request.</param>
+    /// <param name="token">Ends the wait.</param>
+    /// <returns>Whether they are enough with this member's own, and the latest Raft term in a response.</returns>
+    public async Task<(bool AreEnough, long LatestTerm)> CollectAsync(RaftRequest.Vote request, CancellationToken token)
+    {
+        var (votes, latest) = (1, 0L);
+        var denied = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        try
+        {
+            var responses = links.Select(link => RequestAsync(link, request, denied.Task, token));
+            await foreach (var response in Task.WhenEach(responses).ConfigureAwait(false))
+            {
+                var answer = await response.ConfigureAwait(false);
+                latest = Math.Max(latest, answer.RaftTerm);
+                if (answer.Verdict == RaftVerdict.No)
+                {
+                    denied.TrySetResult();
+                }
+                else if (++votes >= roster.Quorum)
+                {
+                    return (true, latest);
+                }
+            }
+
+            return (false, latest);
+        }
+        finally
+        {
+            denied.TrySetResult();
+        }
+    }
+
+    /// <returns>The response; a rejection in Raft term 0 if there is none.</returns>
+    private async Task<RaftAnswer> RequestAsync(MemberLink link, RaftRequest.Vote request, Task denied, CancellationToken token)
+    {
+        // At startup the channels are still being opened. After a denied vote a closed one is not waited for: its member is probably the
+        // lost coordinator, and the wait would hold up the next campaign.
+        if (!link.IsOpen)
+        {
+            await Task.WhenAny(link.WaitUntilOpenAsync(token), denied).ConfigureAwait(false);
+        }
+
+        try
+        {
+            if (link.IsOpen)
+            {
+                var answer = await link.AskAsync(request, clock.VoteLimit, token).ConfigureAwait(false);
+                terms.Check(link.Member, answer.RaftTerm);
+                return answer;
+            }
+        }
+        catch (Exception error) when (error is IOException or TimeoutException or InvalidDataException or OperationCanceledException)
+        {
+            // No valid response counts as no vote.
+        }
+
+        return new RaftAnswer(0, RaftVerdict.No);
+    }
+}

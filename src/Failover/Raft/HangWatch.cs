@@ -1,0 +1,30 @@
+namespace Failover.Raft;
+
+/// <summary>
+/// Detects that the driver's oldest input, or a disk write, has been pending for too long (docs/design/raft.md). Not thread-safe.
+/// </summary>
+/// <param name="busySince">Returns when the current operation began, or null while idle.</param>
+/// <param name="limit">Returns the timeout.</param>
+/// <param name="interval">The interval between checks.</param>
+/// <param name="time">Measures the time between checks.</param>
+internal sealed class HangWatch(Func<TimeSpan?> busySince, Func<TimeSpan> limit, TimeSpan interval, TimeProvider time)
+{
+    private readonly TimeSpan _most = 2 * interval;
+    private long _lookedAt = time.GetTimestamp();
+    private TimeSpan? _busySince;
+
+    /// <summary>How long the current operation had been pending at the last check.</summary>
+    public TimeSpan BusyFor { get; private set; }
+
+    /// <summary>
+    /// Checks whether the timeout has elapsed. At most two intervals count per check, because the whole process may have been paused.
+    /// </summary>
+    public bool IsHung()
+    {
+        var (since, passed) = (busySince(), time.GetElapsedTime(_lookedAt));
+        _lookedAt = time.GetTimestamp();
+        BusyFor = since is null || since != _busySince ? TimeSpan.Zero : BusyFor + (passed < _most ? passed : _most);
+        _busySince = since;
+        return BusyFor >= limit();
+    }
+}

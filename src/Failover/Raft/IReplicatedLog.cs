@@ -1,0 +1,45 @@
+namespace Failover.Raft;
+
+/// <summary>The ordered, durable log that all members share. All other code uses Raft only through this interface.</summary>
+internal interface IReplicatedLog : IAsyncDisposable
+{
+    /// <summary>
+    /// Opens the data directory, restores the state machine from its snapshot and log, and joins the cluster.
+    /// Does not wait for a coordinator.
+    /// </summary>
+    Task StartAsync(CancellationToken cancellationToken);
+
+    /// <summary>The highest Raft term that this member knows; 0 before it starts.</summary>
+    long RaftTerm { get; }
+
+    /// <summary>Appends an entry, and completes when it is committed and applied to this member's state machine.</summary>
+    /// <param name="entry">The entry, at most 4 MiB.</param>
+    /// <param name="raftTerm">The Raft term in which this member leads; the entry is appended in no other.</param>
+    /// <param name="cancellationToken">Ends the wait; the entry may still be committed.</param>
+    /// <returns>The entry's index.</returns>
+    /// <exception cref="NotCoordinatorException">
+    /// This member does not lead in that Raft term, or no longer does. The entry may still be committed.
+    /// </exception>
+    Task<long> ProposeAsync(ReadOnlyMemory<byte> entry, long raftTerm, CancellationToken cancellationToken);
+
+    /// <summary>Confirms with a majority that this member was the leader in the Raft term at some instant after the call.</summary>
+    /// <param name="raftTerm">The Raft term.</param>
+    /// <param name="isUrgent">Whether to send a heartbeat immediately instead of waiting for the next one.</param>
+    /// <param name="cancellationToken">Cancels the wait.</param>
+    /// <returns>False if the leadership could not be confirmed, for any reason.</returns>
+    Task<bool> ConfirmLeadershipAsync(long raftTerm, bool isUrgent, CancellationToken cancellationToken);
+
+    /// <summary>Resigns if this member is the Raft leader, and completes when the observer has been notified.</summary>
+    Task ResignAsync(CancellationToken cancellationToken);
+
+    /// <summary>
+    /// Starts an election without waiting for the election timeout, because the coordinator is known to be gone. Does not wait.
+    /// </summary>
+    /// <param name="coordinator">The lost coordinator. The call is ignored if that is this member.</param>
+    /// <param name="raftTerm">
+    /// The Raft term in which it coordinated, or null for the last one in which this member saw it lead. The call is ignored if that term
+    /// has ended.
+    /// </param>
+    /// <param name="rank">The number of members that campaign before this one.</param>
+    void ReplaceCoordinator(string coordinator, long? raftTerm, int rank);
+}

@@ -1,0 +1,311 @@
+using System.Collections.Concurrent;
+using Failover.Configuration;
+using Failover.Transport;
+
+namespace Failover.Raft;
+
+/// <summary>
+/// The outbound Raft channel to another member. It is kept open and reconnects automatically, so that it is ready when needed.
+/// </summary>
+/// <remarks>
+/// A request keeps waiting while the peer responds to anything, because its disk may be slow. The channel is considered dead if nothing
+/// arrives for several round trips and flushes. Thread-safe.
+/// </remarks>
+internal sealed class MemberLink : IAsyncDisposable
+{
+    private static readonly TimeSpan LongestDial = TimeSpan.FromSeconds(2);
+
+    /// <summary>The delay before reconnecting after a refused or lost connection.</summary>
+    private static readonly TimeSpan RetryDelay = TimeSpan.FromMilliseconds(50);
+
+    private readonly IRaftPort _port;
+    private readonly ConsensusSettings _settings;
+    private readonly Func<TimeSpan> _patience;
+    private readonly TimeProvider _time;
+    private readonly CancellationTokenSource _stopping = new();
+    private readonly RoundTripEstimate _roundTrip = new();
+    private readonly Task _running;
+
+    /// <summary>The pending requests. Each callback is invoked once, with the response, or with null if the channel has closed.</summary>
+    private readonly ConcurrentDictionary<long, Action<RaftAnswer?>> _open = new();
+
+    private volatile Connection? _connection;
+    private volatile TaskCompletionSource _opened = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private long _lostAt;
+    private long _waitingSince;
+    private long _openedAt;
+    private long _last;
+
+    /// <param name="member">The peer's name.</param>
+    /// <param name="port">Opens channels.</param>
+    /// <param name="settings">Supplies the initial connect timeout.</param>
+    /// <param name="patience">Returns the response timeout, excluding the round trip.</param>
+    /// <param name="time">The clock for all timeouts.</param>
+    public MemberLink(string member, IRaftPort port, ConsensusSettings settings, Func<TimeSpan> patience, TimeProvider time)
+    {
+        Member = member;
+        _port = port;
+        _settings = settings;
+        _patience = patience;
+        _time = time;
+        _lostAt = time.GetTimestamp();
+        _running = Task.Run(RunAsync);
+    }
+
+    public string Member { get; }
+
+    public bool IsOpen => _connection is not null;
+
+    /// <summary>For how long the channel has been open; zero while it is closed.</summary>
+    public TimeSpan OpenFor => IsOpen ? _time.GetElapsedTime(Volatile.Read(ref _openedAt)) : TimeSpan.Zero;
+
+    /// <summary>The response time of a request that needs no disk access.</summary>
+    public TimeSpan RoundTrip => _roundTrip.Value;
+
+    private TimeSpan Limit => _patience() + (4 * RoundTrip);
+
+    /// <summary>Whether a request is pending and the peer has sent nothing for too long.</summary>
+    private bool IsSilent => Volatile.Read(ref _waitingSince) is not 0 and var since && _time.GetElapsedTime(since) > Limit;
+
+    /// <summary>Sends a request and waits for the response.</summary>
+    /// <param name="request">The request.</param>
+    /// <param name="limit">
+    /// The timeout, excluding the round trip; null to wait while the peer is responsive, up to the snapshot timeout.
+    /// </param>
+    /// <param name="token">Cancels the wait.</param>
+    /// <exception cref="IOException">The peer is not connected, or the channel closed.</exception>
+    /// <exception cref="TimeoutException">The peer did not respond in time.</exception>
+    public async Task<RaftAnswer> AskAsync(RaftRequest request, TimeSpan? limit, CancellationToken token)
+    {
+        var message = request.Encode().AsMemory();
+        var question = Interlocked.Increment(ref _last);
+        for (; message.Length > RaftFrame.PieceLength; message = message[RaftFrame.PieceLength..])
+        {
+            await AskAsync(RaftFrame.Kind.Piece, question, message[..RaftFrame.PieceLength], limit, token).ConfigureAwait(false);
+        }
+
+        return await AskAsync(RaftFrame.Kind.Question, question, message, limit, token).ConfigureAwait(false);
+    }
+
+    /// <summary>
+    /// Sends a request that needs no disk access, without waiting. The callback runs on the thread that reads the response.
+    /// </summary>
+    public void Ask(RaftRequest request, Action<RaftAnswer> answered)
+    {
+        if (_connection is not { } connection)
+        {
+            return;
+        }
+
+        var askedAt = _time.GetTimestamp();
+        TrySend(connection, RaftFrame.Kind.Question, Interlocked.Increment(ref _last), request.Encode(), answer =>
+        {
+            if (answer is { } given)
+            {
+                _roundTrip.Add(_time.GetElapsedTime(askedAt));
+                answered(given);
+            }
+        });
+    }
+
+    /// <summary>
+    /// Measures the round trip again if it is long enough to affect the timeouts. Between two followers no heartbeat does, and the first
+    /// estimate includes the handshake and the JIT.
+    /// </summary>
+    public void RefreshRoundTrip()
+    {
+        if (4 * RoundTrip > _settings.Timing.RequestTimeout)
+        {
+            // A pre-vote for Raft term 0 changes nothing, and every release responds to it.
+            Ask(new RaftRequest.Vote(0, 0, 0, IsBinding: false), static _ => { });
+        }
+    }
+
+    /// <summary>Returns when the channel is open, has been closed for too long, or the token is cancelled.</summary>
+    public async Task WaitUntilOpenAsync(CancellationToken token)
+    {
+        var opened = _opened.Task;
+        var left = Limit - _time.GetElapsedTime(Volatile.Read(ref _lostAt));
+        if (!IsOpen && left > TimeSpan.Zero)
+        {
+            await opened.WaitAsync(left, _time, token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        }
+    }
+
+    /// <summary>Returns whether a request to the peer completes within the usual response time.</summary>
+    public async Task<bool> IsInTimeAsync(Task asking)
+    {
+        await asking.WaitAsync(Limit, _time).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        return asking.IsCompleted;
+    }
+
+    public async ValueTask DisposeAsync()
+    {
+        await _stopping.CancelAsync().ConfigureAwait(false);
+        await _running.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        _stopping.Dispose();
+    }
+
+    private async Task<RaftAnswer> AskAsync(
+        RaftFrame.Kind kind, long question, ReadOnlyMemory<byte> piece, TimeSpan? limit, CancellationToken token)
+    {
+        var connection = _connection ?? throw Ended();
+        var answer = new TaskCompletionSource<RaftAnswer>(TaskCreationOptions.RunContinuationsAsynchronously);
+        var isSent = TrySend(connection, kind, question, piece, given =>
+        {
+            _ = given is { } value ? answer.TrySetResult(value) : answer.TrySetException(Ended());
+        });
+        if (!isSent)
+        {
+            throw Ended();
+        }
+
+        var began = _time.GetTimestamp();
+        try
+        {
+            while (true)
+            {
+                try
+                {
+                    return await answer.Task.WaitAsync(limit + (4 * RoundTrip) ?? Limit, _time, token).ConfigureAwait(false);
+                }
+                catch (TimeoutException) when (limit is null && !IsSilent && _time.GetElapsedTime(began) < _settings.SnapshotTimeout)
+                {
+                    // The peer is alive but busy.
+                }
+            }
+        }
+        finally
+        {
+            _open.TryRemove(question, out _);
+        }
+    }
+
+    private bool TrySend(Connection connection, RaftFrame.Kind kind, long question, ReadOnlyMemory<byte> piece, Action<RaftAnswer?> answered)
+    {
+        if (IsSilent)
+        {
+            connection.Drop();
+            return false;
+        }
+
+        Interlocked.CompareExchange(ref _waitingSince, _time.GetTimestamp(), 0);
+        _open[question] = answered;
+        if (connection.Channel.TrySend(RaftFrame.Ask(kind, question, piece.Span)) && _connection == connection)
+        {
+            return true;
+        }
+
+        _open.TryRemove(question, out _);
+        return false;
+    }
+
+    private async Task RunAsync()
+    {
+        var shortest = 2 * _settings.Timing.ConnectTimeout;
+        var (first, limit) = (shortest, shortest);
+        while (!_stopping.IsCancellationRequested)
+        {
+            var began = _time.GetTimestamp();
+            try
+            {
+                var channel = await DialAsync(limit).ConfigureAwait(false);
+                var took = _time.GetElapsedTime(began);
+                first = limit = new TimeSpan(Math.Max(shortest.Ticks, Math.Min(4 * took.Ticks, 2 * LongestDial.Ticks)));
+                await UseAsync(channel, took / 2).ConfigureAwait(false);
+            }
+            catch (TimeoutException)
+            {
+                // Retry sooner than the OS would retransmit a lost packet, and double the timeout for a distant member.
+                limit = limit < LongestDial ? 2 * limit : first;
+                continue;
+            }
+            catch (Exception)
+            {
+                // The peer is down, still starting, or sent an invalid message. Always retry.
+            }
+
+            await Task.Delay(RetryDelay, _time, _stopping.Token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        }
+    }
+
+    private async Task<IFrameChannel> DialAsync(TimeSpan limit)
+    {
+        using var deadline = new CancellationTokenSource(limit, _time);
+        using var either = CancellationTokenSource.CreateLinkedTokenSource(deadline.Token, _stopping.Token);
+        try
+        {
+            // The short limit is for a lost SYN. Restarting a slow TLS handshake only adds load, so the port's own timeout bounds that.
+            return await _port.DialRaftAsync(Member, either.Token, () => deadline.CancelAfter(Timeout.InfiniteTimeSpan))
+                .ConfigureAwait(false);
+        }
+        catch (OperationCanceledException error) when (!_stopping.IsCancellationRequested)
+        {
+            throw new TimeoutException($"Member '{Member}' did not respond within {limit}.", error);
+        }
+    }
+
+    private async Task UseAsync(IFrameChannel channel, TimeSpan roundTrip)
+    {
+        using var connection = new Connection(channel, _stopping.Token);
+        _roundTrip.Reset(roundTrip);
+        Volatile.Write(ref _openedAt, _time.GetTimestamp());
+        Volatile.Write(ref _waitingSince, 0);
+        _connection = connection;
+        _opened.TrySetResult();
+        try
+        {
+            await foreach (var frame in channel.ReadAllAsync(connection.Reading).ConfigureAwait(false))
+            {
+                Volatile.Write(ref _waitingSince, 0);
+                var (question, answer) = RaftFrame.ReadAnswer(frame);
+                if (_open.TryRemove(question, out var answered))
+                {
+                    answered(answer);
+                }
+            }
+        }
+        finally
+        {
+            _opened = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+            Volatile.Write(ref _lostAt, _time.GetTimestamp());
+            _connection = null;
+            foreach (var question in _open.Keys)
+            {
+                if (_open.TryRemove(question, out var answered))
+                {
+                    answered(null);
+                }
+            }
+
+            // Not awaited: a dead peer never drains the channel.
+            _ = channel.DisposeAsync().AsTask();
+        }
+    }
+
+    private IOException Ended() => new($"There is no connection to member '{Member}'.");
+
+    private sealed class Connection(IFrameChannel channel, CancellationToken stopping) : IDisposable
+    {
+        private readonly CancellationTokenSource _reading = CancellationTokenSource.CreateLinkedTokenSource(stopping);
+
+        public IFrameChannel Channel => channel;
+
+        public CancellationToken Reading => _reading.Token;
+
+        /// <summary>Closes an unresponsive channel, so that a new one is opened.</summary>
+        public void Drop()
+        {
+            try
+            {
+                _reading.Cancel();
+            }
+            catch (ObjectDisposedException)
+            {
+                // The channel has already closed.
+            }
+        }
+
+        public void Dispose() => _reading.Dispose();
+    }
+}

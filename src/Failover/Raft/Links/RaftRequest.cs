@@ -1,0 +1,126 @@
+namespace Failover.Raft;
+
+/// <summary>A Raft request, encoded as in protocol version 2.</summary>
+/// <param name="RaftTerm">The sender's Raft term.</param>
+internal abstract record RaftRequest(long RaftTerm)
+{
+    private enum Kind : byte
+    {
+        Vote = 1,
+        Append = 2,
+        Install = 3,
+    }
+
+    public byte[] Encode()
+    {
+        using var stream = new MemoryStream();
+        using var writer = new BinaryWriter(stream);
+        switch (this)
+        {
+            case Vote vote:
+                Write(writer, Kind.Vote, [RaftTerm, vote.LastIndex, vote.LastTerm]);
+                writer.Write(vote.IsBinding);
+                break;
+            case Append append:
+                Write(writer, Kind.Append, [RaftTerm, append.PrecedingIndex, append.PrecedingTerm, append.CommitIndex]);
+                foreach (var entry in append.Entries)
+                {
+                    writer.Write(entry.Term);
+                    writer.Write(entry.Content.Length);
+                    writer.Write(entry.Content.Span);
+                }
+
+                break;
+            case Install install:
+                Write(writer, Kind.Install, [RaftTerm]);
+                writer.Write(install.Snapshot.Span);
+                break;
+        }
+
+        return stream.ToArray();
+    }
+
+    /// <exception cref="InvalidDataException">The message is malformed.</exception>
+    public static RaftRequest Decode(ReadOnlyMemory<byte> message)
+    {
+        using var stream = new MemoryStream(message.ToArray(), writable: false);
+        using var reader = new BinaryReader(stream);
+        try
+        {
+            return (Kind)reader.ReadByte() switch
+            {
+                Kind.Vote => new Vote(reader.ReadInt64(), reader.ReadInt64(), reader.ReadInt64(), reader.ReadBoolean()),
+                Kind.Append => new Append(reader.ReadInt64(), reader.ReadInt64(), reader.ReadInt64(), reader.ReadInt64(), ReadEntries(reader)),
+                Kind.Install => new Install(reader.ReadInt64(), reader.ReadBytes((int)(stream.Length - stream.Position))),
+                var kind => throw new InvalidDataException($"unknown Raft message kind {(byte)kind}"),
+            };
+        }
+        catch (EndOfStreamException error)
+        {
+            throw new InvalidDataException("a Raft message is truncated", error);
+        }
+    }
+
+    private static List<SentEntry> ReadEntries(BinaryReader reader)
+    {
+        var entries = new List<SentEntry>();
+        while (reader.BaseStream.Position < reader.BaseStream.Length)
+        {
+            var (raftTerm, length) = (reader.ReadInt64(), reader.ReadInt32());
+            if (length < 0 || length > reader.BaseStream.Length - reader.BaseStream.Position)
+            {
+                throw new InvalidDataException("an entry in a Raft message is truncated");
+            }
+
+            entries.Add(new SentEntry(raftTerm, reader.ReadBytes(length)));
+        }
+
+        return entries;
+    }
+
+    private static void Write(BinaryWriter writer, Kind kind, ReadOnlySpan<long> numbers)
+    {
+        writer.Write((byte)kind);
+        foreach (var number in numbers)
+        {
+            writer.Write(number);
+        }
+    }
+
+    /// <summary>Raft's RequestVote.</summary>
+    /// <param name="RaftTerm">The Raft term in which the candidate wants to lead.</param>
+    /// <param name="LastIndex">The index of its last log entry.</param>
+    /// <param name="LastTerm">The Raft term of that entry.</param>
+    /// <param name="IsBinding">True for a vote, false for a pre-vote.</param>
+    public sealed record Vote(long RaftTerm, long LastIndex, long LastTerm, bool IsBinding) : RaftRequest(RaftTerm);
+
+    /// <summary>Raft's AppendEntries.</summary>
+    /// <param name="RaftTerm">The leader's Raft term.</param>
+    /// <param name="PrecedingIndex">The index of the entry that precedes the new ones.</param>
+    /// <param name="PrecedingTerm">The Raft term of that entry.</param>
+    /// <param name="CommitIndex">The leader's commit index.</param>
+    /// <param name="Entries">The new entries; empty in a heartbeat.</param>
+    public sealed record Append(
+        long RaftTerm,
+        long PrecedingIndex,
+        long PrecedingTerm,
+        long CommitIndex,
+        IReadOnlyList<SentEntry> Entries) : RaftRequest(RaftTerm)
+    {
+        /// <summary>Returns this request without the entries up to the given index, which the receiver already has.</summary>
+        public Append After(long index, long raftTerm) => this with
+        {
+            PrecedingIndex = index,
+            PrecedingTerm = raftTerm,
+            Entries = [.. Entries.Skip((int)Math.Min(index - PrecedingIndex, Entries.Count))],
+
+            // Any entries that the receiver has after these are unverified, so they must not be committed.
+            CommitIndex = Math.Min(CommitIndex, Math.Max(index, PrecedingIndex + Entries.Count)),
+        };
+    }
+
+    /// <summary>Raft's InstallSnapshot, sent when the leader no longer has the entries that a follower lacks.</summary>
+    /// <param name="RaftTerm">The leader's Raft term.</param>
+    /// <param name="Snapshot">The content of the snapshot file.</param>
+    public sealed record Install(long RaftTerm, ReadOnlyMemory<byte> Snapshot) : RaftRequest(RaftTerm);
+}

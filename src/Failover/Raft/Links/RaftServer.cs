@@ -1,0 +1,185 @@
+using System.Buffers;
+using System.Collections.Concurrent;
+using Failover.Transport;
+
+namespace Failover.Raft;
+
+/// <summary>Serves the Raft requests of other members.</summary>
+internal sealed class RaftServer : IAsyncDisposable
+{
+    /// <summary>The maximum number of concurrent requests per channel, excluding those that need no disk access.</summary>
+    private const int MostQuestions = 16;
+
+    /// <summary>The maximum length of a request in bytes, sized for a snapshot.</summary>
+    private const int LongestQuestion = 512 * 1024 * 1024;
+
+    private readonly RaftNode _node;
+    private readonly InboundChannels _inbound;
+    private readonly CancellationTokenSource _stopping = new();
+    private readonly ConcurrentDictionary<Task, bool> _work = new();
+    private readonly Task _accepting;
+
+    public RaftServer(IRaftPort port, RaftNode node, InboundChannels inbound)
+    {
+        _inbound = inbound;
+        _node = node;
+        _accepting = AcceptAsync(port);
+    }
+
+    /// <summary>Waits for all pending requests, so that the log can be closed.</summary>
+    public async ValueTask DisposeAsync()
+    {
+        await _stopping.CancelAsync().ConfigureAwait(false);
+        await _accepting.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        while (!_work.IsEmpty)
+        {
+            await Task.WhenAll(_work.Keys).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        }
+
+        _stopping.Dispose();
+    }
+
+    private async Task AcceptAsync(IRaftPort port)
+    {
+        var roster = port.Roster;
+        await foreach (var channel in port.AcceptedRaft.ReadAllAsync(_stopping.Token).ConfigureAwait(false))
+        {
+            // Close channels that were opened under a different voter set.
+            Track(channel.Roster == roster ? ServeAsync(channel) : channel.DisposeAsync().AsTask());
+        }
+    }
+
+    private void Track(Task work)
+    {
+        _work[work] = true;
+        _ = work.ContinueWith(done => _work.TryRemove(done, out _), CancellationToken.None, TaskContinuationOptions.ExecuteSynchronously, TaskScheduler.Default);
+    }
+
+    private async Task ServeAsync(IFrameChannel channel)
+    {
+        // Do not block the accept loop.
+        await Task.CompletedTask.ConfigureAwait(ConfigureAwaitOptions.ForceYielding);
+        using var places = new SemaphoreSlim(MostQuestions, MostQuestions);
+        var pieces = new Pieces();
+        var news = Task.CompletedTask;
+        _inbound.OnOpened();
+        try
+        {
+            await foreach (var frame in channel.ReadAllAsync(_stopping.Token).ConfigureAwait(false))
+            {
+                var (kind, question, content) = RaftFrame.Read(frame);
+                if (kind == RaftFrame.Kind.Piece)
+                {
+                    pieces.Add(question, content.Span);
+                    channel.TrySend(RaftFrame.Answer(question, new RaftAnswer(0, RaftVerdict.Yes)));
+                    continue;
+                }
+
+                var request = RaftRequest.Decode(pieces.Complete(question, content));
+                if (_node.TryAnswer(channel.Remote.Member, request) is { } known)
+                {
+                    channel.TrySend(RaftFrame.Answer(question, known));
+                    if (_node.IsNews(request))
+                    {
+                        Track(news = NoteAsync(channel, request, news));
+                    }
+
+                    continue;
+                }
+
+                await places.WaitAsync(_stopping.Token).ConfigureAwait(false);
+                Track(AnswerAsync(channel, question, request, places));
+            }
+        }
+        catch (Exception error) when (error is IOException or InvalidDataException or OperationCanceledException)
+        {
+            // After an invalid or rejected request, the peer must reconnect.
+        }
+        finally
+        {
+            _inbound.OnClosed();
+
+            // Wait for pending requests to release the semaphore before it is disposed.
+            for (var place = 0; place < MostQuestions; place++)
+            {
+                await places.WaitAsync().ConfigureAwait(false);
+            }
+
+            _ = channel.DisposeAsync().AsTask();
+        }
+    }
+
+    private async Task NoteAsync(IFrameChannel channel, RaftRequest request, Task earlier)
+    {
+        await earlier.ConfigureAwait(ConfigureAwaitOptions.ForceYielding);
+        if (!_node.IsNews(request))
+        {
+            return;
+        }
+
+        try
+        {
+            await _node.AnswerAsync(channel.Remote.Member, request).ConfigureAwait(false);
+        }
+        catch (Exception)
+        {
+            // The next heartbeat repeats the commit index.
+        }
+    }
+
+    private async Task AnswerAsync(IFrameChannel channel, long question, RaftRequest request, SemaphoreSlim places)
+    {
+        // Yield, because the request may write to disk and must not delay the next heartbeat.
+        await Task.CompletedTask.ConfigureAwait(ConfigureAwaitOptions.ForceYielding);
+        try
+        {
+            var answer = await _node.AnswerAsync(channel.Remote.Member, request).ConfigureAwait(false);
+            channel.TrySend(RaftFrame.Answer(question, answer));
+        }
+        catch (Exception)
+        {
+            // The request was rejected, or the log has failed; both are already reported. Close the channel, because silence would look
+            // like a slow disk.
+            _ = channel.DisposeAsync().AsTask();
+        }
+        finally
+        {
+            places.Release();
+        }
+    }
+
+    /// <summary>Reassembles a long request from its pieces.</summary>
+    private sealed class Pieces
+    {
+        private ArrayBufferWriter<byte> _content = new();
+        private long _question;
+
+        public void Add(long question, ReadOnlySpan<byte> piece)
+        {
+            if (question != _question)
+            {
+                (_question, _content) = (question, new ArrayBufferWriter<byte>());
+            }
+
+            if (_content.WrittenCount + piece.Length > LongestQuestion)
+            {
+                throw new InvalidDataException($"a Raft message is longer than {LongestQuestion} bytes");
+            }
+
+            _content.Write(piece);
+        }
+
+        public ReadOnlyMemory<byte> Complete(long question, ReadOnlyMemory<byte> last)
+        {
+            if (question != _question || _content.WrittenCount == 0)
+            {
+                return last;
+            }
+
+            Add(question, last.Span);
+            var whole = _content.WrittenMemory;
+            _content = new ArrayBufferWriter<byte>();
+            return whole;
+        }
+    }
+}

@@ -1,0 +1,109 @@
+using System.Runtime.InteropServices;
+using Failover.Diagnostics;
+using Microsoft.Win32.SafeHandles;
+
+namespace Failover.Storage;
+
+/// <summary>Operations on small files that are atomic and durable when the call returns.</summary>
+internal static partial class DurableFile
+{
+    /// <summary>MOVEFILE_REPLACE_EXISTING and MOVEFILE_WRITE_THROUGH.</summary>
+    private const uint ReplaceExisting = 0x1;
+    private const uint WriteThrough = 0x8;
+
+    /// <summary>ERROR_ACCESS_DENIED, and the bits that turn a Win32 error code into an HRESULT.</summary>
+    private const int AccessDenied = 5;
+    private const int Win32Error = unchecked((int)0x80070000);
+
+    /// <summary>Replaces a file atomically: writes and flushes a temporary file, renames it, and flushes the directory.</summary>
+    public static void Replace(string path, ReadOnlySpan<byte> content)
+    {
+        var temporary = path + ".new";
+        using (var handle = Create(temporary))
+        {
+            RandomAccess.Write(handle, content, 0);
+            DiskFlush.File(handle, temporary);
+        }
+
+        Failpoints.Reach(Failpoint.FileNotRenamed);
+        BusyFiles.Retry(() => Rename(temporary, path));
+        DiskFlush.Directory(Path.GetDirectoryName(path)!);
+    }
+
+    /// <summary>Reads a whole file, even while its member has it open for writing.</summary>
+    public static byte[] Read(string path)
+    {
+        byte[] content = [];
+        BusyFiles.Retry(() =>
+        {
+            using var stream = new FileStream(path, FileMode.Open, FileAccess.Read, FileShare.ReadWrite | FileShare.Delete);
+            content = new byte[stream.Length];
+            stream.ReadExactly(content);
+        });
+        return content;
+    }
+
+    /// <summary>Deletes a file, if it exists, so that a power failure cannot bring it back.</summary>
+    public static void Delete(string path)
+    {
+        if (File.Exists(path))
+        {
+            BusyFiles.Retry(() => File.Delete(path));
+            DiskFlush.Directory(Path.GetDirectoryName(path)!);
+        }
+    }
+
+    /// <summary>Creates a directory and its missing parents, so that a power failure cannot remove them with their contents.</summary>
+    public static void CreateDirectory(string path)
+    {
+        if (Directory.Exists(path))
+        {
+            return;
+        }
+
+        if (Path.GetDirectoryName(Path.GetFullPath(path)) is { } parent)
+        {
+            CreateDirectory(parent);
+        }
+
+        Directory.CreateDirectory(path);
+        DiskFlush.Name(path);
+    }
+
+    /// <summary>
+    /// Renames over a file. On Windows, <see cref="File.Move(string, string, bool)"/> returns before the new name is durable.
+    /// </summary>
+    private static void Rename(string from, string to)
+    {
+        if (!OperatingSystem.IsWindows())
+        {
+            File.Move(from, to, overwrite: true);
+        }
+        else if (!MoveFile(Extended(from), Extended(to), ReplaceExisting | WriteThrough))
+        {
+            var error = Marshal.GetLastPInvokeError();
+            var message = $"{from} could not be renamed to {to}: {Marshal.GetPInvokeErrorMessage(error)}";
+            throw error == AccessDenied ? new UnauthorizedAccessException(message) : new IOException(message, Win32Error | error);
+        }
+    }
+
+    /// <summary>Returns the extended-length form that Windows requires for paths of more than 260 characters.</summary>
+    private static string Extended(string path)
+    {
+        var full = Path.GetFullPath(path);
+        return full.StartsWith(@"\\?\", StringComparison.Ordinal) ? full
+            : full.StartsWith(@"\\", StringComparison.Ordinal) ? $@"\\?\UNC\{full[2..]}"
+            : $@"\\?\{full}";
+    }
+
+    private static SafeFileHandle Create(string path)
+    {
+        SafeFileHandle? handle = null;
+        BusyFiles.Retry(() => handle = File.OpenHandle(path, FileMode.Create, FileAccess.Write, FileShare.None));
+        return handle!;
+    }
+
+    [LibraryImport("kernel32", EntryPoint = "MoveFileExW", SetLastError = true, StringMarshalling = StringMarshalling.Utf16)]
+    [return: MarshalAs(UnmanagedType.Bool)]
+    private static partial bool MoveFile(string from, string to, uint flags);
+}

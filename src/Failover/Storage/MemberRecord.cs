@@ -1,0 +1,53 @@
+using Failover.Transport;
+
+namespace Failover.Storage;
+
+/// <summary>The owner of a data directory, and its persisted Raft state.</summary>
+/// <param name="ClusterId">The cluster.</param>
+/// <param name="Member">The member's name.</param>
+/// <param name="RaftTerm">The highest Raft term that this member has reported to others.</param>
+/// <param name="Vote">The hexadecimal id of the member that it voted for in that Raft term, or null.</param>
+/// <param name="Members">The sorted names of all voters. With a different set, this member could form a separate majority.</param>
+/// <param name="Marks">The most recent storage epochs, one per write of the record, oldest first. Never empty.</param>
+internal sealed record MemberRecord(string ClusterId, string Member, long RaftTerm, string? Vote, string[] Members, Mark[] Marks)
+{
+    private const int MaxMarks = 32;
+
+    /// <summary>Exceeds the difference between the epochs that any two peers have recorded.</summary>
+    private const long RejoinStep = 1_000;
+
+    /// <summary>The peer that has recorded a storage epoch which this directory never had, or null.</summary>
+    public string? OutdatedBy { get; init; }
+
+    /// <summary>The single-member history from which this cluster bootstrapped, or null.</summary>
+    public FoundingHistory? History { get; init; }
+
+    /// <summary>Returns the record with the next storage epoch.</summary>
+    public MemberRecord WithNewMark() =>
+        this with { Marks = [.. Marks.TakeLast(MaxMarks - 1), new Mark(Marks[^1].Number + 1, Guid.NewGuid())] };
+
+    /// <summary>
+    /// Returns the record for a member that rejoins after a rollback. Its epochs continue beyond those that peers have recorded.
+    /// </summary>
+    public MemberRecord Beyond(Mark mark) => this with { Marks = [new Mark(mark.Number + RejoinStep, Guid.NewGuid())], OutdatedBy = null };
+
+    /// <summary>Returns the record for a single member that becomes one of several voters.</summary>
+    /// <param name="member">Its new name.</param>
+    /// <param name="members">The sorted names of all voters.</param>
+    /// <param name="lastIndex">The last entry of its log.</param>
+    public MemberRecord AsOneOf(string member, string[] members, long lastIndex) => this with
+    {
+        Member = member,
+        Members = members,
+        History = members.Length > 1 && (lastIndex > 0 || RaftTerm > 0) ? new FoundingHistory(Guid.NewGuid(), lastIndex) : null,
+    };
+
+    /// <summary>Returns the record for a new voter set. The epochs that peers have recorded remain valid.</summary>
+    /// <param name="members">The sorted names of all voters.</param>
+    /// <param name="raftTerm">The highest known Raft term. The member has not voted in this voter set.</param>
+    public MemberRecord Under(string[] members, long raftTerm) =>
+        (this with { Members = members, RaftTerm = raftTerm, Vote = null, History = null }).WithNewMark();
+
+    /// <summary>Whether this directory ever had the storage epoch. Also true for epochs older than those retained.</summary>
+    public bool Had(Mark mark) => mark.Number < Marks[0].Number || Marks.Contains(mark);
+}

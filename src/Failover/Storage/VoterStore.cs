@@ -1,0 +1,193 @@
+using Failover.Diagnostics;
+using Failover.Elections;
+using Failover.Transport;
+
+namespace Failover.Storage;
+
+/// <summary>
+/// Stores a voter's current voter set, and locates its log. The first set, from the settings, keeps its log in the data directory itself,
+/// as in all earlier releases. Each later set has its own folder (docs/design/membership.md).
+/// </summary>
+internal sealed class VoterStore(string path, string clusterId, string self) : IDisposable
+{
+    /// <summary>
+    /// Stored in place of a peer's name, so that an earlier release rejects the directory and shows this text as the reason.
+    /// </summary>
+    private const string LaterList = "the list of members that was changed since";
+
+    private readonly DirectoryFiles _files = new(path);
+    private DirectoryLock? _lock;
+
+    /// <summary>
+    /// Rejects the directory of another member or cluster, without changing it. Call this before <see cref="Open"/> and
+    /// <see cref="Begin"/>, which delete the logs of earlier voter sets.
+    /// </summary>
+    /// <param name="isJoining">
+    /// Whether the member is configured with <c>Join</c>. If not, <see cref="DataDirectory"/> checks the log of the first voter set,
+    /// because a member that ran alone may be renamed.
+    /// </param>
+    /// <exception cref="DataDirectoryException">The directory has another or an unknown owner, or it cannot be read.</exception>
+    public void CheckOwner(bool isJoining)
+    {
+        try
+        {
+            var hasLaterSet = File.Exists(_files.Voters);
+            if (!Directory.Exists(path) || !(isJoining || hasLaterSet))
+            {
+                return;
+            }
+
+            foreach (var files in _files.FindLogs().Select(folder => new DirectoryFiles(folder)).Prepend(_files))
+            {
+                if (ReadRecord(files) is { } owner && (owner.ClusterId != clusterId || owner.Member != self))
+                {
+                    throw StorageErrors.Foreign(path, files.Record, owner, clusterId, self);
+                }
+            }
+
+            if (!hasLaterSet && ReadRecord(_files) is null && (Directory.Exists(_files.Raft) || new SnapshotStore(_files.Snapshots).Exists))
+            {
+                throw Damaged(_files.Record, "The directory holds a log, but the record of its owner is missing or damaged.");
+            }
+        }
+        catch (Exception error) when (StorageErrors.IsRefusal(error))
+        {
+            throw StorageErrors.Unusable(path, error);
+        }
+    }
+
+    /// <summary>
+    /// Locks the directory and returns the current voter set, or returns null if the set from the settings still applies.
+    /// </summary>
+    /// <exception cref="DataDirectoryException">The directory is in use, damaged or inaccessible.</exception>
+    public VoterList? Open()
+    {
+        if (!File.Exists(_files.Voters))
+        {
+            return null;
+        }
+
+        Lock();
+        var voters = CheckedFile.Read(_files.Voters, ConsensusJson.Default.VoterList)
+            ?? throw Damaged(_files.Voters, "The voter set does not match its checksum.");
+        if (FilesOf(voters.Generation).Record is var record && !File.Exists(record))
+        {
+            throw Damaged(record, "The record of this member is missing, although it is a voter.");
+        }
+
+        Retire(voters.Generation);
+        if (File.Exists(_files.Rejoin))
+        {
+            File.Move(_files.Rejoin, FilesOf(voters.Generation).Rejoin, overwrite: true);
+        }
+
+        return voters;
+    }
+
+    /// <summary>Locks the directory against other processes.</summary>
+    public void Lock()
+    {
+        try
+        {
+            DurableFile.CreateDirectory(path);
+            _lock ??= DirectoryLock.Acquire(path);
+        }
+        catch (Exception error) when (error is IOException or UnauthorizedAccessException)
+        {
+            throw StorageErrors.Unusable(path, error);
+        }
+    }
+
+    /// <summary>Returns the log folder of a voter set.</summary>
+    public string PathOf(long generation) => FilesOf(generation).Root;
+
+    /// <summary>
+    /// Creates the log of a later voter set from the state that it inherits. Once this returns, the member durably belongs to that set and
+    /// to no earlier one. The previous log must be closed.
+    /// </summary>
+    /// <param name="voters">The new voter set.</param>
+    /// <param name="before">The generation of the previous set.</param>
+    /// <param name="position">The last entry in the state.</param>
+    /// <param name="state">The state.</param>
+    /// <exception cref="IOException">The write failed; the previous log can be reopened.</exception>
+    public void Begin(VoterList voters, long before, LogPosition position, ReadOnlySpan<byte> state)
+    {
+        Lock();
+        var (old, next) = (FilesOf(before), FilesOf(voters.Generation));
+        if (Directory.Exists(next.Root))
+        {
+            // Left over from an interrupted attempt.
+            Directory.Delete(next.Root, recursive: true);
+        }
+
+        DurableFile.CreateDirectory(next.Root);
+        new SnapshotStore(next.Snapshots).Save(position, SnapshotFormat.Encode(position, state));
+        ProgressFile.Create(next.Progress, new LogProgress(position.Index, position.Index, position.Index));
+        var raftTerm = Math.Max(position.RaftTerm, File.Exists(old.Promise) ? PromiseFile.Read(old.Promise)?.RaftTerm ?? 0 : 0);
+        PromiseFile.Create(next.Promise, new Promise(raftTerm, Vote: null));
+        var known = ReadRecord(old);
+        if (voters.Generation == before + 1)
+        {
+            WritePeers(old, next, known?.Members ?? [], voters);
+        }
+
+        if (File.Exists(_files.Rejoin))
+        {
+            File.Move(_files.Rejoin, next.Rejoin, overwrite: true);
+        }
+
+        string[] names = [.. voters.Names.Order(StringComparer.Ordinal)];
+        var record = known ?? new MemberRecord(clusterId, self, 0, null, names, [new Mark(1, Guid.NewGuid())]);
+        CheckedFile.Write(next.Record, record.Under(names, raftTerm), ConsensusJson.Default.MemberRecord);
+        Failpoints.Reach(Failpoint.NextLogWritten);
+        CheckedFile.Write(_files.Voters, voters, ConsensusJson.Default.VoterList);
+        Failpoints.Reach(Failpoint.NextListWritten);
+        Retire(voters.Generation);
+    }
+
+    public void Dispose() => _lock?.Dispose();
+
+    private DataDirectoryException Damaged(string file, string what) =>
+        new(path, file, $"{file}: {what} For the recovery procedure, see " +
+            "docs/operations/disaster-recovery.md#replace-a-lost-data-directory.");
+
+    private static MemberRecord? ReadRecord(DirectoryFiles files) =>
+        File.Exists(files.Record) ? CheckedFile.Read(files.Record, ConsensusJson.Default.MemberRecord) : null;
+
+    /// <summary>
+    /// A peer's recorded epoch is valid only while that peer remains a voter and keeps its directory. A returning peer may have a new
+    /// directory, and a member that has skipped a voter set cannot know which peers left and returned.
+    /// </summary>
+    private static void WritePeers(DirectoryFiles old, DirectoryFiles next, string[] before, VoterList voters)
+    {
+        if (File.Exists(old.Peers) && CheckedFile.Read(old.Peers, ConsensusJson.Default.DictionaryStringMark) is { } peers)
+        {
+            var staying = peers.Where(peer => before.Contains(peer.Key) && voters.Keeps(peer.Key)).ToDictionary();
+            CheckedFile.Write(next.Peers, staying, ConsensusJson.Default.DictionaryStringMark);
+        }
+    }
+
+    private DirectoryFiles FilesOf(long generation) => generation == VoterList.First ? _files : new DirectoryFiles(_files.LogOf(generation));
+
+    /// <summary>Deletes the files of earlier voter sets, and prevents an earlier release from voting in the first set again.</summary>
+    private void Retire(long generation)
+    {
+        if (ReadRecord(_files) is { OutdatedBy: null } record)
+        {
+            CheckedFile.Write(_files.Record, record with { OutdatedBy = LaterList }, ConsensusJson.Default.MemberRecord);
+        }
+
+        var present = _files.LogOf(generation);
+        BusyFiles.Retry(new SnapshotStore(_files.Snapshots).Clear);
+        string[] earlier = [_files.Raft, .. _files.FindLogs().Where(folder => folder != present)];
+        foreach (var folder in earlier.Where(Directory.Exists))
+        {
+            BusyFiles.Retry(() => Directory.Delete(folder, recursive: true));
+        }
+
+        foreach (var file in (ReadOnlySpan<string>)[_files.Progress, _files.Promise, _files.Peers])
+        {
+            BusyFiles.Retry(() => File.Delete(file));
+        }
+    }
+}
