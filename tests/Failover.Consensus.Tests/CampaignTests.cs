@@ -33,7 +33,7 @@ public sealed class CampaignTests
     {
         await using var cluster = await ManualCluster.StartAsync(3);
         var third = cluster.Member("m3");
-        var rival = new TaskCompletionSource<Task<RaftAnswer>>(TaskCreationOptions.RunContinuationsAsynchronously);
+        var rival = new TaskCompletionSource<Task<RaftResponse>>(TaskCreationOptions.RunContinuationsAsynchronously);
         await cluster.StopAsync("m1");
         await ManualCluster.UntilAsync(() => third.Log.Node.Members.Any(member => member is { Name: "m1", Link.IsOpen: false }));
         cluster.Network.Sending = (from, _, frame) =>
@@ -46,7 +46,7 @@ public sealed class CampaignTests
 
         third.Log.ReplaceCoordinator("m1", 1, rank: 0);
 
-        Assert.Equal(new RaftAnswer(2, RaftVerdict.Yes), await await rival.Task.WaitAsync(TimeSpan.FromMinutes(1), Token));
+        Assert.Equal(new RaftResponse(2, RaftVerdict.Yes), await await rival.Task.WaitAsync(TimeSpan.FromMinutes(1), Token));
     }
 
     [Fact]

@@ -54,7 +54,7 @@ public sealed class CatchUpTests
         var (follower, beyond) = (cluster.Member("m2").Log.Node, new RaftRequest.Append(1, 10, 1, 10, []));
 
         Assert.Null(follower.TryAnswer("m1", beyond));
-        Assert.Equal(new RaftAnswer(1, RaftVerdict.No, LastIndex: 2), await follower.AnswerAsync("m1", beyond));
+        Assert.Equal(new RaftResponse(1, RaftVerdict.No, LastIndex: 2), await follower.AnswerAsync("m1", beyond));
     }
 
     /// <summary>Raft paper, figure 13, steps 6 and 7.</summary>

@@ -89,7 +89,7 @@ public sealed class DataDirectoryTests
         await cluster.ProposeAsync("a");
         await cluster.StopAllAsync();
         var settings = cluster.SettingsOf("m1");
-        var promise = PromiseFile.Read(Path.Combine(settings.DataDirectory, "promise"));
+        var promise = HardStateFile.Read(Path.Combine(settings.DataDirectory, "promise"));
         var copy = Path.Combine(settings.DataDirectory, "raft", "state");
         Apply(damage, copy);
 
@@ -175,7 +175,7 @@ public sealed class DataDirectoryTests
     private static async Task<OpenLog> OpenAsync(ConsensusSettings settings, ListMachine? machine = null)
     {
         Exception? failure = null;
-        var log = await OpenLog.OpenAsync(settings, machine ?? new ListMachine(), TestMarks.Create(), () => long.MaxValue, error => failure ??= error, Token);
+        var log = await OpenLog.OpenAsync(settings, machine ?? new ListMachine(), TestEpochs.Create(), () => long.MaxValue, error => failure ??= error, Token);
         Assert.Null(failure);
         return log;
     }

@@ -81,7 +81,7 @@ public sealed class DirectoryOwnerTests : IDisposable
             .Select(entry => File.Exists(entry) ? $"{entry} {Convert.ToHexString(File.ReadAllBytes(entry))}" : entry),
     ];
 
-    private MemberLog Create(string cluster, string member, bool joins)
+    private ReconfigurableLog Create(string cluster, string member, bool joins)
     {
         var options = new FailoverOptions { ClusterId = cluster, Member = member, DataDirectory = _path, ListenAddress = "127.0.0.1:1" };
         if (joins)
@@ -93,13 +93,13 @@ public sealed class DirectoryOwnerTests : IDisposable
             options.Members[member] = "127.0.0.1:1";
         }
 
-        return new MemberLog(
+        return new ReconfigurableLog(
             ClusterSettingsFactory.Create(options, "test"),
             new ClusterStateMachine((_, _) => { }, _ => { }),
             new HistoryGuard(),
             new RecordingObserver(),
             TimeProvider.System,
-            NullLogger<MemberLog>.Instance)
+            NullLogger<ReconfigurableLog>.Instance)
         {
             CreateOwn = (_, _) => throw new InvalidOperationException("The directory was accepted."),
             CreateFollowed = (_, _) => throw new InvalidOperationException("The directory was accepted."),

@@ -80,13 +80,13 @@ public sealed class DurableLogTests : IAsyncDisposable
             await ((IPersistentState)log.Storage).UpdateTermAsync(7, resetLastVote: true, Token);
             await ((IPersistentState)log.Storage).UpdateVotedForAsync(candidate, Token);
             Assert.False(log.Storage.ArePromisesKept);
-            Assert.Equal(new Promise(0, null), PromiseFile.Read(PathOf("promise")));
+            Assert.Equal(new HardState(0, null), HardStateFile.Read(PathOf("promise")));
 
             await log.Storage.KeepPromisesAsync(Token);
 
             Assert.True(log.Storage.ArePromisesKept);
-            Assert.Equal(7, PromiseFile.Read(PathOf("promise"))!.RaftTerm);
-            Assert.NotNull(PromiseFile.Read(PathOf("promise"))!.Vote);
+            Assert.Equal(7, HardStateFile.Read(PathOf("promise"))!.RaftTerm);
+            Assert.NotNull(HardStateFile.Read(PathOf("promise"))!.Vote);
         }
 
         await using var reopened = await OpenAsync();
@@ -258,7 +258,7 @@ public sealed class DurableLogTests : IAsyncDisposable
         ((IAuditTrail<IRaftLogEntry>)log.Storage).AppendAsync(entries, index, skipCommitted: true, Token).AsTask();
 
     private Task<OpenLog> OpenAsync() =>
-        OpenLog.OpenAsync(_cluster.SettingsOf("m1"), _machine, TestMarks.Create(), () => _freeSpace, error => _failure ??= error, Token);
+        OpenLog.OpenAsync(_cluster.SettingsOf("m1"), _machine, TestEpochs.Create(), () => _freeSpace, error => _failure ??= error, Token);
 
     private string PathOf(params string[] parts) => Path.Combine([_cluster.SettingsOf("m1").DataDirectory, .. parts]);
 }

@@ -24,7 +24,7 @@ internal static class ManualCluster
         RaftFrame.Read(frame) is (RaftFrame.Kind.Question, _, var content) ? RaftRequest.Decode(content) : null;
 
     /// <summary>The response in a frame; null for a request.</summary>
-    public static RaftAnswer? ResponseIn(ReadOnlyMemory<byte> frame) =>
+    public static RaftResponse? ResponseIn(ReadOnlyMemory<byte> frame) =>
         RaftFrame.Read(frame).Kind == RaftFrame.Kind.Answer ? RaftFrame.ReadAnswer(frame).Answer : null;
 
     /// <summary>Polls for a condition that raises no signal.</summary>

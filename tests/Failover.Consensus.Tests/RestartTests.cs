@@ -32,7 +32,7 @@ public sealed class RestartTests
         TestMember[] members = [.. cluster.Running];
         foreach (var member in members)
         {
-            Assert.Equal(member.Log.RaftTerm, PromiseFile.Read(member.PathOf("promise"))!.RaftTerm);
+            Assert.Equal(member.Log.RaftTerm, HardStateFile.Read(member.PathOf("promise"))!.RaftTerm);
         }
 
         // Earlier releases find it where they look, so that an update can be taken back.
@@ -40,8 +40,8 @@ public sealed class RestartTests
         foreach (var member in members)
         {
             var record = CheckedFile.Read(member.PathOf("member"), ConsensusJson.Default.MemberRecord)!;
-            Assert.Equal(new Promise(record.RaftTerm, record.Vote), PromiseFile.Read(member.PathOf("promise")));
-            Assert.Equal(new Promise(record.RaftTerm, record.Vote), RaftStateFile.Read(member.PathOf("raft", "state")));
+            Assert.Equal(new HardState(record.RaftTerm, record.Vote), HardStateFile.Read(member.PathOf("promise")));
+            Assert.Equal(new HardState(record.RaftTerm, record.Vote), RaftStateFile.Read(member.PathOf("raft", "state")));
             Assert.True(ProgressFile.Read(member.PathOf("progress"))!.Value.LastIndex >= 2);
         }
     }

@@ -20,7 +20,7 @@ internal sealed class StateMember
             Observer,
             network.Join(Name),
             (_, _) => Task.CompletedTask,
-            TestMarks.Create(),
+            TestEpochs.Create(),
             NullLogger<RaftLog>.Instance,
             TimeProvider.System);
     }

@@ -19,7 +19,7 @@ internal sealed class TestMember : IAsyncDisposable
             Observer,
             Port,
             (_, _) => Task.CompletedTask,
-            TestMarks.Create(),
+            TestEpochs.Create(),
             Logger,
             TimeProvider.System)
         {

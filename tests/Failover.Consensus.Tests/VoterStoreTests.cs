@@ -90,15 +90,15 @@ public sealed class VoterStoreTests : IAsyncDisposable
         var (position, state) = await FillAsync();
         using var store = new VoterStore(Path, "test", "m1");
         store.Begin(ListOf(2), VoterList.First, position, state.Span);
-        var remembered = new Dictionary<string, Mark> { ["m2"] = new(5, Guid.NewGuid()) };
-        CheckedFile.Write(PeersOf(2), remembered, ConsensusJson.Default.DictionaryStringMark);
+        var remembered = new Dictionary<string, StorageEpoch> { ["m2"] = new(5, Guid.NewGuid()) };
+        CheckedFile.Write(PeersOf(2), remembered, ConsensusJson.Default.DictionaryStringStorageEpoch);
 
         store.Begin(ListOf(3), 2, position, state.Span);
-        Assert.Equal(remembered, CheckedFile.Read(PeersOf(3), ConsensusJson.Default.DictionaryStringMark));
+        Assert.Equal(remembered, CheckedFile.Read(PeersOf(3), ConsensusJson.Default.DictionaryStringStorageEpoch));
 
         // An operator has replaced m2 by itself.
         store.Begin(ListOf(4) with { Voters = [new Voter("m1", ""), new Voter("m2", "") { RenewedIn = 4 }] }, 3, position, state.Span);
-        Assert.Empty(CheckedFile.Read(PeersOf(4), ConsensusJson.Default.DictionaryStringMark)!);
+        Assert.Empty(CheckedFile.Read(PeersOf(4), ConsensusJson.Default.DictionaryStringStorageEpoch)!);
 
         // In list 5, m2 may have lost its vote, and got it back with another directory.
         store.Begin(ListOf(6), 4, position, state.Span);

@@ -11,15 +11,15 @@ namespace Failover.Fuzzing;
 /// </summary>
 internal static class WireSamples
 {
-    private static readonly Mark SomeMark = new(3, StateBuilder.ProcessOf("m"));
+    private static readonly StorageEpoch SomeMark = new(3, StateBuilder.ProcessOf("m"));
 
     private static readonly ClusterHistory? SomeHistory = ClusterHistory.Of(ClusterHistory.Branch("root", 100, "a"));
 
-    private static readonly Marks[] AllMarks =
+    private static readonly EpochExchange[] AllMarks =
     [
-        default(Marks) with { Founding = new FoundingReport(FoundingState.New) },
-        default(Marks) with { Founding = new FoundingReport(FoundingState.Settled) },
-        new(SomeMark, SomeMark, SomeMark) { Founding = new FoundingReport(FoundingState.UnderWay, StateBuilder.ProcessOf("h"), 7) },
+        default(EpochExchange) with { Founding = new BootstrapReport(BootstrapState.New) },
+        default(EpochExchange) with { Founding = new BootstrapReport(BootstrapState.Settled) },
+        new(SomeMark, SomeMark, SomeMark) { Founding = new BootstrapReport(BootstrapState.UnderWay, StateBuilder.ProcessOf("h"), 7) },
     ];
 
     /// <summary>Handshake requests for every kind of stream, from a voter and from a non-voting member.</summary>
@@ -36,9 +36,9 @@ internal static class WireSamples
     /// <summary>Handshake responses with every code.</summary>
     public static IReadOnlyList<byte[]> Responses(ClusterPortOptions sender, string target) =>
     [
-        .. from code in Enum.GetValues<AnswerCode>()
+        .. from code in Enum.GetValues<ResponseCode>()
            from marks in AllMarks
-           select new HandshakeAnswer(
+           select new HandshakeResponse(
                sender.Versions, code, sender.Identity, 7, marks, "127.0.0.1:50000 127.0.0.1:7400", sender.ConfigurationFor(target)).Encode(),
     ];
 

@@ -23,8 +23,8 @@ public sealed class DurabilityTests
             if (last == leader.RaftTerm)
             {
                 // The leader has voted for itself, and at least one of the others for it.
-                Assert.Equal(new Promise(last, leader.Name), cluster.PromiseOf(leader.Name));
-                Assert.True(promises.Count(promise => promise == new Promise(last, leader.Name)) >= 2);
+                Assert.Equal(new HardState(last, leader.Name), cluster.PromiseOf(leader.Name));
+                Assert.True(promises.Count(promise => promise == new HardState(last, leader.Name)) >= 2);
                 break;
             }
 

@@ -84,12 +84,12 @@ public sealed class EndPointTests
     [Fact]
     public void An_answer_of_the_first_version_says_nothing_of_the_route()
     {
-        var marks = new Marks { Founding = FoundingReport.Unspoken };
-        var answer = new HandshakeAnswer(ProtocolVersions.Current, AnswerCode.Accepted, new PeerIdentity("b", Guid.NewGuid()), 42, marks);
-        Assert.Equal(answer, HandshakeAnswer.Decode(answer.Versions, answer.Encode().AsSpan(WireHeader.Size)));
+        var marks = new EpochExchange { Founding = BootstrapReport.Unspoken };
+        var answer = new HandshakeResponse(ProtocolVersions.Current, ResponseCode.Accepted, new PeerIdentity("b", Guid.NewGuid()), 42, marks);
+        Assert.Equal(answer, HandshakeResponse.Decode(answer.Versions, answer.Encode().AsSpan(WireHeader.Size)));
 
         var said = answer with { Route = "10.0.0.1:40001 10.0.0.2:7400" };
-        Assert.Equal(said, HandshakeAnswer.Decode(said.Versions, said.Encode().AsSpan(WireHeader.Size)));
+        Assert.Equal(said, HandshakeResponse.Decode(said.Versions, said.Encode().AsSpan(WireHeader.Size)));
     }
 
     /// <summary>A port that the system does not give out again while a test runs, and at which nobody listens.</summary>

@@ -24,11 +24,11 @@ public sealed class HandshakeTests
     }
 
     [Theory]
-    [InlineData("other", "b", "a", AnswerCode.WrongCluster, "cluster 'other'")]
-    [InlineData("test", "x", "a", AnswerCode.UnknownSender, "there is no member named 'x'")]
-    [InlineData("test", "b", "c", AnswerCode.WrongTarget, "expects member 'c'")]
-    [InlineData("test", "a", "a", AnswerCode.DuplicateMember, "also uses the name 'a'")]
-    internal async Task A_stranger_is_answered_why_and_logged(string id, string sender, string target, AnswerCode code, string logged)
+    [InlineData("other", "b", "a", ResponseCode.WrongCluster, "cluster 'other'")]
+    [InlineData("test", "x", "a", ResponseCode.UnknownSender, "there is no member named 'x'")]
+    [InlineData("test", "b", "c", ResponseCode.WrongTarget, "expects member 'c'")]
+    [InlineData("test", "a", "a", ResponseCode.DuplicateMember, "also uses the name 'a'")]
+    internal async Task A_stranger_is_answered_why_and_logged(string id, string sender, string target, ResponseCode code, string logged)
     {
         await using var cluster = new PortCluster();
         var port = await cluster.StartAsync("a");
@@ -52,7 +52,7 @@ public sealed class HandshakeTests
 
         await peer.SendAsync(new HandshakeRequest(ProtocolVersions.Current, StreamKind.Probe, "test", new("b", Guid.NewGuid()), "a", Roster: 7));
 
-        Assert.Equal(AnswerCode.WrongMembers, (await peer.ReadAnswerAsync()).Code);
+        Assert.Equal(ResponseCode.WrongMembers, (await peer.ReadAnswerAsync()).Code);
         await cluster.Log.WaitForAsync(3010, "'b' has a voter set other than");
     }
 
@@ -90,7 +90,7 @@ public sealed class HandshakeTests
 
         await peer.SendAsync(WireHeader.Frame(WireHeader.RequestMagic, ProtocolVersions.Current, body));
 
-        Assert.Equal(AnswerCode.Malformed, (await peer.ReadAnswerAsync()).Code);
+        Assert.Equal(ResponseCode.Malformed, (await peer.ReadAnswerAsync()).Code);
         await cluster.Log.WaitForAsync(3010, logged);
     }
 
@@ -103,7 +103,7 @@ public sealed class HandshakeTests
 
         await peer.SendAsync(WireHeader.Frame(WireHeader.RequestMagic, new(1, 2), [.. known, 1, 2, 3]));
 
-        Assert.Equal(AnswerCode.Accepted, (await peer.ReadAnswerAsync()).Code);
+        Assert.Equal(ResponseCode.Accepted, (await peer.ReadAnswerAsync()).Code);
     }
 
     [Fact]

@@ -38,7 +38,7 @@ public sealed class NameTests
         Assert.Equal([One], await FindAsync(book));
 
         var slow = _answer = new TaskCompletionSource<IPAddress[]>();
-        _clock.Advance(AddressBook.Fresh);
+        _clock.Advance(DnsCache.Fresh);
         Assert.Equal([One], await FindAsync(book));
 
         slow.SetException(new SocketException((int)SocketError.TryAgain));
@@ -49,7 +49,7 @@ public sealed class NameTests
         for (var tries = 0; !(await FindAsync(book)).SequenceEqual([Other]); tries++)
         {
             Assert.True(tries < 10_000, "The new answer was never used.");
-            _clock.Advance(AddressBook.Fresh);
+            _clock.Advance(DnsCache.Fresh);
             await Task.Yield();
         }
     }
@@ -74,7 +74,7 @@ public sealed class NameTests
         _answer.SetResult([One]);
 
         await Assert.ThrowsAsync<SocketException>(() => FindAsync(book));
-        _clock.Advance(AddressBook.Fresh);
+        _clock.Advance(DnsCache.Fresh);
 
         Assert.Equal([One], await FindAsync(book));
     }
@@ -140,8 +140,8 @@ public sealed class NameTests
         }
     }
 
-    private static async Task<IEnumerable<IPAddress>> FindAsync(AddressBook book) =>
+    private static async Task<IEnumerable<IPAddress>> FindAsync(DnsCache book) =>
         (await book.FindAsync(Name, Cancellation).SoonAsync()).SelectMany(group => group.Select(address => address.Address));
 
-    private AddressBook CreateBook() => new(_ => _answer.Task, _clock);
+    private DnsCache CreateBook() => new(_ => _answer.Task, _clock);
 }

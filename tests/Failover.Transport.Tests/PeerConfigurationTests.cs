@@ -11,8 +11,8 @@ public sealed class IntroductionTests
         var configuration = new PeerConfiguration("Orders", "n1.test:7101", "[::1]:7102");
 
         Assert.Equal(configuration, Read(new HandshakeRequest(new(1, 1), StreamKind.Probe, "test", Sender, "b", Configuration: configuration).Encode()).Configuration);
-        var answer = new HandshakeAnswer(new(1, 1), AnswerCode.Accepted, Sender, 7, Configuration: configuration).Encode();
-        Assert.Equal(configuration, HandshakeAnswer.Decode(new(1, 1), answer.AsSpan(WireHeader.Size)).Configuration);
+        var answer = new HandshakeResponse(new(1, 1), ResponseCode.Accepted, Sender, 7, Configuration: configuration).Encode();
+        Assert.Equal(configuration, HandshakeResponse.Decode(new(1, 1), answer.AsSpan(WireHeader.Size)).Configuration);
     }
 
     [Fact]

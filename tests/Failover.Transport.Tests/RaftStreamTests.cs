@@ -38,7 +38,7 @@ public sealed class RaftStreamTests
 
         var refused = await Assert.ThrowsAsync<IOException>(() => a.DialRaftAsync("b", Cancellation).SoonAsync());
 
-        Assert.Equal(AnswerCode.WrongCluster, Assert.IsType<HandshakeException>(refused.InnerException).Code);
+        Assert.Equal(ResponseCode.WrongCluster, Assert.IsType<HandshakeException>(refused.InnerException).Code);
         await cluster.Log.WaitForAsync(3011, "a cluster other than");
     }
 
@@ -56,7 +56,7 @@ public sealed class RaftStreamTests
         var refused = await Assert.ThrowsAsync<IOException>(() => a.DialRaftAsync("b", Cancellation).SoonAsync());
 
         var code = Assert.IsType<HandshakeException>(refused.InnerException).Code;
-        Assert.Equal(list == other ? AnswerCode.WrongMembers : AnswerCode.NotServing, code);
+        Assert.Equal(list == other ? ResponseCode.WrongMembers : ResponseCode.NotServing, code);
 
         static MembershipInfo Under(long list, string id) => new(HasVote: true, list, list == MembershipInfo.First ? null : id);
     }

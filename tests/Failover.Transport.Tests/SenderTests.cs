@@ -5,7 +5,7 @@ namespace Failover.Transport.Tests;
 /// <summary>A process that bears a member's name and runs elsewhere takes no part, and does the member no harm.</summary>
 public sealed class SenderTests
 {
-    private static readonly Marks Said = new(new Mark(7, Guid.NewGuid()), new Mark(3, Guid.NewGuid()), default);
+    private static readonly EpochExchange Said = new(new StorageEpoch(7, Guid.NewGuid()), new StorageEpoch(3, Guid.NewGuid()), default);
 
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
@@ -21,7 +21,7 @@ public sealed class SenderTests
         var error = await Assert.ThrowsAsync<IOException>(() => second.DialRaftAsync("a", Cancellation));
 
         Assert.Contains($"another process named 'b' is running at {addressOfB}", error.Message, StringComparison.Ordinal);
-        Assert.Equal(AnswerCode.DuplicateMember, Assert.IsType<HandshakeException>(error.InnerException).Code);
+        Assert.Equal(ResponseCode.DuplicateMember, Assert.IsType<HandshakeException>(error.InnerException).Code);
         Assert.NotNull(a.LocalEndPoint);
     }
 

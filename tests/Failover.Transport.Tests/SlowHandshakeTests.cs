@@ -46,9 +46,9 @@ public sealed class SlowHandshakeTests
     }
 
     [Theory]
-    [InlineData(1, (int)AnswerCode.NotServing)]
-    [InlineData(2, (int)AnswerCode.DuplicateMember)]
-    [InlineData(MembershipInfo.None, (int)AnswerCode.DuplicateMember)]
+    [InlineData(1, (int)ResponseCode.NotServing)]
+    [InlineData(2, (int)ResponseCode.DuplicateMember)]
+    [InlineData(MembershipInfo.None, (int)ResponseCode.DuplicateMember)]
     public async Task A_new_voter_that_has_not_applied_the_change_is_not_taken_for_a_duplicate(long generation, int expected)
     {
         await using var cluster = new PortCluster(_network);
@@ -57,7 +57,7 @@ public sealed class SlowHandshakeTests
 
         var error = await Assert.ThrowsAsync<IOException>(() => b.DialSessionAsync("a", TestContext.Current.CancellationToken));
 
-        Assert.Equal((AnswerCode)expected, Assert.IsType<HandshakeException>(error.InnerException).Code);
+        Assert.Equal((ResponseCode)expected, Assert.IsType<HandshakeException>(error.InnerException).Code);
     }
 
     private MemberLink CreateLink(PortCluster cluster, IRaftPort port) => new(

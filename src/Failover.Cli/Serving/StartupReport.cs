@@ -32,7 +32,7 @@ internal static class StartupReport
     private static string JoinVariables(ClusterSettings settings)
     {
         var voters = settings.Members
-            .Where(voter => !voter.Value.Equals(VoterBook.Unknown))
+            .Where(voter => !voter.Value.Equals(VoterRegistry.Unknown))
             .OrderBy(voter => voter.Key, StringComparer.Ordinal)
             .Select(voter => $"{voter.Key}={EndPointText.Format(voter.Value)}")
             .Concat(settings.Join.Except(settings.Members.Values).Select(EndPointText.Format));

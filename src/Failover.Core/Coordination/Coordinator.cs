@@ -154,7 +154,7 @@ internal sealed class Coordinator
     }
 
     /// <summary>Handles the result of a probe.</summary>
-    public void Probed(long id, ProbeAnswer answer, TimeSpan now)
+    public void Probed(long id, ProbeResponse answer, TimeSpan now)
     {
         var isOfWatch = _processes.Probed(id, answer);
         if (At(now) is { } term && (isOfWatch || term.Admission.Probed(id, answer)))

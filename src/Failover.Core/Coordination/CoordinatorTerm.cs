@@ -16,7 +16,7 @@ internal sealed class CoordinatorTerm
         Crashes = new CrashDetector(context, Leases, processes);
         Admission = new SessionAdmission(context, Leases, Crashes);
         Candidates = new CandidateFacts(context, Crashes);
-        Proof = new LeadershipProof(context, Admission);
+        Proof = new ReadIndexRound(context, Admission);
         Reports = new MemberReports(context);
         Policies = new PolicySettings(context, Reports);
         Releases = new LeadershipReleases(context, Candidates);
@@ -42,7 +42,7 @@ internal sealed class CoordinatorTerm
 
     public CandidateFacts Candidates { get; }
 
-    public LeadershipProof Proof { get; }
+    public ReadIndexRound Proof { get; }
 
     public MemberReports Reports { get; }
 

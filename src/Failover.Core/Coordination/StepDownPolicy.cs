@@ -49,7 +49,7 @@ internal sealed class StepDownPolicy(CoordinatorSettings settings)
         // A hung member's connection stays open after its session has ended, but that member cannot vote.
         Link[] alive = [.. context.Links.Welcome.Where(link => context.State.IsOpen(link.Id))];
         var others = LinkTable.CountVoters(alive) - 1;
-        var isUseful = candidates.LeadershipsOf(settings.Self) > 0 && others >= Roster.QuorumOf(context.Voters.Count);
+        var isUseful = candidates.LeadershipsOf(settings.Self) > 0 && others >= VoterSet.QuorumOf(context.Voters.Count);
         _usefulSince = isUseful ? _usefulSince ?? context.Now : null;
         if (_hasSteppedDown || _usefulSince is not { } since || !alive.Any(link => CouldCoordinate(link, candidates)))
         {

@@ -81,7 +81,7 @@ internal static class VoterRules
     {
         1 => $"{List(voters)} alone votes, and must not fail",
         2 => $"{List(voters)} vote, and neither may fail",
-        var count => $"{List(voters)} vote, and {count - Roster.QuorumOf(count)} of {count} may fail",
+        var count => $"{List(voters)} vote, and {count - VoterSet.QuorumOf(count)} of {count} may fail",
     };
 
     /// <summary>Returns the member that a change affects and a description of the change.</summary>

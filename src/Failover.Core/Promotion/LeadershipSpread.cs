@@ -14,7 +14,7 @@ internal sealed class LeadershipSpread
     private static readonly int[] Costs = [1, 0, -1];
 
     private readonly string[] _members;
-    private readonly IReadOnlyList<Seat> _seats;
+    private readonly IReadOnlyList<LeadershipPlacement> _seats;
 
     /// <summary>The member to which each election is assigned. <c>_home</c> holds its original leader, or -1 if it must move.</summary>
     private readonly int[] _at;
@@ -27,7 +27,7 @@ internal sealed class LeadershipSpread
     /// </summary>
     private readonly Stack<int>[,,] _movable;
 
-    private LeadershipSpread(IReadOnlyList<Seat> seats)
+    private LeadershipSpread(IReadOnlyList<LeadershipPlacement> seats)
     {
         _seats = seats;
         _members = [.. seats.SelectMany(seat => seat.Holders.Append(seat.Leader)).Distinct(StringComparer.Ordinal).Order(StringComparer.Ordinal)];
@@ -44,7 +44,7 @@ internal sealed class LeadershipSpread
     }
 
     /// <summary>Returns the moves that produce the most even distribution, in election order. Empty if it is already optimal.</summary>
-    public static IReadOnlyList<SeatMove> Plan(IReadOnlyList<Seat> seats)
+    public static IReadOnlyList<LeadershipMove> Plan(IReadOnlyList<LeadershipPlacement> seats)
     {
         var spread = new LeadershipSpread(seats);
         while (spread.TryImprove())
@@ -53,7 +53,7 @@ internal sealed class LeadershipSpread
 
         return
         [
-            .. seats.Select((seat, index) => new SeatMove(seat.Election, seat.Leader, spread._members[spread._at[index]]))
+            .. seats.Select((seat, index) => new LeadershipMove(seat.Election, seat.Leader, spread._members[spread._at[index]]))
                 .Where(move => move.From != move.To),
         ];
     }

@@ -14,7 +14,7 @@ internal sealed class MemberSession
     private readonly RenewalTracker _lease;
     private readonly CoordinatorChannel _channel;
     private readonly ActingLeaderships _leaderships;
-    private readonly PendingQuestions _questions;
+    private readonly PendingRequests _questions;
     private readonly CandidacyReports _candidacy;
 
     private ClusterState _state = ClusterState.Initial;
@@ -31,7 +31,7 @@ internal sealed class MemberSession
         _lease = new RenewalTracker(settings);
         _channel = new CoordinatorChannel(settings, Output);
         _leaderships = new ActingLeaderships(settings, _channel, Output);
-        _questions = new PendingQuestions(_channel);
+        _questions = new PendingRequests(_channel);
         _candidacy = new CandidacyReports(settings, _channel);
         Id = new SessionId(settings.Member, 1);
     }

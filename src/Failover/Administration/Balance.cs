@@ -90,12 +90,12 @@ internal sealed class Balance(
         }
     }
 
-    private IEnumerable<Seat> Seats(ClusterState state) =>
+    private IEnumerable<LeadershipPlacement> Seats(ClusterState state) =>
         from election in state.Elections.Values
         where election.Leader is not null
         let leader = election.Leader!.Value.Member
         let holders = elections?.Contains(election.Name) == false ? [] : BalanceRules.FindHolders(state, election)
-        select new Seat(
+        select new LeadershipPlacement(
             election.Name,
             leader,
             _confirmed.TryGetValue(election.Name, out var best) ? [.. holders.Where(best.Contains)] : holders);

@@ -263,6 +263,6 @@ internal sealed class FailoverOperations(
         return missing.Count == 0
             ? "; all members are reachable"
             : $"; no response from {string.Join(", ", missing)} ({settings.Members.Count - missing.Count} of {settings.Members.Count} " +
-                $"members are reachable, and a quorum is {Roster.QuorumOf(settings.Members.Count)})";
+                $"members are reachable, and a quorum is {VoterSet.QuorumOf(settings.Members.Count)})";
     }
 }

@@ -47,7 +47,7 @@ internal sealed record ClusterSettings
     /// The default data directory that this application used before it had a member name. Null if the directory is configured or is that
     /// one.
     /// </summary>
-    public string? EarlierDirectory { get; init; }
+    public string? PreviousDirectory { get; init; }
 
     /// <summary>The elections that this host registered.</summary>
     public required IReadOnlyDictionary<string, ElectionOptions> Elections { get; init; }
@@ -110,7 +110,7 @@ internal sealed record ClusterSettings
         Self = Self,
         Members = Members,
         DataDirectory = DataDirectory,
-        EarlierDirectory = EarlierDirectory,
+        PreviousDirectory = PreviousDirectory,
         LoneMember = LoneMember,
         Timing = Timing,
     };

@@ -17,7 +17,7 @@ internal sealed record ConsensusSettings
     public required string DataDirectory { get; init; }
 
     /// <summary>The data directory that this application used before it had a member name, if known.</summary>
-    public string? EarlierDirectory { get; init; }
+    public string? PreviousDirectory { get; init; }
 
     /// <summary>The default name of a member that has no configured name.</summary>
     public string? LoneMember { get; init; }

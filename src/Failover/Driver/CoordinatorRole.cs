@@ -228,7 +228,7 @@ internal sealed class CoordinatorRole(
         {
             // The only voter needs no probe, and its port may be an ephemeral one. The data directory is locked by one process at a time,
             // so the previous process has exited.
-            inbox.Post(now => coordinator.Probed(probe.Id, new ProbeAnswer(false, settings.Session.Process, SessionState.Nowhere), now));
+            inbox.Post(now => coordinator.Probed(probe.Id, new ProbeResponse(false, settings.Session.Process, SessionState.Nowhere), now));
             return;
         }
 
@@ -241,7 +241,7 @@ internal sealed class CoordinatorRole(
         var process = result.Identity is { } identity && identity.Member == probe.Member ? identity.Process : (Guid?)null;
         logger.Probed(probe.Member, result.Outcome.ToString());
         inbox.Post(now =>
-            coordinator.Probed(probe.Id, new ProbeAnswer(result.Outcome == ProbeOutcome.Refused, process, result.EndPoint), now));
+            coordinator.Probed(probe.Id, new ProbeResponse(result.Outcome == ProbeOutcome.Refused, process, result.EndPoint), now));
     }
 
     private async Task ProbeAddressesAsync(CoordinatorOutput.ProbeAddresses request)

@@ -34,7 +34,7 @@ internal sealed class FailoverHostedService(
     private readonly TaskCompletionSource _left = new(TaskCreationOptions.RunContinuationsAsynchronously);
 
     private IMemberRuntime? _runtime;
-    private LoneDirectory? _directory;
+    private StandaloneDirectory? _directory;
     private Task _closed = Task.CompletedTask;
     private bool _isStopping;
     private bool _isReleased;
@@ -70,7 +70,7 @@ internal sealed class FailoverHostedService(
 
         shutdown.Announce();
         var own = settings;
-        _directory = LoneDirectory.Claim(ref own, _logger);
+        _directory = StandaloneDirectory.Claim(ref own, _logger);
         var runtime = createRuntime(own);
         foreach (var (election, observer) in elections.Observers)
         {

@@ -12,7 +12,7 @@ namespace Failover.Hosting;
 internal sealed class JoinedRuntime : IMemberRuntime
 {
     private readonly ClusterPort _port;
-    private readonly FollowedLog _log;
+    private readonly NonVoterLog _log;
     private readonly BackgroundLoop _reports;
 
     public JoinedRuntime(
@@ -30,7 +30,7 @@ internal sealed class JoinedRuntime : IMemberRuntime
         var process = Guid.NewGuid();
         var certificates = settings.LoadCertificates(timeProvider, loggers.CreateLogger(LogCategories.CertificateStore));
         metrics.Certificates = certificates;
-        var marks = new NoMarks();
+        var marks = new NullEpochRegistry();
         _port = new ClusterPort(
             settings.ToPortOptions(process, certificates, static () => new MembershipInfo(HasVote: false, MembershipInfo.None), timeProvider),
             network,
@@ -49,16 +49,16 @@ internal sealed class JoinedRuntime : IMemberRuntime
             policies,
             loggers.CreateLogger(LogCategories.MemberDriver));
         Driver.StateMachine.HistoryEntered = _port.Options.History.Enter;
-        _log = new FollowedLog(
-            (VoterBook)settings.Members,
-            new VoterConnector((VoterBook)settings.Members, network, _port.DialStateAsync, settings.Timing.Lease, timeProvider),
+        _log = new NonVoterLog(
+            (VoterRegistry)settings.Members,
+            new VoterConnector((VoterRegistry)settings.Members, network, _port.DialStateAsync, settings.Timing.Lease, timeProvider),
             Driver.StateMachine,
             Driver,
             _port.Options.History,
             state: null,
             settings.Timing.Lease,
             timeProvider,
-            loggers.CreateLogger(LogCategories.FollowedLog));
+            loggers.CreateLogger(LogCategories.NonVoterLog));
         var reporter = new FollowReporter(
             () => _log,
             () => lease.Value is not null,
@@ -66,7 +66,7 @@ internal sealed class JoinedRuntime : IMemberRuntime
             _port.ProbeAsync,
             feed,
             timeProvider,
-            loggers.CreateLogger(LogCategories.FollowedLog));
+            loggers.CreateLogger(LogCategories.NonVoterLog));
         var trial = new CertificateTrial(
             _port.Options, network, marks, _port.Peers, settings.ToMemberNames(), settings.Tls?.Mode ?? TlsMode.Required, timeProvider);
         _reports = BackgroundLoop.EverySecond(

@@ -19,9 +19,9 @@ internal sealed class MemberRuntime : IMemberRuntime
     private readonly TimeProvider _timeProvider;
     private readonly ILogger _logger;
     private readonly FailoverMetrics _metrics;
-    private readonly MarkBook _marks;
+    private readonly EpochRegistry _marks;
     private readonly ClusterPort _port;
-    private readonly MemberLog _log;
+    private readonly ReconfigurableLog _log;
     private readonly DiskWatch _disk;
     private readonly BackgroundLoop _reports;
     private readonly StateServer _states;
@@ -47,7 +47,7 @@ internal sealed class MemberRuntime : IMemberRuntime
         _metrics = metrics;
         _logger = loggers.CreateLogger(LogCategories.MemberRuntime);
         var process = Guid.NewGuid();
-        _marks = new MarkBook(timeProvider, loggers.CreateLogger(LogCategories.MarkBook))
+        _marks = new EpochRegistry(timeProvider, loggers.CreateLogger(LogCategories.EpochRegistry))
         {
             Senders = new SenderCheck((member, cancellationToken) => _port!.ProbeAsync(member, cancellationToken)),
             ListsMayDiffer = network.ListsMayDiffer,
@@ -80,25 +80,25 @@ internal sealed class MemberRuntime : IMemberRuntime
         Driver.StateMachine.HistoryEntered = history.Enter;
         _formerVoters = new FormerVoterProbe(recoveries, settings.Members, _port.DialStateAsync, timeProvider);
         _disk = new DiskWatch(settings.DataDirectory, timeProvider, loggers.CreateLogger(LogCategories.DiskWatch));
-        _log = new MemberLog(settings, Driver.StateMachine, history, Driver, timeProvider, loggers.CreateLogger(LogCategories.MemberLog))
+        _log = new ReconfigurableLog(settings, Driver.StateMachine, history, Driver, timeProvider, loggers.CreateLogger(LogCategories.ReconfigurableLog))
         {
             CreateOwn = (consensus, machine) => new RaftLog(
                 consensus, machine, Driver, _port, _port.ProbeAsync, _marks, loggers.CreateLogger(LogCategories.RaftLog), timeProvider)
             {
                 Disk = _disk,
             },
-            CreateFollowed = (machine, state) => new FollowedLog(
-                (VoterBook)settings.Members,
-                new VoterConnector((VoterBook)settings.Members, network, _port.DialStateAsync, settings.Timing.Lease, timeProvider),
+            CreateFollowed = (machine, state) => new NonVoterLog(
+                (VoterRegistry)settings.Members,
+                new VoterConnector((VoterRegistry)settings.Members, network, _port.DialStateAsync, settings.Timing.Lease, timeProvider),
                 machine,
                 Driver,
                 history,
                 state,
                 settings.Timing.Lease,
                 timeProvider,
-                loggers.CreateLogger(LogCategories.FollowedLog)),
+                loggers.CreateLogger(LogCategories.NonVoterLog)),
             CatchUp = new CatchUp(
-                settings, process, history, Driver.StateMachine, _port.DialStateAsync, timeProvider, loggers.CreateLogger(LogCategories.MemberLog)),
+                settings, process, history, Driver.StateMachine, _port.DialStateAsync, timeProvider, loggers.CreateLogger(LogCategories.ReconfigurableLog)),
             Recovery = new Recovery(recoveries, new PresenceProbe(network, timeProvider), timeProvider),
             EndSession = Driver.EndSession,
             Abandoned = abandonment =>
@@ -112,7 +112,7 @@ internal sealed class MemberRuntime : IMemberRuntime
         {
             Joined = () => FindJoined(feed.State),
         };
-        var voters = (VoterBook)settings.Members;
+        var voters = (VoterRegistry)settings.Members;
         _states = new StateServer(
             Driver.StateMachine.Recent!, feed, voters, () => _log.Membership.HasVote && history.Abandonment is null, timeProvider);
         _locator = new VoterLocator(voters, _port, network, feed, timeProvider, _logger);
@@ -129,7 +129,7 @@ internal sealed class MemberRuntime : IMemberRuntime
         Driver.Start(_log);
         try
         {
-            await EarlierProcess.WaitForDirectoryAsync(_settings, _timeProvider, _logger, cancellationToken);
+            await PreviousProcess.WaitForDirectoryAsync(_settings, _timeProvider, _logger, cancellationToken);
             _formerHosts?.Load();
             _log.Open();
             await _port.StartAsync(cancellationToken);

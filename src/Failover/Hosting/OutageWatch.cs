@@ -8,7 +8,7 @@ namespace Failover.Hosting;
 /// Checks whether a majority is available while this member has no session, so that its status can name the members to start.
 /// </summary>
 /// <param name="hasSession">Whether this member has a session with the coordinator.</param>
-/// <param name="askOthers">Probes all other members; see <see cref="PeerSurvey"/>.</param>
+/// <param name="askOthers">Probes all other members; see <see cref="PeerStatusProbe"/>.</param>
 /// <param name="feed">Receives the result.</param>
 internal sealed class OutageWatch(
     Func<bool> hasSession, Func<CancellationToken, Task<IReadOnlyList<PeerFinding>>> askOthers, ClusterFeed feed)
@@ -41,7 +41,7 @@ internal sealed class OutageWatch(
 
         string[] missing = [.. others.Where(finding => !finding.Answers).Select(finding => finding.Member)];
         var present = others.Count + 1 - missing.Length;
-        var lacking = Roster.QuorumOf(others.Count + 1) - present;
+        var lacking = VoterSet.QuorumOf(others.Count + 1) - present;
         if (lacking <= 0)
         {
             return null;

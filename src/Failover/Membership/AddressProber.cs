@@ -56,16 +56,16 @@ internal sealed class AddressProber(ClusterPort port, IClusterNetwork network, T
             var response = await port.ProbeVoterAsync(member, voters, cancellationToken);
             return response.Code switch
             {
-                AnswerCode.WrongCluster => new AddressFinding(AddressOutcome.Taken, Problem: "a member of another cluster responds there"),
+                ResponseCode.WrongCluster => new AddressFinding(AddressOutcome.Taken, Problem: "a member of another cluster responds there"),
                 _ when response.Identity.Member != member =>
                     new AddressFinding(AddressOutcome.Taken, Problem: $"it is the address of {response.Identity.Member}"),
-                AnswerCode.Accepted when voters.FirstOrDefault(other => other.Key != member && IsSame(other.Value, voters[member])).Key
+                ResponseCode.Accepted when voters.FirstOrDefault(other => other.Key != member && IsSame(other.Value, voters[member])).Key
                     is { } owner => new AddressFinding(AddressOutcome.Taken, Problem: $"it is recorded for {owner}"),
-                AnswerCode.Accepted => new AddressFinding(AddressOutcome.Responded, response.Identity.Process),
+                ResponseCode.Accepted => new AddressFinding(AddressOutcome.Responded, response.Identity.Process),
                 _ => new AddressFinding(AddressOutcome.NoResponse, Problem: HandshakeRules.Explain(response, member, port.Options)),
             };
         }
-        catch (HandshakeException error) when (error.Code == AnswerCode.WrongCertificate)
+        catch (HandshakeException error) when (error.Code == ResponseCode.WrongCertificate)
         {
             return new AddressFinding(AddressOutcome.WrongCertificate, Problem: error.Message);
         }

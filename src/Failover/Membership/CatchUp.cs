@@ -31,7 +31,7 @@ internal sealed class CatchUp(
     /// <exception cref="IOException">The peer could not be reached.</exception>
     /// <exception cref="InvalidDataException">Its response is malformed.</exception>
     /// <exception cref="OperationCanceledException">It did not respond in time, or the caller cancelled.</exception>
-    public async Task<TakenState?> FetchAsync(EndPoint address, CancellationToken cancellationToken)
+    public async Task<FinalSnapshot?> FetchAsync(EndPoint address, CancellationToken cancellationToken)
     {
         var (peer, news) = await RequestAsync(address, cancellationToken);
         if (news.Snapshot is not { } snapshot || CoreCodec.DecodeState(snapshot.Span) is not { Voters: { } voters } state)
@@ -40,7 +40,7 @@ internal sealed class CatchUp(
         }
 
         // Judged again here, because a member of f416d8c states no history in its handshake.
-        var taken = new TakenState(voters, new LogPosition(news.Index, news.RaftTerm), snapshot);
+        var taken = new FinalSnapshot(voters, new LogPosition(news.Index, news.RaftTerm), snapshot);
         switch (history.Judge(ClusterHistory.Of(state.Origin), peer))
         {
             case HistoryVerdict.Compatible:

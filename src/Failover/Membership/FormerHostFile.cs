@@ -4,10 +4,10 @@ using Failover.Storage;
 namespace Failover.Membership;
 
 /// <summary>
-/// Persists <see cref="VoterBook.FormerHosts"/>, so that a removed voter's certificate stays valid across restarts. Earlier releases ignore
+/// Persists <see cref="VoterRegistry.FormerHosts"/>, so that a removed voter's certificate stays valid across restarts. Earlier releases ignore
 /// the file. Losing it affects only certificates without the cluster's URI, so a failure never stops the member.
 /// </summary>
-internal sealed class FormerHostFile(string directory, VoterBook voters)
+internal sealed class FormerHostFile(string directory, VoterRegistry voters)
 {
     private readonly string _path = Path.Combine(directory, "former-hosts");
     private Dictionary<string, string> _saved = [];

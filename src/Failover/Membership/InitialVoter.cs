@@ -37,7 +37,7 @@ internal static class InitialVoter
             };
         }
 
-        if (File.Exists(files.Recover) && addresses.ContainsValue(VoterBook.Unknown))
+        if (File.Exists(files.Recover) && addresses.ContainsValue(VoterRegistry.Unknown))
         {
             throw new DataDirectoryException(
                 files.Root,
@@ -46,7 +46,7 @@ internal static class InitialVoter
                 "or in Join as NAME=HOST:PORT, and start this member again.");
         }
 
-        return settings with { Join = [], Members = new VoterBook(settings.Join, addresses) };
+        return settings with { Join = [], Members = new VoterRegistry(settings.Join, addresses) };
     }
 
     private static EndPoint FindAddress(ClusterSettings settings, string member) =>
@@ -54,7 +54,7 @@ internal static class InitialVoter
         ?? settings.Members.GetValueOrDefault(member)
         ?? settings.Join.FirstOrDefault(address => VoterAddress.IsNamedAfter(EndPointText.Format(address), member))
         ?? (member == settings.Self ? settings.Join.FirstOrDefault(address => address.Equals(settings.ListenEndPoint)) : null)
-        ?? VoterBook.Unknown;
+        ?? VoterRegistry.Unknown;
 
     /// <summary>
     /// The initial voters, if this member has taken part in a Raft election with them and has adopted no later voter set.

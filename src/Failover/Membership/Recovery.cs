@@ -23,7 +23,7 @@ internal sealed class Recovery(RecoveryStore store, PresenceProbe probe, TimePro
     /// <param name="generation">The number of that voter set.</param>
     /// <param name="cancellationToken">Cancels the recovery; nothing is changed then.</param>
     /// <exception cref="DataDirectoryException">Another voter is alive, or the directory must not be used.</exception>
-    public async Task<(TakenState State, string[] FormerVoters)> PrepareAsync(
+    public async Task<(FinalSnapshot State, string[] FormerVoters)> PrepareAsync(
         RecoveryRequest request, ConsensusSettings consensus, long generation, CancellationToken cancellationToken)
     {
         var self = consensus.Self;
@@ -51,7 +51,7 @@ internal sealed class Recovery(RecoveryStore store, PresenceProbe probe, TimePro
             floor,
             Describe(request, alive));
         return (
-            new TakenState(next, new LogPosition(recovered.Index, raftTerm), CoreCodec.Encode(recovered)),
+            new FinalSnapshot(next, new LogPosition(recovered.Index, raftTerm), CoreCodec.Encode(recovered)),
             [.. others.Select(voter => EndPointText.Format(voter.Value))]);
     }
 

@@ -29,12 +29,12 @@ internal sealed record StoredState(ClusterState State, LogPosition Last, long Ra
         ConsensusSettings consensus, long generation, TimeProvider timeProvider, CancellationToken cancellationToken)
     {
         var machine = new ClusterStateMachine((_, _) => { }, _ => { });
-        TakenState? end = null;
+        FinalSnapshot? end = null;
         Exception? failure = null;
         await using var log = await OpenLog.OpenAsync(
             consensus,
-            new ListedMachine(machine, voters => voters.Generation > generation, taken => end = taken),
-            new MarkBook(timeProvider, NullLogger.Instance),
+            new ConfigurationFence(machine, voters => voters.Generation > generation, taken => end = taken),
+            new EpochRegistry(timeProvider, NullLogger.Instance),
             () => long.MaxValue,
             error => failure ??= error,
             cancellationToken);

@@ -11,20 +11,20 @@ namespace Failover.Membership;
 /// <summary>
 /// Finds the missing addresses of an <see cref="InitialVoter"/> through its <c>Join</c> addresses. It never changes a known address.
 /// </summary>
-/// <param name="voters">The voters, some of them at <see cref="VoterBook.Unknown"/>.</param>
+/// <param name="voters">The voters, some of them at <see cref="VoterRegistry.Unknown"/>.</param>
 /// <param name="port">This member's port.</param>
 /// <param name="network">Resolves host names.</param>
 /// <param name="feed">The current state and coordinator.</param>
 /// <param name="timeProvider">Bounds each request.</param>
 /// <param name="logger">Receives event 4051.</param>
 internal sealed class VoterLocator(
-    VoterBook voters, ClusterPort port, IClusterNetwork network, ClusterFeed feed, TimeProvider timeProvider, ILogger logger)
+    VoterRegistry voters, ClusterPort port, IClusterNetwork network, ClusterFeed feed, TimeProvider timeProvider, ILogger logger)
 {
     private const int SearchesBeforeWarning = 10;
 
     private int _searches;
 
-    private string[] Missing => [.. voters.Where(voter => VoterBook.Unknown.Equals(voter.Value)).Select(voter => voter.Key)];
+    private string[] Missing => [.. voters.Where(voter => VoterRegistry.Unknown.Equals(voter.Value)).Select(voter => voter.Key)];
 
     /// <summary>To be called about once a second, never concurrently.</summary>
     public async Task CheckAsync(CancellationToken cancellationToken)

@@ -6,7 +6,7 @@ namespace Failover.Storage;
 
 /// <summary>JSON serialization for the files in the data directory.</summary>
 [JsonSerializable(typeof(MemberRecord))]
-[JsonSerializable(typeof(Dictionary<string, Mark>))]
+[JsonSerializable(typeof(Dictionary<string, StorageEpoch>))]
 [JsonSerializable(typeof(Dictionary<string, string>))]
 [JsonSerializable(typeof(VoterList))]
 [JsonSerializable(typeof(Abandonment))]

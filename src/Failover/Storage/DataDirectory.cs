@@ -49,7 +49,7 @@ internal sealed class DataDirectory : IDisposable
     public MemberRecord Record => _record!;
 
     /// <summary>The persisted Raft term and vote at the time the directory was opened.</summary>
-    public Promise Promised { get; private set; } = new(0, null);
+    public HardState Promised { get; private set; } = new(0, null);
 
     public ProgressFile Progress => _progress ?? throw new ObjectDisposedException(nameof(DataDirectory));
 
@@ -68,9 +68,9 @@ internal sealed class DataDirectory : IDisposable
         var path = Path.GetFullPath(settings.DataDirectory);
         try
         {
-            var isMoved = EarlierDirectory.TryMove(settings.EarlierDirectory, path);
+            var isMoved = PreviousDirectory.TryMove(settings.PreviousDirectory, path);
             Create(path);
-            var directory = new DataDirectory(path, isMoved ? EarlierDirectory.Lock(path) : DirectoryLock.Acquire(path), disk);
+            var directory = new DataDirectory(path, isMoved ? PreviousDirectory.Lock(path) : DirectoryLock.Acquire(path), disk);
             try
             {
                 directory.Load(settings);
@@ -155,10 +155,10 @@ internal sealed class DataDirectory : IDisposable
     }
 
     /// <summary>Opens the file that <see cref="Promised"/> was read from.</summary>
-    public PromiseFile OpenPromises() => new(_files.Promise);
+    public HardStateFile OpenPromises() => new(_files.Promise);
 
     /// <summary>Copies the Raft term and vote to the file that earlier releases read.</summary>
-    public void CopyPromise(Promise promise)
+    public void CopyPromise(HardState promise)
     {
         try
         {
@@ -247,7 +247,7 @@ internal sealed class DataDirectory : IDisposable
         // The directory's creator may not have flushed its name.
         DiskFlush.Name(_path);
         ProgressFile.Create(_files.Progress);
-        var record = new MemberRecord(settings.ClusterId, settings.Self, 0, null, NamesOf(settings), [new Mark(1, Guid.NewGuid())]);
+        var record = new MemberRecord(settings.ClusterId, settings.Self, 0, null, NamesOf(settings), [new StorageEpoch(1, Guid.NewGuid())]);
         CheckedFile.Write(MemberRecordPath, record, ConsensusJson.Default.MemberRecord);
     }
 
@@ -284,11 +284,11 @@ internal sealed class DataDirectory : IDisposable
     private void CheckPromises()
     {
         var own = File.Exists(_files.Promise)
-            ? PromiseFile.Read(_files.Promise) ?? throw Damaged(_files.Promise, "The record of this member's vote does not match its checksum.")
+            ? HardStateFile.Read(_files.Promise) ?? throw Damaged(_files.Promise, "The record of this member's vote does not match its checksum.")
             : null;
         var copy = RaftStateFile.Read(RaftStatePath);
-        var recorded = new Promise(Record.RaftTerm, Record.Vote);
-        Promised = own is not null && (copy is null || !IsNewer(copy, own)) ? own : copy ?? new Promise(0, null);
+        var recorded = new HardState(Record.RaftTerm, Record.Vote);
+        Promised = own is not null && (copy is null || !IsNewer(copy, own)) ? own : copy ?? new HardState(0, null);
         if (own is null && copy is null && recorded != Promised)
         {
             throw Damaged(RaftStatePath, $"The file is missing or truncated; Raft term {Record.RaftTerm} had been persisted.");
@@ -313,10 +313,10 @@ internal sealed class DataDirectory : IDisposable
 
         if (own != Promised)
         {
-            PromiseFile.Create(_files.Promise, Promised);
+            HardStateFile.Create(_files.Promise, Promised);
         }
 
-        static bool IsNewer(Promise one, Promise other) =>
+        static bool IsNewer(HardState one, HardState other) =>
             one.RaftTerm > other.RaftTerm || (one.RaftTerm == other.RaftTerm && other.Vote is null && one.Vote is not null);
     }
 

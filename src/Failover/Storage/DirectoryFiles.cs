@@ -24,7 +24,7 @@ internal sealed class DirectoryFiles(string path)
     /// <summary>See <see cref="LogProgress"/>.</summary>
     public string Progress => Path.Combine(path, "progress");
 
-    /// <summary>See <see cref="Storage.Promise"/>.</summary>
+    /// <summary>See <see cref="Storage.HardState"/>.</summary>
     public string Promise => Path.Combine(path, "promise");
 
     /// <summary>The peers' storage epochs.</summary>

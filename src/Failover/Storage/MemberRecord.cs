@@ -9,7 +9,7 @@ namespace Failover.Storage;
 /// <param name="Vote">The hexadecimal id of the member that it voted for in that Raft term, or null.</param>
 /// <param name="Members">The sorted names of all voters. With a different set, this member could form a separate majority.</param>
 /// <param name="Marks">The most recent storage epochs, one per write of the record, oldest first. Never empty.</param>
-internal sealed record MemberRecord(string ClusterId, string Member, long RaftTerm, string? Vote, string[] Members, Mark[] Marks)
+internal sealed record MemberRecord(string ClusterId, string Member, long RaftTerm, string? Vote, string[] Members, StorageEpoch[] Marks)
 {
     private const int MaxMarks = 32;
 
@@ -20,16 +20,16 @@ internal sealed record MemberRecord(string ClusterId, string Member, long RaftTe
     public string? OutdatedBy { get; init; }
 
     /// <summary>The single-member history from which this cluster bootstrapped, or null.</summary>
-    public FoundingHistory? History { get; init; }
+    public BootstrapHistory? History { get; init; }
 
     /// <summary>Returns the record with the next storage epoch.</summary>
     public MemberRecord WithNewMark() =>
-        this with { Marks = [.. Marks.TakeLast(MaxMarks - 1), new Mark(Marks[^1].Number + 1, Guid.NewGuid())] };
+        this with { Marks = [.. Marks.TakeLast(MaxMarks - 1), new StorageEpoch(Marks[^1].Number + 1, Guid.NewGuid())] };
 
     /// <summary>
     /// Returns the record for a member that rejoins after a rollback. Its epochs continue beyond those that peers have recorded.
     /// </summary>
-    public MemberRecord Beyond(Mark mark) => this with { Marks = [new Mark(mark.Number + RejoinStep, Guid.NewGuid())], OutdatedBy = null };
+    public MemberRecord Beyond(StorageEpoch mark) => this with { Marks = [new StorageEpoch(mark.Number + RejoinStep, Guid.NewGuid())], OutdatedBy = null };
 
     /// <summary>Returns the record for a single member that becomes one of several voters.</summary>
     /// <param name="member">Its new name.</param>
@@ -39,7 +39,7 @@ internal sealed record MemberRecord(string ClusterId, string Member, long RaftTe
     {
         Member = member,
         Members = members,
-        History = members.Length > 1 && (lastIndex > 0 || RaftTerm > 0) ? new FoundingHistory(Guid.NewGuid(), lastIndex) : null,
+        History = members.Length > 1 && (lastIndex > 0 || RaftTerm > 0) ? new BootstrapHistory(Guid.NewGuid(), lastIndex) : null,
     };
 
     /// <summary>Returns the record for a new voter set. The epochs that peers have recorded remain valid.</summary>
@@ -49,5 +49,5 @@ internal sealed record MemberRecord(string ClusterId, string Member, long RaftTe
         (this with { Members = members, RaftTerm = raftTerm, Vote = null, History = null }).WithNewMark();
 
     /// <summary>Whether this directory ever had the storage epoch. Also true for epochs older than those retained.</summary>
-    public bool Had(Mark mark) => mark.Number < Marks[0].Number || Marks.Contains(mark);
+    public bool Had(StorageEpoch mark) => mark.Number < Marks[0].Number || Marks.Contains(mark);
 }

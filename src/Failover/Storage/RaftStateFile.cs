@@ -14,7 +14,7 @@ internal static class RaftStateFile
     private const int Length = 1 + MemberIdLength + sizeof(long);
 
     /// <summary>Returns the Raft term and the vote, or null when the file is missing or short.</summary>
-    public static Promise? Read(string path)
+    public static HardState? Read(string path)
     {
         if (!File.Exists(path))
         {
@@ -29,12 +29,12 @@ internal static class RaftStateFile
         }
 
         var vote = content[0] == 1 ? Convert.ToHexString(content.Slice(1, MemberIdLength)) : null;
-        return new Promise(BinaryPrimitives.ReadInt64LittleEndian(content[(1 + MemberIdLength)..]), vote);
+        return new HardState(BinaryPrimitives.ReadInt64LittleEndian(content[(1 + MemberIdLength)..]), vote);
     }
 
     /// <summary>Writes the file without flushing it.</summary>
     /// <exception cref="IOException">On Windows, DotNext's log is open and holds the file exclusively.</exception>
-    public static void Write(string path, Promise promise)
+    public static void Write(string path, HardState promise)
     {
         Span<byte> content = stackalloc byte[Length];
         content.Clear();

@@ -123,8 +123,8 @@ internal sealed class VoterStore(string path, string clusterId, string self) : I
         DurableFile.CreateDirectory(next.Root);
         new SnapshotStore(next.Snapshots).Save(position, SnapshotFormat.Encode(position, state));
         ProgressFile.Create(next.Progress, new LogProgress(position.Index, position.Index, position.Index));
-        var raftTerm = Math.Max(position.RaftTerm, File.Exists(old.Promise) ? PromiseFile.Read(old.Promise)?.RaftTerm ?? 0 : 0);
-        PromiseFile.Create(next.Promise, new Promise(raftTerm, Vote: null));
+        var raftTerm = Math.Max(position.RaftTerm, File.Exists(old.Promise) ? HardStateFile.Read(old.Promise)?.RaftTerm ?? 0 : 0);
+        HardStateFile.Create(next.Promise, new HardState(raftTerm, Vote: null));
         var known = ReadRecord(old);
         if (voters.Generation == before + 1)
         {
@@ -137,7 +137,7 @@ internal sealed class VoterStore(string path, string clusterId, string self) : I
         }
 
         string[] names = [.. voters.Names.Order(StringComparer.Ordinal)];
-        var record = known ?? new MemberRecord(clusterId, self, 0, null, names, [new Mark(1, Guid.NewGuid())]);
+        var record = known ?? new MemberRecord(clusterId, self, 0, null, names, [new StorageEpoch(1, Guid.NewGuid())]);
         CheckedFile.Write(next.Record, record.Under(names, raftTerm), ConsensusJson.Default.MemberRecord);
         Failpoints.Reach(Failpoint.NextLogWritten);
         CheckedFile.Write(_files.Voters, voters, ConsensusJson.Default.VoterList);
@@ -160,10 +160,10 @@ internal sealed class VoterStore(string path, string clusterId, string self) : I
     /// </summary>
     private static void WritePeers(DirectoryFiles old, DirectoryFiles next, string[] before, VoterList voters)
     {
-        if (File.Exists(old.Peers) && CheckedFile.Read(old.Peers, ConsensusJson.Default.DictionaryStringMark) is { } peers)
+        if (File.Exists(old.Peers) && CheckedFile.Read(old.Peers, ConsensusJson.Default.DictionaryStringStorageEpoch) is { } peers)
         {
             var staying = peers.Where(peer => before.Contains(peer.Key) && voters.Keeps(peer.Key)).ToDictionary();
-            CheckedFile.Write(next.Peers, staying, ConsensusJson.Default.DictionaryStringMark);
+            CheckedFile.Write(next.Peers, staying, ConsensusJson.Default.DictionaryStringStorageEpoch);
         }
     }
 

@@ -23,21 +23,21 @@ internal sealed class AcceptedStreams(ClusterPortOptions options, SessionTable s
     public int Count => _connections.Count + _watchers.Count;
 
     /// <summary>Reserves a connection slot before the handshake response is sent. Probes and idle connections need none.</summary>
-    public AnswerCode Reserve(StreamKind kind, ConnectionContext connection)
+    public ResponseCode Reserve(StreamKind kind, ConnectionContext connection)
     {
         if (kind == StreamKind.Probe)
         {
-            return AnswerCode.Accepted;
+            return ResponseCode.Accepted;
         }
 
         if (_closing)
         {
-            return AnswerCode.NotServing;
+            return ResponseCode.NotServing;
         }
 
         return kind == StreamKind.Idle || _connections.TryAdd(connection)
-            ? AnswerCode.Accepted
-            : AnswerCode.TooManyConnections;
+            ? ResponseCode.Accepted
+            : ResponseCode.TooManyConnections;
     }
 
     /// <summary>

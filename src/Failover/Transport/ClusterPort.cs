@@ -20,7 +20,7 @@ internal sealed class ClusterPort : IClusterPort
     private readonly ClusterPortOptions _options;
     private readonly IClusterNetwork _network;
     private readonly Func<long> _raftTerm;
-    private readonly IMarkBook _marks;
+    private readonly IEpochRegistry _marks;
     private readonly TimeProvider _timeProvider;
     private readonly ILogger _logger;
     private readonly RateLimitedLog _refusals;
@@ -47,7 +47,7 @@ internal sealed class ClusterPort : IClusterPort
         ClusterPortOptions options,
         IClusterNetwork network,
         Func<long> raftTerm,
-        IMarkBook marks,
+        IEpochRegistry marks,
         TimeProvider timeProvider,
         ILogger logger)
     {
@@ -62,7 +62,7 @@ internal sealed class ClusterPort : IClusterPort
         var refused = new RefusedMembers(timeProvider);
         _streams = new AcceptedStreams(options, _sessions, refused);
         _dialler = new PortDialler(options, network, marks, Peers, refused);
-        Survey = new PeerSurvey(options, _dialler, Peers, timeProvider);
+        Survey = new PeerStatusProbe(options, _dialler, Peers, timeProvider);
         _prober = new Prober(options, _dialler, timeProvider, _refusals);
         _closing = new OneRun(CloseStreamsAsync);
         _disposal = new OneRun(DisposeOnceAsync);
@@ -71,10 +71,10 @@ internal sealed class ClusterPort : IClusterPort
     public ClusterPortOptions Options => _options;
 
     /// <summary>The configuration that each peer has reported.</summary>
-    public PeerBook Peers { get; } = new();
+    public PeerRegistry Peers { get; } = new();
 
     /// <summary>Probes all other members for diagnostic messages.</summary>
-    public PeerSurvey Survey { get; }
+    public PeerStatusProbe Survey { get; }
 
     public ChannelReader<IFrameChannel> AcceptedSessions => _streams.Sessions;
 
@@ -139,7 +139,7 @@ internal sealed class ClusterPort : IClusterPort
         {
             return await DialAsync(StreamKind.Raft, member, connected, cancellationToken);
         }
-        catch (IOException exception) when (exception.InnerException is HandshakeException { Code: not AnswerCode.NotServing } reason)
+        catch (IOException exception) when (exception.InnerException is HandshakeException { Code: not ResponseCode.NotServing } reason)
         {
             _refusals.Write($"{member} {reason.Message}", (logger, more) =>
                 logger.StreamWasRefused(StreamKind.Raft, member, reason.Message, more));
@@ -161,7 +161,7 @@ internal sealed class ClusterPort : IClusterPort
     /// <summary>Probes a member at its address in a proposed voter set, and checks its certificate against that set.</summary>
     /// <exception cref="SocketException">The connection failed.</exception>
     /// <exception cref="IOException">The peer is not a cluster port, or its certificate was rejected.</exception>
-    public Task<HandshakeAnswer> ProbeVoterAsync(
+    public Task<HandshakeResponse> ProbeVoterAsync(
         string member, IReadOnlyDictionary<string, EndPoint> voters, CancellationToken cancellationToken) =>
         _dialler.AskAsync(member, voters[member], cancellationToken, _options.Security.ForVoters(voters));
 

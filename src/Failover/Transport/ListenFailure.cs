@@ -43,7 +43,7 @@ internal sealed class ListenFailure(ClusterPortOptions options, PortDialler dial
     public async Task<bool> IsEarlierProcessAsync(EndPoint address, CancellationToken cancellationToken) =>
         await AskOwnerAsync(address, cancellationToken) is { } answer
         && answer.Identity.Member == options.Self
-        && answer.Code != AnswerCode.WrongCluster;
+        && answer.Code != ResponseCode.WrongCluster;
 
     private async Task<string> FindOwnerAsync(EndPoint address, CancellationToken cancellationToken)
     {
@@ -53,12 +53,12 @@ internal sealed class ListenFailure(ClusterPortOptions options, PortDialler dial
         }
 
         var application = answer.Configuration is { Application.Length: > 0 } said ? $" of the application '{said.Application}'" : "";
-        var cluster = answer.Code == AnswerCode.WrongCluster ? ", which belongs to another cluster" : "";
+        var cluster = answer.Code == ResponseCode.WrongCluster ? ", which belongs to another cluster" : "";
         return $"member '{answer.Identity.Member}'{application}{cluster}";
     }
 
     /// <summary>Probes the process that holds the port. Returns null if it is not a member or does not respond.</summary>
-    private async Task<HandshakeAnswer?> AskOwnerAsync(EndPoint address, CancellationToken cancellationToken)
+    private async Task<HandshakeResponse?> AskOwnerAsync(EndPoint address, CancellationToken cancellationToken)
     {
         using var deadline = new CancellationTokenSource(Patience, timeProvider);
         using var ended = CancellationTokenSource.CreateLinkedTokenSource(deadline.Token, cancellationToken);

@@ -8,8 +8,8 @@ namespace Failover.Transport;
 internal sealed class PortDialler(
     ClusterPortOptions options,
     IClusterNetwork network,
-    IMarkBook marks,
-    PeerBook peers,
+    IEpochRegistry marks,
+    PeerRegistry peers,
     RefusedMembers refused)
 {
     private readonly ConnectionTable _connections = new(int.MaxValue);
@@ -89,7 +89,7 @@ internal sealed class PortDialler(
     /// The peer rejected the request or is not the target, or this member's data directory has been rolled back.
     /// </exception>
     /// <exception cref="IOException">The connection closed before the response arrived.</exception>
-    public async ValueTask<HandshakeAnswer> ReadAnswerAsync(
+    public async ValueTask<HandshakeResponse> ReadAnswerAsync(
         ConnectionContext connection,
         PipeReader input,
         StreamKind kind,
@@ -117,7 +117,7 @@ internal sealed class PortDialler(
     /// <summary>Probes an address and returns the response, even if it is a rejection or comes from a different member.</summary>
     /// <exception cref="System.Net.Sockets.SocketException">The connection failed.</exception>
     /// <exception cref="IOException">The peer is not a cluster port.</exception>
-    public async Task<HandshakeAnswer> AskAsync(
+    public async Task<HandshakeResponse> AskAsync(
         string target, EndPoint address, CancellationToken cancellationToken, IConnectionSecurity? security = null)
     {
         await using var connection = await OpenAsync(StreamKind.Probe, target, address, cancellationToken, security);
@@ -126,18 +126,18 @@ internal sealed class PortDialler(
 
     public Task CloseAsync() => _connections.CloseAsync();
 
-    private HistoryVerdict JudgeHistory(HandshakeAnswer answer, string target)
+    private HistoryVerdict JudgeHistory(HandshakeResponse answer, string target)
     {
         var isVoter = target == HandshakeRequest.AnyMember || options.Members.ContainsKey(target);
-        return answer.Code == AnswerCode.WrongCluster
+        return answer.Code == ResponseCode.WrongCluster
             ? HistoryVerdict.Unrelated
             : options.History.Judge(answer.History, answer.Identity.Member, isVoter || options.TrustsNonVoters);
     }
 
-    private async ValueTask<HandshakeAnswer> TakeAnswerAsync(
+    private async ValueTask<HandshakeResponse> TakeAnswerAsync(
         ConnectionContext connection, PipeReader input, StreamKind kind, string target, bool isProbe, CancellationToken cancellationToken)
     {
-        HandshakeAnswer answer;
+        HandshakeResponse answer;
         try
         {
             answer = await HandshakeReader.ReadAnswerAsync(input, options.Versions, cancellationToken);
@@ -162,7 +162,7 @@ internal sealed class PortDialler(
             peers.Note(answer.Identity, answer.Configuration);
         }
 
-        if (answer.Code != AnswerCode.Accepted || !isRight)
+        if (answer.Code != ResponseCode.Accepted || !isRight)
         {
             throw new HandshakeException(HandshakeRules.Explain(answer, target, options), answer.Code);
         }
@@ -175,10 +175,10 @@ internal sealed class PortDialler(
         // A non-voting member has no persisted Raft state and records no epochs. An epoch recorded before a membership change does not
         // apply to this member's current data directory.
         var heard = answer.Generation == options.FindMembership().Generation ? HistoryRules.Filter(answer.Marks, history) : default;
-        var verdict = options.Members.ContainsKey(target) ? marks.Hear(target, heard) : MarksVerdict.Fits;
-        return verdict == MarksVerdict.Fits || (isProbe && verdict == MarksVerdict.Undecided)
+        var verdict = options.Members.ContainsKey(target) ? marks.Hear(target, heard) : EpochVerdict.Fits;
+        return verdict == EpochVerdict.Fits || (isProbe && verdict == EpochVerdict.Undecided)
             ? answer
-            : throw new HandshakeException(HandshakeRules.Explain(verdict), AnswerCode.NotServing);
+            : throw new HandshakeException(HandshakeRules.Explain(verdict), ResponseCode.NotServing);
 
         void Learn(bool isRight)
         {

@@ -21,8 +21,8 @@ internal sealed class PortListener : IAsyncDisposable
     private readonly AcceptedStreams _streams;
     private readonly ClusterPortOptions _options;
     private readonly Func<long> _raftTerm;
-    private readonly IMarkBook _marks;
-    private readonly PeerBook _peers;
+    private readonly IEpochRegistry _marks;
+    private readonly PeerRegistry _peers;
     private readonly TimeProvider _timeProvider;
     private readonly ILogger _logger;
     private readonly RateLimitedLog _refusals;
@@ -38,8 +38,8 @@ internal sealed class PortListener : IAsyncDisposable
         AcceptedStreams streams,
         ClusterPortOptions options,
         Func<long> raftTerm,
-        IMarkBook marks,
-        PeerBook peers,
+        IEpochRegistry marks,
+        PeerRegistry peers,
         TimeProvider timeProvider,
         RateLimitedLog refusals,
         ILogger logger)
@@ -198,25 +198,25 @@ internal sealed class PortListener : IAsyncDisposable
 
             var code = HandshakeRules.Judge(request, _options);
             var isVoter = request.JoinedPort is null && membership.HasVote && request.Generation == membership.Generation;
-            var sender = code == AnswerCode.Accepted && isVoter
+            var sender = code == ResponseCode.Accepted && isVoter
                 ? await _marks.CheckSenderAsync(request.Sender, wait: request.Kind == StreamKind.Raft, cancellationToken)
                 : SenderCheckResult.Unknown;
             if (_options.FindMembership().Generation != membership.Generation)
             {
                 // The voter set changed during the wait, so the peer's recorded epoch may refer to a previous data directory.
-                throw new HandshakeException("a membership change is in progress", AnswerCode.NotServing);
+                throw new HandshakeException("a membership change is in progress", ResponseCode.NotServing);
             }
 
             if (sender == SenderCheckResult.Itself
-                && _marks.Hear(request.Sender.Member, HistoryRules.Filter(request.Marks, history)) is not MarksVerdict.Fits and var verdict
+                && _marks.Hear(request.Sender.Member, HistoryRules.Filter(request.Marks, history)) is not EpochVerdict.Fits and var verdict
                 && request.Kind != StreamKind.Probe)
             {
-                throw new HandshakeException(HandshakeRules.Explain(verdict), AnswerCode.NotServing);
+                throw new HandshakeException(HandshakeRules.Explain(verdict), ResponseCode.NotServing);
             }
 
-            code = code == AnswerCode.Accepted && request.Kind == StreamKind.Raft ? HandshakeRules.Judge(sender) : code;
-            code = code == AnswerCode.Accepted ? _streams.Reserve(request.Kind, connection) : code;
-            if (code != AnswerCode.Accepted)
+            code = code == ResponseCode.Accepted && request.Kind == StreamKind.Raft ? HandshakeRules.Judge(sender) : code;
+            code = code == ResponseCode.Accepted ? _streams.Reserve(request.Kind, connection) : code;
+            if (code != ResponseCode.Accepted)
             {
                 throw new HandshakeException(HandshakeRules.Explain(code, request, _options), code);
             }
@@ -235,7 +235,7 @@ internal sealed class PortListener : IAsyncDisposable
         }
         catch (HandshakeException exception)
         {
-            if (exception.Code == AnswerCode.NotServing)
+            if (exception.Code == ResponseCode.NotServing)
             {
                 // This is expected during every start and stop, and the client retries.
                 _logger.HandshakeBroken(connection.RemoteEndPoint, exception.Message);
@@ -283,9 +283,9 @@ internal sealed class PortListener : IAsyncDisposable
     }
 
     private async Task AnswerAsync(
-        ConnectionContext connection, AnswerCode code, string peer, Marks marks, CancellationToken cancellationToken)
+        ConnectionContext connection, ResponseCode code, string peer, EpochExchange marks, CancellationToken cancellationToken)
     {
-        var answer = new HandshakeAnswer(
+        var answer = new HandshakeResponse(
             _options.Versions, code, _options.Identity, _raftTerm(), marks, Route.OfAccepted(connection), _options.ConfigurationFor(peer))
         {
             Generation = _options.FindMembership().Generation,

@@ -64,7 +64,7 @@ internal sealed class Prober(
     /// Returns the address at which a later refused connection would prove that the responder has exited. Returns null behind an
     /// intermediary that could refuse on its behalf, and for a host name that resolves to loopback only on this host.
     /// </summary>
-    private string? FindEndPoint(EndPoint dialled, ConnectionContext connection, HandshakeAnswer answer)
+    private string? FindEndPoint(EndPoint dialled, ConnectionContext connection, HandshakeResponse answer)
     {
         var isDirect = options.TrustsProxies || Route.IsDirect(connection, answer);
         var isLocalName = dialled is DnsEndPoint name && !name.Host.Equals("localhost", StringComparison.OrdinalIgnoreCase)
@@ -103,7 +103,7 @@ internal sealed class Prober(
                     connection, connection.Transport.Input, StreamKind.Probe, member, cancellationToken, isProbe: true);
                 return new ProbeResult(ProbeOutcome.Answered, answer.Identity, answer.RaftTerm, FindEndPoint(address, connection, answer));
             }
-            catch (HandshakeException exception) when (exception.Code == AnswerCode.NotServing)
+            catch (HandshakeException exception) when (exception.Code == ResponseCode.NotServing)
             {
                 // Expected while a member starts, stops or switches to the next voter set.
                 return Silent;

@@ -27,7 +27,7 @@ internal sealed class RefusedMembers(TimeProvider timeProvider)
     /// <summary>Records a failed handshake. Transient failures are ignored.</summary>
     public void Add(string member, StreamKind kind, HandshakeException reason)
     {
-        if (kind == StreamKind.Probe || reason.Code is null or AnswerCode.Accepted or AnswerCode.NotServing)
+        if (kind == StreamKind.Probe || reason.Code is null or ResponseCode.Accepted or ResponseCode.NotServing)
         {
             return;
         }

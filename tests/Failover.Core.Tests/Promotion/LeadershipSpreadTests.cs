@@ -9,7 +9,7 @@ public sealed class LeadershipSpreadTests
     [Fact]
     public void A_member_that_returned_gets_its_share_from_each_other()
     {
-        var moves = LeadershipSpread.Plan([.. Enumerable.Range(0, 100).Select(n => new Seat($"e{n:00}", n < 50 ? "a" : "b", ["a", "b", "c"]))]);
+        var moves = LeadershipSpread.Plan([.. Enumerable.Range(0, 100).Select(n => new LeadershipPlacement($"e{n:00}", n < 50 ? "a" : "b", ["a", "b", "c"]))]);
 
         Assert.Equal(33, moves.Count);
         Assert.All(moves, move => Assert.Equal("c", move.To));
@@ -18,7 +18,7 @@ public sealed class LeadershipSpreadTests
 
     [Fact]
     public void What_is_even_stays() =>
-        Assert.Empty(LeadershipSpread.Plan([.. Enumerable.Range(0, 10).Select(n => new Seat($"e{n}", Members[n % 3], ["a", "b", "c"]))]));
+        Assert.Empty(LeadershipSpread.Plan([.. Enumerable.Range(0, 10).Select(n => new LeadershipPlacement($"e{n}", Members[n % 3], ["a", "b", "c"]))]));
 
     [Fact]
     public void Nothing_to_spread_is_no_fault() => Assert.Empty(LeadershipSpread.Plan([]));
@@ -27,16 +27,16 @@ public sealed class LeadershipSpreadTests
     public void A_leadership_goes_by_way_of_a_member_that_passes_one_on()
     {
         // c may have only f, which b leads; b makes room for what a cannot give to c.
-        Seat[] seats = [new("e1", "a", ["a", "b"]), new("e2", "a", ["a", "b"]), new("f", "b", ["b", "c"])];
+        LeadershipPlacement[] seats = [new("e1", "a", ["a", "b"]), new("e2", "a", ["a", "b"]), new("f", "b", ["b", "c"])];
 
         var moves = LeadershipSpread.Plan(seats);
 
-        Assert.Equal([new SeatMove("e1", "a", "b"), new SeatMove("f", "b", "c")], moves.Select(move => move with { Election = move.Election == "e2" ? "e1" : move.Election }));
+        Assert.Equal([new LeadershipMove("e1", "a", "b"), new LeadershipMove("f", "b", "c")], moves.Select(move => move with { Election = move.Election == "e2" ? "e1" : move.Election }));
     }
 
     [Fact]
     public void A_leader_that_must_not_keep_it_is_replaced_even_if_the_spread_gets_worse() =>
-        Assert.Equal([new SeatMove("e2", "b", "a")], LeadershipSpread.Plan([new("e1", "a", ["a"]), new("e2", "b", ["a"])]));
+        Assert.Equal([new LeadershipMove("e2", "b", "a")], LeadershipSpread.Plan([new("e1", "a", ["a"]), new("e2", "b", ["a"])]));
 
     /// <summary>Where everybody may lead everything, the numbers differ by one at the most, and nobody both gives and takes.</summary>
     [Fact]
@@ -46,7 +46,7 @@ public sealed class LeadershipSpreadTests
         for (var round = 0; round < 2_000; round++)
         {
             var members = Members[..random.Next(1, Members.Length + 1)];
-            Seat[] seats = [.. Enumerable.Range(0, random.Next(1, 60)).Select(n => new Seat($"e{n}", members[Skewed(random, members.Length)], members))];
+            LeadershipPlacement[] seats = [.. Enumerable.Range(0, random.Next(1, 60)).Select(n => new LeadershipPlacement($"e{n}", members[Skewed(random, members.Length)], members))];
 
             var moves = LeadershipSpread.Plan(seats);
 
@@ -66,7 +66,7 @@ public sealed class LeadershipSpreadTests
         for (var round = 0; round < 2_000; round++)
         {
             var members = Members[..random.Next(2, 5)];
-            Seat[] seats = [.. Enumerable.Range(0, random.Next(1, 7)).Select(n => Random(random, $"e{n}", members))];
+            LeadershipPlacement[] seats = [.. Enumerable.Range(0, random.Next(1, 7)).Select(n => Random(random, $"e{n}", members))];
 
             var moves = LeadershipSpread.Plan(seats);
 
@@ -79,20 +79,20 @@ public sealed class LeadershipSpreadTests
     public void Ten_thousand_elections_are_planned_at_once()
     {
         var members = Members[..3];
-        var moves = LeadershipSpread.Plan([.. Enumerable.Range(0, 10_000).Select(n => new Seat($"e{n}", Members[n % 2], members))]);
+        var moves = LeadershipSpread.Plan([.. Enumerable.Range(0, 10_000).Select(n => new LeadershipPlacement($"e{n}", Members[n % 2], members))]);
 
         Assert.Equal(3_333, moves.Count);
     }
 
     private static int Skewed(Random random, int count) => Math.Min(random.Next(count), random.Next(count));
 
-    private static Seat Random(Random random, string election, string[] members)
+    private static LeadershipPlacement Random(Random random, string election, string[] members)
     {
         string[] holders = [.. members.Where(_ => random.Next(2) == 0)];
-        return new Seat(election, members[Skewed(random, members.Length)], holders);
+        return new LeadershipPlacement(election, members[Skewed(random, members.Length)], holders);
     }
 
-    private static int[] LoadsOf(Seat[] seats, IReadOnlyList<SeatMove> moves, string[] members)
+    private static int[] LoadsOf(LeadershipPlacement[] seats, IReadOnlyList<LeadershipMove> moves, string[] members)
     {
         var now = seats.ToDictionary(seat => seat.Election, seat => seat.Leader);
         foreach (var move in moves)
@@ -105,7 +105,7 @@ public sealed class LeadershipSpreadTests
     }
 
     /// <summary>Tries every assignment.</summary>
-    private static (int Squares, int Moves) Best(Seat[] seats, string[] members)
+    private static (int Squares, int Moves) Best(LeadershipPlacement[] seats, string[] members)
     {
         var best = (int.MaxValue, 0);
         Try(0, new int[members.Length], 0);

@@ -54,7 +54,7 @@ internal sealed class MemberTarget : FuzzTarget
     public override async ValueTask EndAsync() => await (await ConnectAsync()).DisposeAsync();
 
     /// <summary>Sends a frame after a valid handshake. Returns the response, or null if the member closed the channel.</summary>
-    public async Task<RaftAnswer?> SendRaftAsync(byte[] frame)
+    public async Task<RaftResponse?> SendRaftAsync(byte[] frame)
     {
         await using var channel = await ConnectAsync();
         using var timeout = new CancellationTokenSource(HangTimeout);
@@ -99,7 +99,7 @@ internal sealed class MemberTarget : FuzzTarget
             },
             _network,
             () => 0,
-            new GhostMarks(),
+            new GhostEpochs(),
             TimeProvider.System,
             NullLogger.Instance);
         await _peer.StartAsync(CancellationToken.None);

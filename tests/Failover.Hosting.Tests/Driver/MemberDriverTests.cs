@@ -37,7 +37,7 @@ public sealed class MemberDriverTests
             },
             new NoNetwork(),
             () => 1,
-            new NoMarks(),
+            new NullEpochRegistry(),
             TimeProvider.System,
             NullLogger.Instance);
         await using var parts = new Parts(port, TimeProvider.System, "a");
@@ -311,12 +311,12 @@ public sealed class MemberDriverTests
         public ValueTask<IConnectionListener> BindAsync(EndPoint endpoint, CancellationToken cancellationToken = default) => throw new NotSupportedException();
     }
 
-    private sealed class NoMarks : IMarkBook
+    private sealed class NullEpochRegistry : IEpochRegistry
     {
         public ValueTask<SenderCheckResult> CheckSenderAsync(PeerIdentity sender, bool wait, CancellationToken cancellationToken) => new(SenderCheckResult.Itself);
 
-        public Marks For(string member) => default;
+        public EpochExchange For(string member) => default;
 
-        public MarksVerdict Hear(string member, Marks marks) => MarksVerdict.Fits;
+        public EpochVerdict Hear(string member, EpochExchange marks) => EpochVerdict.Fits;
     }
 }

@@ -81,7 +81,7 @@ public sealed class VoterConnectorTests
         await using var fresh = await ConnectAsync(connector, RequireFresh);
 
         _dns = [];
-        time.Advance(AddressBook.Fresh);
+        time.Advance(DnsCache.Fresh);
         await using var cached = await ConnectAsync(connector, RequireFresh);
 
         Assert.NotNull(fresh);
@@ -106,7 +106,7 @@ public sealed class VoterConnectorTests
 
     private static IPEndPoint At(int host) => new(new IPAddress([127, 0, 0, (byte)host]), Name.Port);
 
-    private static VoterBook Book(params EndPoint[] join) => new(join, new Dictionary<string, EndPoint>());
+    private static VoterRegistry Book(params EndPoint[] join) => new(join, new Dictionary<string, EndPoint>());
 
     private static VoterRating Rate(VoterConnection connection) =>
         connection.News.IsJoined ? throw new IOException("not a voter")
@@ -117,7 +117,7 @@ public sealed class VoterConnectorTests
         connector.ConnectAsync(new StateQuery(null, 0, 1), rate ?? Rate, TestContext.Current.CancellationToken)
             .WaitAsync(TimeSpan.FromMinutes(1), TimeProvider.System);
 
-    private VoterConnector Connector(VoterBook voters, TimeProvider? time = null) => new(
+    private VoterConnector Connector(VoterRegistry voters, TimeProvider? time = null) => new(
         voters, new TcpClusterNetwork(time ?? TimeProvider.System, LookUpAsync), OpenAsync, TimeSpan.FromHours(1), time ?? TimeProvider.System);
 
     private Task<IPAddress[]> LookUpAsync(DnsEndPoint name) => _dns.Length == 0

@@ -73,7 +73,7 @@ public sealed class JoinTests
     public void It_learns_who_votes_and_keeps_to_the_addresses_that_answered()
     {
         var (first, moved) = (new DnsEndPoint("outside", 7101), new DnsEndPoint("n3", 7103));
-        var voters = new VoterBook([first], new Dictionary<string, EndPoint>());
+        var voters = new VoterRegistry([first], new Dictionary<string, EndPoint>());
         voters.Answered("n1", first);
 
         voters.Replace(new Dictionary<string, string> { ["n1"] = "inside:7101", ["n3"] = "n3:7103" });

@@ -54,7 +54,7 @@ internal sealed class DotNextCluster : IRaftCluster
             view,
             port,
             (_, _) => Task.CompletedTask,
-            TestMarks.Create(),
+            TestEpochs.Create(),
             NullLogger<RaftLog>.Instance,
             TimeProvider.System);
         _logs[member] = log;
@@ -99,16 +99,16 @@ internal sealed class DotNextCluster : IRaftCluster
 
     public RaftLog LogOf(string member) => _logs[member];
 
-    public Promise PromiseOf(string member)
+    public HardState PromiseOf(string member)
     {
-        var (raftTerm, vote) = PromiseFile.Read(Path.Combine(SettingsOf(member).DataDirectory, "promise"))!;
-        return new Promise(raftTerm, Members.FirstOrDefault(name => RaftMember.IdOf(name).ToString().Equals(vote, StringComparison.OrdinalIgnoreCase)));
+        var (raftTerm, vote) = HardStateFile.Read(Path.Combine(SettingsOf(member).DataDirectory, "promise"))!;
+        return new HardState(raftTerm, Members.FirstOrDefault(name => RaftMember.IdOf(name).ToString().Equals(vote, StringComparison.OrdinalIgnoreCase)));
     }
 
     public async Task MissElectionsAsync(string member, int terms)
     {
         var settings = SettingsOf(member);
-        await using var log = await OpenLog.OpenAsync(settings, new MemberView(member, static () => { }), TestMarks.Create(), () => long.MaxValue, _ => { }, Token);
+        await using var log = await OpenLog.OpenAsync(settings, new MemberView(member, static () => { }), TestEpochs.Create(), () => long.MaxValue, _ => { }, Token);
         for (var count = 0; count < terms; count++)
         {
             await ((DotNext.Net.Cluster.Consensus.Raft.IPersistentState)log.Storage)

@@ -39,7 +39,7 @@ internal interface IRaftCluster : IAsyncDisposable
     /// <summary>The present life of a member, or its last.</summary>
     MemberView View(string member);
 
-    Promise PromiseOf(string member);
+    HardState PromiseOf(string member);
 
     /// <summary>Raises the Raft term of a member that is down, as elections do that it stands in and does not win.</summary>
     Task MissElectionsAsync(string member, int terms);

@@ -89,7 +89,7 @@ internal sealed class ModelCluster : IRaftCluster
 
     public MemberView View(string member) => _members[member].View;
 
-    public Promise PromiseOf(string member) => new(Node(member).Term, Node(member).Vote);
+    public HardState PromiseOf(string member) => new(Node(member).Term, Node(member).Vote);
 
     public Task MissElectionsAsync(string member, int terms)
     {

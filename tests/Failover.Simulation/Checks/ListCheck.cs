@@ -27,7 +27,7 @@ internal sealed class ListCheck(World world) : Check(world, "lists")
             {
                 var have = World.AllHosts.Count(host => list.Has(host.Member) && host.Generation >= list.Generation);
                 Hold(
-                    have >= Roster.QuorumOf(list.Voters.Length),
+                    have >= VoterSet.QuorumOf(list.Voters.Length),
                     $"change {result.Key} is answered while {have} of {list.Voters.Length} members have list {list.Generation} on their disks");
             }
         }

@@ -119,7 +119,7 @@ internal sealed partial class MemberProcess
                 break;
             case CoordinatorOutput.Probe probe when probe.Member == Host.Member && State.VotersOr(Voters).Count == 1:
                 // The driver does not ask the network who the only member is.
-                Coordinator.Probed(probe.Id, new ProbeAnswer(false, Id, NameTable.EndPointOf(Host.Place)), Now);
+                Coordinator.Probed(probe.Id, new ProbeResponse(false, Id, NameTable.EndPointOf(Host.Place)), Now);
                 break;
             case CoordinatorOutput.Watch watch:
                 World.IdleConnections.Hold(this, watch.Process);

@@ -223,18 +223,18 @@ internal sealed class World
     }
 
     /// <summary>Asks who answers as a member: at its configured address as that stands now, or where a process of it had answered.</summary>
-    public void Probe(MemberProcess from, string member, string? endPoint, Action<ProbeAnswer> answer)
+    public void Probe(MemberProcess from, string member, string? endPoint, Action<ProbeResponse> answer)
     {
         var address = endPoint is null
             ? Names.Find(from.Host.Place, AllHosts.First(host => host.Member == member).Place)
             : NameTable.PlaceOf(endPoint);
         var place = Network.FindMachine(address);
-        var silent = new ProbeAnswer(false, null);
+        var silent = new ProbeResponse(false, null);
         if (place == NameTable.EmptyMachine)
         {
             // It is on, and nobody listens there.
             Coverage.Mark(address == place ? "probe refused by another machine" : "probe refused by the next owner of an address");
-            Agenda.After(Network.Delay(from.Host.Place, from.Host.Place), () => answer(Network.HasAddress(from.Host.Place) ? new ProbeAnswer(true, null) : silent));
+            Agenda.After(Network.Delay(from.Host.Place, from.Host.Place), () => answer(Network.HasAddress(from.Host.Place) ? new ProbeResponse(true, null) : silent));
             return;
         }
 
@@ -250,8 +250,8 @@ internal sealed class World
             }
 
             // Another member answers that it is not the one that is looked for, which proves nothing.
-            var found = process is not { IsListening: true } ? new ProbeAnswer(true, null)
-                : target.Member == member ? new ProbeAnswer(false, process.Id, NameTable.EndPointOf(address))
+            var found = process is not { IsListening: true } ? new ProbeResponse(true, null)
+                : target.Member == member ? new ProbeResponse(false, process.Id, NameTable.EndPointOf(address))
                 : silent;
             Agenda.After(Network.Delay(target.Place, from.Host.Place), () =>
             {

@@ -5,7 +5,7 @@ namespace Failover.Transport.Tests;
 /// <summary>Two applications with a copied list of members are told apart.</summary>
 public sealed class ApplicationReporterTests
 {
-    private readonly PeerBook _peers = new();
+    private readonly PeerRegistry _peers = new();
     private readonly RecordingLogger _log = new();
     private readonly List<string[]> _elections = [["a"], ["b"]];
 

@@ -25,7 +25,7 @@ internal sealed class PortCluster : IAsyncDisposable
     public static ClusterPortOptions ProbeBriefly(ClusterPortOptions options) =>
         options with { ProbeTimeout = TimeSpan.FromMilliseconds(200) };
 
-    public IReadOnlyDictionary<string, FakeMarkBook> Marks { get; } = new[] { "a", "b", "c", "joined" }.ToDictionary(name => name, _ => new FakeMarkBook());
+    public IReadOnlyDictionary<string, FakeEpochRegistry> Marks { get; } = new[] { "a", "b", "c", "joined" }.ToDictionary(name => name, _ => new FakeEpochRegistry());
 
     public RecordingLogger Log { get; } = new();
 

@@ -23,11 +23,11 @@ internal sealed class RawPeer : IDisposable
 
     public void EndSending() => _socket.Shutdown(SocketShutdown.Send);
 
-    public async Task<HandshakeAnswer> ReadAnswerAsync()
+    public async Task<HandshakeResponse> ReadAnswerAsync()
     {
         var header = WireHeader.Read(await ReadAsync(WireHeader.Size));
         Assert.Equal(WireHeader.AnswerMagic, header.Magic);
-        return HandshakeAnswer.Decode(header.Versions, await ReadAsync(header.BodyBytes));
+        return HandshakeResponse.Decode(header.Versions, await ReadAsync(header.BodyBytes));
     }
 
     /// <summary>Completes when the port closes the connection; bytes before that are a failure.</summary>

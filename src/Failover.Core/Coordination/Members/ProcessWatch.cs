@@ -57,7 +57,7 @@ internal sealed class ProcessWatch(CoordinatorSettings settings, Outbox outbox)
     }
 
     /// <summary>Handles the result of a probe. Returns false if the probe was not started here.</summary>
-    public bool Probed(long id, ProbeAnswer answer)
+    public bool Probed(long id, ProbeResponse answer)
     {
         if (!_dials.Remove(id, out var process))
         {

@@ -73,7 +73,7 @@ internal sealed class SessionAdmission(TermContext context, LeaseExpiry leases, 
     }
 
     /// <summary>Handles the result of a probe. Returns false if the probe was not started here.</summary>
-    public bool Probed(long id, ProbeAnswer answer)
+    public bool Probed(long id, ProbeResponse answer)
     {
         if (!_probes.Remove(id, out var link))
         {
@@ -229,7 +229,7 @@ internal sealed class SessionAdmission(TermContext context, LeaseExpiry leases, 
         context.Send(link, new SessionMessage.NotWelcome(reason));
     }
 
-    private string DescribeRefusal(string member, ProbeAnswer answer) => (answer.Refused, answer.Process) switch
+    private string DescribeRefusal(string member, ProbeResponse answer) => (answer.Refused, answer.Process) switch
     {
         (true, _) => $"the configured address of '{member}' refuses connections from the coordinator '{context.Settings.Self}'",
         (_, null) => $"the configured address of '{member}' does not respond to the coordinator '{context.Settings.Self}'",

@@ -93,7 +93,7 @@ internal sealed class AddressVerification(TermContext context, AddressProbes pro
         // Behind NAT the coordinator may be unable to connect to its own address.
         string[] missing = [.. addresses.Keys.Where(name =>
             name != context.Settings.Self && !(findings.TryGetValue(name, out var finding) && Responds(state, name, finding)))];
-        return addresses.Count - missing.Length >= Roster.QuorumOf(addresses.Count)
+        return addresses.Count - missing.Length >= VoterSet.QuorumOf(addresses.Count)
             ? null
             : "the next voter set would have no majority, because there is no response from " +
                 string.Join(", ", missing.Select(name => $"{name} at {addresses[name]}")) +

@@ -151,7 +151,7 @@ internal sealed class VoterChange(TermContext context, AddressVerification addre
         }
 
         var missing = names.Where(name => !IsHere(state, name)).ToArray();
-        var needed = Roster.QuorumOf(names.Length);
+        var needed = VoterSet.QuorumOf(names.Length);
         return names.Length - missing.Length >= needed
             ? null
             : $"{List(names)} would vote, and {List(missing)} {(missing.Length == 1 ? "is" : "are")} not connected: without a majority " +

@@ -11,7 +11,7 @@ namespace Failover.Coordination.Vacancies;
 internal sealed class VacancyEvidence(TermContext context, LeaseExpiry leases, ICandidateFacts candidates)
 {
     /// <summary>The probe results, by old leader.</summary>
-    private readonly SortedDictionary<string, ReachabilitySurvey> _surveys = new(StringComparer.Ordinal);
+    private readonly SortedDictionary<string, ReachabilityProbe> _surveys = new(StringComparer.Ordinal);
 
     /// <summary>Asks the voters to probe the old leader, unless they did so recently or there is no old leader.</summary>
     public void AskMembersToLook(ElectionState election)
@@ -23,7 +23,7 @@ internal sealed class VacancyEvidence(TermContext context, LeaseExpiry leases, I
 
         if (!_surveys.TryGetValue(member, out var survey))
         {
-            _surveys[member] = survey = new ReachabilitySurvey(context.Now, SendLooks(election.Last.Leader));
+            _surveys[member] = survey = new ReachabilityProbe(context.Now, SendLooks(election.Last.Leader));
         }
         else if (context.Now >= survey.AskedAt + context.Settings.LookInterval)
         {
@@ -80,7 +80,7 @@ internal sealed class VacancyEvidence(TermContext context, LeaseExpiry leases, I
             Candidates = ranking.Report(state, election, candidates),
             // A hung member's connection stays open after its session has ended.
             Connected = LinkTable.CountVoters(context.Links.Welcome.Where(link => state.IsOpen(link.Id))),
-            Quorum = Roster.QuorumOf(context.Voters.Count),
+            Quorum = VoterSet.QuorumOf(context.Voters.Count),
             Members = context.Voters.Count,
             RecentPromotions = election.History[Math.Max(0, election.History.Length - 5)..],
         };
@@ -98,7 +98,7 @@ internal sealed class VacancyEvidence(TermContext context, LeaseExpiry leases, I
     /// </summary>
     private bool IsEnding(ElectionState election) => context.State.Elections.GetValueOrDefault(election.Name) is { IsVacant: false };
 
-    private bool IsComplete(ReachabilitySurvey survey) =>
+    private bool IsComplete(ReachabilityProbe survey) =>
         survey.Missing <= 0 || context.Now >= survey.AskedAt + context.Settings.LookTimeout;
 
     private int SendLooks(SessionId leader)

@@ -14,7 +14,7 @@ internal sealed class AlertReceivers : IDisposable
 
     private readonly FailoverMetrics _metrics;
     private readonly TimeProvider _time;
-    private readonly Webhook? _webhook;
+    private readonly WebhookReceiver? _webhook;
 
     public AlertReceivers(
         IOptions<FailoverOptions> options,
@@ -24,7 +24,7 @@ internal sealed class AlertReceivers : IDisposable
         _metrics = metrics;
         _time = time;
         var alerts = options.Value.Alerts;
-        _webhook = alerts.Webhook is { } address ? new Webhook(new Uri(address)) : null;
+        _webhook = alerts.Webhook is { } address ? new WebhookReceiver(new Uri(address)) : null;
         var command = alerts.Command is { } program ? new AlertCommand(program) : null;
         All = [.. new IAlertReceiver?[] { _webhook, command }.OfType<IAlertReceiver>()];
         foreach (var receiver in All)

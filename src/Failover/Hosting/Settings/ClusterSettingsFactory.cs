@@ -37,7 +37,7 @@ internal static class ClusterSettingsFactory
         return CreateCommon(
             options,
             string.IsNullOrEmpty(options.Member) ? DefaultMemberName.Create() : options.Member,
-            new VoterBook(
+            new VoterRegistry(
                 [.. join.Select(address => address.EndPoint)],
                 entries.Where(entry => entry.Name.Length > 0).ToFrozenDictionary(entry => entry.Name, entry => entry.Address.EndPoint)),
             options.DataDirectory is { } directory ? Path.GetFullPath(directory) : "") with
@@ -58,11 +58,11 @@ internal static class ClusterSettingsFactory
         }
 
         var directory = Path.GetFullPath(options.DataDirectory ?? DefaultDirectory(applicationName, options.ClusterId, self));
-        return CreateCommon(options, self, new VoterBook([], members), directory) with
+        return CreateCommon(options, self, new VoterRegistry([], members), directory) with
         {
             ClusterAddress = options.ClusterAddress is { } own ? Read(own).EndPoint : null,
             ListenEndPoint = options.ListenAddress is { } address ? ParseListen(address) : null,
-            EarlierDirectory = options.DataDirectory is null && self != ClusterSettings.LoneMember
+            PreviousDirectory = options.DataDirectory is null && self != ClusterSettings.LoneMember
                 ? DefaultDirectory(applicationName, options.ClusterId, ClusterSettings.LoneMember)
                 : null,
             IsWithoutSettings = options.Members.Count == 0 && options.DataDirectory is null,

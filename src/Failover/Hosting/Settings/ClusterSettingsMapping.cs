@@ -42,7 +42,7 @@ internal static class ClusterSettingsMapping
         FindKnownHost = member => member == settings.Self && settings.ClusterAddress is { } own
             ? EndPointText.HostOf(own)
             : settings.Tls?.JoiningHosts.Where(entry => entry.Member == member).Select(entry => entry.Host).FirstOrDefault()
-                ?? ((VoterBook)settings.Members).FormerHosts.GetValueOrDefault(member),
+                ?? ((VoterRegistry)settings.Members).FormerHosts.GetValueOrDefault(member),
     };
 
     /// <summary>Loads this member's certificates; null without TLS.</summary>
@@ -77,7 +77,7 @@ internal static class ClusterSettingsMapping
                 .Select(election => election.Key)
                 .ToFrozenSet(StringComparer.Ordinal),
         };
-        var voters = (VoterBook)settings.Members;
+        var voters = (VoterRegistry)settings.Members;
         var coordinator = new CoordinatorSettings
         {
             Self = settings.Self,

@@ -15,7 +15,7 @@ internal sealed class ShutdownSequence(
     /// <summary>Logs at startup, while it can still be fixed, that the platform may kill the process before shutdown completes.</summary>
     public void Announce()
     {
-        if (PlatformPatience.FindShort(budget.Host, Environment.GetEnvironmentVariable) is { } platform)
+        if (PlatformStopTimeout.FindShort(budget.Host, Environment.GetEnvironmentVariable) is { } platform)
         {
             var most = budget.Host == Timeout.InfiniteTimeSpan ? "unlimited time" : ConfigurationProblems.Show(budget.Host);
             logger.PlatformMayBeShort(most, platform.Platform, platform.Default.TotalSeconds, platform.Setting);

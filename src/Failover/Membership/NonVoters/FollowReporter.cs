@@ -15,7 +15,7 @@ namespace Failover.Membership;
 /// <param name="timeProvider">Measures how long the problem has lasted.</param>
 /// <param name="logger">Receives events 2407 and 4050.</param>
 internal sealed class FollowReporter(
-    Func<FollowedLog?> findLog,
+    Func<NonVoterLog?> findLog,
     Func<bool> hasSession,
     IReadOnlyDictionary<string, EndPoint> voters,
     Func<string, CancellationToken, Task<ProbeResult>> probe,

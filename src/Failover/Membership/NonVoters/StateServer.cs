@@ -13,7 +13,7 @@ namespace Failover.Membership;
 /// <param name="hasVote">Whether this member is a voter.</param>
 /// <param name="timeProvider">Measures how long a request has waited.</param>
 internal sealed class StateServer(
-    RecentEntries recent, ClusterFeed feed, VoterBook voters, Func<bool> hasVote, TimeProvider timeProvider)
+    RecentEntries recent, ClusterFeed feed, VoterRegistry voters, Func<bool> hasVote, TimeProvider timeProvider)
 {
     private static readonly TimeSpan LongestWait = TimeSpan.FromMinutes(1);
 

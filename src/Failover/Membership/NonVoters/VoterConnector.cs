@@ -17,7 +17,7 @@ namespace Failover.Membership;
 /// <param name="lease">This member's lease, from which the timeouts derive: a search must end before the lease expires.</param>
 /// <param name="timeProvider">Measures the timeouts.</param>
 internal sealed class VoterConnector(
-    VoterBook voters,
+    VoterRegistry voters,
     IClusterNetwork network,
     Func<EndPoint, CancellationToken, Task<IFrameChannel>> connect,
     TimeSpan lease,
@@ -62,7 +62,7 @@ internal sealed class VoterConnector(
     }
 
     private static bool IsRejection(IOException error) =>
-        error.InnerException is HandshakeException { Code: not (null or AnswerCode.NotServing) };
+        error.InnerException is HandshakeException { Code: not (null or ResponseCode.NotServing) };
 
     private IEnumerable<Func<CancellationToken, Task<VoterConnection?>>> ListAttempts(Search search)
     {
@@ -91,7 +91,7 @@ internal sealed class VoterConnector(
                 return last.Answer;
             }
 
-            if (timeProvider.GetElapsedTime(last.StartedAt) < AddressBook.Fresh)
+            if (timeProvider.GetElapsedTime(last.StartedAt) < DnsCache.Fresh)
             {
                 return Task.FromResult<IReadOnlyList<EndPoint>>([]);
             }

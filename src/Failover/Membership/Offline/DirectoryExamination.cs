@@ -129,7 +129,7 @@ internal static class DirectoryExamination
     private static DirectoryReport ReadRecords(DirectoryReport report, DirectoryFiles files)
     {
         var record = FindRecord(files, out var present, out var voters);
-        var promise = File.Exists(present.Promise) ? PromiseFile.Read(present.Promise) ?? PromiseFile.Read(present.Promise) : null;
+        var promise = File.Exists(present.Promise) ? HardStateFile.Read(present.Promise) ?? HardStateFile.Read(present.Promise) : null;
         var progress = File.Exists(present.Progress) ? ProgressFile.Read(present.Progress) ?? ProgressFile.Read(present.Progress) : null;
         return report with
         {

@@ -86,5 +86,5 @@ internal sealed record DirectoryReport
 
     /// <summary>The member's latest storage epoch (docs/design/storage.md). Each start creates one.</summary>
     [JsonIgnore]
-    public Mark? Newest { get; init; }
+    public StorageEpoch? Newest { get; init; }
 }

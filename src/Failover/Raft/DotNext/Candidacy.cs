@@ -8,7 +8,7 @@ namespace Failover.Raft;
 /// <param name="clock">Schedules the campaigns.</param>
 /// <param name="votes">Sends the vote requests.</param>
 /// <param name="time">Bounds the wait of a rival's request.</param>
-internal sealed class Candidacy(RaftNode node, Roster roster, ElectionClock clock, VoteCollector votes, TimeProvider time)
+internal sealed class Candidacy(RaftNode node, VoterSet roster, ElectionTimer clock, VoteCollector votes, TimeProvider time)
 {
     /// <summary>
     /// The maximum time that a rival's request waits for this member's campaign. Bounded because shutdown waits for that request.

@@ -16,7 +16,7 @@ namespace Failover.Raft;
 /// <item>Entries are flushed, then the progress record is written, and only then are they acknowledged or committed
 /// (<see cref="LogFlusher"/>).</item>
 /// <item>Raft terms never decrease along the log: an entry from a leadership that has ended is not appended.</item>
-/// <item>The Raft term and vote are stored by <see cref="Promises"/>, not in DotNext's file.</item>
+/// <item>The Raft term and vote are stored by <see cref="HardStateStore"/>, not in DotNext's file.</item>
 /// </list>
 /// <para>The interface is reimplemented so that DotNext calls these methods instead of the inherited ones.</para>
 /// </remarks>
@@ -25,13 +25,13 @@ internal sealed class DurableLog : WriteAheadLog, IPersistentState
     private readonly EntryCopier _copier = new();
     private readonly StateMachineAdapter _machine;
     private readonly Action<Exception> _fail;
-    private readonly Promises _promises;
+    private readonly HardStateStore _promises;
     private readonly LogFlusher _flusher;
     private readonly AsyncLock _appendTurn = AsyncLock.Semaphore(1, 1);
     private Task? _initialization;
     private long _lastTerm;
     private bool _isClosing;
-    private volatile Followers? _followers;
+    private volatile ProgressTracker? _followers;
 
     public DurableLog(DataDirectory directory, StateMachineAdapter machine, Func<long> freeSpace, Action<Exception> fail)
         : base(
@@ -46,7 +46,7 @@ internal sealed class DurableLog : WriteAheadLog, IPersistentState
     {
         _machine = machine;
         _fail = fail;
-        _promises = new Promises(directory, fail);
+        _promises = new HardStateStore(directory, fail);
         _flusher = new LogFlusher(directory, this, _promises, freeSpace, fail);
         DiskFlush.Directory(directory.RaftPath);
     }
@@ -72,7 +72,7 @@ internal sealed class DurableLog : WriteAheadLog, IPersistentState
     public TimeSpan? WritingSince => _promises.Clock.Since ?? _flusher.Clock.Since;
 
     /// <summary>The followers' acknowledgements in this member's leadership; null once another leader is known.</summary>
-    public Followers? Followers => _followers;
+    public ProgressTracker? Followers => _followers;
 
     /// <summary>How many entries have been read to be sent. For tests.</summary>
     public long CopiedEntries => _copier.Copied;
@@ -84,7 +84,7 @@ internal sealed class DurableLog : WriteAheadLog, IPersistentState
     /// Called when this member is elected, before it sends anything in the new Raft term. From then on, only entries stored by a majority
     /// are committed (docs/design/raft.md). Must not block or throw.
     /// </summary>
-    public void BeginLeading(Followers followers) => _followers = followers;
+    public void BeginLeading(ProgressTracker followers) => _followers = followers;
 
     /// <summary>Verifies the log's checksums before its committed entries are applied. Runs only once.</summary>
     public override Task InitializeAsync(CancellationToken token = default) => _initialization ??= VerifyAndReplayAsync(token);
@@ -151,7 +151,7 @@ internal sealed class DurableLog : WriteAheadLog, IPersistentState
     /// <summary>
     /// Records a member's match index, which must be an entry of this leadership or 0, and commits the entries that waited for it.
     /// </summary>
-    public void Stored(Followers followers, string member, long lastIndex)
+    public void Stored(ProgressTracker followers, string member, long lastIndex)
     {
         if (followers.Stored(member, lastIndex))
         {
@@ -284,7 +284,7 @@ internal sealed class DurableLog : WriteAheadLog, IPersistentState
         }
     }
 
-    private async ValueTask CommitWantedAsync(Followers followers)
+    private async ValueTask CommitWantedAsync(ProgressTracker followers)
     {
         using var turn = await _appendTurn.AcquireAsync(CancellationToken.None).ConfigureAwait(false);
         if (!_isClosing && _followers == followers)

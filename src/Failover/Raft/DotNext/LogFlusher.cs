@@ -16,7 +16,7 @@ namespace Failover.Raft;
 internal sealed class LogFlusher(
     DataDirectory directory,
     WriteAheadLog log,
-    Promises promises,
+    HardStateStore promises,
     Func<long> freeSpace,
     Action<Exception> fail)
 {

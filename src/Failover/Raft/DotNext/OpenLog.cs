@@ -8,9 +8,9 @@ namespace Failover.Raft;
 internal sealed class OpenLog : IAsyncDisposable
 {
     private readonly DataDirectory _directory;
-    private readonly MarkBook _marks;
+    private readonly EpochRegistry _marks;
 
-    private OpenLog(DataDirectory directory, MarkBook marks, StateMachineAdapter machine, DurableLog storage)
+    private OpenLog(DataDirectory directory, EpochRegistry marks, StateMachineAdapter machine, DurableLog storage)
     {
         _directory = directory;
         _marks = marks;
@@ -28,7 +28,7 @@ internal sealed class OpenLog : IAsyncDisposable
     public static async Task<OpenLog> OpenAsync(
         ConsensusSettings settings,
         IReplicatedStateMachine machine,
-        MarkBook marks,
+        EpochRegistry marks,
         Func<long> freeSpace,
         Action<Exception> fail,
         CancellationToken token,

@@ -16,10 +16,10 @@ internal sealed class RaftLog : IReplicatedLog
     private readonly IReplicatedLogObserver _observer;
     private readonly IRaftPort _port;
     private readonly Func<string, CancellationToken, Task> _probe;
-    private readonly MarkBook _marks;
+    private readonly EpochRegistry _marks;
     private readonly ILogger _logger;
     private readonly TimeProvider _time;
-    private readonly RaftPace _pace;
+    private readonly ElectionBackoff _pace;
     private readonly FatalError _failure;
     private readonly OneRun _disposal;
     private readonly Stack<IAsyncDisposable> _parts = new();
@@ -40,7 +40,7 @@ internal sealed class RaftLog : IReplicatedLog
         IReplicatedLogObserver observer,
         IRaftPort port,
         Func<string, CancellationToken, Task> probe,
-        MarkBook marks,
+        EpochRegistry marks,
         ILogger logger,
         TimeProvider time)
     {
@@ -52,7 +52,7 @@ internal sealed class RaftLog : IReplicatedLog
         _marks = marks;
         _logger = logger;
         _time = time;
-        _pace = new RaftPace(settings);
+        _pace = new ElectionBackoff(settings);
         _failure = new FatalError(observer, logger);
         _disposal = new OneRun(CloseAsync);
     }
@@ -70,7 +70,7 @@ internal sealed class RaftLog : IReplicatedLog
     internal RaftNode Node => _member!.Node;
 
     /// <summary>The campaign schedule. For tests.</summary>
-    internal ElectionClock Clock => _member!.Clock;
+    internal ElectionTimer Clock => _member!.Clock;
 
     /// <summary>Bytes free on the disk of the data directory. Tests lower it.</summary>
     internal Func<string, long> FreeSpace { get; init; } = DiskSpace.Free;
@@ -213,8 +213,8 @@ internal sealed class RaftLog : IReplicatedLog
             await storage.KeepPromisesAsync(token).ConfigureAwait(false);
         }
 
-        var roster = new Roster(_settings.Self, [.. _settings.Members.Keys]);
-        var clock = new ElectionClock(_settings, _pace, () => storage.FlushTime, _time);
+        var roster = new VoterSet(_settings.Self, [.. _settings.Members.Keys]);
+        var clock = new ElectionTimer(_settings, _pace, () => storage.FlushTime, _time);
         var terms = new RaftTermGuard(() => storage.RaftTerm, (member, theirs) =>
         {
             _logger.RaftTermRefused(member, theirs, storage.RaftTerm);
@@ -231,7 +231,7 @@ internal sealed class RaftLog : IReplicatedLog
         var leadership = Add(new LeadershipWatcher(node, _settings.Self, _observer));
         Add(node);
         var driver = Watch(() => _observer.BusySince);
-        var pulse = Add(new Pulse(node, clock, _settings, _failure, driver, Watch(() => storage.WritingSince), IsReachable, _logger));
+        var pulse = Add(new HeartbeatLoop(node, clock, _settings, _failure, driver, Watch(() => storage.WritingSince), IsReachable, _logger));
 
         // Set before the node starts, because the observer may call back as soon as this member leads.
         _member = new Member(node, leadership, clock, pulse);
@@ -246,7 +246,7 @@ internal sealed class RaftLog : IReplicatedLog
         pulse.Wake();
         var health = new RaftHealth(node, storage, _settings, roster, _pace, links, inbound, _failure.Report, _logger, _time);
         Add(new BackgroundLoop(health.RunAsync));
-        Add(new BackgroundLoop(new MarkAnnouncer(_marks, _settings, _probe, _time).RunAsync));
+        Add(new BackgroundLoop(new EpochAnnouncer(_marks, _settings, _probe, _time).RunAsync));
 
         bool IsReachable() => _port.IsReachable && !clock.IsUnreachable(inbound.MissingFor);
 
@@ -302,5 +302,5 @@ internal sealed class RaftLog : IReplicatedLog
     }
 
     /// <summary>The components that participate in the cluster.</summary>
-    private sealed record Member(RaftNode Node, LeadershipWatcher Leadership, ElectionClock Clock, Pulse Pulse);
+    private sealed record Member(RaftNode Node, LeadershipWatcher Leadership, ElectionTimer Clock, HeartbeatLoop Pulse);
 }

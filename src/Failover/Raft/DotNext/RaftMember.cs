@@ -129,7 +129,7 @@ internal sealed class RaftMember(string name, EndPoint address, RaftNode node, M
         _wasIdle = false;
         return SendOrSkipAsync(
             () => AppendAsync(followers, batch, (prevLogIndex, prevLogTerm), commitIndex, token),
-            ResultOf(new RaftAnswer(term, RaftVerdict.Yes), prevLogIndex + batch.Count),
+            ResultOf(new RaftResponse(term, RaftVerdict.Yes), prevLogIndex + batch.Count),
             token);
     }
 
@@ -142,7 +142,7 @@ internal sealed class RaftMember(string name, EndPoint address, RaftNode node, M
             () => InstallAsync(followers, (StoredSnapshot)snapshot, token), new() { Term = term, Value = HeartbeatResult.Replicated }, token);
     }
 
-    private void OnBeatAnswered(Followers followers, long question, RaftAnswer answer)
+    private void OnBeatAnswered(ProgressTracker followers, long question, RaftResponse answer)
     {
         if (!node.Answered(followers, name, question, answer))
         {
@@ -173,12 +173,12 @@ internal sealed class RaftMember(string name, EndPoint address, RaftNode node, M
         }
 
         _wasIdle = isIdle;
-        return ResultOf(new RaftAnswer(term, RaftVerdict.Stored), lastIndex);
+        return ResultOf(new RaftResponse(term, RaftVerdict.Stored), lastIndex);
     }
 
     /// <summary>Sends a batch, and the earlier entries that the follower lacks. DotNext would take several rounds.</summary>
     private async Task<Result<ReplicationStatus>> AppendAsync(
-        Followers followers, IReadOnlyList<BinaryLogEntry> batch, (long Index, long Term) before, long commitIndex, CancellationToken token)
+        ProgressTracker followers, IReadOnlyList<BinaryLogEntry> batch, (long Index, long Term) before, long commitIndex, CancellationToken token)
     {
         var (log, term, target) = (node.Log, followers.RaftTerm, before.Index + batch.Count);
 
@@ -193,7 +193,7 @@ internal sealed class RaftMember(string name, EndPoint address, RaftNode node, M
                 // A snapshot has replaced them. This result makes DotNext send it.
                 log.Stored(followers, name, 0);
                 node.BeginRound();
-                return ResultOf(new RaftAnswer(term, RaftVerdict.No), preceding);
+                return ResultOf(new RaftResponse(term, RaftVerdict.No), preceding);
             }
 
             // After this leadership the log may hold another leader's entries.
@@ -230,7 +230,7 @@ internal sealed class RaftMember(string name, EndPoint address, RaftNode node, M
         }
     }
 
-    private async Task<Result<HeartbeatResult>> InstallAsync(Followers followers, StoredSnapshot snapshot, CancellationToken token)
+    private async Task<Result<HeartbeatResult>> InstallAsync(ProgressTracker followers, StoredSnapshot snapshot, CancellationToken token)
     {
         var term = followers.RaftTerm;
         if (await ReadOrReplaceAsync(snapshot, token).ConfigureAwait(false) is not { } content)
@@ -313,7 +313,7 @@ internal sealed class RaftMember(string name, EndPoint address, RaftNode node, M
         node.BeginRound();
     }
 
-    private static Result<ReplicationStatus> ResultOf(RaftAnswer answer, long lastIndex) => new()
+    private static Result<ReplicationStatus> ResultOf(RaftResponse answer, long lastIndex) => new()
     {
         Term = answer.RaftTerm,
         Value = new ReplicationStatus
@@ -329,11 +329,11 @@ internal sealed class RaftMember(string name, EndPoint address, RaftNode node, M
     };
 
     /// <exception cref="MemberUnavailableException">This member has failed, or no longer leads in that Raft term.</exception>
-    private Followers FollowersIn(long term) => !node.HasFailed && node.Log.Followers is { } followers && followers.RaftTerm == term
+    private ProgressTracker FollowersIn(long term) => !node.HasFailed && node.Log.Followers is { } followers && followers.RaftTerm == term
         ? followers
         : throw new MemberUnavailableException(this, "This member no longer leads.");
 
-    private async Task<RaftAnswer> AskAsync(Followers followers, RaftRequest request, CancellationToken token)
+    private async Task<RaftResponse> AskAsync(ProgressTracker followers, RaftRequest request, CancellationToken token)
     {
         _isStalled = true;
         await node.PrepareAsync(token).ConfigureAwait(false);

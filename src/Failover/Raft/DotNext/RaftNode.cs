@@ -13,8 +13,8 @@ namespace Failover.Raft;
 /// </summary>
 internal sealed class RaftNode : RaftCluster<RaftMember>
 {
-    private readonly Roster _roster;
-    private readonly ElectionClock _clock;
+    private readonly VoterSet _roster;
+    private readonly ElectionTimer _clock;
     private readonly RaftTermGuard _terms;
     private readonly FatalError _failure;
     private readonly Func<bool> _mayCampaign;
@@ -30,9 +30,9 @@ internal sealed class RaftNode : RaftCluster<RaftMember>
     /// <param name="logger">Receives DotNext's warnings and errors.</param>
     /// <param name="time">Measures the time since a majority last responded.</param>
     public RaftNode(
-        Roster roster,
+        VoterSet roster,
         IReadOnlyCollection<MemberLink> links,
-        ElectionClock clock,
+        ElectionTimer clock,
         RaftTermGuard terms,
         FatalError failure,
         Func<bool> mayCampaign,
@@ -102,7 +102,7 @@ internal sealed class RaftNode : RaftCluster<RaftMember>
     /// <summary>
     /// Responds to a heartbeat from the current leader without waiting for the disk or DotNext's lock. Returns null for any other request.
     /// </summary>
-    public RaftAnswer? TryAnswer(string sender, RaftRequest request)
+    public RaftResponse? TryAnswer(string sender, RaftRequest request)
     {
         if (request is not RaftRequest.Append { Entries.Count: 0 } beat
             || beat.RaftTerm != Log.RaftTerm
@@ -115,7 +115,7 @@ internal sealed class RaftNode : RaftCluster<RaftMember>
         }
 
         Heard(beat.RaftTerm);
-        return new RaftAnswer(beat.RaftTerm, RaftVerdict.Yes);
+        return new RaftResponse(beat.RaftTerm, RaftVerdict.Yes);
     }
 
     /// <summary>Whether a heartbeat advances the commit index, and must therefore be passed to DotNext.</summary>
@@ -124,7 +124,7 @@ internal sealed class RaftNode : RaftCluster<RaftMember>
     /// <summary>Handles a request, and returns the response once the state that it depends on is persisted.</summary>
     /// <exception cref="InvalidDataException">The request's Raft term is rejected, or its content is corrupt.</exception>
     /// <exception cref="IOException">This member has failed and no longer responds.</exception>
-    public async Task<RaftAnswer> AnswerAsync(string sender, RaftRequest request)
+    public async Task<RaftResponse> AnswerAsync(string sender, RaftRequest request)
     {
         _terms.Check(sender, request.RaftTerm);
         var member = _members[sender];
@@ -157,7 +157,7 @@ internal sealed class RaftNode : RaftCluster<RaftMember>
     /// <summary>Records a response as proof of this leadership, or ends the leadership if it has a later Raft term.</summary>
     /// <returns>Whether the leadership continues.</returns>
     /// <exception cref="InvalidDataException">Its Raft term is rejected.</exception>
-    public bool Answered(Followers followers, string member, long question, RaftAnswer answer)
+    public bool Answered(ProgressTracker followers, string member, long question, RaftResponse answer)
     {
         _terms.Check(member, answer.RaftTerm);
         if (answer.RaftTerm > followers.RaftTerm)
@@ -244,7 +244,7 @@ internal sealed class RaftNode : RaftCluster<RaftMember>
     /// </summary>
     private static void OnTimerRestarted(TaskCompletionSource<bool> earlierWait) => earlierWait.TrySetResult(false);
 
-    private async Task StepDownAsync(Followers followers, long laterTerm)
+    private async Task StepDownAsync(ProgressTracker followers, long laterTerm)
     {
         try
         {
@@ -273,14 +273,14 @@ internal sealed class RaftNode : RaftCluster<RaftMember>
             Candidacy.OnLeading();
 
             // A single voter leads for as long as it runs, and DotNext raises this event before its token exists.
-            Log.BeginLeading(new Followers(_roster, AuditTrail.Term, _time) { Ended = _roster.Quorum == 1 ? default : ConsensusToken });
+            Log.BeginLeading(new ProgressTracker(_roster, AuditTrail.Term, _time) { Ended = _roster.Quorum == 1 ? default : ConsensusToken });
             Heard(AuditTrail.Term);
         }
 
         Turned?.Invoke();
     }
 
-    private async Task<RaftAnswer> OnVoteAsync(RaftMember candidate, RaftRequest.Vote vote)
+    private async Task<RaftResponse> OnVoteAsync(RaftMember candidate, RaftRequest.Vote vote)
     {
         var yields = await Candidacy.YieldsToAsync(candidate.Name, vote).ConfigureAwait(false);
         while (yields && !HearsLeader)
@@ -289,14 +289,14 @@ internal sealed class RaftNode : RaftCluster<RaftMember>
             {
                 var promise = await PreVoteAsync(candidate.Id, vote.RaftTerm, vote.LastIndex, vote.LastTerm, AuditTrail.Version, LifecycleToken)
                     .ConfigureAwait(false);
-                return new RaftAnswer(Log.RaftTerm, promise.Value == PreVoteResult.Accepted ? RaftVerdict.Yes : RaftVerdict.No);
+                return new RaftResponse(Log.RaftTerm, promise.Value == PreVoteResult.Accepted ? RaftVerdict.Yes : RaftVerdict.No);
             }
 
             if (await RequestVoteAsync(candidate.Id, new Ballot(vote.RaftTerm, vote.LastIndex, vote.LastTerm)).ConfigureAwait(false))
             {
                 _clock.Voted();
                 Candidacy.Turn.End();
-                return new RaftAnswer(Log.RaftTerm, RaftVerdict.Yes);
+                return new RaftResponse(Log.RaftTerm, RaftVerdict.Yes);
             }
 
             if (Log.RaftTerm >= vote.RaftTerm)
@@ -309,7 +309,7 @@ internal sealed class RaftNode : RaftCluster<RaftMember>
             yields = await Candidacy.YieldsToAsync(candidate.Name, vote).ConfigureAwait(false);
         }
 
-        return new RaftAnswer(Log.RaftTerm, RaftVerdict.No);
+        return new RaftResponse(Log.RaftTerm, RaftVerdict.No);
     }
 
     private async ValueTask<bool> RequestVoteAsync(ClusterMemberId candidate, Ballot ballot)
@@ -325,7 +325,7 @@ internal sealed class RaftNode : RaftCluster<RaftMember>
         return vote.Value;
     }
 
-    private async Task<RaftAnswer> OnAppendAsync(RaftMember leader, RaftRequest.Append append)
+    private async Task<RaftResponse> OnAppendAsync(RaftMember leader, RaftRequest.Append append)
     {
         // Every leader has the entries that are committed here, so they need no comparison. Nor can they be compared if this log begins
         // later than the leader's, as after a membership change: this member would reject every request, and no member has an earlier state
@@ -354,10 +354,10 @@ internal sealed class RaftNode : RaftCluster<RaftMember>
 
         var hadAll = fresh.Entries.Count == 0 && append.Entries is [.., var last] && last.Term == append.RaftTerm;
         var result = hadAll && answer.Value.Result == HeartbeatResult.Replicated ? HeartbeatResult.ReplicatedWithLeaderTerm : answer.Value.Result;
-        return new RaftAnswer(answer.Term, VerdictOf(result), answer.Value.LastIndex);
+        return new RaftResponse(answer.Term, VerdictOf(result), answer.Value.LastIndex);
     }
 
-    private async Task<RaftAnswer> OnInstallAsync(RaftMember leader, RaftRequest.Install install)
+    private async Task<RaftResponse> OnInstallAsync(RaftMember leader, RaftRequest.Install install)
     {
         if (!SnapshotFormat.TryDecode(install.Snapshot, out var position, out _))
         {
@@ -367,7 +367,7 @@ internal sealed class RaftNode : RaftCluster<RaftMember>
         if (install.RaftTerm >= Log.RaftTerm && position.Index <= Log.LastCommittedEntryIndex)
         {
             // A retry after a lost response. DotNext would reject it, and the leader would resend it forever.
-            return new RaftAnswer(Log.RaftTerm, RaftVerdict.Yes);
+            return new RaftResponse(Log.RaftTerm, RaftVerdict.Yes);
         }
 
         var (snapshot, wait) = (new ReceivedSnapshot(position, install.Snapshot), Candidacy.Turn.CurrentWait);
@@ -379,7 +379,7 @@ internal sealed class RaftNode : RaftCluster<RaftMember>
             OnTimerRestarted(wait);
         }
 
-        return new RaftAnswer(answer.Term, VerdictOf(answer.Value));
+        return new RaftResponse(answer.Term, VerdictOf(answer.Value));
     }
 
     private void Heard(long raftTerm)

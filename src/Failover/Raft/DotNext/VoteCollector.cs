@@ -8,7 +8,7 @@ namespace Failover.Raft;
 /// <param name="links">The channels to the other voters.</param>
 /// <param name="clock">Supplies the timeout of a vote.</param>
 /// <param name="terms">Rejects Raft terms that are far ahead.</param>
-internal sealed class VoteCollector(Roster roster, IReadOnlyCollection<MemberLink> links, ElectionClock clock, RaftTermGuard terms)
+internal sealed class VoteCollector(VoterSet roster, IReadOnlyCollection<MemberLink> links, ElectionTimer clock, RaftTermGuard terms)
 {
     /// <summary>Returns as soon as there are enough votes, or no connected voter is left to respond.</summary>
     /// <param name="request">The vote or pre-vote request.</param>
@@ -44,7 +44,7 @@ internal sealed class VoteCollector(Roster roster, IReadOnlyCollection<MemberLin
     }
 
     /// <returns>The response; a rejection in Raft term 0 if there is none.</returns>
-    private async Task<RaftAnswer> RequestAsync(MemberLink link, RaftRequest.Vote request, Task denied, CancellationToken token)
+    private async Task<RaftResponse> RequestAsync(MemberLink link, RaftRequest.Vote request, Task denied, CancellationToken token)
     {
         // At startup the channels are still being opened. After a denied vote a closed one is not waited for: its member is probably the
         // lost coordinator, and the wait would hold up the next campaign.
@@ -67,6 +67,6 @@ internal sealed class VoteCollector(Roster roster, IReadOnlyCollection<MemberLin
             // No valid response counts as no vote.
         }
 
-        return new RaftAnswer(0, RaftVerdict.No);
+        return new RaftResponse(0, RaftVerdict.No);
     }
 }

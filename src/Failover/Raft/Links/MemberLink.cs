@@ -27,7 +27,7 @@ internal sealed class MemberLink : IAsyncDisposable
     private readonly Task _running;
 
     /// <summary>The pending requests. Each callback is invoked once, with the response, or with null if the channel has closed.</summary>
-    private readonly ConcurrentDictionary<long, Action<RaftAnswer?>> _open = new();
+    private readonly ConcurrentDictionary<long, Action<RaftResponse?>> _open = new();
 
     private volatile Connection? _connection;
     private volatile TaskCompletionSource _opened = new(TaskCreationOptions.RunContinuationsAsynchronously);
@@ -75,7 +75,7 @@ internal sealed class MemberLink : IAsyncDisposable
     /// <param name="token">Cancels the wait.</param>
     /// <exception cref="IOException">The peer is not connected, or the channel closed.</exception>
     /// <exception cref="TimeoutException">The peer did not respond in time.</exception>
-    public async Task<RaftAnswer> AskAsync(RaftRequest request, TimeSpan? limit, CancellationToken token)
+    public async Task<RaftResponse> AskAsync(RaftRequest request, TimeSpan? limit, CancellationToken token)
     {
         var message = request.Encode().AsMemory();
         var question = Interlocked.Increment(ref _last);
@@ -90,7 +90,7 @@ internal sealed class MemberLink : IAsyncDisposable
     /// <summary>
     /// Sends a request that needs no disk access, without waiting. The callback runs on the thread that reads the response.
     /// </summary>
-    public void Ask(RaftRequest request, Action<RaftAnswer> answered)
+    public void Ask(RaftRequest request, Action<RaftResponse> answered)
     {
         if (_connection is not { } connection)
         {
@@ -146,11 +146,11 @@ internal sealed class MemberLink : IAsyncDisposable
         _stopping.Dispose();
     }
 
-    private async Task<RaftAnswer> AskAsync(
+    private async Task<RaftResponse> AskAsync(
         RaftFrame.Kind kind, long question, ReadOnlyMemory<byte> piece, TimeSpan? limit, CancellationToken token)
     {
         var connection = _connection ?? throw Ended();
-        var answer = new TaskCompletionSource<RaftAnswer>(TaskCreationOptions.RunContinuationsAsynchronously);
+        var answer = new TaskCompletionSource<RaftResponse>(TaskCreationOptions.RunContinuationsAsynchronously);
         var isSent = TrySend(connection, kind, question, piece, given =>
         {
             _ = given is { } value ? answer.TrySetResult(value) : answer.TrySetException(Ended());
@@ -181,7 +181,7 @@ internal sealed class MemberLink : IAsyncDisposable
         }
     }
 
-    private bool TrySend(Connection connection, RaftFrame.Kind kind, long question, ReadOnlyMemory<byte> piece, Action<RaftAnswer?> answered)
+    private bool TrySend(Connection connection, RaftFrame.Kind kind, long question, ReadOnlyMemory<byte> piece, Action<RaftResponse?> answered)
     {
         if (IsSilent)
         {

@@ -33,7 +33,7 @@ internal static class RaftFrame
         return frame;
     }
 
-    public static byte[] Answer(long question, RaftAnswer answer)
+    public static byte[] Answer(long question, RaftResponse answer)
     {
         var frame = new byte[AnswerLength];
         WriteHeader(frame, Kind.Answer, question);
@@ -49,7 +49,7 @@ internal static class RaftFrame
         : throw new InvalidDataException($"a Raft frame of {frame.Length} bytes is too short");
 
     /// <exception cref="InvalidDataException">The frame is not a response.</exception>
-    public static (long Question, RaftAnswer Answer) ReadAnswer(ReadOnlyMemory<byte> frame)
+    public static (long Question, RaftResponse Answer) ReadAnswer(ReadOnlyMemory<byte> frame)
     {
         if (frame.Length < AnswerLength || frame.Span[0] != (byte)Kind.Answer)
         {
@@ -57,7 +57,7 @@ internal static class RaftFrame
         }
 
         var (_, question, rest) = Read(frame);
-        return (question, new RaftAnswer(
+        return (question, new RaftResponse(
             BinaryPrimitives.ReadInt64LittleEndian(rest.Span),
             (RaftVerdict)rest.Span[sizeof(long)],
             BinaryPrimitives.ReadInt64LittleEndian(rest.Span[(sizeof(long) + 1)..])));

@@ -71,7 +71,7 @@ internal sealed class RaftServer : IAsyncDisposable
                 if (kind == RaftFrame.Kind.Piece)
                 {
                     pieces.Add(question, content.Span);
-                    channel.TrySend(RaftFrame.Answer(question, new RaftAnswer(0, RaftVerdict.Yes)));
+                    channel.TrySend(RaftFrame.Answer(question, new RaftResponse(0, RaftVerdict.Yes)));
                     continue;
                 }
 

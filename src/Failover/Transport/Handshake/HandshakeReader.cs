@@ -17,11 +17,11 @@ internal static class HandshakeReader
     }
 
     /// <inheritdoc cref="ReadRequestAsync"/>
-    public static async ValueTask<HandshakeAnswer> ReadAnswerAsync(
+    public static async ValueTask<HandshakeResponse> ReadAnswerAsync(
         PipeReader input, ProtocolVersions own, CancellationToken cancellationToken)
     {
         var (versions, body) = await ReadAsync(input, WireHeader.AnswerMagic, own, cancellationToken);
-        return HandshakeAnswer.Decode(versions, body);
+        return HandshakeResponse.Decode(versions, body);
     }
 
     private static async ValueTask<(ProtocolVersions Versions, byte[] Body)> ReadAsync(
@@ -38,13 +38,13 @@ internal static class HandshakeReader
             throw new HandshakeException(
                 $"the peer uses protocol {header.Versions}, but this process uses {own}, so their releases cannot form a cluster. " +
                 "Stop all members, then start them all on the same release (docs/operations/upgrading.md)",
-                AnswerCode.UnsupportedVersion);
+                ResponseCode.UnsupportedVersion);
         }
 
         if (header.BodyBytes > WireHeader.MaxBodyBytes)
         {
             throw new HandshakeException(
-                $"a handshake of {header.BodyBytes} bytes is longer than {WireHeader.MaxBodyBytes}", AnswerCode.Malformed);
+                $"a handshake of {header.BodyBytes} bytes is longer than {WireHeader.MaxBodyBytes}", ResponseCode.Malformed);
         }
 
         return (header.Versions, await ReadExactlyAsync(input, header.BodyBytes, cancellationToken));

@@ -19,7 +19,7 @@ internal sealed record HandshakeRequest(
     PeerIdentity Sender,
     string Target,
     long Roster = 0,
-    Marks Marks = default,
+    EpochExchange Marks = default,
     PeerConfiguration? Configuration = null)
 {
     /// <summary>Targets whichever member listens at an address. This is not a valid member name.</summary>
@@ -65,7 +65,7 @@ internal sealed record HandshakeRequest(
         var kind = (StreamKind)body.ReadByte();
         if (!Enum.IsDefined(kind))
         {
-            throw new HandshakeException($"stream kind {(byte)kind} is not known", AnswerCode.Malformed);
+            throw new HandshakeException($"stream kind {(byte)kind} is not known", ResponseCode.Malformed);
         }
 
         var process = body.ReadGuid();
@@ -79,7 +79,7 @@ internal sealed record HandshakeRequest(
         var port = body.IsAtEnd ? NoPort : body.ReadInt64();
         var generation = body.ReadGeneration();
         return port is < NoPort or > IPEndPoint.MaxPort
-            ? throw new HandshakeException($"{port} is not a valid port", AnswerCode.Malformed)
+            ? throw new HandshakeException($"{port} is not a valid port", ResponseCode.Malformed)
             : new HandshakeRequest(versions, kind, cluster, new PeerIdentity(member, process), target, roster, marks, configuration)
             {
                 JoinedPort = port == NoPort ? null : (int)port,

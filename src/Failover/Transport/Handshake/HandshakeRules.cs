@@ -3,19 +3,19 @@ namespace Failover.Transport;
 /// <summary>Decides whether to accept a connection, based on the claims in its handshake.</summary>
 internal static class HandshakeRules
 {
-    public static AnswerCode Judge(HandshakeRequest request, ClusterPortOptions options)
+    public static ResponseCode Judge(HandshakeRequest request, ClusterPortOptions options)
     {
         if (request.ClusterId != options.ClusterId)
         {
-            return AnswerCode.WrongCluster;
+            return ResponseCode.WrongCluster;
         }
 
         if (options.IsJoined)
         {
             // Voters use probes and idle connections to check that this process is alive (rule 6).
-            return !IsMeant(request, options) ? AnswerCode.WrongTarget
-                : request.Kind is StreamKind.Probe or StreamKind.Idle || IsForState(request, options) ? AnswerCode.Accepted
-                : AnswerCode.NotServing;
+            return !IsMeant(request, options) ? ResponseCode.WrongTarget
+                : request.Kind is StreamKind.Probe or StreamKind.Idle || IsForState(request, options) ? ResponseCode.Accepted
+                : ResponseCode.NotServing;
         }
 
         if (request.JoinedPort is not null)
@@ -26,30 +26,30 @@ internal static class HandshakeRules
         if (IsForState(request, options) || request.Generation != options.FindMembership().Generation)
         {
             // One side may not know the newer voter set yet. It learns that set by requesting the state.
-            return !IsMeant(request, options) ? AnswerCode.WrongTarget
-                : request.Kind is StreamKind.Probe or StreamKind.State ? AnswerCode.Accepted
-                : AnswerCode.NotServing;
+            return !IsMeant(request, options) ? ResponseCode.WrongTarget
+                : request.Kind is StreamKind.Probe or StreamKind.State ? ResponseCode.Accepted
+                : ResponseCode.NotServing;
         }
 
         if (!options.Members.ContainsKey(request.Sender.Member))
         {
-            return AnswerCode.UnknownSender;
+            return ResponseCode.UnknownSender;
         }
 
         if (request.Roster != 0 && request.Roster != options.Roster)
         {
-            return AnswerCode.WrongMembers;
+            return ResponseCode.WrongMembers;
         }
 
         if (request.Target != options.Self)
         {
-            return AnswerCode.WrongTarget;
+            return ResponseCode.WrongTarget;
         }
 
         // A duplicate process must not vote or hold sessions, but may probe to discover that it is a duplicate.
         return request.Kind != StreamKind.Probe && request.Sender.Member == options.Self && request.Sender.Process != options.Process
-            ? AnswerCode.DuplicateMember
-            : AnswerCode.Accepted;
+            ? ResponseCode.DuplicateMember
+            : ResponseCode.Accepted;
     }
 
     /// <summary>A voter that finds its data directory empty requests the state, like a joining member.</summary>
@@ -70,68 +70,68 @@ internal static class HandshakeRules
     private static bool IsForState(HandshakeRequest request, ClusterPortOptions options) => request.Kind == StreamKind.State && options.ServesState;
 
     /// <summary>Limits a non-voting member to sessions, state replication and probes, regardless of what it claims.</summary>
-    private static AnswerCode JudgeJoined(HandshakeRequest request, ClusterPortOptions options) =>
-        request.Generation > options.FindMembership().Generation && !ChecksState(request) ? AnswerCode.NotServing
+    private static ResponseCode JudgeJoined(HandshakeRequest request, ClusterPortOptions options) =>
+        request.Generation > options.FindMembership().Generation && !ChecksState(request) ? ResponseCode.NotServing
         : options.Members.ContainsKey(request.Sender.Member) && !HasLostItsData(request)
-            ? MayBeNewVoter(request, options) ? AnswerCode.NotServing : AnswerCode.DuplicateMember
-        : !IsMeant(request, options) ? AnswerCode.WrongTarget
-        : request.Kind is StreamKind.Session or StreamKind.State or StreamKind.Probe ? AnswerCode.Accepted
-        : AnswerCode.NotServing;
+            ? MayBeNewVoter(request, options) ? ResponseCode.NotServing : ResponseCode.DuplicateMember
+        : !IsMeant(request, options) ? ResponseCode.WrongTarget
+        : request.Kind is StreamKind.Session or StreamKind.State or StreamKind.Probe ? ResponseCode.Accepted
+        : ResponseCode.NotServing;
 
     /// <summary>Raft counts votes by name, so only the process at a member's configured address may vote as that member.</summary>
-    public static AnswerCode Judge(SenderCheckResult sender) => sender switch
+    public static ResponseCode Judge(SenderCheckResult sender) => sender switch
     {
-        SenderCheckResult.Itself => AnswerCode.Accepted,
-        SenderCheckResult.Another => AnswerCode.DuplicateMember,
-        _ => AnswerCode.NotServing,
+        SenderCheckResult.Itself => ResponseCode.Accepted,
+        SenderCheckResult.Another => ResponseCode.DuplicateMember,
+        _ => ResponseCode.NotServing,
     };
 
     /// <summary>Describes why the storage epoch check rejected a connection.</summary>
-    public static string Explain(MarksVerdict verdict) => verdict == MarksVerdict.Outdated
+    public static string Explain(EpochVerdict verdict) => verdict == EpochVerdict.Outdated
         ? "this member's data directory has been rolled back"
         : "it is not known yet whether both members bootstrap from the same history";
 
     /// <summary>Describes a rejection for the log of the rejecting side, with the names that differ.</summary>
-    public static string Explain(AnswerCode code, HandshakeRequest request, ClusterPortOptions options) => code switch
+    public static string Explain(ResponseCode code, HandshakeRequest request, ClusterPortOptions options) => code switch
     {
-        AnswerCode.WrongCluster => $"it belongs to cluster '{request.ClusterId}', but this member belongs to '{options.ClusterId}'",
-        AnswerCode.UnknownSender => $"there is no member named '{request.Sender.Member}'",
-        AnswerCode.WrongMembers =>
+        ResponseCode.WrongCluster => $"it belongs to cluster '{request.ClusterId}', but this member belongs to '{options.ClusterId}'",
+        ResponseCode.UnknownSender => $"there is no member named '{request.Sender.Member}'",
+        ResponseCode.WrongMembers =>
             $"'{request.Sender.Member}' has a voter set other than {options.MemberNames}: all voters must use the same set",
-        AnswerCode.WrongTarget => $"it expects member '{request.Target}', but this is '{options.Self}'",
-        AnswerCode.DuplicateMember when request.Sender.Member == options.Self =>
+        ResponseCode.WrongTarget => $"it expects member '{request.Target}', but this is '{options.Self}'",
+        ResponseCode.DuplicateMember when request.Sender.Member == options.Self =>
             $"process {request.Sender.Process} also uses the name '{options.Self}'",
-        AnswerCode.DuplicateMember when request.JoinedPort is not null =>
+        ResponseCode.DuplicateMember when request.JoinedPort is not null =>
             $"it is joining as '{request.Sender.Member}', which is the name of a voter",
-        AnswerCode.DuplicateMember =>
+        ResponseCode.DuplicateMember =>
             $"another process named '{request.Sender.Member}' is running at {options.Members[request.Sender.Member]}",
-        AnswerCode.TooManyConnections => $"the limit of {options.MaxConnections} connections has been reached",
-        AnswerCode.NotServing => $"{request.Kind} streams are not currently accepted",
+        ResponseCode.TooManyConnections => $"the limit of {options.MaxConnections} connections has been reached",
+        ResponseCode.NotServing => $"{request.Kind} streams are not currently accepted",
         _ => code.ToString(),
     };
 
     /// <summary>Describes a rejection for the error on the rejected side.</summary>
-    public static string Explain(HandshakeAnswer answer, string target, ClusterPortOptions options) => answer.Code switch
+    public static string Explain(HandshakeResponse answer, string target, ClusterPortOptions options) => answer.Code switch
     {
-        AnswerCode.UnsupportedVersion => $"it uses protocol {answer.Versions}, but this process uses {options.Versions}",
-        AnswerCode.WrongCluster => $"it belongs to a cluster other than '{options.ClusterId}'",
-        AnswerCode.UnknownSender when options.IsJoined => "its release does not support non-voting members: upgrade it first",
-        AnswerCode.UnknownSender => $"it has no member named '{options.Self}': all voters must use the same set",
-        AnswerCode.WrongMembers => $"it has a voter set other than {options.MemberNames}: all voters must use the same set",
-        AnswerCode.WrongTarget => $"the address belongs to member '{answer.Identity.Member}', not to '{target}'",
-        AnswerCode.DuplicateMember when options.IsJoined =>
+        ResponseCode.UnsupportedVersion => $"it uses protocol {answer.Versions}, but this process uses {options.Versions}",
+        ResponseCode.WrongCluster => $"it belongs to a cluster other than '{options.ClusterId}'",
+        ResponseCode.UnknownSender when options.IsJoined => "its release does not support non-voting members: upgrade it first",
+        ResponseCode.UnknownSender => $"it has no member named '{options.Self}': all voters must use the same set",
+        ResponseCode.WrongMembers => $"it has a voter set other than {options.MemberNames}: all voters must use the same set",
+        ResponseCode.WrongTarget => $"the address belongs to member '{answer.Identity.Member}', not to '{target}'",
+        ResponseCode.DuplicateMember when options.IsJoined =>
             $"'{options.Self}' is the name of a voter: give this process a different name (Failover:Member), or leave it unset",
-        AnswerCode.DuplicateMember => $"another process named '{options.Self}' is running at {options.Members[options.Self]}: "
+        ResponseCode.DuplicateMember => $"another process named '{options.Self}' is running at {options.Members[options.Self]}: "
             + "correct this process's name (Failover:Member), or stop it",
-        AnswerCode.TooManyConnections => "it has reached its connection limit",
-        AnswerCode.NotServing => "it is not currently accepting this kind of stream",
-        AnswerCode.Malformed => "it could not parse the request",
-        AnswerCode.WrongCertificate => $"it does not accept this member's certificate; see its log for the reason",
-        AnswerCode.EncryptionRequired => "it requires TLS, but this member has no certificate (Failover:Tls)",
-        AnswerCode.OtherHistory => "it belongs to another history than this member: another installation with the same ClusterId, or a " +
+        ResponseCode.TooManyConnections => "it has reached its connection limit",
+        ResponseCode.NotServing => "it is not currently accepting this kind of stream",
+        ResponseCode.Malformed => "it could not parse the request",
+        ResponseCode.WrongCertificate => $"it does not accept this member's certificate; see its log for the reason",
+        ResponseCode.EncryptionRequired => "it requires TLS, but this member has no certificate (Failover:Tls)",
+        ResponseCode.OtherHistory => "it belongs to another history than this member: another installation with the same ClusterId, or a " +
             "cluster that was recovered or bootstrapped again",
-        AnswerCode.HistoryAbandoned => "it has stopped serving, because a recovery has replaced its history",
-        AnswerCode.Accepted => $"member '{answer.Identity.Member}' responded instead of '{target}'",
+        ResponseCode.HistoryAbandoned => "it has stopped serving, because a recovery has replaced its history",
+        ResponseCode.Accepted => $"member '{answer.Identity.Member}' responded instead of '{target}'",
         _ => $"it returned code {(byte)answer.Code}, which this release does not recognize",
     };
 }

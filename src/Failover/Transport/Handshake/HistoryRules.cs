@@ -16,16 +16,16 @@ internal static class HistoryRules
     /// <summary>Returns the error for a peer whose history is not compatible, worded for this member's log.</summary>
     public static HandshakeException Reject(HistoryVerdict verdict) => verdict switch
     {
-        HistoryVerdict.Undecided => new("this member is still reading its data directory", AnswerCode.NotServing),
-        HistoryVerdict.Abandoned => new("a recovery has replaced this member's history", AnswerCode.HistoryAbandoned),
-        HistoryVerdict.Older => new("it belongs to a history that a recovery has replaced", AnswerCode.OtherHistory),
-        HistoryVerdict.Newer => new("it belongs to a history that was recovered later than this member's", AnswerCode.OtherHistory),
+        HistoryVerdict.Undecided => new("this member is still reading its data directory", ResponseCode.NotServing),
+        HistoryVerdict.Abandoned => new("a recovery has replaced this member's history", ResponseCode.HistoryAbandoned),
+        HistoryVerdict.Older => new("it belongs to a history that a recovery has replaced", ResponseCode.OtherHistory),
+        HistoryVerdict.Newer => new("it belongs to a history that was recovered later than this member's", ResponseCode.OtherHistory),
         _ => new(
             "it belongs to an unrelated history: another installation with the same ClusterId, or a cluster that was bootstrapped again",
-            AnswerCode.OtherHistory),
+            ResponseCode.OtherHistory),
     };
 
     /// <summary>Removes the storage epochs that belong to another history: they describe another data directory, and must stop no voter.</summary>
-    public static Marks Filter(Marks marks, HistoryVerdict verdict) =>
-        verdict == HistoryVerdict.Compatible ? marks : default(Marks) with { Founding = marks.Founding };
+    public static EpochExchange Filter(EpochExchange marks, HistoryVerdict verdict) =>
+        verdict == HistoryVerdict.Compatible ? marks : default(EpochExchange) with { Founding = marks.Founding };
 }

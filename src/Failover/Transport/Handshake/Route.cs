@@ -16,7 +16,7 @@ internal static class Route
     public static string? OfAccepted(ConnectionContext connection) => Describe(connection.RemoteEndPoint, connection.LocalEndPoint);
 
     /// <summary>Whether both sides see the same endpoints.</summary>
-    public static bool IsDirect(ConnectionContext dialled, HandshakeAnswer answer) =>
+    public static bool IsDirect(ConnectionContext dialled, HandshakeResponse answer) =>
         answer.Route is { } route && route == OfDialled(dialled);
 
     /// <summary>

@@ -66,10 +66,10 @@ internal ref struct WireBody(ReadOnlySpan<byte> bytes)
     }
 
     /// <summary>Writes the storage epochs, each as a number and an id.</summary>
-    public static void WriteMarks(Stream stream, Marks marks)
+    public static void WriteMarks(Stream stream, EpochExchange marks)
     {
         Span<byte> bytes = stackalloc byte[MarkBytes];
-        foreach (var mark in (ReadOnlySpan<Mark>)[marks.Speaker, marks.Listener, marks.Acknowledged])
+        foreach (var mark in (ReadOnlySpan<StorageEpoch>)[marks.Speaker, marks.Listener, marks.Acknowledged])
         {
             BinaryPrimitives.WriteInt64LittleEndian(bytes, mark.Number);
             mark.Id.TryWriteBytes(bytes[sizeof(long)..]);
@@ -78,7 +78,7 @@ internal ref struct WireBody(ReadOnlySpan<byte> bytes)
     }
 
     /// <summary>Writes the bootstrap report, which follows the configuration in both messages.</summary>
-    public static void WriteFounding(Stream stream, FoundingReport founding)
+    public static void WriteFounding(Stream stream, BootstrapReport founding)
     {
         stream.WriteByte((byte)founding.State);
         stream.Write(founding.History.ToByteArray());
@@ -102,12 +102,12 @@ internal ref struct WireBody(ReadOnlySpan<byte> bytes)
 
     public Guid ReadGuid() => new(Take(16));
 
-    public Marks ReadMarks() => new(ReadMark(), ReadMark(), ReadMark());
+    public EpochExchange ReadMarks() => new(ReadMark(), ReadMark(), ReadMark());
 
     /// <summary>Reads the sender's configuration; null if its release does not send one.</summary>
     public PeerConfiguration? ReadConfiguration() => IsAtEnd ? null : new PeerConfiguration(ReadText(), ReadText(), ReadText());
 
-    public FoundingReport ReadFounding() => IsAtEnd ? FoundingReport.Unspoken : new((FoundingState)ReadByte(), ReadGuid(), ReadInt64());
+    public BootstrapReport ReadFounding() => IsAtEnd ? BootstrapReport.Unspoken : new((BootstrapState)ReadByte(), ReadGuid(), ReadInt64());
 
     /// <summary>Reads the generation of the voter set; the first generation if the sender's release does not send one.</summary>
     public long ReadGeneration() => IsAtEnd ? MembershipInfo.First : ReadInt64();
@@ -123,14 +123,14 @@ internal ref struct WireBody(ReadOnlySpan<byte> bytes)
         var history = new ClusterHistory(ReadInt64(), ReadInt64(), ReadInt64());
         return history.Floor is >= 0 and <= TermFloor.Max
             ? history
-            : throw new HandshakeException($"the term floor {history.Floor} is out of range", AnswerCode.Malformed);
+            : throw new HandshakeException($"the term floor {history.Floor} is out of range", ResponseCode.Malformed);
     }
 
     public long ReadInt64() => BinaryPrimitives.ReadInt64LittleEndian(Take(sizeof(long)));
 
     /// <exception cref="HandshakeException">The name is empty, or has control characters that could forge log lines.</exception>
     public string ReadName() =>
-        ReadText() is { Length: > 0 } name ? name : throw new HandshakeException("a name is empty", AnswerCode.Malformed);
+        ReadText() is { Length: > 0 } name ? name : throw new HandshakeException("a name is empty", ResponseCode.Malformed);
 
     public string ReadText()
     {
@@ -141,19 +141,19 @@ internal ref struct WireBody(ReadOnlySpan<byte> bytes)
         }
         catch (DecoderFallbackException)
         {
-            throw new HandshakeException("a name is not UTF-8", AnswerCode.Malformed);
+            throw new HandshakeException("a name is not UTF-8", ResponseCode.Malformed);
         }
 
-        return !text.Any(char.IsControl) ? text : throw new HandshakeException("a name has control characters", AnswerCode.Malformed);
+        return !text.Any(char.IsControl) ? text : throw new HandshakeException("a name has control characters", ResponseCode.Malformed);
     }
 
-    private Mark ReadMark() => new(ReadInt64(), ReadGuid());
+    private StorageEpoch ReadMark() => new(ReadInt64(), ReadGuid());
 
     private ReadOnlySpan<byte> Take(int count)
     {
         if (_rest.Length < count)
         {
-            throw new HandshakeException("the handshake's body is too short", AnswerCode.Malformed);
+            throw new HandshakeException("the handshake's body is too short", ResponseCode.Malformed);
         }
 
         var taken = _rest[..count];

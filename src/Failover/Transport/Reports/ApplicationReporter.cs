@@ -11,7 +11,7 @@ namespace Failover.Transport;
 /// <param name="candidates">Returns the candidates of each election in the cluster.</param>
 /// <param name="logger">Receives event id 3032.</param>
 internal sealed class ApplicationReporter(
-    ClusterPortOptions options, PeerBook peers, Func<IEnumerable<IEnumerable<string>>> candidates, ILogger logger)
+    ClusterPortOptions options, PeerRegistry peers, Func<IEnumerable<IEnumerable<string>>> candidates, ILogger logger)
 {
     private readonly HashSet<(string Member, string Application)> _told = [];
 

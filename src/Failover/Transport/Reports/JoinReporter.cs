@@ -7,7 +7,7 @@ namespace Failover.Transport;
 /// <param name="options">Identifies this member and the voters.</param>
 /// <param name="coordinator">Returns the known coordinator, or null.</param>
 /// <param name="hasSession">Whether this member has a session with the coordinator.</param>
-/// <param name="askOthers">Probes all other members; see <see cref="PeerSurvey"/>.</param>
+/// <param name="askOthers">Probes all other members; see <see cref="PeerStatusProbe"/>.</param>
 /// <param name="ownProblem">Returns this member's own problem as a clause that follows its name, or null.</param>
 /// <param name="patience">How long joining, or finding the next coordinator, may take before a warning is logged.</param>
 /// <param name="timeProvider">Measures the delays.</param>
@@ -83,7 +83,7 @@ internal sealed class JoinReporter(
             return;
         }
 
-        var needed = Roster.QuorumOf(options.Members.Count);
+        var needed = VoterSet.QuorumOf(options.Members.Count);
         var present = findings.Count(finding => finding.Answers) + 1;
         logger.NoCoordinator(seconds, needed, options.Members.Count, present, others.Length > 0 ? others : "This machine may be too busy");
     }

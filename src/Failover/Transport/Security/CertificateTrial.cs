@@ -11,8 +11,8 @@ namespace Failover.Transport;
 internal sealed class CertificateTrial(
     ClusterPortOptions options,
     IClusterNetwork network,
-    IMarkBook marks,
-    PeerBook peers,
+    IEpochRegistry marks,
+    PeerRegistry peers,
     MemberNames names,
     TlsMode mode,
     TimeProvider timeProvider)
@@ -37,7 +37,7 @@ internal sealed class CertificateTrial(
         var security = new TlsConnections(names, mode, () => credentials, timeProvider);
         var dialler = new PortDialler(options with { Security = security }, network, marks, peers, new RefusedMembers(timeProvider));
         var answers = await Task.WhenAll(others.Select(member => AskAsync(dialler, member.Key, member.Value, cancellationToken)));
-        var refusing = others.Where((_, index) => answers[index] == AnswerCode.WrongCertificate).Select(member => member.Key).ToList();
+        var refusing = others.Where((_, index) => answers[index] == ResponseCode.WrongCertificate).Select(member => member.Key).ToList();
         if (refusing.Count > 0)
         {
             return $"{string.Join(" and ", refusing.Take(MostNamed))}{(refusing.Count > MostNamed ? " …" : "")} " +
@@ -50,7 +50,7 @@ internal sealed class CertificateTrial(
             : null;
     }
 
-    private async Task<AnswerCode?> AskAsync(PortDialler dialler, string member, EndPoint address, CancellationToken cancellationToken)
+    private async Task<ResponseCode?> AskAsync(PortDialler dialler, string member, EndPoint address, CancellationToken cancellationToken)
     {
         using var deadline = new CancellationTokenSource(options.HandshakeTimeout, timeProvider);
         using var ended = CancellationTokenSource.CreateLinkedTokenSource(deadline.Token, cancellationToken);

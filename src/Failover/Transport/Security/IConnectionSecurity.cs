@@ -23,5 +23,5 @@ internal interface IConnectionSecurity
     IConnectionSecurity ForVoters(IReadOnlyDictionary<string, EndPoint> voters) => this;
 
     /// <summary>Records a member's response code, which may show that it requires TLS.</summary>
-    void Note(ConnectionContext connection, string member, AnswerCode answer);
+    void Note(ConnectionContext connection, string member, ResponseCode answer);
 }

@@ -17,7 +17,7 @@ internal sealed class PlainConnections : IConnectionSecurity
     {
     }
 
-    public void Note(ConnectionContext connection, string member, AnswerCode answer)
+    public void Note(ConnectionContext connection, string member, ResponseCode answer)
     {
     }
 }

@@ -84,7 +84,7 @@ internal sealed class TlsConnection : PumpedConnection
 
     protected override Exception Explain(Exception exception) => exception switch
     {
-        AuthenticationException when CertificateProblem is { } problem => new HandshakeException(problem, AnswerCode.WrongCertificate),
+        AuthenticationException when CertificateProblem is { } problem => new HandshakeException(problem, ResponseCode.WrongCertificate),
         AuthenticationException => new HandshakeException($"the TLS handshake failed: {exception.Message}"),
         _ => base.Explain(exception),
     };

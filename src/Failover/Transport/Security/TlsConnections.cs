@@ -58,19 +58,19 @@ internal sealed class TlsConnections(MemberNames names, TlsMode mode, Func<Crede
                 : names.FindProblemOfJoined(certificate!, request.Sender.Member));
             if (problem is not null)
             {
-                throw new HandshakeException($"it claims to be '{request.Sender.Member}', but {problem}", AnswerCode.WrongCertificate);
+                throw new HandshakeException($"it claims to be '{request.Sender.Member}', but {problem}", ResponseCode.WrongCertificate);
             }
         }
         else if (mode == TlsMode.Required)
         {
             throw new HandshakeException(
-                $"'{request.Sender.Member}' does not use TLS; configure certificates for it (Failover:Tls)", AnswerCode.EncryptionRequired);
+                $"'{request.Sender.Member}' does not use TLS; configure certificates for it (Failover:Tls)", ResponseCode.EncryptionRequired);
         }
     }
 
-    public void Note(ConnectionContext connection, string member, AnswerCode answer)
+    public void Note(ConnectionContext connection, string member, ResponseCode answer)
     {
-        if (answer == AnswerCode.EncryptionRequired)
+        if (answer == ResponseCode.EncryptionRequired)
         {
             _plainMembers.TryRemove(Identify(connection, member), out _);
         }

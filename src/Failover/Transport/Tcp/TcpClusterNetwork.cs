@@ -12,7 +12,7 @@ internal sealed class TcpClusterNetwork(TimeProvider timeProvider, Func<DnsEndPo
     /// <summary>Large enough for a burst, because a client whose SYN is dropped retries only after a second.</summary>
     private const int Backlog = 4_096;
 
-    private readonly AddressBook _addresses = new(lookUp ?? LookUpAsync, timeProvider);
+    private readonly DnsCache _addresses = new(lookUp ?? LookUpAsync, timeProvider);
 
     /// <summary>Connects to an endpoint. A name with several addresses counts as refused only if every address refuses.</summary>
     public async ValueTask<ConnectionContext> ConnectAsync(EndPoint endpoint, CancellationToken cancellationToken = default)

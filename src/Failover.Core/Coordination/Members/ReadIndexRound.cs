@@ -1,0 +1,93 @@
+using Failover.Sessions;
+
+namespace Failover.Coordination.Members;
+
+/// <summary>
+/// Rule 2: a renewal is confirmed only when, after its arrival, a majority has reported no later Raft term than this coordinator's. The
+/// next coordinator therefore starts after the renewal arrived. Every Raft round trip provides this proof: an urgent renewal starts one
+/// immediately, and other renewals wait for the next.
+/// </summary>
+internal sealed class ReadIndexRound(TermContext context, SessionAdmission admission)
+{
+    /// <summary>The unconfirmed renewals, in arrival order.</summary>
+    private readonly List<WaitingRenewal> _renewals = [];
+
+    /// <summary>The start times of the round trips in flight, by id. Each covers the renewals that arrived before it.</summary>
+    private readonly SortedDictionary<long, TimeSpan> _questions = [];
+
+    /// <summary>When a round trip last failed or was slow.</summary>
+    public TimeSpan? SlowAt { get; private set; }
+
+    /// <summary>If a round trip takes longer than this, a Raft election could outlast a lease.</summary>
+    private TimeSpan SlowRound => (context.Settings.Timing.Lease / 20) + context.Settings.Timing.HeartbeatInterval;
+
+    /// <summary>Handles the result of a round trip. Returns false if its id is unknown.</summary>
+    public bool RoundTripEnded(long id, bool proved)
+    {
+        if (!_questions.Remove(id, out var askedAt))
+        {
+            return false;
+        }
+
+        if (!proved || context.Now - askedAt > SlowRound)
+        {
+            SlowAt = context.Now;
+        }
+
+        if (proved)
+        {
+            Confirm(id);
+        }
+
+        _renewals.RemoveAll(renewal => renewal.Order < id);
+        return true;
+    }
+
+    /// <summary>Queues a renewal for confirmation.</summary>
+    public void Enqueue(Link link, SessionMessage.Renew renewal)
+    {
+        var isUrgent = MakeRoom(link) is { IsUrgent: true } || renewal.Urgent;
+        _renewals.Add(new WaitingRenewal(link, renewal.Number, context.Now, context.NextId(), isUrgent));
+        Prove();
+    }
+
+    /// <summary>Starts a round trip if the queued renewals need one.</summary>
+    public void Prove()
+    {
+        _renewals.RemoveAll(renewal => !admission.MayConfirm(renewal.Link));
+        var asked = _questions.Keys.LastOrDefault();
+        var isUrgent = _renewals.Exists(renewal => renewal.Order > asked && renewal.IsUrgent);
+        if (isUrgent || (_questions.Count == 0 && _renewals.Count > 0))
+        {
+            var id = context.NextId();
+            _questions.Add(id, context.Now);
+            context.Output(new CoordinatorOutput.RaftRoundTrip(id, context.RaftTerm, isUrgent));
+        }
+    }
+
+    /// <summary>
+    /// If the channel has too many queued renewals, removes and returns the last, which the next renewal's confirmation also covers.
+    /// Otherwise returns null.
+    /// </summary>
+    private WaitingRenewal? MakeRoom(Link link)
+    {
+        if (_renewals.Count(waiting => waiting.Link == link) < MemberLimits.Renewals)
+        {
+            return null;
+        }
+
+        var index = _renewals.FindLastIndex(waiting => waiting.Link == link);
+        var last = _renewals[index];
+        _renewals.RemoveAt(index);
+        return last;
+    }
+
+    private void Confirm(long question)
+    {
+        foreach (var renewal in _renewals.FindAll(renewal => renewal.Order < question && admission.MayConfirm(renewal.Link)))
+        {
+            renewal.Link.SentConfirmation(renewal.Number, renewal.ReceivedAt);
+            context.Send(renewal.Link, new SessionMessage.Confirmed(renewal.Number));
+        }
+    }
+}

@@ -1,0 +1,145 @@
+using System.Net;
+using System.Net.Http.Headers;
+using System.Security.Authentication;
+using System.Text;
+using Failover.Shared;
+
+namespace Failover.Administration;
+
+/// <summary>Posts alerts to a URL as JSON.</summary>
+internal sealed class WebhookReceiver : IAlertReceiver, IDisposable
+{
+    private static readonly HttpRequestOptionsKey<bool> OnlyConnects = new("Failover.OnlyConnects");
+
+    private readonly Uri _address;
+    private readonly Uri? _proxy;
+    private readonly HttpClient _client;
+
+    public WebhookReceiver(Uri address)
+    {
+        _address = address;
+
+        // A proxy cannot reach this machine's loopback interface.
+        _proxy = address.IsLoopback || HttpClient.DefaultProxy.IsBypassed(address) ? null : HttpClient.DefaultProxy.GetProxy(address);
+        _client = new HttpClient(new SocketsHttpHandler
+        {
+            AllowAutoRedirect = false,
+            UseProxy = _proxy is not null,
+            SslOptions = { CertificateChainPolicy = SystemAuthorities.WithoutDownloads },
+            PlaintextStreamFilter = (context, _) => context.InitialRequestMessage.Options.TryGetValue(OnlyConnects, out bool _)
+                ? throw new ConnectedException()
+                : ValueTask.FromResult(context.PlaintextStream),
+        });
+    }
+
+    /// <summary>Omits the URL path, which often contains a secret.</summary>
+    public string Name => $"The webhook at {_address.Authority}";
+
+    public string Kind => "webhook";
+
+    /// <summary>Connects and validates the certificate, then disconnects without sending a request.</summary>
+    public async Task<AlertProblem?> CheckAsync(CancellationToken cancellationToken)
+    {
+        using var request = new HttpRequestMessage(HttpMethod.Head, _address);
+        request.Options.Set(OnlyConnects, true);
+        try
+        {
+            using var answer = await _client.SendAsync(request, cancellationToken);
+            return null;
+        }
+        catch (HttpRequestException error)
+        {
+            return error.InnerException is ConnectedException ? null : new AlertProblem(Describe(error));
+        }
+    }
+
+    public async Task<AlertProblem?> TellAsync(Alert alert, CancellationToken cancellationToken)
+    {
+        using var request = new HttpRequestMessage(HttpMethod.Post, _address);
+        request.Content = new ByteArrayContent(WebhookBody.Create(_address, alert));
+        request.Content.Headers.ContentType = new MediaTypeHeaderValue("application/json");
+        if (_address.UserInfo is { Length: > 0 } credentials)
+        {
+            var basic = Convert.ToBase64String(Encoding.UTF8.GetBytes(Uri.UnescapeDataString(credentials)));
+            request.Headers.Authorization = new AuthenticationHeaderValue("Basic", basic);
+        }
+
+        try
+        {
+            using var answer = await _client.SendAsync(request, HttpCompletionOption.ResponseHeadersRead, cancellationToken);
+            return answer.IsSuccessStatusCode ? null : await DescribeAsync(answer, cancellationToken);
+        }
+        catch (HttpRequestException error)
+        {
+            return new AlertProblem(Describe(error));
+        }
+    }
+
+    public void Dispose() => _client.Dispose();
+
+    private static async Task<AlertProblem> DescribeAsync(HttpResponseMessage answer, CancellationToken cancellationToken)
+    {
+        var status = answer.StatusCode;
+        var advice = status switch
+        {
+            HttpStatusCode.Unauthorized or HttpStatusCode.ProxyAuthenticationRequired =>
+                ". It requires a user name and password: use https://NAME:PASSWORD@… in Alerts:Webhook",
+            >= HttpStatusCode.MultipleChoices and < HttpStatusCode.BadRequest =>
+                $" and redirects to another URL{DescribeLocation(answer)}. " +
+                "Redirects are not followed: set Alerts:Webhook to that URL",
+            _ => "",
+        };
+        return new AlertProblem(
+            $"it returned HTTP {(int)status}{await ReadAsync(answer, cancellationToken)}{advice}",
+            status is >= HttpStatusCode.InternalServerError or HttpStatusCode.RequestTimeout or HttpStatusCode.TooManyRequests,
+            answer.Headers.RetryAfter switch
+            {
+                { Delta: { } delay } => delay,
+                { Date: { } date } => date - (answer.Headers.Date ?? date),
+                _ => null,
+            });
+    }
+
+    private static string DescribeLocation(HttpResponseMessage answer) =>
+        answer.Headers.Location is { IsAbsoluteUri: true } other ? $" at {other.Authority}" : "";
+
+    private static async Task<string> ReadAsync(HttpResponseMessage answer, CancellationToken cancellationToken)
+    {
+        if (answer.Content.Headers.ContentType?.MediaType == "text/html")
+        {
+            return "";
+        }
+
+        // The response body usually explains the rejection.
+        var start = new byte[AlertProblem.MaxQuote];
+        try
+        {
+            await using var stream = await answer.Content.ReadAsStreamAsync(cancellationToken);
+            var count = await stream.ReadAtLeastAsync(start, start.Length, throwOnEndOfStream: false, cancellationToken);
+            var text = AlertProblem.Quote(Encoding.UTF8.GetString(start, 0, count));
+            return text.Length == 0 ? "" : $" ({text})";
+        }
+        catch (Exception error) when (error is IOException or HttpRequestException)
+        {
+            return "";
+        }
+    }
+
+    private string Describe(HttpRequestException error)
+    {
+        var cause = error.GetBaseException();
+        var where = _proxy is null ? "" : $"via proxy {_proxy.Authority} (from the environment or system settings): ";
+        return where + error.HttpRequestError switch
+        {
+            HttpRequestError.NameResolutionError => $"its host name could not be resolved ({cause.Message})",
+            HttpRequestError.SecureConnectionError when cause is AuthenticationException =>
+                $"its certificate was rejected ({cause.Message.TrimEnd('.')}). If a private CA issued it, add that CA to " +
+                "this machine's trust store",
+            HttpRequestError.SecureConnectionError => $"the TLS handshake failed ({cause.Message}). Check whether the URL needs http://",
+            _ => cause.Message,
+        };
+    }
+
+    /// <summary>Aborts a check after the connection is established and before the request is sent.</summary>
+    private sealed class ConnectedException : Exception;
+}

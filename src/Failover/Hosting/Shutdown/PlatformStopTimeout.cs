@@ -1,0 +1,27 @@
+namespace Failover.Hosting;
+
+/// <summary>A platform's default stop timeout, after which it kills the process, and the setting that changes it.</summary>
+/// <param name="Platform">The platform's name.</param>
+/// <param name="Default">The default stop timeout.</param>
+/// <param name="Setting">The name of the setting that changes the timeout.</param>
+internal sealed record PlatformStopTimeout(string Platform, TimeSpan Default, string Setting)
+{
+    private static readonly PlatformStopTimeout Kubernetes = new("Kubernetes", TimeSpan.FromSeconds(30), "terminationGracePeriodSeconds");
+    private static readonly PlatformStopTimeout Docker = new("Docker", TimeSpan.FromSeconds(10), "stop_grace_period, or --stop-timeout,");
+    private static readonly PlatformStopTimeout Systemd = new("systemd", TimeSpan.FromSeconds(90), "TimeoutStopSec");
+
+    /// <summary>
+    /// Returns the platform that runs this process, if its default timeout may be too short for the host. A process cannot read the timeout
+    /// that is actually configured.
+    /// </summary>
+    /// <param name="hostTimeout">The value of <c>HostOptions.ShutdownTimeout</c>, which may be infinite.</param>
+    /// <param name="environment">Reads an environment variable.</param>
+    public static PlatformStopTimeout? FindShort(TimeSpan hostTimeout, Func<string, string?> environment)
+    {
+        var platform = environment("KUBERNETES_SERVICE_HOST") is not null ? Kubernetes
+            : environment("DOTNET_RUNNING_IN_CONTAINER") is not null ? Docker
+            : environment("NOTIFY_SOCKET") is not null ? Systemd
+            : null;
+        return hostTimeout == Timeout.InfiniteTimeSpan || hostTimeout >= platform?.Default ? platform : null;
+    }
+}

@@ -1,0 +1,227 @@
+using Failover.Configuration;
+using Failover.Diagnostics;
+using Failover.Elections;
+using Failover.Following;
+using Failover.Raft;
+using Failover.Storage;
+using Failover.Transport;
+using Microsoft.Extensions.Logging;
+
+namespace Failover.Membership;
+
+/// <summary>
+/// The replicated log of a non-voting member. It follows one voter, and if that voter fails, resumes from the same index with another. It
+/// never appends entries or becomes the coordinator.
+/// </summary>
+/// <param name="voters">The addresses of the voters, which this log keeps up to date.</param>
+/// <param name="connector">Chooses a voter and connects to it.</param>
+/// <param name="stateMachine">Receives the entries.</param>
+/// <param name="observer">Is notified of coordinator changes.</param>
+/// <param name="history">The history of this process.</param>
+/// <param name="state">The state already applied, which is never rolled back; or null.</param>
+/// <param name="lease">This member's lease duration, within which it must find another voter.</param>
+/// <param name="timeProvider">Measures the time since the last response.</param>
+/// <param name="logger">Logs which voter this member follows.</param>
+internal sealed class NonVoterLog(
+    VoterRegistry voters,
+    VoterConnector connector,
+    IReplicatedStateMachine stateMachine,
+    IReplicatedLogObserver observer,
+    HistoryGuard history,
+    ClusterState? state,
+    TimeSpan lease,
+    TimeProvider timeProvider,
+    ILogger logger) : IReplicatedLog
+{
+    private readonly CancellationTokenSource _stopping = new();
+    private readonly StateCursor _cursor = new(history, state, lease, timeProvider);
+    private Task _following = Task.CompletedTask;
+    private string? _coordinator;
+    private long _heardAt;
+
+    /// <summary>The result of the last attempt at each address while no voter is followed; otherwise null.</summary>
+    public string? Problem => connector.Problem;
+
+    /// <summary>The outage that the followed voter reports, or null.</summary>
+    public string? Outage { get; private set; }
+
+    /// <inheritdoc />
+    public long RaftTerm => 0;
+
+    /// <inheritdoc />
+    public Task StartAsync(CancellationToken cancellationToken)
+    {
+        _heardAt = timeProvider.GetTimestamp();
+        _following = Task.Run(FollowAllAsync, CancellationToken.None);
+        return Task.CompletedTask;
+    }
+
+    /// <inheritdoc />
+    public Task<long> ProposeAsync(ReadOnlyMemory<byte> entry, long raftTerm, CancellationToken cancellationToken) =>
+        Task.FromException<long>(new NotCoordinatorException("A non-voting member cannot append log entries."));
+
+    /// <inheritdoc />
+    public Task<bool> ConfirmLeadershipAsync(long raftTerm, bool isUrgent, CancellationToken cancellationToken) => Task.FromResult(false);
+
+    /// <inheritdoc />
+    public Task ResignAsync(CancellationToken cancellationToken) => Task.CompletedTask;
+
+    /// <inheritdoc />
+    public void ReplaceCoordinator(string coordinator, long? raftTerm, int rank)
+    {
+        // The voters detect a lost coordinator themselves.
+    }
+
+    /// <summary>Idempotent: after a failed switch to the next log, this one is disposed again when the member stops.</summary>
+    public async ValueTask DisposeAsync()
+    {
+        await _stopping.CancelAsync();
+        await _following;
+    }
+
+    private async Task FollowAllAsync()
+    {
+        while (!_stopping.IsCancellationRequested)
+        {
+            try
+            {
+                GiveUpCoordinator();
+                if (await connector.ConnectAsync(_cursor.CreateQuery(lease / 8), Rate, _stopping.Token) is { } connection)
+                {
+                    await using (connection)
+                    {
+                        await FollowAsync(connection);
+                    }
+                }
+                else
+                {
+                    _cursor.OnSearchFailed();
+                    await Task.Delay(connector.Backoff, timeProvider, _stopping.Token);
+                }
+            }
+            catch (Exception error) when (error is IOException or OperationCanceledException)
+            {
+                // The connection ended, or this member is stopping. The next search starts at once.
+            }
+            catch (Exception error)
+            {
+                // Another release wrote data that this one cannot read. Following a different voter would not help.
+                observer.OnFailed(error);
+                return;
+            }
+        }
+    }
+
+    /// <summary>Rates a member by its latest response.</summary>
+    /// <exception cref="IOException">It must not be followed.</exception>
+    private VoterRating Rate(VoterConnection connection) => (IsCurrent: Accepts(connection), connection.News) switch
+    {
+        // New entries are taken even without a coordinator: one of them may make this member a voter, whose vote the others need.
+        (true, { IsEmpty: false }) => VoterRating.Ready,
+        (_, { IsJoined: true }) => throw new IOException($"Member '{connection.Channel.Remote.Member}' is not a voter."),
+        (true, { Coordinator: not null }) => VoterRating.Ready,
+        _ => VoterRating.Waiting,
+    };
+
+    /// <inheritdoc cref="StateCursor.Accepts" />
+    private bool Accepts(VoterConnection connection) =>
+        _cursor.Accepts(connection.News, connection.Channel.Remote.Member, connection.IsFreshJoinAddress);
+
+    /// <summary>Follows a member until another one may be more useful.</summary>
+    /// <exception cref="IOException">The connection ended, or the member must not be followed.</exception>
+    private async Task FollowAsync(VoterConnection connection)
+    {
+        var member = connection.Channel.Remote.Member;
+        var (isFollowed, namesCoordinator) = (false, false);
+        long? waitingSince = null;
+        while (true)
+        {
+            // Nothing is taken from a member that is behind. Its voter set is outdated, and its coordinator could promote this member
+            // in entries that would never be applied here.
+            var (news, isCurrent) = (connection.News, Accepts(connection));
+            if (isCurrent)
+            {
+                Apply(news, member);
+            }
+            else
+            {
+                Outage = $"Voter {member} is behind the state that this member has already applied. {news.Outage}".TrimEnd();
+            }
+
+            if (news.IsJoined)
+            {
+                return;
+            }
+
+            if (isCurrent && !isFollowed)
+            {
+                isFollowed = true;
+                voters.Answered(member, connection.Address);
+                logger.Follows(member);
+            }
+
+            // A voter that has just started does not know the coordinator yet, which does not mean that there is none.
+            namesCoordinator |= isCurrent && news.Coordinator is not null;
+            if (namesCoordinator && isCurrent)
+            {
+                NameCoordinator(news.Coordinator);
+            }
+
+            // A partitioned voter may never catch up or learn the coordinator, so it gets only a small part of the lease to do so.
+            waitingSince = news.Coordinator is null || !isCurrent ? waitingSince ?? timeProvider.GetTimestamp() : null;
+            if (waitingSince is { } since && timeProvider.GetElapsedTime(since) >= lease / 10)
+            {
+                return;
+            }
+
+            await connection.RequestAsync(_cursor.CreateQuery(waitingSince is null ? lease / 4 : lease / 8), _stopping.Token);
+        }
+    }
+
+    private void Apply(StateNews news, string member)
+    {
+        _heardAt = timeProvider.GetTimestamp();
+        Outage = news.Outage;
+        if (_cursor.Advance(news))
+        {
+            logger.HistorySwitched(ClusterHistory.Of(news.Origin) is { Floor: > 0 } ? "was recovered" : "was replaced by another", member);
+
+            // The same name may stand for another process there.
+            NameCoordinator(null);
+        }
+
+        if (!news.IsJoined || !news.IsEmpty)
+        {
+            voters.RememberFormer(news.FormerVoters);
+            voters.Replace(news.Voters);
+        }
+
+        if (news.Snapshot is { } snapshot)
+        {
+            stateMachine.Restore(new LogPosition(news.Index, news.RaftTerm), snapshot);
+        }
+
+        foreach (var entry in news.Entries)
+        {
+            stateMachine.Apply(new LogPosition(entry.Index, entry.RaftTerm), entry.Entry);
+        }
+    }
+
+    private void NameCoordinator(string? member)
+    {
+        if (member != _coordinator)
+        {
+            _coordinator = member;
+            observer.OnCoordinatorChanged(member);
+        }
+    }
+
+    /// <summary>Forgets the coordinator once no voter has been followed for a whole lease.</summary>
+    private void GiveUpCoordinator()
+    {
+        if (timeProvider.GetElapsedTime(_heardAt) > lease)
+        {
+            NameCoordinator(null);
+        }
+    }
+}

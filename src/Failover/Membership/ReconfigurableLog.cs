@@ -1,0 +1,336 @@
+using System.Collections.Frozen;
+using System.Net;
+using System.Threading.Channels;
+using Failover.Configuration;
+using Failover.Diagnostics;
+using Failover.Elections;
+using Failover.Raft;
+using Failover.Storage;
+using Failover.Transport;
+using Microsoft.Extensions.Logging;
+
+namespace Failover.Membership;
+
+/// <summary>
+/// The replicated log of a member with a data directory, across membership changes (docs/design/membership.md). A Raft group never changes
+/// its members: each voter set has its own group and log, which starts from the final state of the previous one. A member outside the voter
+/// set follows a voter.
+/// </summary>
+internal sealed class ReconfigurableLog : IReplicatedLog
+{
+    /// <summary>The minimum interval between requests for a later voter set.</summary>
+    private static readonly TimeSpan AskInterval = TimeSpan.FromMilliseconds(50);
+
+    private readonly ClusterSettings _settings;
+    private readonly VoterRegistry _book;
+    private readonly VoterStore _store;
+    private readonly RecoveryStore _recoveries;
+    private readonly HistoryGuard _history;
+    private readonly ClusterStateMachine _machine;
+    private readonly IReplicatedLogObserver _observer;
+    private readonly ILogger _logger;
+    private readonly TimeProvider _timeProvider;
+    private readonly Channel<Func<Task>> _changes = Channel.CreateUnbounded<Func<Task>>();
+    private readonly CancellationTokenSource _stopping = new();
+    private Task _changing = Task.CompletedTask;
+    private volatile ActiveGroup? _present;
+    private int _isAsking;
+
+    public ReconfigurableLog(
+        ClusterSettings settings,
+        ClusterStateMachine machine,
+        HistoryGuard history,
+        IReplicatedLogObserver observer,
+        TimeProvider timeProvider,
+        ILogger logger)
+    {
+        _settings = settings;
+        _book = (VoterRegistry)settings.Members;
+        _store = new VoterStore(settings.DataDirectory, settings.ClusterId, settings.Self);
+        _machine = machine;
+        _observer = observer;
+        _timeProvider = timeProvider;
+        _logger = logger;
+        _recoveries = new RecoveryStore(settings.DataDirectory);
+        _history = history;
+        history.IsLoading = true;
+        history.Abandoned += _ => _changes.Writer.TryWrite(AbandonAsync);
+        history.Switched += ForgetGeneration;
+    }
+
+    /// <summary>Creates the log of a voter.</summary>
+    public required Func<ConsensusSettings, IReplicatedStateMachine, RaftLog> CreateOwn { get; init; }
+
+    /// <summary>Creates the log of a non-voting member, starting from the given state.</summary>
+    public required Func<IReplicatedStateMachine, ClusterState, NonVoterLog> CreateFollowed { get; init; }
+
+    /// <summary>Fetches a later voter set from another member.</summary>
+    public required CatchUp CatchUp { get; init; }
+
+    /// <summary>Makes this member the only voter, if an operator has requested it.</summary>
+    public required Recovery Recovery { get; init; }
+
+    /// <summary>Ends this member's session at once, for the given reason.</summary>
+    public Action<string>? EndSession { get; init; }
+
+    /// <summary>Called when this voter has stopped serving because a recovery has replaced its history.</summary>
+    public Action<Abandonment>? Abandoned { get; init; }
+
+    /// <summary>The voter set that this member currently uses.</summary>
+    public MembershipInfo Membership => _present?.Membership ?? new MembershipInfo(HasVote: !_settings.IsJoined);
+
+    /// <summary>The followed log while this member is not a voter; otherwise null.</summary>
+    public NonVoterLog? Followed => _present?.Log as NonVoterLog;
+
+    /// <inheritdoc />
+    public long RaftTerm => _present?.Log.RaftTerm ?? 0;
+
+    /// <summary>Loads this member's voter set. Call it before the port opens and the log starts.</summary>
+    /// <exception cref="DataDirectoryException">The data directory is in use, or damaged.</exception>
+    public void Open()
+    {
+        _store.CheckOwner(isJoining: _settings.IsJoined);
+        if (_recoveries.FindRequest() is null && _recoveries.FindAbandonment() is { } abandonment)
+        {
+            _history.Restore(abandonment);
+        }
+
+        if (_store.Open() is { } voters)
+        {
+            if (!_settings.IsJoined && !voters.Names.Order(StringComparer.Ordinal).SequenceEqual(_book.Keys))
+            {
+                _logger.VotersAreOthers(string.Join(", ", _book.Keys), string.Join(", ", voters.Names));
+            }
+
+            _book.Replace(voters);
+            _present = Vote(voters);
+        }
+        else if (_settings.IsJoined)
+        {
+            _store.Lock();
+            _present = Follow(VoterList.First);
+        }
+        else
+        {
+            _present = Vote(voters: null);
+        }
+    }
+
+    /// <inheritdoc />
+    public async Task StartAsync(CancellationToken cancellationToken)
+    {
+        if (_recoveries.FindRequest() is { } request)
+        {
+            await RecoverAsync(request, cancellationToken);
+        }
+
+        if (Membership.HasVote && _history.Abandonment is not null)
+        {
+            await AbandonAsync();
+        }
+        else
+        {
+            await _present!.Log.StartAsync(cancellationToken);
+        }
+
+        _history.IsLoading = false;
+        _changing = Task.Run(ChangeAsync, CancellationToken.None);
+    }
+
+    /// <inheritdoc />
+    public Task<long> ProposeAsync(ReadOnlyMemory<byte> entry, long raftTerm, CancellationToken cancellationToken) =>
+        _present is { Machine.IsOver: false } present
+            ? present.Log.ProposeAsync(entry, raftTerm, cancellationToken)
+            : Task.FromException<long>(new NotCoordinatorException("The voter set has changed, and is electing a new coordinator."));
+
+    /// <inheritdoc />
+    public async Task<bool> ConfirmLeadershipAsync(long raftTerm, bool isUrgent, CancellationToken cancellationToken) =>
+        _present is { } present
+        && await present.Log.ConfirmLeadershipAsync(raftTerm, isUrgent, cancellationToken)
+
+        // Check this last, because the log may have ended during the round trip.
+        && !present.Machine.IsOver;
+
+    /// <inheritdoc />
+    public Task ResignAsync(CancellationToken cancellationToken) => _present?.Log.ResignAsync(cancellationToken) ?? Task.CompletedTask;
+
+    /// <inheritdoc />
+    public void ReplaceCoordinator(string coordinator, long? raftTerm, int rank) =>
+        _present?.Log.ReplaceCoordinator(coordinator, raftTerm, rank);
+
+    /// <summary>Called when the member at an address has a later voter set. Does not block.</summary>
+    public void OnLaterListSeen(EndPoint address)
+    {
+        if (Membership.HasVote && _history.Abandonment is null && !_stopping.IsCancellationRequested
+            && Interlocked.Exchange(ref _isAsking, 1) == 0)
+        {
+            _ = AskAsync(address);
+        }
+    }
+
+    public async ValueTask DisposeAsync()
+    {
+        await _stopping.CancelAsync();
+        _changes.Writer.TryComplete();
+        await _changing;
+        if (_present is { } present)
+        {
+            await present.Log.DisposeAsync();
+        }
+
+        _store.Dispose();
+    }
+
+    private ActiveGroup Vote(VoterList? voters)
+    {
+        var generation = voters?.Generation ?? VoterList.First;
+        var machine = new ConfigurationFence(_machine, next => next.Generation > generation, EndWith);
+        return new ActiveGroup(CreateOwn(SettingsOf(generation), machine), machine, new MembershipInfo(HasVote: true, generation, voters?.Id));
+    }
+
+    private ConsensusSettings SettingsOf(long generation)
+    {
+        var settings = _settings.ToConsensusSettings() with { Members = _book.ToFrozenDictionary() };
+        return generation == VoterList.First
+            ? settings
+            : settings with { DataDirectory = _store.PathOf(generation), PreviousDirectory = null, LoneMember = null };
+    }
+
+    private ActiveGroup Follow(long generation)
+    {
+        var machine = new ConfigurationFence(_machine, next => next.Generation > Membership.Generation && next.Has(_settings.Self), EndWith);
+        return new ActiveGroup(CreateFollowed(machine, _machine.State), machine, new MembershipInfo(HasVote: false, generation));
+    }
+
+    /// <summary>Generations start over in another history, and no log in the data directory belongs to it.</summary>
+    private void ForgetGeneration()
+    {
+        if (_present is { Membership.HasVote: false } present)
+        {
+            _present = present with { Membership = new MembershipInfo(HasVote: false), IsOtherHistory = true };
+        }
+    }
+
+    private async Task RecoverAsync(RecoveryRequest request, CancellationToken cancellationToken)
+    {
+        if (Membership is not { HasVote: true, Generation: var before })
+        {
+            throw _recoveries.Reject("This member is not a voter, and has no data to recover from. Recover a voter instead.");
+        }
+
+        var (taken, formerVoters) = await Recovery.PrepareAsync(request, SettingsOf(before), before, cancellationToken);
+        _store.Begin(taken.Voters, before, taken.Position, taken.State.Span);
+        _recoveries.Complete(formerVoters);
+        _book.Replace(taken.Voters);
+        _present = Vote(taken.Voters);
+        _logger.Recovered(taken.Position.Index);
+    }
+
+    private void EndWith(FinalSnapshot state) => _changes.Writer.TryWrite(() =>
+        state.Voters.Generation > Membership.Generation && _history.Abandonment is null ? TakeOverAsync(state) : Task.CompletedTask);
+
+    private async Task ChangeAsync()
+    {
+        try
+        {
+            await foreach (var change in _changes.Reader.ReadAllAsync(_stopping.Token))
+            {
+                await change();
+            }
+        }
+        catch (OperationCanceledException) when (_stopping.IsCancellationRequested)
+        {
+            // The member is stopping.
+        }
+        catch (Exception error)
+        {
+            _observer.OnFailed(error);
+        }
+    }
+
+    /// <summary>Stops a voter permanently, and leaves its data as it is. A non-voting member follows the successor instead.</summary>
+    private async Task AbandonAsync()
+    {
+        if (_present is { Membership.HasVote: true } present && _history.Abandonment is { } abandonment)
+        {
+            const string reason = "a recovery has replaced this member's history";
+            StopLeading(reason);
+            await present.Log.DisposeAsync();
+            StopLeading(reason);
+            _store.Lock();
+            _recoveries.Abandon(abandonment);
+            _logger.HistoryAbandoned(abandonment.ReportedBy);
+            Abandoned?.Invoke(abandonment);
+        }
+    }
+
+    /// <summary>A log that is still open may name a coordinator again, and so lead to a new session.</summary>
+    private void StopLeading(string reason)
+    {
+        _observer.OnCoordinatorChanged(null);
+        EndSession?.Invoke(reason);
+    }
+
+    private async Task TakeOverAsync(FinalSnapshot taken)
+    {
+        var (voters, before) = (taken.Voters, _present!);
+        if (taken.IsOtherHistory)
+        {
+            StopLeading("this member bootstrapped a cluster by mistake");
+        }
+
+        Failpoints.Reach(Failpoint.ListEnded);
+        await before.Log.DisposeAsync();
+        if (before.Log is RaftLog { HasClosed: false })
+        {
+            throw new IOException("The log of the previous voter set did not close, so this member cannot safely continue.");
+        }
+
+        Failpoints.Reach(Failpoint.ListClosed);
+
+        // The coordinator belonged to the previous voter set.
+        _observer.OnCoordinatorChanged(null);
+        var hasVote = voters.Has(_settings.Self);
+        if (hasVote)
+        {
+            _store.Begin(voters, before.IsOtherHistory ? MembershipInfo.None : before.Membership.Generation, taken.Position, taken.State.Span);
+        }
+
+        _book.Replace(voters);
+        var present = hasVote ? Vote(voters) : Follow(voters.Generation);
+        _present = present;
+        _logger.TakesOver(voters.Generation, string.Join(", ", voters.Names), hasVote ? "is a voter" : "is non-voting");
+        Failpoints.Reach(Failpoint.NextLogOpening);
+        await present.Log.StartAsync(_stopping.Token);
+    }
+
+    /// <summary>Fetches the state from another member after this one has missed a membership change.</summary>
+    private async Task AskAsync(EndPoint address)
+    {
+        try
+        {
+            if (await CatchUp.FetchAsync(address, _stopping.Token) is { } taken && taken.Voters.Generation > Membership.Generation)
+            {
+                Failpoints.Reach(Failpoint.LaterListReceived);
+                EndWith(taken);
+            }
+
+            await Task.Delay(AskInterval, _timeProvider, _stopping.Token);
+        }
+        catch (Exception error) when (error is IOException or InvalidDataException or OperationCanceledException)
+        {
+            // The next handshake with that member triggers a retry.
+        }
+        finally
+        {
+            Volatile.Write(ref _isAsking, 0);
+        }
+    }
+
+    /// <summary>The log of the current voter set.</summary>
+    private sealed record ActiveGroup(IReplicatedLog Log, ConfigurationFence Machine, MembershipInfo Membership)
+    {
+        /// <summary>Whether this non-voting member has moved to another history since it last had a log.</summary>
+        public bool IsOtherHistory { get; init; }
+    }
+}

@@ -1,0 +1,149 @@
+using DotNext.Net.Cluster;
+using Failover.Diagnostics;
+using Failover.Storage;
+
+namespace Failover.Raft;
+
+/// <summary>
+/// This member's Raft term and vote. DotNext changes them in memory. <see cref="KeepAsync"/> persists all changes with one flush before any
+/// message is sent and before an entry counts as durable (safety rule 10).
+/// </summary>
+/// <remarks>
+/// The copies for earlier releases and the storage epoch (docs/design/storage.md) are written in the background. A copy that a crash
+/// interrupts is completed at the next start. Thread-safe. If nothing has changed, the cost is one comparison.
+/// </remarks>
+internal sealed class HardStateStore : IAsyncDisposable
+{
+    private readonly DataDirectory _directory;
+    private readonly Action<Exception> _fail;
+    private readonly HardStateFile _file;
+    private readonly SemaphoreSlim _turn = new(1, 1);
+    private volatile State _state;
+    private volatile State _kept;
+    private Task _copying = Task.CompletedTask;
+
+    /// <param name="directory">Stores the Raft term and vote.</param>
+    /// <param name="fail">Receives write failures, after which nothing may be sent.</param>
+    public HardStateStore(DataDirectory directory, Action<Exception> fail)
+    {
+        _directory = directory;
+        _fail = fail;
+        _file = directory.OpenPromises();
+        _state = _kept = State.Of(directory.Promised);
+    }
+
+    public long RaftTerm => _state.RaftTerm;
+
+    /// <summary>Measures the flushes.</summary>
+    public WriteClock Clock { get; } = new(TimeProvider.System);
+
+    /// <summary>Whether the current Raft term and vote are persisted.</summary>
+    public bool AreKept => _state == _kept;
+
+    /// <summary>Whether this member may vote for the given member in the current Raft term.</summary>
+    public bool MayVoteFor(in ClusterMemberId member) => _state.Vote is not { } vote || vote == member;
+
+    /// <summary>Whether this member has voted for the given member in the current Raft term.</summary>
+    public bool HasVotedFor(in ClusterMemberId member) => _state.Vote == member;
+
+    /// <summary>DotNext calls this and the other mutators under its own lock.</summary>
+    public long Increment(ClusterMemberId vote) => (_state = new State(_state.RaftTerm + 1, vote)).RaftTerm;
+
+    public void Raise(long raftTerm, bool forgetVote) => _state = new State(raftTerm, forgetVote ? null : _state.Vote);
+
+    public void Vote(ClusterMemberId member) => _state = _state with { Vote = member };
+
+    /// <summary>Measures the disk's flush time, which the first vote's timeout depends on.</summary>
+    public async ValueTask MeasureAsync()
+    {
+        await WriteAsync(_kept).ConfigureAwait(false);
+        await WriteAsync(_kept).ConfigureAwait(false);
+    }
+
+    /// <summary>Persists the current Raft term and vote.</summary>
+    /// <exception cref="IOException">The write failed; nothing more may be sent.</exception>
+    public ValueTask KeepAsync(CancellationToken token) => AreKept ? ValueTask.CompletedTask : new ValueTask(WriteChangedAsync(token));
+
+    /// <summary>Completes the copies for earlier releases. DotNext's log must be closed first.</summary>
+    public async ValueTask DisposeAsync()
+    {
+        await _copying.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        _directory.CopyPromise(_kept.ToPromise());
+        _file.Dispose();
+        _turn.Dispose();
+    }
+
+    private async Task WriteChangedAsync(CancellationToken token)
+    {
+        await _turn.WaitAsync(token).ConfigureAwait(false);
+        try
+        {
+            var state = _state;
+            if (state == _kept)
+            {
+                return;
+            }
+
+            Failpoints.Reach(Failpoint.PromiseNotWritten);
+            await WriteAsync(state).ConfigureAwait(false);
+            Failpoints.Reach(Failpoint.PromiseWritten);
+            _kept = state;
+            if (_copying.IsCompleted)
+            {
+                _copying = Task.Run(CopyAsync, CancellationToken.None);
+            }
+        }
+        catch (Exception error) when (error is not OperationCanceledException)
+        {
+            _fail(error);
+            throw;
+        }
+        finally
+        {
+            _turn.Release();
+        }
+    }
+
+    private async ValueTask WriteAsync(State state)
+    {
+        using var watched = _directory.Disk.Begin();
+        await Clock.MeasureAsync(() => _file.WriteAsync(state.ToPromise())).ConfigureAwait(false);
+    }
+
+    private async Task CopyAsync()
+    {
+        try
+        {
+            for (State? copied = null; copied != _kept;)
+            {
+                copied = _kept;
+                var (raftTerm, vote) = copied.ToPromise();
+                _directory.Keep(record => record with { RaftTerm = raftTerm, Vote = vote });
+                _directory.CopyPromise(copied.ToPromise());
+                await Task.Yield();
+            }
+        }
+        catch (Exception error)
+        {
+            _fail(error);
+        }
+    }
+
+    private sealed record State(long RaftTerm, ClusterMemberId? Vote)
+    {
+        public static State Of(HardState promise) =>
+            new(promise.RaftTerm, promise.Vote is { } vote ? new ClusterMemberId(Convert.FromHexString(vote)) : null);
+
+        public HardState ToPromise()
+        {
+            if (Vote is not { } vote)
+            {
+                return new HardState(RaftTerm, null);
+            }
+
+            var bytes = new byte[ClusterMemberId.Size];
+            vote.Format(bytes);
+            return new HardState(RaftTerm, Convert.ToHexString(bytes));
+        }
+    }
+}

@@ -1,0 +1,77 @@
+using Failover.Configuration;
+
+namespace Failover.Raft;
+
+/// <summary>
+/// Adapts the election timeouts to load (docs/design/raft.md). When CPUs or disks are overloaded, timeouts that suit an idle cluster either
+/// never elect a coordinator or depose each one immediately. All timeouts therefore double when elections fail or repeat although a
+/// majority is reachable, and halve step by step while the coordinator is stable.
+/// </summary>
+/// <remarks>
+/// Safety does not depend on these timeouts. <see cref="Tick"/> must be called by one thread at a time; reads are thread-safe.
+/// </remarks>
+internal sealed class ElectionBackoff(ConsensusSettings settings)
+{
+    /// <summary>Turns a 150 ms timeout into 1.2 s, which is then the time needed to detect a lost coordinator.</summary>
+    public const int MaxFactor = 8;
+
+    /// <summary>More new Raft terms within <see cref="Window"/> than the one or two that replacing a lost coordinator takes.</summary>
+    private const int TooManyTerms = 4;
+
+    /// <summary>The number of upper election timeouts without a leader after which elections count as failing.</summary>
+    private const int PatienceInTimeouts = 4;
+
+    private volatile int _factor = 1;
+    private (TimeSpan At, long RaftTerm)? _windowBegan;
+    private (TimeSpan At, long RaftTerm) _calmSince;
+    private TimeSpan? _leaderlessSince;
+
+    /// <summary>The period over which new Raft terms are counted, before scaling.</summary>
+    public static TimeSpan Window { get; } = TimeSpan.FromSeconds(5);
+
+    /// <summary>
+    /// How long a coordinator must be stable before the timeouts are halved. Long, to avoid provoking the next burst of elections.
+    /// </summary>
+    public static TimeSpan Calm { get; } = TimeSpan.FromSeconds(20);
+
+    /// <summary>The current timeout multiplier, a power of two.</summary>
+    public int Factor => _factor;
+
+    /// <summary>Whether there has been no leader for so long that elections count as failing.</summary>
+    public bool IsLeaderlessTooLong(TimeSpan now) =>
+        now - _leaderlessSince >= settings.Timing.UpperElectionTimeout * (PatienceInTimeouts * Factor);
+
+    /// <summary>Restarts the wait for a leader.</summary>
+    public void RestartWait(TimeSpan now) => _leaderlessSince = now;
+
+    /// <summary>Doubles the timeouts, because elections fail although a majority is reachable.</summary>
+    public void OnElectionsFail() => _factor = Math.Min(_factor * 2, MaxFactor);
+
+    /// <summary>Records whether there is a leader, and in which Raft term.</summary>
+    /// <param name="now">The time since an arbitrary fixed instant.</param>
+    /// <param name="raftTerm">The current Raft term.</param>
+    /// <param name="hasLeader">Whether a leader is known.</param>
+    public void Tick(TimeSpan now, long raftTerm, bool hasLeader)
+    {
+        _leaderlessSince = hasLeader ? null : _leaderlessSince ?? now;
+        if (_windowBegan is not { } window || now - window.At > Window * Factor)
+        {
+            _windowBegan = (now, raftTerm);
+        }
+        else if (raftTerm - window.RaftTerm >= TooManyTerms)
+        {
+            OnElectionsFail();
+            _windowBegan = (now, raftTerm);
+        }
+
+        if (!hasLeader || raftTerm != _calmSince.RaftTerm)
+        {
+            _calmSince = (now, raftTerm);
+        }
+        else if (now - _calmSince.At >= Calm && _factor > 1)
+        {
+            _factor /= 2;
+            _calmSince = (now, raftTerm);
+        }
+    }
+}

@@ -1,0 +1,22 @@
+namespace Failover.Raft;
+
+/// <summary>The response to a Raft request. The verdict's numeric values are part of the wire format.</summary>
+/// <param name="RaftTerm">
+/// The responder's highest known Raft term. Only a candidate can receive one that is lower than its request's.
+/// </param>
+/// <param name="Verdict">The result.</param>
+/// <param name="LastIndex">The responder's last entry, if its log did not match the leader's expectation.</param>
+internal readonly record struct RaftResponse(long RaftTerm, RaftVerdict Verdict, long LastIndex = 0);
+
+/// <summary>The result of a Raft request.</summary>
+internal enum RaftVerdict : byte
+{
+    /// <summary>The vote is denied, or the preceding entry is missing.</summary>
+    No = 0,
+
+    /// <summary>The vote is granted, the heartbeat is accepted, or the data is stored.</summary>
+    Yes = 1,
+
+    /// <summary>The entries are stored, and the last one is from the leader's Raft term.</summary>
+    Stored = 2,
+}

@@ -1,0 +1,36 @@
+using Failover.Configuration;
+
+namespace Failover.Storage;
+
+/// <summary>
+/// Announces this member's newest storage epoch to the other voters, even if nothing else connects to them (docs/design/storage.md).
+/// </summary>
+/// <remarks>
+/// Every handshake carries storage epochs, but in a stable cluster the next one may be days away. Until then, a rollback of this member's
+/// directory would go undetected.
+/// </remarks>
+/// <param name="marks">Tracks which peers lack the newest epoch.</param>
+/// <param name="settings">The cluster settings.</param>
+/// <param name="probe">Performs a handshake with the named member, without throwing on failure.</param>
+/// <param name="time">The clock for the interval.</param>
+internal sealed class EpochAnnouncer(
+    EpochRegistry marks,
+    ConsensusSettings settings,
+    Func<string, CancellationToken, Task> probe,
+    TimeProvider time)
+{
+    private static readonly TimeSpan Interval = TimeSpan.FromSeconds(2);
+
+    /// <summary>Runs until <paramref name="stopping"/> is cancelled.</summary>
+    public async Task RunAsync(CancellationToken stopping)
+    {
+        using var timer = new PeriodicTimer(Interval, time);
+        while (await timer.WaitForNextTickAsync(stopping).ConfigureAwait(false))
+        {
+            foreach (var member in marks.Unaware(settings.Members.Keys))
+            {
+                await probe(member, stopping).ConfigureAwait(false);
+            }
+        }
+    }
+}

@@ -1,0 +1,289 @@
+using Failover.Diagnostics;
+using Failover.Transport;
+using Microsoft.Extensions.Logging;
+
+namespace Failover.Storage;
+
+/// <summary>
+/// Tracks this member's storage epochs (marks) and the last known epoch of each peer, both stored in the data directory. Thread-safe.
+/// </summary>
+/// <remarks>
+/// Each member detects its own rollback: peers send the epoch that they have recorded, and the member checks whether its directory ever had
+/// it. Peer epochs are saved in the background within <see cref="SaveDelay"/>.
+/// </remarks>
+internal sealed class EpochRegistry(TimeProvider time, ILogger logger) : IEpochRegistry
+{
+    private static readonly TimeSpan SaveDelay = TimeSpan.FromSeconds(1);
+
+    private readonly Lock _lock = new();
+    private readonly Lock _saving = new();
+    private readonly Dictionary<string, StorageEpoch> _acknowledged = [];
+    private readonly Dictionary<string, (long Generation, EpochExchange Marks)> _heardBefore = [];
+    private Dictionary<string, StorageEpoch> _remembered = [];
+    private DataDirectory? _directory;
+    private ClusterBootstrap? _founding;
+    private Action<Exception> _fail = _ => { };
+    private bool _isOutdated;
+
+    /// <summary>The pending write of <see cref="_remembered"/>; null while nothing has changed.</summary>
+    private ITimer? _save;
+
+    /// <summary>Distinguishes members from processes that only use their names; null if there is no port to probe through.</summary>
+    public SenderCheck? Senders { get; init; }
+
+    /// <summary>Whether member lists may differ, in which case a new cluster bootstraps only after all members have reported.</summary>
+    public bool ListsMayDiffer { get; init; } = true;
+
+    /// <summary>Returns the generation of the voter set that this member uses. It changes before the log of the next set opens.</summary>
+    public Func<long> FindGeneration { get; init; } = () => MembershipInfo.First;
+
+    /// <summary>The members that must still report before the cluster bootstraps; empty afterwards.</summary>
+    public IReadOnlyList<string> Awaited
+    {
+        get
+        {
+            lock (_lock)
+            {
+                return _directory is null ? [] : _founding!.Awaited;
+            }
+        }
+    }
+
+    /// <summary>Whether this member may coordinate; see <see cref="ClusterBootstrap.MayCampaign"/>.</summary>
+    public bool MayCampaign
+    {
+        get
+        {
+            lock (_lock)
+            {
+                return _directory is null || _founding!.MayCampaign;
+            }
+        }
+    }
+
+    /// <inheritdoc />
+    public ValueTask<SenderCheckResult> CheckSenderAsync(PeerIdentity sender, bool wait, CancellationToken cancellationToken) =>
+        Senders?.CheckSenderAsync(sender, wait, cancellationToken) ?? new(SenderCheckResult.Itself);
+
+    /// <inheritdoc />
+    public EpochExchange For(string member)
+    {
+        lock (_lock)
+        {
+            return _directory is null
+                ? default
+                : new EpochExchange(_directory.Record.Marks[^1], _remembered.GetValueOrDefault(member), _acknowledged.GetValueOrDefault(member))
+                {
+                    Founding = _founding!.Own,
+                };
+        }
+    }
+
+    /// <inheritdoc />
+    public EpochVerdict Hear(string member, EpochExchange marks)
+    {
+        lock (_lock)
+        {
+            if (_directory is null)
+            {
+                // Checked when the directory opens, before the first vote, provided that it is the directory of the same voter set.
+                if (marks.Listener != default)
+                {
+                    _heardBefore[member] = (FindGeneration(), marks);
+                }
+
+                return EpochVerdict.Fits;
+            }
+
+            if (member == _directory.Record.Member)
+            {
+                return EpochVerdict.Fits;
+            }
+
+            Remember(member, marks);
+            if (!_isOutdated)
+            {
+                Judge(_directory, member, marks.Listener);
+                _acknowledged[member] = _isOutdated ? default : marks.Listener;
+            }
+
+            return _isOutdated ? EpochVerdict.Outdated
+                : Accepts(_directory, member, marks.Founding) ? EpochVerdict.Fits
+                : EpochVerdict.Undecided;
+        }
+    }
+
+    /// <summary>Returns the peers that are not known to have recorded this member's newest storage epoch.</summary>
+    public IReadOnlyList<string> Unaware(IEnumerable<string> members)
+    {
+        lock (_lock)
+        {
+            return _directory is { Record: var record } && !_isOutdated
+                ? [.. members.Where(member => member != record.Member && _acknowledged.GetValueOrDefault(member) != record.Marks[^1])]
+                : [];
+        }
+    }
+
+    /// <summary>Loads the recorded epochs, and checks the directory against those that peers have sent in the meantime.</summary>
+    /// <param name="directory">This member's data directory. Call <see cref="Close"/> before disposing of it.</param>
+    /// <param name="fail">Called once if the directory was rolled back, possibly before this method returns.</param>
+    public void Open(DataDirectory directory, Action<Exception> fail)
+    {
+        lock (_lock)
+        {
+            _remembered = Read(directory.PeersPath);
+            _fail = fail;
+            _directory = directory;
+            _founding = new ClusterBootstrap(directory, asksOthers: Senders is not null && ListsMayDiffer);
+            foreach (var (member, heard) in _heardBefore.Where(pair => pair.Value.Generation == FindGeneration()))
+            {
+                Hear(member, heard.Marks);
+            }
+
+            _heardBefore.Clear();
+        }
+    }
+
+    /// <summary>Saves pending changes and releases the directory.</summary>
+    public void Close()
+    {
+        lock (_saving)
+        {
+            Save();
+            lock (_lock)
+            {
+                _save?.Dispose();
+                (_save, _directory) = (null, null);
+            }
+        }
+    }
+
+    private Dictionary<string, StorageEpoch> Read(string path)
+    {
+        if (!File.Exists(path))
+        {
+            return [];
+        }
+
+        var remembered = CheckedFile.Read(path, ConsensusJson.Default.DictionaryStringStorageEpoch);
+        if (remembered is null)
+        {
+            // Not fatal: the file only protects the peers, and other members record their epochs as well.
+            logger.PeersForgotten(path);
+        }
+
+        return remembered ?? [];
+    }
+
+    // A recorded epoch is replaced only by a member that has acknowledged it.
+    private void Remember(string member, EpochExchange marks)
+    {
+        var remembered = _remembered.GetValueOrDefault(member);
+        if (marks.Acknowledged != remembered || marks.Speaker.Number <= remembered.Number)
+        {
+            return;
+        }
+
+        _remembered[member] = marks.Speaker;
+        _save ??= time.CreateTimer(_ => SaveWhenDue(), null, SaveDelay, Timeout.InfiniteTimeSpan);
+    }
+
+    private bool Accepts(DataDirectory directory, string member, BootstrapReport founding)
+    {
+        try
+        {
+            var history = directory.Record.History;
+            var accepts = _founding!.Accepts(member, founding);
+            if (directory.Record.History is { } taken && taken != history)
+            {
+                logger.HistoryTaken(member, taken.Index);
+            }
+
+            if (_founding.BegunWithoutThis is { } others)
+            {
+                _fail(directory.BegunElsewhere(others));
+            }
+
+            return accepts;
+        }
+        catch (Exception error) when (error is IOException or UnauthorizedAccessException)
+        {
+            _fail(error);
+            return false;
+        }
+    }
+
+    private void Judge(DataDirectory directory, string member, StorageEpoch mark)
+    {
+        try
+        {
+            var had = directory.Record.Had(mark);
+            if (directory.IsRejoining)
+            {
+                Rejoin(directory, had ? null : mark);
+            }
+            else if (!had)
+            {
+                _isOutdated = true;
+                _fail(directory.Outdated(member));
+
+                // Persist the finding, so that later starts also fail, even before a peer is reachable.
+                directory.Keep(record => record with { OutdatedBy = member });
+            }
+        }
+        catch (Exception error) when (error is IOException or UnauthorizedAccessException)
+        {
+            _isOutdated = true;
+            _fail(error);
+        }
+    }
+
+    private static void Rejoin(DataDirectory directory, StorageEpoch? beyond)
+    {
+        if (beyond is { } mark)
+        {
+            directory.Keep(record => record.Beyond(mark));
+        }
+        else if (directory.Record.OutdatedBy is not null)
+        {
+            directory.Keep(record => record with { OutdatedBy = null });
+        }
+
+        directory.EndRejoining();
+    }
+
+    private void SaveWhenDue()
+    {
+        lock (_saving)
+        {
+            Save();
+        }
+    }
+
+    private void Save()
+    {
+        string path;
+        Dictionary<string, StorageEpoch> remembered;
+        lock (_lock)
+        {
+            if (_directory is null || _save is null)
+            {
+                return;
+            }
+
+            _save.Dispose();
+            _save = null;
+            (path, remembered) = (_directory.PeersPath, new Dictionary<string, StorageEpoch>(_remembered));
+        }
+
+        try
+        {
+            CheckedFile.Write(path, remembered, ConsensusJson.Default.DictionaryStringStorageEpoch);
+        }
+        catch (Exception error) when (error is IOException or UnauthorizedAccessException)
+        {
+            // The write is retried with the next epoch.
+            logger.PeersNotWritten(path, error);
+        }
+    }
+}

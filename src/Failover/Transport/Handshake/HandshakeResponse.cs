@@ -1,0 +1,72 @@
+using Failover.Elections;
+
+namespace Failover.Transport;
+
+/// <summary>The response to a handshake request.</summary>
+/// <param name="Versions">The protocol versions that the responder supports.</param>
+/// <param name="Code">The result. It is the first byte of the body in every version.</param>
+/// <param name="Identity">The responding member and process.</param>
+/// <param name="RaftTerm">The highest Raft term known to the responder.</param>
+/// <param name="Marks">The responder's storage epochs after it processed the request; empty in a rejection.</param>
+/// <param name="Route">
+/// The connection's endpoints as the responder sees them, or null if not reported. See <see cref="Transport.Route"/>.
+/// </param>
+/// <param name="Configuration">The responder's configuration.</param>
+internal sealed record HandshakeResponse(
+    ProtocolVersions Versions,
+    ResponseCode Code,
+    PeerIdentity Identity,
+    long RaftTerm,
+    EpochExchange Marks = default,
+    string? Route = null,
+    PeerConfiguration? Configuration = null)
+{
+    /// <summary>The generation of the responder's voter set; see <see cref="MembershipInfo"/>.</summary>
+    public long Generation { get; init; } = MembershipInfo.First;
+
+    /// <summary>See <see cref="HistoryGuard.Stated"/>; null from releases before 1.0.</summary>
+    public ClusterHistory? History { get; init; }
+
+    public byte[] Encode()
+    {
+        using var body = new MemoryStream();
+        body.WriteByte((byte)Code);
+        body.Write(Identity.Process.ToByteArray());
+        WireBody.WriteInt64(body, RaftTerm);
+        WireBody.WriteName(body, Identity.Member);
+        WireBody.WriteMarks(body, Marks);
+        if (Route is not null || Configuration is not null)
+        {
+            WireBody.WriteText(body, Route ?? "");
+        }
+
+        if (Configuration is not null)
+        {
+            WireBody.WriteConfiguration(body, Configuration);
+            WireBody.WriteFounding(body, Marks.Founding);
+            WireBody.WriteInt64(body, Generation);
+            WireBody.WriteHistory(body, History);
+        }
+
+        return WireHeader.Frame(WireHeader.AnswerMagic, Versions, body.ToArray());
+    }
+
+    /// <exception cref="HandshakeException">The body is malformed.</exception>
+    public static HandshakeResponse Decode(ProtocolVersions versions, ReadOnlySpan<byte> bytes)
+    {
+        var body = new WireBody(bytes);
+        var code = (ResponseCode)body.ReadByte();
+        var process = body.ReadGuid();
+        var term = body.ReadInt64();
+        var identity = new PeerIdentity(body.ReadName(), process);
+        var marks = body.ReadMarks();
+        var route = body.IsAtEnd ? "" : body.ReadText();
+        var configuration = body.ReadConfiguration();
+        marks = marks with { Founding = body.ReadFounding() };
+        return new HandshakeResponse(versions, code, identity, term, marks, route.Length == 0 ? null : route, configuration)
+        {
+            Generation = body.ReadGeneration(),
+            History = body.ReadHistory(),
+        };
+    }
+}

@@ -1,0 +1,85 @@
+using System.Globalization;
+using System.Net.Sockets;
+
+namespace Failover.Transport;
+
+/// <summary>
+/// Probes the other members and describes the results. For diagnostics only; <see cref="Prober"/> does failure detection.
+/// </summary>
+internal sealed class PeerStatusProbe(ClusterPortOptions options, PortDialler dialler, PeerRegistry peers, TimeProvider timeProvider)
+{
+    /// <summary>Probes all members concurrently, each with the handshake timeout.</summary>
+    public async Task<IReadOnlyList<PeerFinding>> AskAllAsync(CancellationToken cancellationToken) =>
+        await Task.WhenAll(options.Members.Keys
+            .Where(member => member != options.Self)
+            .Order(StringComparer.Ordinal)
+            .Select(member => AskAsync(member, cancellationToken)));
+
+    private async Task<PeerFinding> AskAsync(string member, CancellationToken cancellationToken)
+    {
+        var started = timeProvider.GetTimestamp();
+        var problem = await FindProblemAsync(member, cancellationToken);
+        var answer = problem ?? string.Create(
+            CultureInfo.InvariantCulture, $"responded in {timeProvider.GetElapsedTime(started).TotalMilliseconds:0} ms");
+        return new PeerFinding(member, problem is null, $"{member} at {options.AddressOf(member)} ({answer}{DescribeDifferences(member)})");
+    }
+
+    /// <summary>Returns why the member is unavailable to this one, or null if it is available.</summary>
+    private async Task<string?> FindProblemAsync(string member, CancellationToken cancellationToken)
+    {
+        using var deadline = new CancellationTokenSource(options.HandshakeTimeout, timeProvider);
+        using var ended = CancellationTokenSource.CreateLinkedTokenSource(deadline.Token, cancellationToken);
+        var isConnected = false;
+        try
+        {
+            await using var connection = await dialler.OpenAsync(StreamKind.Probe, member, options.Members[member], ended.Token);
+            isConnected = true;
+            await dialler.ReadAnswerAsync(connection, connection.Transport.Input, StreamKind.Probe, member, ended.Token);
+            return null;
+        }
+        catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
+        {
+            return isConnected
+                ? "the connection was accepted, but the handshake timed out"
+                : "no response: the host is down, or a firewall is dropping packets";
+        }
+        catch (SocketException error)
+        {
+            return Describe(error);
+        }
+        catch (IOException error)
+        {
+            return error.Message;
+        }
+    }
+
+    /// <summary>Describes where the two members' configured addresses disagree, which means that one configuration is wrong.</summary>
+    private string DescribeDifferences(string member)
+    {
+        var said = peers.Find(member);
+        var text = "";
+        if (Differ(said.OwnAddress, options.AddressOf(member)))
+        {
+            text += $"; it has its own address configured as {said.OwnAddress}";
+        }
+
+        if (Differ(said.PeerAddress, options.AddressOf(options.Self)))
+        {
+            text += $"; it expects this member at {said.PeerAddress}, but this member is configured as {options.AddressOf(options.Self)}";
+        }
+
+        return text;
+    }
+
+    private static bool Differ(string said, string known) => said.Length > 0 && !said.Equals(known, StringComparison.OrdinalIgnoreCase);
+
+    private static string Describe(SocketException error) => error.SocketErrorCode switch
+    {
+        SocketError.ConnectionRefused => "connection refused: no process is listening",
+        SocketError.HostNotFound or SocketError.NoData => "the host name could not be resolved",
+        SocketError.TryAgain => "the DNS server did not respond",
+        SocketError.HostUnreachable or SocketError.NetworkUnreachable => "no route to host",
+        SocketError.TimedOut => "no response: the host is down, or a firewall is dropping packets",
+        _ => error.Message,
+    };
+}

@@ -1,0 +1,14 @@
+using Failover.Transport;
+
+namespace Failover.Fuzzing.Targets;
+
+/// <summary>The marks of a member that remembers nothing and believes everybody.</summary>
+internal sealed class GhostEpochs : IEpochRegistry
+{
+    /// <summary>Without a bootstrap state, a new member would wait for it and reject every Raft channel.</summary>
+    public EpochExchange For(string member) => default(EpochExchange) with { Founding = new BootstrapReport(BootstrapState.Settled) };
+
+    public ValueTask<SenderCheckResult> CheckSenderAsync(PeerIdentity sender, bool wait, CancellationToken cancellationToken) => new(SenderCheckResult.Itself);
+
+    public EpochVerdict Hear(string member, EpochExchange marks) => EpochVerdict.Fits;
+}
