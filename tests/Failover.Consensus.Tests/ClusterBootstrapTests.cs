@@ -148,7 +148,7 @@ public sealed class ClusterBootstrapTests : IDisposable
 
     private DataDirectory Open(string name, string? earlier = null)
     {
-        var directory = DataDirectory.Open(SettingsOf(name, Names) with { PreviousDirectory = earlier, LoneMember = "local" });
+        var directory = DataDirectory.Open(SettingsOf(name, Names) with { PreviousDirectory = earlier, StandaloneMember = "local" });
         _open.Add(directory);
         return directory;
     }

@@ -36,7 +36,8 @@ public sealed class ConfigurationFenceTests
         var sender = new ClusterStateMachine((_, _) => { }, _ => { });
         sender.Apply(new LogPosition(4, 1), Change(2, "a", "b"));
 
-        new ConfigurationFence(_machine, next => next.Generation > VoterList.First, _ended.Add).Restore(new LogPosition(6, 1), sender.CreateSnapshot());
+        new ConfigurationFence(_machine, next => next.Generation > VoterList.First, _ended.Add).Restore(
+            new LogPosition(6, 1), sender.CreateSnapshot());
 
         Assert.Equal(new LogPosition(4, 1), Assert.Single(_ended).Position);
     }

@@ -79,12 +79,12 @@ public sealed class DurableLogTests : IAsyncDisposable
         {
             await ((IPersistentState)log.Storage).UpdateTermAsync(7, resetLastVote: true, Token);
             await ((IPersistentState)log.Storage).UpdateVotedForAsync(candidate, Token);
-            Assert.False(log.Storage.ArePromisesKept);
+            Assert.False(log.Storage.IsHardStatePersisted);
             Assert.Equal(new HardState(0, null), HardStateFile.Read(PathOf("promise")));
 
-            await log.Storage.KeepPromisesAsync(Token);
+            await log.Storage.PersistHardStateAsync(Token);
 
-            Assert.True(log.Storage.ArePromisesKept);
+            Assert.True(log.Storage.IsHardStatePersisted);
             Assert.Equal(7, HardStateFile.Read(PathOf("promise"))!.RaftTerm);
             Assert.NotNull(HardStateFile.Read(PathOf("promise"))!.Vote);
         }

@@ -42,7 +42,7 @@ public sealed class ElectionHoleTests
             var (kind, _, content) = RaftFrame.Read(frame);
             if (kind == RaftFrame.Kind.Answer)
             {
-                var isVote = RaftFrame.ReadAnswer(frame).Answer is { RaftTerm: 1, Verdict: RaftVerdict.Yes };
+                var isVote = RaftFrame.ReadResponse(frame).Answer is { RaftTerm: 1, Verdict: RaftVerdict.Yes };
                 if (isVote && (from, to) == ("m1", "m2"))
                 {
                     hasVoted.Set();
@@ -83,13 +83,14 @@ public sealed class ElectionHoleTests
 
     private static async Task<long> RaiseRaftTermAsync(ConsensusSettings settings)
     {
-        await using var log = await OpenLog.OpenAsync(settings, new ListMachine(), TestEpochs.Create(), () => long.MaxValue, _ => { }, Token);
+        await using var log = await OpenLog.OpenAsync(
+            settings, new ListMachine(), TestEpochs.Create(), () => long.MaxValue, _ => { }, Token);
         for (var count = 0; count < 10; count++)
         {
             await ((IPersistentState)log.Storage).IncrementTermAsync(RaftMember.IdOf(settings.Self), Token);
         }
 
-        await log.Storage.KeepPromisesAsync(Token);
+        await log.Storage.PersistHardStateAsync(Token);
         return log.Storage.RaftTerm;
     }
 }

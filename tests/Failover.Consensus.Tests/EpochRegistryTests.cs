@@ -239,7 +239,8 @@ public sealed class EpochRegistryTests : IDisposable
     [Fact]
     public void What_is_remembered_is_kept_until_the_member_says_that_it_had_it()
     {
-        var (before, copy, later) = (new StorageEpoch(3, Guid.NewGuid()), new StorageEpoch(5, Guid.NewGuid()), new StorageEpoch(6, Guid.NewGuid()));
+        var (before, copy, later) = (
+            new StorageEpoch(3, Guid.NewGuid()), new StorageEpoch(5, Guid.NewGuid()), new StorageEpoch(6, Guid.NewGuid()));
         using var life = new Life(Settings);
         life.Book.Hear("m3", new EpochExchange(before, default, default));
 
@@ -337,7 +338,8 @@ public sealed class EpochRegistryTests : IDisposable
         public void WriteAgain() => _directory.Keep(record => record);
 
         /// <summary>Whether the member goes on when m2 says what it remembers of it.</summary>
-        public bool IsToldOf(StorageEpoch remembered) => Book.Hear("m2", new EpochExchange(new StorageEpoch(1, Guid.NewGuid()), remembered, default)) == EpochVerdict.Fits;
+        public bool IsToldOf(StorageEpoch remembered) =>
+            Book.Hear("m2", new EpochExchange(new StorageEpoch(1, Guid.NewGuid()), remembered, default)) == EpochVerdict.Fits;
 
         public void Dispose()
         {

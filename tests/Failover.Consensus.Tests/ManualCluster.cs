@@ -25,7 +25,7 @@ internal static class ManualCluster
 
     /// <summary>The response in a frame; null for a request.</summary>
     public static RaftResponse? ResponseIn(ReadOnlyMemory<byte> frame) =>
-        RaftFrame.Read(frame).Kind == RaftFrame.Kind.Answer ? RaftFrame.ReadAnswer(frame).Answer : null;
+        RaftFrame.Read(frame).Kind == RaftFrame.Kind.Answer ? RaftFrame.ReadResponse(frame).Answer : null;
 
     /// <summary>Polls for a condition that raises no signal.</summary>
     public static async Task UntilAsync(Func<bool> condition)

@@ -44,10 +44,11 @@ public sealed class RaftTermTests
         await cluster.ProposeAsync("a");
         var broken = cluster.Names.First(name => name != cluster.Running.First(member => member.Observer.LeadsIn is not null).Name);
         await cluster.StopAsync(broken);
-        await using (var log = await OpenLog.OpenAsync(cluster.SettingsOf(broken), new ListMachine(), TestEpochs.Create(), () => long.MaxValue, _ => { }, Token))
+        await using (var log = await OpenLog.OpenAsync(
+            cluster.SettingsOf(broken), new ListMachine(), TestEpochs.Create(), () => long.MaxValue, _ => { }, Token))
         {
             await ((IPersistentState)log.Storage).UpdateTermAsync(LastTerms, resetLastVote: true, Token);
-            await log.Storage.KeepPromisesAsync(Token);
+            await log.Storage.PersistHardStateAsync(Token);
         }
 
         await cluster.StartAsync(broken);

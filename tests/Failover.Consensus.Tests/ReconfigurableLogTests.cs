@@ -85,10 +85,12 @@ public sealed class ReconfigurableLogTests : IDisposable
         var options = new FailoverOptions { ClusterId = "test", Member = "a", Members = { ["a"] = "127.0.0.1:1" }, DataDirectory = _directory.FullName };
         var settings = ClusterSettingsFactory.Create(options, "test");
         return new ReconfigurableLog(
-            settings, new ClusterStateMachine((_, _) => { }, _ => { }), new HistoryGuard(), _observer, TimeProvider.System, NullLogger<ReconfigurableLog>.Instance)
+            settings, new ClusterStateMachine((_, _) => { }, _ => { }), new HistoryGuard(), _observer, TimeProvider.System,
+            NullLogger<ReconfigurableLog>.Instance)
         {
             CreateOwn = (consensus, machine) => new RaftLog(
-                consensus, machine, _observer, _port, (_, _) => Task.CompletedTask, TestEpochs.Create(), NullLogger<RaftLog>.Instance, TimeProvider.System),
+                consensus, machine, _observer, _port, (_, _) => Task.CompletedTask, TestEpochs.Create(), NullLogger<RaftLog>.Instance,
+                TimeProvider.System),
             CreateFollowed = (_, _) => throw new InvalidOperationException("It votes."),
             CatchUp = null!,
             Recovery = null!,

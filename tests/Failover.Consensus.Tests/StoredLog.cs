@@ -28,9 +28,11 @@ internal static class StoredLog
     public static async Task WriteAsync(ConsensusSettings settings, int committed, params Command[] commands)
     {
         var token = TestContext.Current.CancellationToken;
-        var machine = new ConfigurationFence(new ClusterStateMachine((_, _) => { }, _ => { }), next => next.Generation > VoterList.First, _ => { });
+        var machine = new ConfigurationFence(
+            new ClusterStateMachine((_, _) => { }, _ => { }), next => next.Generation > VoterList.First, _ => { });
         Exception? failure = null;
-        await using (var log = await OpenLog.OpenAsync(settings, machine, TestEpochs.Create(), () => long.MaxValue, error => failure = error, token))
+        await using (
+            var log = await OpenLog.OpenAsync(settings, machine, TestEpochs.Create(), () => long.MaxValue, error => failure = error, token))
         {
             await ((IPersistentState)log.Storage).UpdateTermAsync(1, resetLastVote: true, token);
             foreach (var command in commands)

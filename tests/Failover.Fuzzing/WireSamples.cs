@@ -17,9 +17,9 @@ internal static class WireSamples
 
     private static readonly EpochExchange[] AllMarks =
     [
-        default(EpochExchange) with { Founding = new BootstrapReport(BootstrapState.New) },
-        default(EpochExchange) with { Founding = new BootstrapReport(BootstrapState.Settled) },
-        new(SomeMark, SomeMark, SomeMark) { Founding = new BootstrapReport(BootstrapState.UnderWay, StateBuilder.ProcessOf("h"), 7) },
+        default(EpochExchange) with { Bootstrap = new BootstrapReport(BootstrapState.New) },
+        default(EpochExchange) with { Bootstrap = new BootstrapReport(BootstrapState.Settled) },
+        new(SomeMark, SomeMark, SomeMark) { Bootstrap = new BootstrapReport(BootstrapState.UnderWay, StateBuilder.ProcessOf("h"), 7) },
     ];
 
     /// <summary>Handshake requests for every kind of stream, from a voter and from a non-voting member.</summary>

@@ -41,7 +41,7 @@ public sealed class Acts
     }
 
     /// <summary>The longest time from the last act of one term to the first of the next.</summary>
-    public TimeSpan LongestGap
+    public TimeSpan MaxGap
     {
         get
         {

@@ -18,7 +18,7 @@ public sealed class TlsClusterTests(ITestOutputHelper output)
     private const string Joined = "x";
 
     /// <summary>Far more than a hand-over takes, and far less than a hang.</summary>
-    private static readonly TimeSpan LongestGap = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan MaxGap = TimeSpan.FromSeconds(10);
 
     private readonly TestAuthority _authority = new();
     private readonly ConcurrentDictionary<string, X509Certificate2> _certificates = new();
@@ -60,8 +60,8 @@ public sealed class TlsClusterTests(ITestOutputHelper output)
         var history = StatusOf(cluster).Elections.Single(election => election.Name == Election).History;
         Assert.DoesNotContain(
             history, term => term.Cause is VacancyCause.CrashConfirmed or VacancyCause.LeaseExpired or VacancyCause.SessionReplaced);
-        output.WriteLine($"{history.Count} terms, {_load.Done} commands, at most {_acts.LongestGap.TotalMilliseconds:F0} ms without a leader");
-        Assert.InRange(_acts.LongestGap, TimeSpan.Zero, LongestGap);
+        output.WriteLine($"{history.Count} terms, {_load.Done} commands, at most {_acts.MaxGap.TotalMilliseconds:F0} ms without a leader");
+        Assert.InRange(_acts.MaxGap, TimeSpan.Zero, MaxGap);
     }
 
     /// <summary>First the new authority beside the old, then the certificates one by one, then the new authority alone.</summary>

@@ -84,8 +84,9 @@ public sealed class EndPointTests
     [Fact]
     public void An_answer_of_the_first_version_says_nothing_of_the_route()
     {
-        var marks = new EpochExchange { Founding = BootstrapReport.Unspoken };
-        var answer = new HandshakeResponse(ProtocolVersions.Current, ResponseCode.Accepted, new PeerIdentity("b", Guid.NewGuid()), 42, marks);
+        var marks = new EpochExchange { Bootstrap = BootstrapReport.Unspoken };
+        var answer = new HandshakeResponse(
+            ProtocolVersions.Current, ResponseCode.Accepted, new PeerIdentity("b", Guid.NewGuid()), 42, marks);
         Assert.Equal(answer, HandshakeResponse.Decode(answer.Versions, answer.Encode().AsSpan(WireHeader.Size)));
 
         var said = answer with { Route = "10.0.0.1:40001 10.0.0.2:7400" };

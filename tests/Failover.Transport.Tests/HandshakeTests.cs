@@ -36,7 +36,7 @@ public sealed class HandshakeTests
 
         await peer.SendAsync(new HandshakeRequest(ProtocolVersions.Current, StreamKind.Session, id, new(sender, Guid.NewGuid()), target));
 
-        Assert.Equal(code, (await peer.ReadAnswerAsync()).Code);
+        Assert.Equal(code, (await peer.ReadResponseAsync()).Code);
         await cluster.Log.WaitForAsync(3010, logged);
         Assert.False(port.AcceptedSessions.TryRead(out _));
         peer.EndSending();
@@ -52,7 +52,7 @@ public sealed class HandshakeTests
 
         await peer.SendAsync(new HandshakeRequest(ProtocolVersions.Current, StreamKind.Probe, "test", new("b", Guid.NewGuid()), "a", Roster: 7));
 
-        Assert.Equal(ResponseCode.WrongMembers, (await peer.ReadAnswerAsync()).Code);
+        Assert.Equal(ResponseCode.WrongMembers, (await peer.ReadResponseAsync()).Code);
         await cluster.Log.WaitForAsync(3010, "'b' has a voter set other than");
     }
 
@@ -90,7 +90,7 @@ public sealed class HandshakeTests
 
         await peer.SendAsync(WireHeader.Frame(WireHeader.RequestMagic, ProtocolVersions.Current, body));
 
-        Assert.Equal(ResponseCode.Malformed, (await peer.ReadAnswerAsync()).Code);
+        Assert.Equal(ResponseCode.Malformed, (await peer.ReadResponseAsync()).Code);
         await cluster.Log.WaitForAsync(3010, logged);
     }
 
@@ -103,7 +103,7 @@ public sealed class HandshakeTests
 
         await peer.SendAsync(WireHeader.Frame(WireHeader.RequestMagic, new(1, 2), [.. known, 1, 2, 3]));
 
-        Assert.Equal(ResponseCode.Accepted, (await peer.ReadAnswerAsync()).Code);
+        Assert.Equal(ResponseCode.Accepted, (await peer.ReadResponseAsync()).Code);
     }
 
     [Fact]

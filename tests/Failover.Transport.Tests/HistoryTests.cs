@@ -32,7 +32,8 @@ public sealed class HistoryTests : IAsyncDisposable
     {
         var a = await StartAsync("a", "root");
         var b = await StartAsync("b", ClusterHistory.Branch("other", 100, "a"));
-        _cluster.Marks["a"].Says = _cluster.Marks["b"].Says = new EpochExchange(new StorageEpoch(7, Guid.NewGuid()), new StorageEpoch(9, Guid.NewGuid()), default);
+        _cluster.Marks["a"].Says = _cluster.Marks["b"].Says = new EpochExchange(
+            new StorageEpoch(7, Guid.NewGuid()), new StorageEpoch(9, Guid.NewGuid()), default);
 
         await Assert.ThrowsAsync<IOException>(() => a.DialRaftAsync("b", Cancellation));
         var error = await Assert.ThrowsAsync<IOException>(() => a.DialSessionAsync("b", Cancellation));

@@ -135,7 +135,7 @@ public sealed class IdleConnectionTests
         {
             var peer = await RawPeer.ConnectAsync(b);
             await peer.SendAsync(new HandshakeRequest(ProtocolVersions.Current, StreamKind.Idle, "test", new("a", Guid.NewGuid()), "b"));
-            Assert.Equal(ResponseCode.Accepted, (await peer.ReadAnswerAsync()).Code);
+            Assert.Equal(ResponseCode.Accepted, (await peer.ReadResponseAsync()).Code);
             peers.Add(peer);
         }
 

@@ -76,7 +76,7 @@ public sealed class LimitTests
         var b = await cluster.StartAsync("b");
         using var stranger = await RawPeer.ConnectAsync(a);
         await stranger.SendAsync(new HandshakeRequest(ProtocolVersions.Current, StreamKind.Idle, "test", new("b", Guid.NewGuid()), "a"));
-        Assert.Equal(ResponseCode.Accepted, (await stranger.ReadAnswerAsync()).Code);
+        Assert.Equal(ResponseCode.Accepted, (await stranger.ReadResponseAsync()).Code);
 
         var (dialled, _) = await b.OpenSessionAsync("a", a);
 

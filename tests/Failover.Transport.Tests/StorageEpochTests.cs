@@ -3,8 +3,10 @@ namespace Failover.Transport.Tests;
 /// <summary>Members tell each other in the handshake what they remember of each other.</summary>
 public sealed class StorageEpochTests
 {
-    private static readonly EpochExchange OfA = new(new StorageEpoch(7, Guid.NewGuid()), new StorageEpoch(3, Guid.NewGuid()), new StorageEpoch(5, Guid.NewGuid()));
-    private static readonly EpochExchange OfB = new(new StorageEpoch(4, Guid.NewGuid()), new StorageEpoch(6, Guid.NewGuid()), new StorageEpoch(2, Guid.NewGuid()));
+    private static readonly EpochExchange OfA = new(
+        new StorageEpoch(7, Guid.NewGuid()), new StorageEpoch(3, Guid.NewGuid()), new StorageEpoch(5, Guid.NewGuid()));
+    private static readonly EpochExchange OfB = new(
+        new StorageEpoch(4, Guid.NewGuid()), new StorageEpoch(6, Guid.NewGuid()), new StorageEpoch(2, Guid.NewGuid()));
 
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
@@ -59,7 +61,7 @@ public sealed class StorageEpochTests
 
         await peer.SendAsync(new HandshakeRequest(ProtocolVersions.Current, StreamKind.Probe, "other", new("b", Guid.NewGuid()), "a", Marks: OfB));
 
-        Assert.Equal(default, (await peer.ReadAnswerAsync()).Marks);
+        Assert.Equal(default, (await peer.ReadResponseAsync()).Marks);
         Assert.Empty(cluster.Marks["a"].Heard);
     }
 }

@@ -20,9 +20,9 @@ internal sealed class Balance(
     private const string Purpose = OperatorDecisions.BalanceReason;
 
     /// <summary>Keeps a batch small, so that applications can keep up and the response arrives in time.</summary>
-    private const int MostMoves = 40;
-    private const int MostAtOnce = 4;
-    private const int MostQuestionsAtOnce = 16;
+    private const int MaxMoves = 40;
+    private const int MaxAtOnce = 4;
+    private const int MaxRequestsAtOnce = 16;
 
     /// <summary>No handover starts after this time, because leader services may be slow to stop.</summary>
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(5);
@@ -42,11 +42,11 @@ internal sealed class Balance(
     {
         var started = timeProvider.GetTimestamp();
         var state = feed.State;
-        var moves = await PlanAsync(state, MostMoves, cancellationToken);
-        var done = new BalanceMove?[Math.Min(moves.Count, MostMoves)];
+        var moves = await PlanAsync(state, MaxMoves, cancellationToken);
+        var done = new BalanceMove?[Math.Min(moves.Count, MaxMoves)];
         await Parallel.ForEachAsync(
             Enumerable.Range(0, done.Length),
-            new ParallelOptions { MaxDegreeOfParallelism = MostAtOnce, CancellationToken = cancellationToken },
+            new ParallelOptions { MaxDegreeOfParallelism = MaxAtOnce, CancellationToken = cancellationToken },
             async (index, token) =>
             {
                 if (timeProvider.GetElapsedTime(started) < Patience)
@@ -81,7 +81,7 @@ internal sealed class Balance(
             var answers = new IReadOnlyCollection<string>[unknown.Length];
             await Parallel.ForEachAsync(
                 Enumerable.Range(0, unknown.Length),
-                new ParallelOptions { MaxDegreeOfParallelism = MostQuestionsAtOnce, CancellationToken = cancellationToken },
+                new ParallelOptions { MaxDegreeOfParallelism = MaxRequestsAtOnce, CancellationToken = cancellationToken },
                 async (index, token) => answers[index] = FindBest(await operations.ExplainAsync(unknown[index].Election, token), unknown[index].From));
             foreach (var (move, best) in unknown.Zip(answers))
             {

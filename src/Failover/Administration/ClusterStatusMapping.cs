@@ -10,7 +10,7 @@ namespace Failover.Administration;
 /// <summary>Maps the replicated state to the status that operators see.</summary>
 internal static class ClusterStatusMapping
 {
-    private const int MostLedListed = 100;
+    private const int MaxLedListed = 100;
 
     public static ClusterStatus Of(
         ClusterState state,
@@ -75,7 +75,7 @@ internal static class ClusterStatusMapping
                 Unfit = known?.Session?.Unfit,
                 Drained = known?.Drained,
                 IsCoordinator = member == coordinator,
-                Leads = [.. led[member].Take(MostLedListed).Select(election => election.Name)],
+                Leads = [.. led[member].Take(MaxLedListed).Select(election => election.Name)],
             };
         }
     }

@@ -27,10 +27,10 @@ internal sealed class FailoverOperations(
 {
     private const string NotRunning = "this member has not started yet, or is stopping";
     private const string RepeatToKnow = "the outcome is unknown; repeat the command with the same key to find out";
-    private const int MostAuditRecords = AuditTrail.Length;
+    private const int MaxAuditRecords = AuditTrail.Length;
 
     /// <summary>Two seconds in total. The new leader usually starts immediately, but takes longer on a busy machine.</summary>
-    private const int MostGapPolls = 100;
+    private const int MaxGapPolls = 100;
 
     private static readonly TimeSpan GapPoll = TimeSpan.FromMilliseconds(20);
 
@@ -58,7 +58,7 @@ internal sealed class FailoverOperations(
     {
         ArgumentOutOfRangeException.ThrowIfNegative(after);
         ArgumentOutOfRangeException.ThrowIfLessThan(most, 1);
-        ArgumentOutOfRangeException.ThrowIfGreaterThan(most, MostAuditRecords);
+        ArgumentOutOfRangeException.ThrowIfGreaterThan(most, MaxAuditRecords);
         return feed.State.Audit.After(after, most);
     }
 
@@ -178,7 +178,7 @@ internal sealed class FailoverOperations(
     public async Task<double?> FindGapAsync(string election, long term, CancellationToken cancellationToken)
     {
         using var timer = new PeriodicTimer(GapPoll, timeProvider);
-        for (var tries = 0; tries < MostGapPolls; tries++)
+        for (var tries = 0; tries < MaxGapPolls; tries++)
         {
             Explanation? explanation;
             try

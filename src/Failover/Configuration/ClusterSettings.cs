@@ -7,9 +7,9 @@ namespace Failover.Configuration;
 internal sealed record ClusterSettings
 {
     /// <summary>The name of this member when no members are configured.</summary>
-    public const string LoneMember = "local";
+    public const string StandaloneMember = "local";
 
-    private static readonly TimeSpan ShortestProbeTimeout = TimeSpan.FromMilliseconds(200);
+    private static readonly TimeSpan MinProbeTimeout = TimeSpan.FromMilliseconds(200);
 
     public required string ClusterId { get; init; }
 
@@ -70,7 +70,7 @@ internal sealed record ClusterSettings
     /// The timeout for probing another member, which takes two round trips, or three with TLS. Only the evidence for operators waits for an
     /// unanswered probe.
     /// </summary>
-    public TimeSpan ProbeTimeout => Timing.Lease / 3 > ShortestProbeTimeout ? Timing.Lease / 3 : ShortestProbeTimeout;
+    public TimeSpan ProbeTimeout => Timing.Lease / 3 > MinProbeTimeout ? Timing.Lease / 3 : MinProbeTimeout;
 
     public CrashDetection CrashDetection { get; init; }
 
@@ -90,7 +90,7 @@ internal sealed record ClusterSettings
     /// <summary>
     /// How long to wait for a previous process of this member to stop, because an upgrade may start the new one first. Default: zero.
     /// </summary>
-    public TimeSpan EarlierProcessTimeout { get; init; }
+    public TimeSpan PreviousProcessTimeout { get; init; }
 
     public required TimeSpan UnhealthyGracePeriod { get; init; }
 
@@ -111,7 +111,7 @@ internal sealed record ClusterSettings
         Members = Members,
         DataDirectory = DataDirectory,
         PreviousDirectory = PreviousDirectory,
-        LoneMember = LoneMember,
+        StandaloneMember = StandaloneMember,
         Timing = Timing,
     };
 }

@@ -20,7 +20,7 @@ internal sealed record ConsensusSettings
     public string? PreviousDirectory { get; init; }
 
     /// <summary>The default name of a member that has no configured name.</summary>
-    public string? LoneMember { get; init; }
+    public string? StandaloneMember { get; init; }
 
     public required Timing Timing { get; init; }
 

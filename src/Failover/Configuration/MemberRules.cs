@@ -125,7 +125,7 @@ internal static class MemberRules
     {
         if (members.Count == 0)
         {
-            CheckLoneMember(self, environment, problems);
+            CheckStandaloneMember(self, environment, problems);
             return;
         }
 
@@ -144,7 +144,7 @@ internal static class MemberRules
         }
     }
 
-    private static void CheckLoneMember(string? self, IHostEnvironment? environment, ConfigurationProblems problems)
+    private static void CheckStandaloneMember(string? self, IHostEnvironment? environment, ConfigurationProblems problems)
     {
         if (string.IsNullOrEmpty(self))
         {

@@ -12,7 +12,8 @@ namespace Failover.Configuration;
 /// </summary>
 /// <param name="join">The configured <c>Join</c> addresses.</param>
 /// <param name="configured">The voters that the settings list by name.</param>
-internal sealed class VoterRegistry(IReadOnlyList<EndPoint> join, IReadOnlyDictionary<string, EndPoint> configured) : IReadOnlyDictionary<string, EndPoint>
+internal sealed class VoterRegistry(IReadOnlyList<EndPoint> join, IReadOnlyDictionary<string, EndPoint> configured)
+    : IReadOnlyDictionary<string, EndPoint>
 {
     private readonly Lock _lock = new();
     private volatile ImmutableSortedDictionary<string, EndPoint> _configured = Empty.AddRange(configured);

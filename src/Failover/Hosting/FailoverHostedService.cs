@@ -25,7 +25,7 @@ internal sealed class FailoverHostedService(
     IHostApplicationLifetime? lifetime = null) : IHostedLifecycleService, IFailoverCluster, IAsyncDisposable, IDisposable
 {
     /// <summary>How long event handlers may take to process their queued events when a test simulates a crash.</summary>
-    private static readonly TimeSpan AbortPatience = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan AbortTimeout = TimeSpan.FromSeconds(1);
 
     private readonly ILogger _logger = loggers.CreateLogger(LogCategories.FailoverHostedService);
     private readonly Lock _gate = new();
@@ -132,7 +132,7 @@ internal sealed class FailoverHostedService(
             await runtime.Driver.CloseAsync();
             whenNothingActs();
             await runtime.DisposeAsync();
-            using var patience = new CancellationTokenSource(AbortPatience);
+            using var patience = new CancellationTokenSource(AbortTimeout);
             await elections.CompleteAsync(patience.Token);
         }
     }

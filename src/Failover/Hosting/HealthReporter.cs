@@ -28,7 +28,7 @@ internal sealed class HealthReporter(
     // Checks with this tag examine the member itself. One that fails while the member is not the leader would keep it from ever leading.
     private const string OwnTag = "failover";
 
-    private static readonly TimeSpan ShortestPatience = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan MinTimeout = TimeSpan.FromSeconds(1);
 
     private readonly ILogger _logger = loggers.CreateLogger(LogCategories.HealthReporter);
 
@@ -51,7 +51,7 @@ internal sealed class HealthReporter(
     /// <summary>Returns the current health problem, or null.</summary>
     private async Task<string?> FindProblemAsync(CancellationToken stoppingToken)
     {
-        var patience = settings.UnhealthyGracePeriod > ShortestPatience ? settings.UnhealthyGracePeriod : ShortestPatience;
+        var patience = settings.UnhealthyGracePeriod > MinTimeout ? settings.UnhealthyGracePeriod : MinTimeout;
         try
         {
             // Run on the thread pool, because a check may block before it awaits. A hung check is awaited again, not restarted.

@@ -30,12 +30,13 @@ internal sealed class JoinedRuntime : IMemberRuntime
         var process = Guid.NewGuid();
         var certificates = settings.LoadCertificates(timeProvider, loggers.CreateLogger(LogCategories.CertificateStore));
         metrics.Certificates = certificates;
-        var marks = new NullEpochRegistry();
+        var epochs = new NullEpochRegistry();
         _port = new ClusterPort(
-            settings.ToPortOptions(process, certificates, static () => new MembershipInfo(HasVote: false, MembershipInfo.None), timeProvider),
+            settings.ToPortOptions(
+                process, certificates, static () => new MembershipInfo(HasVote: false, MembershipInfo.None), timeProvider),
             network,
             () => 0,
-            marks,
+            epochs,
             timeProvider,
             loggers.CreateLogger(LogCategories.ClusterPort));
         Driver = new MemberDriver(
@@ -68,7 +69,7 @@ internal sealed class JoinedRuntime : IMemberRuntime
             timeProvider,
             loggers.CreateLogger(LogCategories.NonVoterLog));
         var trial = new CertificateTrial(
-            _port.Options, network, marks, _port.Peers, settings.ToMemberNames(), settings.Tls?.Mode ?? TlsMode.Required, timeProvider);
+            _port.Options, network, epochs, _port.Peers, settings.ToMemberNames(), settings.Tls?.Mode ?? TlsMode.Required, timeProvider);
         _reports = BackgroundLoop.EverySecond(
             async token =>
             {

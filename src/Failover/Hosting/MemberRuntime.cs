@@ -19,7 +19,7 @@ internal sealed class MemberRuntime : IMemberRuntime
     private readonly TimeProvider _timeProvider;
     private readonly ILogger _logger;
     private readonly FailoverMetrics _metrics;
-    private readonly EpochRegistry _marks;
+    private readonly EpochRegistry _epochs;
     private readonly ClusterPort _port;
     private readonly ReconfigurableLog _log;
     private readonly DiskWatch _disk;
@@ -47,7 +47,7 @@ internal sealed class MemberRuntime : IMemberRuntime
         _metrics = metrics;
         _logger = loggers.CreateLogger(LogCategories.MemberRuntime);
         var process = Guid.NewGuid();
-        _marks = new EpochRegistry(timeProvider, loggers.CreateLogger(LogCategories.EpochRegistry))
+        _epochs = new EpochRegistry(timeProvider, loggers.CreateLogger(LogCategories.EpochRegistry))
         {
             Senders = new SenderCheck((member, cancellationToken) => _port!.ProbeAsync(member, cancellationToken)),
             ListsMayDiffer = network.ListsMayDiffer,
@@ -59,7 +59,7 @@ internal sealed class MemberRuntime : IMemberRuntime
             settings.ToPortOptions(process, certificates, () => _log!.Membership, timeProvider),
             network,
             () => _log!.RaftTerm,
-            _marks,
+            _epochs,
             timeProvider,
             loggers.CreateLogger(LogCategories.ClusterPort))
         {
@@ -80,10 +80,11 @@ internal sealed class MemberRuntime : IMemberRuntime
         Driver.StateMachine.HistoryEntered = history.Enter;
         _formerVoters = new FormerVoterProbe(recoveries, settings.Members, _port.DialStateAsync, timeProvider);
         _disk = new DiskWatch(settings.DataDirectory, timeProvider, loggers.CreateLogger(LogCategories.DiskWatch));
-        _log = new ReconfigurableLog(settings, Driver.StateMachine, history, Driver, timeProvider, loggers.CreateLogger(LogCategories.ReconfigurableLog))
+        _log = new ReconfigurableLog(
+            settings, Driver.StateMachine, history, Driver, timeProvider, loggers.CreateLogger(LogCategories.ReconfigurableLog))
         {
             CreateOwn = (consensus, machine) => new RaftLog(
-                consensus, machine, Driver, _port, _port.ProbeAsync, _marks, loggers.CreateLogger(LogCategories.RaftLog), timeProvider)
+                consensus, machine, Driver, _port, _port.ProbeAsync, _epochs, loggers.CreateLogger(LogCategories.RaftLog), timeProvider)
             {
                 Disk = _disk,
             },
@@ -98,7 +99,8 @@ internal sealed class MemberRuntime : IMemberRuntime
                 timeProvider,
                 loggers.CreateLogger(LogCategories.NonVoterLog)),
             CatchUp = new CatchUp(
-                settings, process, history, Driver.StateMachine, _port.DialStateAsync, timeProvider, loggers.CreateLogger(LogCategories.ReconfigurableLog)),
+                settings, process, history, Driver.StateMachine, _port.DialStateAsync, timeProvider,
+                loggers.CreateLogger(LogCategories.ReconfigurableLog)),
             Recovery = new Recovery(recoveries, new PresenceProbe(network, timeProvider), timeProvider),
             EndSession = Driver.EndSession,
             Abandoned = abandonment =>
@@ -108,7 +110,7 @@ internal sealed class MemberRuntime : IMemberRuntime
             },
         };
         var trial = new CertificateTrial(
-            _port.Options, network, _marks, _port.Peers, settings.ToMemberNames(), settings.Tls?.Mode ?? TlsMode.Required, timeProvider)
+            _port.Options, network, _epochs, _port.Peers, settings.ToMemberNames(), settings.Tls?.Mode ?? TlsMode.Required, timeProvider)
         {
             Joined = () => FindJoined(feed.State),
         };
@@ -224,11 +226,11 @@ internal sealed class MemberRuntime : IMemberRuntime
             timeProvider,
             logger)
         {
-            Awaited = () => _marks.Awaited,
+            Awaited = () => _epochs.Awaited,
         };
         var outages = new OutageWatch(() => lease.Value is not null, _port.Survey.AskAllAsync, feed)
         {
-            Awaited = () => _marks.Awaited,
+            Awaited = () => _epochs.Awaited,
         };
         var following = new FollowReporter(
             () => _log.Followed, () => lease.Value is not null, _settings.Members, _port.ProbeAsync, feed, timeProvider, logger);

@@ -24,14 +24,14 @@ internal static class PreviousProcess
             ? lone
             : settings.DataDirectory;
         if (DirectoryLock.FindHolder(path) is not { } holder
-            || (DataDirectory.FindOwner(path) is { } owner && owner != settings.Self && owner != ClusterSettings.LoneMember))
+            || (DataDirectory.FindOwner(path) is { } owner && owner != settings.Self && owner != ClusterSettings.StandaloneMember))
         {
             return;
         }
 
-        logger.WaitsForEarlierProcess($"data directory {path}", $"process {holder}", settings.EarlierProcessTimeout.TotalSeconds);
+        logger.WaitsForEarlierProcess($"data directory {path}", $"process {holder}", settings.PreviousProcessTimeout.TotalSeconds);
         var started = timeProvider.GetTimestamp();
-        while (timeProvider.GetElapsedTime(started) < settings.EarlierProcessTimeout && DirectoryLock.FindHolder(path) is not null)
+        while (timeProvider.GetElapsedTime(started) < settings.PreviousProcessTimeout && DirectoryLock.FindHolder(path) is not null)
         {
             await Task.Delay(PollInterval, timeProvider, cancellationToken);
         }

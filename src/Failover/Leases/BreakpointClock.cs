@@ -11,7 +11,7 @@ internal sealed class BreakpointClock : TimeProvider
 {
     /// <summary>How often the clock is sampled while a debugger is attached. A much longer gap indicates a breakpoint.</summary>
     private static readonly TimeSpan LookInterval = TimeSpan.FromMilliseconds(100);
-    private static readonly TimeSpan LongestGap = TimeSpan.FromMilliseconds(300);
+    private static readonly TimeSpan MaxGap = TimeSpan.FromMilliseconds(300);
 
     private readonly Lock _gate = new();
     private readonly TimeProvider _clock;
@@ -27,7 +27,7 @@ internal sealed class BreakpointClock : TimeProvider
     {
         _clock = clock;
         _isDebugged = isDebugged;
-        _longestGap = clock.ToTimestampTicks(LongestGap);
+        _longestGap = clock.ToTimestampTicks(MaxGap);
     }
 
     /// <summary>Shared by all members in this process, because they measure each other's leases.</summary>

@@ -14,7 +14,7 @@ namespace Failover.Leases;
 /// </remarks>
 internal sealed class LeaseWatchdog : IDisposable
 {
-    private static readonly TimeSpan LongestWait = TimeSpan.FromMilliseconds(200);
+    private static readonly TimeSpan MaxWait = TimeSpan.FromMilliseconds(200);
     private static readonly TimeSpan ShortestWait = TimeSpan.FromMilliseconds(1);
     private static readonly TimeSpan WaitWhileCancelling = TimeSpan.FromMilliseconds(5);
 
@@ -133,7 +133,7 @@ internal sealed class LeaseWatchdog : IDisposable
     {
         lock (_gate)
         {
-            var wait = _deadlines.Count == 0 ? Timeout.InfiniteTimeSpan : LongestWait;
+            var wait = _deadlines.Count == 0 ? Timeout.InfiniteTimeSpan : MaxWait;
             var now = _timeProvider.GetTimestamp();
             _deadlines.RemoveAll(deadline =>
             {

@@ -56,7 +56,8 @@ internal sealed class AddressProber(ClusterPort port, IClusterNetwork network, T
             var response = await port.ProbeVoterAsync(member, voters, cancellationToken);
             return response.Code switch
             {
-                ResponseCode.WrongCluster => new AddressFinding(AddressOutcome.Taken, Problem: "a member of another cluster responds there"),
+                ResponseCode.WrongCluster => new AddressFinding(
+                    AddressOutcome.Taken, Problem: "a member of another cluster responds there"),
                 _ when response.Identity.Member != member =>
                     new AddressFinding(AddressOutcome.Taken, Problem: $"it is the address of {response.Identity.Member}"),
                 ResponseCode.Accepted when voters.FirstOrDefault(other => other.Key != member && IsSame(other.Value, voters[member])).Key

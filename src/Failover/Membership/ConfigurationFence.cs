@@ -11,7 +11,8 @@ namespace Failover.Membership;
 /// <param name="machine">Receives the entries.</param>
 /// <param name="endsWith">Whether a voter set ends this log.</param>
 /// <param name="ended">Called once with the initial state of the next log. Must not block.</param>
-internal sealed class ConfigurationFence(ClusterStateMachine machine, Func<VoterList, bool> endsWith, Action<FinalSnapshot> ended) : IReplicatedStateMachine
+internal sealed class ConfigurationFence(ClusterStateMachine machine, Func<VoterList, bool> endsWith, Action<FinalSnapshot> ended)
+    : IReplicatedStateMachine
 {
     private volatile bool _isOver;
 

@@ -185,7 +185,8 @@ internal sealed class ReconfigurableLog : IReplicatedLog
     {
         var generation = voters?.Generation ?? VoterList.First;
         var machine = new ConfigurationFence(_machine, next => next.Generation > generation, EndWith);
-        return new ActiveGroup(CreateOwn(SettingsOf(generation), machine), machine, new MembershipInfo(HasVote: true, generation, voters?.Id));
+        return new ActiveGroup(
+            CreateOwn(SettingsOf(generation), machine), machine, new MembershipInfo(HasVote: true, generation, voters?.Id));
     }
 
     private ConsensusSettings SettingsOf(long generation)
@@ -193,12 +194,13 @@ internal sealed class ReconfigurableLog : IReplicatedLog
         var settings = _settings.ToConsensusSettings() with { Members = _book.ToFrozenDictionary() };
         return generation == VoterList.First
             ? settings
-            : settings with { DataDirectory = _store.PathOf(generation), PreviousDirectory = null, LoneMember = null };
+            : settings with { DataDirectory = _store.PathOf(generation), PreviousDirectory = null, StandaloneMember = null };
     }
 
     private ActiveGroup Follow(long generation)
     {
-        var machine = new ConfigurationFence(_machine, next => next.Generation > Membership.Generation && next.Has(_settings.Self), EndWith);
+        var machine = new ConfigurationFence(
+            _machine, next => next.Generation > Membership.Generation && next.Has(_settings.Self), EndWith);
         return new ActiveGroup(CreateFollowed(machine, _machine.State), machine, new MembershipInfo(HasVote: false, generation));
     }
 
@@ -293,7 +295,8 @@ internal sealed class ReconfigurableLog : IReplicatedLog
         var hasVote = voters.Has(_settings.Self);
         if (hasVote)
         {
-            _store.Begin(voters, before.IsOtherHistory ? MembershipInfo.None : before.Membership.Generation, taken.Position, taken.State.Span);
+            _store.Begin(
+                voters, before.IsOtherHistory ? MembershipInfo.None : before.Membership.Generation, taken.Position, taken.State.Span);
         }
 
         _book.Replace(voters);

@@ -19,7 +19,7 @@ internal sealed class ElectionBackoff(ConsensusSettings settings)
     private const int TooManyTerms = 4;
 
     /// <summary>The number of upper election timeouts without a leader after which elections count as failing.</summary>
-    private const int PatienceInTimeouts = 4;
+    private const int ThresholdInTimeouts = 4;
 
     private volatile int _factor = 1;
     private (TimeSpan At, long RaftTerm)? _windowBegan;
@@ -39,7 +39,7 @@ internal sealed class ElectionBackoff(ConsensusSettings settings)
 
     /// <summary>Whether there has been no leader for so long that elections count as failing.</summary>
     public bool IsLeaderlessTooLong(TimeSpan now) =>
-        now - _leaderlessSince >= settings.Timing.UpperElectionTimeout * (PatienceInTimeouts * Factor);
+        now - _leaderlessSince >= settings.Timing.UpperElectionTimeout * (ThresholdInTimeouts * Factor);
 
     /// <summary>Restarts the wait for a leader.</summary>
     public void RestartWait(TimeSpan now) => _leaderlessSince = now;

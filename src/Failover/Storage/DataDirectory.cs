@@ -148,21 +148,21 @@ internal sealed class DataDirectory : IDisposable
         lock (_recordLock)
         {
             using var write = Disk.Begin();
-            var record = change(Record).WithNewMark();
+            var record = change(Record).WithNewEpoch();
             CheckedFile.Write(MemberRecordPath, record, ConsensusJson.Default.MemberRecord);
             return _record = record;
         }
     }
 
     /// <summary>Opens the file that <see cref="Promised"/> was read from.</summary>
-    public HardStateFile OpenPromises() => new(_files.Promise);
+    public HardStateFile OpenHardState() => new(_files.Promise);
 
     /// <summary>Copies the Raft term and vote to the file that earlier releases read.</summary>
-    public void CopyPromise(HardState promise)
+    public void CopyHardState(HardState hardState)
     {
         try
         {
-            RaftStateFile.Write(RaftStatePath, promise);
+            RaftStateFile.Write(RaftStatePath, hardState);
         }
         catch (IOException) when (OperatingSystem.IsWindows())
         {
@@ -214,7 +214,7 @@ internal sealed class DataDirectory : IDisposable
             throw Outdated(other);
         }
 
-        CheckPromises();
+        CheckHardState();
         var progress = File.Exists(_files.Progress)
             ? ProgressFile.Read(_files.Progress)
                 ?? throw Damaged(_files.Progress, "The record of the log's progress does not match its checksum.")
@@ -234,7 +234,7 @@ internal sealed class DataDirectory : IDisposable
     private bool WasAlone(ConsensusSettings settings) =>
         Record.ClusterId == settings.ClusterId
         && Record.Members is [var alone]
-        && (alone == settings.Self || alone == settings.LoneMember)
+        && (alone == settings.Self || alone == settings.StandaloneMember)
         && !Record.Members.SequenceEqual(NamesOf(settings));
 
     private void Initialize(ConsensusSettings settings)
@@ -281,10 +281,11 @@ internal sealed class DataDirectory : IDisposable
     /// Loads and validates the Raft term and vote. This release's file is written first, and a crash may leave the copies for earlier
     /// releases in any state. But if an earlier release has run since, its file is the newer one.
     /// </summary>
-    private void CheckPromises()
+    private void CheckHardState()
     {
         var own = File.Exists(_files.Promise)
-            ? HardStateFile.Read(_files.Promise) ?? throw Damaged(_files.Promise, "The record of this member's vote does not match its checksum.")
+            ? HardStateFile.Read(_files.Promise)
+                ?? throw Damaged(_files.Promise, "The record of this member's vote does not match its checksum.")
             : null;
         var copy = RaftStateFile.Read(RaftStatePath);
         var recorded = new HardState(Record.RaftTerm, Record.Vote);

@@ -18,7 +18,7 @@ internal sealed class DiskWatch(string directory, TimeProvider timeProvider, ILo
     /// <summary>The write timeout, slightly less than the interval between checks.</summary>
     private static readonly TimeSpan Limit = TimeSpan.FromSeconds(0.9);
 
-    private static readonly TimeSpan DisposalPatience = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan DisposalTimeout = TimeSpan.FromSeconds(1);
 
     private string _disk = Volume.Describe(directory);
     private Task _trying = Task.CompletedTask;
@@ -81,7 +81,7 @@ internal sealed class DiskWatch(string directory, TimeProvider timeProvider, ILo
 
     /// <summary>Waits briefly for a pending probe, so that the directory can be deleted.</summary>
     public async ValueTask DisposeAsync() =>
-        await _trying.WaitAsync(DisposalPatience, TimeProvider.System).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        await _trying.WaitAsync(DisposalTimeout, TimeProvider.System).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
 
     private static void TryDisk(string directory)
     {

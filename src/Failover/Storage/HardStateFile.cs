@@ -16,7 +16,7 @@ internal sealed class HardStateFile(string path) : IDisposable
     private readonly SafeFileHandle _handle =
         File.OpenHandle(path, FileMode.Open, FileAccess.ReadWrite, FileShare.Read, FileOptions.WriteThrough);
 
-    public static void Create(string path, HardState promise) => DurableFile.Replace(path, Encode(promise));
+    public static void Create(string path, HardState hardState) => DurableFile.Replace(path, Encode(hardState));
 
     /// <summary>Reads the record, or returns null when it is damaged.</summary>
     public static HardState? Read(string path)
@@ -33,19 +33,19 @@ internal sealed class HardStateFile(string path) : IDisposable
     }
 
     /// <summary>Writes the record through to the disk.</summary>
-    public async ValueTask WriteAsync(HardState promise)
+    public async ValueTask WriteAsync(HardState hardState)
     {
-        await RandomAccess.WriteAsync(_handle, Encode(promise), 0).ConfigureAwait(false);
+        await RandomAccess.WriteAsync(_handle, Encode(hardState), 0).ConfigureAwait(false);
         DiskFlush.DriveCache(_handle, path);
     }
 
     public void Dispose() => _handle.Dispose();
 
-    private static byte[] Encode(HardState promise)
+    private static byte[] Encode(HardState hardState)
     {
         var record = new byte[RecordLength];
-        BinaryPrimitives.WriteInt64LittleEndian(record, promise.RaftTerm);
-        if (promise.Vote is { } vote)
+        BinaryPrimitives.WriteInt64LittleEndian(record, hardState.RaftTerm);
+        if (hardState.Vote is { } vote)
         {
             record[sizeof(long)] = 1;
             Convert.FromHexString(vote).CopyTo(record, VoteOffset);

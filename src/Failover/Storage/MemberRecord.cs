@@ -11,7 +11,7 @@ namespace Failover.Storage;
 /// <param name="Marks">The most recent storage epochs, one per write of the record, oldest first. Never empty.</param>
 internal sealed record MemberRecord(string ClusterId, string Member, long RaftTerm, string? Vote, string[] Members, StorageEpoch[] Marks)
 {
-    private const int MaxMarks = 32;
+    private const int MaxEpochs = 32;
 
     /// <summary>Exceeds the difference between the epochs that any two peers have recorded.</summary>
     private const long RejoinStep = 1_000;
@@ -23,13 +23,14 @@ internal sealed record MemberRecord(string ClusterId, string Member, long RaftTe
     public BootstrapHistory? History { get; init; }
 
     /// <summary>Returns the record with the next storage epoch.</summary>
-    public MemberRecord WithNewMark() =>
-        this with { Marks = [.. Marks.TakeLast(MaxMarks - 1), new StorageEpoch(Marks[^1].Number + 1, Guid.NewGuid())] };
+    public MemberRecord WithNewEpoch() =>
+        this with { Marks = [.. Marks.TakeLast(MaxEpochs - 1), new StorageEpoch(Marks[^1].Number + 1, Guid.NewGuid())] };
 
     /// <summary>
     /// Returns the record for a member that rejoins after a rollback. Its epochs continue beyond those that peers have recorded.
     /// </summary>
-    public MemberRecord Beyond(StorageEpoch mark) => this with { Marks = [new StorageEpoch(mark.Number + RejoinStep, Guid.NewGuid())], OutdatedBy = null };
+    public MemberRecord Beyond(StorageEpoch epoch) =>
+        this with { Marks = [new StorageEpoch(epoch.Number + RejoinStep, Guid.NewGuid())], OutdatedBy = null };
 
     /// <summary>Returns the record for a single member that becomes one of several voters.</summary>
     /// <param name="member">Its new name.</param>
@@ -46,8 +47,8 @@ internal sealed record MemberRecord(string ClusterId, string Member, long RaftTe
     /// <param name="members">The sorted names of all voters.</param>
     /// <param name="raftTerm">The highest known Raft term. The member has not voted in this voter set.</param>
     public MemberRecord Under(string[] members, long raftTerm) =>
-        (this with { Members = members, RaftTerm = raftTerm, Vote = null, History = null }).WithNewMark();
+        (this with { Members = members, RaftTerm = raftTerm, Vote = null, History = null }).WithNewEpoch();
 
     /// <summary>Whether this directory ever had the storage epoch. Also true for epochs older than those retained.</summary>
-    public bool Had(StorageEpoch mark) => mark.Number < Marks[0].Number || Marks.Contains(mark);
+    public bool Had(StorageEpoch epoch) => epoch.Number < Marks[0].Number || Marks.Contains(epoch);
 }

@@ -34,17 +34,17 @@ internal static class RaftStateFile
 
     /// <summary>Writes the file without flushing it.</summary>
     /// <exception cref="IOException">On Windows, DotNext's log is open and holds the file exclusively.</exception>
-    public static void Write(string path, HardState promise)
+    public static void Write(string path, HardState hardState)
     {
         Span<byte> content = stackalloc byte[Length];
         content.Clear();
-        if (promise.Vote is { } vote)
+        if (hardState.Vote is { } vote)
         {
             content[0] = 1;
             Convert.FromHexString(vote).CopyTo(content[1..]);
         }
 
-        BinaryPrimitives.WriteInt64LittleEndian(content[(1 + MemberIdLength)..], promise.RaftTerm);
+        BinaryPrimitives.WriteInt64LittleEndian(content[(1 + MemberIdLength)..], hardState.RaftTerm);
         using var handle = File.OpenHandle(path, FileMode.OpenOrCreate, FileAccess.Write, FileShare.ReadWrite);
         RandomAccess.Write(handle, content, 0);
         RandomAccess.SetLength(handle, Length);

@@ -6,14 +6,14 @@ namespace Failover.Storage;
 /// <summary>The stored and transmitted form of a snapshot: magic number, position, length and SHA-256, followed by the state.</summary>
 internal static class SnapshotFormat
 {
-    private const ulong Mark = 0x31_50_4E_53_4C_4F_41_46; // "FAOLSNP1", little-endian
+    private const ulong Magic = 0x31_50_4E_53_4C_4F_41_46; // "FAOLSNP1", little-endian
     private const int DescriptionLength = 32;
     private const int HeaderLength = DescriptionLength + SHA256.HashSizeInBytes;
 
     public static byte[] Encode(LogPosition position, ReadOnlySpan<byte> state)
     {
         var content = new byte[HeaderLength + state.Length];
-        BinaryPrimitives.WriteUInt64LittleEndian(content, Mark);
+        BinaryPrimitives.WriteUInt64LittleEndian(content, Magic);
         BinaryPrimitives.WriteInt64LittleEndian(content.AsSpan(8), position.Index);
         BinaryPrimitives.WriteInt64LittleEndian(content.AsSpan(16), position.RaftTerm);
         BinaryPrimitives.WriteInt64LittleEndian(content.AsSpan(24), state.Length);
@@ -27,7 +27,7 @@ internal static class SnapshotFormat
         position = default;
         state = default;
         if (content.Length < HeaderLength
-            || BinaryPrimitives.ReadUInt64LittleEndian(content.Span) != Mark
+            || BinaryPrimitives.ReadUInt64LittleEndian(content.Span) != Magic
             || BinaryPrimitives.ReadInt64LittleEndian(content.Span[24..]) != content.Length - HeaderLength)
         {
             return false;

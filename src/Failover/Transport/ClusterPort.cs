@@ -20,7 +20,7 @@ internal sealed class ClusterPort : IClusterPort
     private readonly ClusterPortOptions _options;
     private readonly IClusterNetwork _network;
     private readonly Func<long> _raftTerm;
-    private readonly IEpochRegistry _marks;
+    private readonly IEpochRegistry _epochs;
     private readonly TimeProvider _timeProvider;
     private readonly ILogger _logger;
     private readonly RateLimitedLog _refusals;
@@ -40,28 +40,28 @@ internal sealed class ClusterPort : IClusterPort
     /// Returns the highest Raft term known to this process. Called on any thread for every handshake response, even after Raft has stopped;
     /// must not throw.
     /// </param>
-    /// <param name="marks">Supplies and records the storage epochs exchanged in handshakes.</param>
+    /// <param name="epochs">Supplies and records the storage epochs exchanged in handshakes.</param>
     /// <param name="timeProvider">Times handshakes and probes.</param>
     /// <param name="logger">Receives event ids 3000 to 3099.</param>
     public ClusterPort(
         ClusterPortOptions options,
         IClusterNetwork network,
         Func<long> raftTerm,
-        IEpochRegistry marks,
+        IEpochRegistry epochs,
         TimeProvider timeProvider,
         ILogger logger)
     {
         _options = options;
         _network = network;
         _raftTerm = raftTerm;
-        _marks = marks;
+        _epochs = epochs;
         _timeProvider = timeProvider;
         _logger = logger;
         _refusals = new RateLimitedLog(timeProvider, logger);
         _sessions = new SessionTable(options, timeProvider, logger);
         var refused = new RefusedMembers(timeProvider);
         _streams = new AcceptedStreams(options, _sessions, refused);
-        _dialler = new PortDialler(options, network, marks, Peers, refused);
+        _dialler = new PortDialler(options, network, epochs, Peers, refused);
         Survey = new PeerStatusProbe(options, _dialler, Peers, timeProvider);
         _prober = new Prober(options, _dialler, timeProvider, _refusals);
         _closing = new OneRun(CloseStreamsAsync);
@@ -122,7 +122,7 @@ internal sealed class ClusterPort : IClusterPort
         var listener = await BindAsync(address, cancellationToken);
         LocalEndPoint = listener.EndPoint;
         _dialler.Port = (listener.EndPoint as IPEndPoint)?.Port ?? 0;
-        _listener = new PortListener(listener, _streams, _options, _raftTerm, _marks, Peers, _timeProvider, _refusals, _logger)
+        _listener = new PortListener(listener, _streams, _options, _raftTerm, _epochs, Peers, _timeProvider, _refusals, _logger)
         {
             LaterListSeen = LaterListSeen,
         };
@@ -186,7 +186,7 @@ internal sealed class ClusterPort : IClusterPort
         var started = _timeProvider.GetTimestamp();
 
         // A process that is closing its listener no longer responds to probes, so wait briefly even for an unidentified owner.
-        var patience = _options.EarlierProcessTimeout < ClosingTimeout ? _options.EarlierProcessTimeout : ClosingTimeout;
+        var patience = _options.PreviousProcessTimeout < ClosingTimeout ? _options.PreviousProcessTimeout : ClosingTimeout;
         while (true)
         {
             try
@@ -201,9 +201,9 @@ internal sealed class ClusterPort : IClusterPort
                 }
             }
 
-            if (patience < _options.EarlierProcessTimeout && await failure.IsEarlierProcessAsync(address, cancellationToken))
+            if (patience < _options.PreviousProcessTimeout && await failure.IsPreviousProcessAsync(address, cancellationToken))
             {
-                patience = _options.EarlierProcessTimeout;
+                patience = _options.PreviousProcessTimeout;
                 _logger.WaitsForEarlierProcess(
                     $"port {EndPointText.Format(address)}", $"member '{_options.Self}'", patience.TotalSeconds);
             }
@@ -222,7 +222,9 @@ internal sealed class ClusterPort : IClusterPort
     {
         using var deadline = new CancellationTokenSource(_options.HandshakeTimeout, _timeProvider);
         using var ended = CancellationTokenSource.CreateLinkedTokenSource(deadline.Token, cancellationToken);
-        var whom = member == HandshakeRequest.AnyMember ? $"The member at {EndPointText.Format(address)}" : $"Member '{member}' at {address}";
+        var whom = member == HandshakeRequest.AnyMember
+            ? $"The member at {EndPointText.Format(address)}"
+            : $"Member '{member}' at {address}";
         try
         {
             return await OpenAsync(kind, member, address, connected, ended.Token);
@@ -248,7 +250,7 @@ internal sealed class ClusterPort : IClusterPort
         try
         {
             connected?.Invoke();
-            var answer = await _dialler.ReadAnswerAsync(
+            var answer = await _dialler.ReadResponseAsync(
                 connection, connection.Transport.Input, kind, member, cancellationToken);
             return await _sessions.CreateAsync(connection, answer.Identity, kind);
         }

@@ -79,7 +79,7 @@ internal sealed record ClusterPortOptions
     public int MaxHandshakes { get; init; } = 64;
 
     /// <summary>How long to wait for an earlier process of this member to release the port. Default: zero.</summary>
-    public TimeSpan EarlierProcessTimeout { get; init; }
+    public TimeSpan PreviousProcessTimeout { get; init; }
 
     /// <summary>The protocol versions to offer. Default: all that this build supports.</summary>
     public ProtocolVersions Versions { get; init; } = ProtocolVersions.Current;

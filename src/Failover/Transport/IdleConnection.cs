@@ -71,7 +71,7 @@ internal sealed class IdleConnection(
         try
         {
             connection = await dialler.OpenAsync(StreamKind.Idle, process.Member, endPoint, stopped.Token);
-            var answer = await dialler.ReadAnswerAsync(
+            var answer = await dialler.ReadResponseAsync(
                 connection, connection.Transport.Input, StreamKind.Idle, process.Member, stopped.Token, isProbe: true);
             if (answer.Identity == process && (options.TrustsProxies || Route.IsDirect(connection, answer)))
             {

@@ -40,7 +40,7 @@ internal sealed class ListenFailure(ClusterPortOptions options, PortDialler dial
     };
 
     /// <summary>Whether the port is still held by an earlier process of this member, which is being replaced.</summary>
-    public async Task<bool> IsEarlierProcessAsync(EndPoint address, CancellationToken cancellationToken) =>
+    public async Task<bool> IsPreviousProcessAsync(EndPoint address, CancellationToken cancellationToken) =>
         await AskOwnerAsync(address, cancellationToken) is { } answer
         && answer.Identity.Member == options.Self
         && answer.Code != ResponseCode.WrongCluster;

@@ -8,7 +8,7 @@ namespace Failover.Transport;
 internal sealed class PortDialler(
     ClusterPortOptions options,
     IClusterNetwork network,
-    IEpochRegistry marks,
+    IEpochRegistry epochs,
     PeerRegistry peers,
     RefusedMembers refused)
 {
@@ -33,7 +33,7 @@ internal sealed class PortDialler(
             options.Identity,
             target,
             options.Roster,
-            options.Members.ContainsKey(target) ? marks.For(target) : default,
+            options.Members.ContainsKey(target) ? epochs.For(target) : default,
             options.ConfigurationFor(target))
         {
             JoinedPort = options.IsJoined ? Port : null,
@@ -89,7 +89,7 @@ internal sealed class PortDialler(
     /// The peer rejected the request or is not the target, or this member's data directory has been rolled back.
     /// </exception>
     /// <exception cref="IOException">The connection closed before the response arrived.</exception>
-    public async ValueTask<HandshakeResponse> ReadAnswerAsync(
+    public async ValueTask<HandshakeResponse> ReadResponseAsync(
         ConnectionContext connection,
         PipeReader input,
         StreamKind kind,
@@ -99,7 +99,7 @@ internal sealed class PortDialler(
     {
         try
         {
-            var answer = await TakeAnswerAsync(connection, input, kind, target, isProbe, cancellationToken);
+            var answer = await ReceiveResponseAsync(connection, input, kind, target, isProbe, cancellationToken);
             refused.Forget(target, kind);
             return answer;
         }
@@ -121,7 +121,7 @@ internal sealed class PortDialler(
         string target, EndPoint address, CancellationToken cancellationToken, IConnectionSecurity? security = null)
     {
         await using var connection = await OpenAsync(StreamKind.Probe, target, address, cancellationToken, security);
-        return await HandshakeReader.ReadAnswerAsync(connection.Transport.Input, options.Versions, cancellationToken);
+        return await HandshakeReader.ReadResponseAsync(connection.Transport.Input, options.Versions, cancellationToken);
     }
 
     public Task CloseAsync() => _connections.CloseAsync();
@@ -134,13 +134,13 @@ internal sealed class PortDialler(
             : options.History.Judge(answer.History, answer.Identity.Member, isVoter || options.TrustsNonVoters);
     }
 
-    private async ValueTask<HandshakeResponse> TakeAnswerAsync(
+    private async ValueTask<HandshakeResponse> ReceiveResponseAsync(
         ConnectionContext connection, PipeReader input, StreamKind kind, string target, bool isProbe, CancellationToken cancellationToken)
     {
         HandshakeResponse answer;
         try
         {
-            answer = await HandshakeReader.ReadAnswerAsync(input, options.Versions, cancellationToken);
+            answer = await HandshakeReader.ReadResponseAsync(input, options.Versions, cancellationToken);
         }
         catch
         {
@@ -175,7 +175,7 @@ internal sealed class PortDialler(
         // A non-voting member has no persisted Raft state and records no epochs. An epoch recorded before a membership change does not
         // apply to this member's current data directory.
         var heard = answer.Generation == options.FindMembership().Generation ? HistoryRules.Filter(answer.Marks, history) : default;
-        var verdict = options.Members.ContainsKey(target) ? marks.Hear(target, heard) : EpochVerdict.Fits;
+        var verdict = options.Members.ContainsKey(target) ? epochs.Hear(target, heard) : EpochVerdict.Fits;
         return verdict == EpochVerdict.Fits || (isProbe && verdict == EpochVerdict.Undecided)
             ? answer
             : throw new HandshakeException(HandshakeRules.Explain(verdict), ResponseCode.NotServing);

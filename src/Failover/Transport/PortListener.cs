@@ -21,7 +21,7 @@ internal sealed class PortListener : IAsyncDisposable
     private readonly AcceptedStreams _streams;
     private readonly ClusterPortOptions _options;
     private readonly Func<long> _raftTerm;
-    private readonly IEpochRegistry _marks;
+    private readonly IEpochRegistry _epochs;
     private readonly PeerRegistry _peers;
     private readonly TimeProvider _timeProvider;
     private readonly ILogger _logger;
@@ -38,7 +38,7 @@ internal sealed class PortListener : IAsyncDisposable
         AcceptedStreams streams,
         ClusterPortOptions options,
         Func<long> raftTerm,
-        IEpochRegistry marks,
+        IEpochRegistry epochs,
         PeerRegistry peers,
         TimeProvider timeProvider,
         RateLimitedLog refusals,
@@ -48,7 +48,7 @@ internal sealed class PortListener : IAsyncDisposable
         _streams = streams;
         _options = options;
         _raftTerm = raftTerm;
-        _marks = marks;
+        _epochs = epochs;
         _peers = peers;
         _timeProvider = timeProvider;
         _refusals = refusals;
@@ -199,7 +199,7 @@ internal sealed class PortListener : IAsyncDisposable
             var code = HandshakeRules.Judge(request, _options);
             var isVoter = request.JoinedPort is null && membership.HasVote && request.Generation == membership.Generation;
             var sender = code == ResponseCode.Accepted && isVoter
-                ? await _marks.CheckSenderAsync(request.Sender, wait: request.Kind == StreamKind.Raft, cancellationToken)
+                ? await _epochs.CheckSenderAsync(request.Sender, wait: request.Kind == StreamKind.Raft, cancellationToken)
                 : SenderCheckResult.Unknown;
             if (_options.FindMembership().Generation != membership.Generation)
             {
@@ -208,7 +208,7 @@ internal sealed class PortListener : IAsyncDisposable
             }
 
             if (sender == SenderCheckResult.Itself
-                && _marks.Hear(request.Sender.Member, HistoryRules.Filter(request.Marks, history)) is not EpochVerdict.Fits and var verdict
+                && _epochs.Hear(request.Sender.Member, HistoryRules.Filter(request.Marks, history)) is not EpochVerdict.Fits and var verdict
                 && request.Kind != StreamKind.Probe)
             {
                 throw new HandshakeException(HandshakeRules.Explain(verdict), ResponseCode.NotServing);
@@ -226,8 +226,8 @@ internal sealed class PortListener : IAsyncDisposable
                 _peers.Note(request.Sender, request.Configuration);
             }
 
-            var marks = sender == SenderCheckResult.Itself ? HistoryRules.Filter(_marks.For(request.Sender.Member), history) : default;
-            await AnswerAsync(connection, code, request.Sender.Member, marks, cancellationToken);
+            var epochs = sender == SenderCheckResult.Itself ? HistoryRules.Filter(_epochs.For(request.Sender.Member), history) : default;
+            await AnswerAsync(connection, code, request.Sender.Member, epochs, cancellationToken);
             if (request.Kind != StreamKind.Probe)
             {
                 return await _streams.TryTakeAsync(request, connection);
@@ -283,10 +283,10 @@ internal sealed class PortListener : IAsyncDisposable
     }
 
     private async Task AnswerAsync(
-        ConnectionContext connection, ResponseCode code, string peer, EpochExchange marks, CancellationToken cancellationToken)
+        ConnectionContext connection, ResponseCode code, string peer, EpochExchange epochs, CancellationToken cancellationToken)
     {
         var answer = new HandshakeResponse(
-            _options.Versions, code, _options.Identity, _raftTerm(), marks, Route.OfAccepted(connection), _options.ConfigurationFor(peer))
+            _options.Versions, code, _options.Identity, _raftTerm(), epochs, Route.OfAccepted(connection), _options.ConfigurationFor(peer))
         {
             Generation = _options.FindMembership().Generation,
             History = _options.History.Stated,

@@ -99,7 +99,7 @@ internal sealed class Prober(
         {
             try
             {
-                var answer = await dialler.ReadAnswerAsync(
+                var answer = await dialler.ReadResponseAsync(
                     connection, connection.Transport.Input, StreamKind.Probe, member, cancellationToken, isProbe: true);
                 return new ProbeResult(ProbeOutcome.Answered, answer.Identity, answer.RaftTerm, FindEndPoint(address, connection, answer));
             }

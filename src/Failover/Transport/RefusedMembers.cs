@@ -12,7 +12,7 @@ namespace Failover.Transport;
 /// </remarks>
 internal sealed class RefusedMembers(TimeProvider timeProvider)
 {
-    public static readonly TimeSpan LongestDelay = TimeSpan.FromSeconds(1);
+    public static readonly TimeSpan MaxDelay = TimeSpan.FromSeconds(1);
 
     private static readonly TimeSpan FirstDelay = TimeSpan.FromMilliseconds(50);
 
@@ -36,7 +36,7 @@ internal sealed class RefusedMembers(TimeProvider timeProvider)
         _refusals.AddOrUpdate(
             (member, kind),
             _ => new Refusal(reason, now, TimeSpan.Zero),
-            (_, before) => new Refusal(reason, now, before.Delay == TimeSpan.Zero ? FirstDelay : Shorter(2 * before.Delay, LongestDelay)));
+            (_, before) => new Refusal(reason, now, before.Delay == TimeSpan.Zero ? FirstDelay : Shorter(2 * before.Delay, MaxDelay)));
     }
 
     /// <summary>

@@ -12,7 +12,7 @@ internal sealed class WatcherTable
     /// A member holds one connection, or two while replacing it. More can accumulate if a FIN is lost, because idle connections carry no
     /// traffic that would reveal the closure.
     /// </summary>
-    private const int MostPerMember = 4;
+    private const int MaxPerMember = 4;
 
     private readonly ConnectionTable _connections = new(int.MaxValue) { ClosesGracefully = true };
     private readonly Lock _lock = new();
@@ -38,7 +38,7 @@ internal sealed class WatcherTable
 
             latest.RemoveAll(earlier => earlier.ConnectionClosed.IsCancellationRequested);
             latest.Add(connection);
-            if (latest.Count > MostPerMember)
+            if (latest.Count > MaxPerMember)
             {
                 latest[0].Abort();
                 latest.RemoveAt(0);

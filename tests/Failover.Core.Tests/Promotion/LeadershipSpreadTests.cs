@@ -9,7 +9,8 @@ public sealed class LeadershipSpreadTests
     [Fact]
     public void A_member_that_returned_gets_its_share_from_each_other()
     {
-        var moves = LeadershipSpread.Plan([.. Enumerable.Range(0, 100).Select(n => new LeadershipPlacement($"e{n:00}", n < 50 ? "a" : "b", ["a", "b", "c"]))]);
+        var moves = LeadershipSpread.Plan(
+            [.. Enumerable.Range(0, 100).Select(n => new LeadershipPlacement($"e{n:00}", n < 50 ? "a" : "b", ["a", "b", "c"]))]);
 
         Assert.Equal(33, moves.Count);
         Assert.All(moves, move => Assert.Equal("c", move.To));
@@ -18,7 +19,8 @@ public sealed class LeadershipSpreadTests
 
     [Fact]
     public void What_is_even_stays() =>
-        Assert.Empty(LeadershipSpread.Plan([.. Enumerable.Range(0, 10).Select(n => new LeadershipPlacement($"e{n}", Members[n % 3], ["a", "b", "c"]))]));
+        Assert.Empty(LeadershipSpread.Plan(
+            [.. Enumerable.Range(0, 10).Select(n => new LeadershipPlacement($"e{n}", Members[n % 3], ["a", "b", "c"]))]));
 
     [Fact]
     public void Nothing_to_spread_is_no_fault() => Assert.Empty(LeadershipSpread.Plan([]));
@@ -31,7 +33,8 @@ public sealed class LeadershipSpreadTests
 
         var moves = LeadershipSpread.Plan(seats);
 
-        Assert.Equal([new LeadershipMove("e1", "a", "b"), new LeadershipMove("f", "b", "c")], moves.Select(move => move with { Election = move.Election == "e2" ? "e1" : move.Election }));
+        Assert.Equal([new LeadershipMove("e1", "a", "b"), new LeadershipMove("f", "b", "c")], moves.Select(
+            move => move with { Election = move.Election == "e2" ? "e1" : move.Election }));
     }
 
     [Fact]
@@ -46,7 +49,8 @@ public sealed class LeadershipSpreadTests
         for (var round = 0; round < 2_000; round++)
         {
             var members = Members[..random.Next(1, Members.Length + 1)];
-            LeadershipPlacement[] seats = [.. Enumerable.Range(0, random.Next(1, 60)).Select(n => new LeadershipPlacement($"e{n}", members[Skewed(random, members.Length)], members))];
+            LeadershipPlacement[] seats = [.. Enumerable.Range(0, random.Next(1, 60)).Select(
+                n => new LeadershipPlacement($"e{n}", members[Skewed(random, members.Length)], members))];
 
             var moves = LeadershipSpread.Plan(seats);
 
@@ -79,7 +83,8 @@ public sealed class LeadershipSpreadTests
     public void Ten_thousand_elections_are_planned_at_once()
     {
         var members = Members[..3];
-        var moves = LeadershipSpread.Plan([.. Enumerable.Range(0, 10_000).Select(n => new LeadershipPlacement($"e{n}", Members[n % 2], members))]);
+        var moves = LeadershipSpread.Plan(
+            [.. Enumerable.Range(0, 10_000).Select(n => new LeadershipPlacement($"e{n}", Members[n % 2], members))]);
 
         Assert.Equal(3_333, moves.Count);
     }

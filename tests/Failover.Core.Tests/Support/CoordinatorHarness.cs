@@ -208,7 +208,8 @@ internal sealed class CoordinatorHarness
     public CoordinatorOutput.Probe Answer(bool refused, Guid? process = null)
     {
         var probe = Take<CoordinatorOutput.Probe>() ?? throw new InvalidOperationException("Nothing is being probed.");
-        Coordinator.Probed(probe.Id, new ProbeResponse(refused, process, process is null ? null : StateBuilder.EndPointOf(probe.Member)), Now);
+        Coordinator.Probed(
+            probe.Id, new ProbeResponse(refused, process, process is null ? null : StateBuilder.EndPointOf(probe.Member)), Now);
         return probe;
     }
 

@@ -6,7 +6,7 @@ namespace Failover.Fuzzing.Targets;
 internal sealed class GhostEpochs : IEpochRegistry
 {
     /// <summary>Without a bootstrap state, a new member would wait for it and reject every Raft channel.</summary>
-    public EpochExchange For(string member) => default(EpochExchange) with { Founding = new BootstrapReport(BootstrapState.Settled) };
+    public EpochExchange For(string member) => default(EpochExchange) with { Bootstrap = new BootstrapReport(BootstrapState.Settled) };
 
     public ValueTask<SenderCheckResult> CheckSenderAsync(PeerIdentity sender, bool wait, CancellationToken cancellationToken) => new(SenderCheckResult.Itself);
 

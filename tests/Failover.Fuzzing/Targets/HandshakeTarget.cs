@@ -41,7 +41,7 @@ internal sealed class HandshakeTarget : FuzzTarget
                     Assert.NotEmpty(HandshakeRules.Explain(HandshakeRules.Judge(request, Options), request, Options));
                     break;
                 case 1:
-                    var answer = await HandshakeReader.ReadAnswerAsync(input, ProtocolVersions.Current, CancellationToken.None);
+                    var answer = await HandshakeReader.ReadResponseAsync(input, ProtocolVersions.Current, CancellationToken.None);
                     Assert.NotEmpty(HandshakeRules.Explain(answer, "n2", Options));
                     break;
                 default:

@@ -61,7 +61,7 @@ internal sealed class MemberTarget : FuzzTarget
         channel.TrySend(frame);
         await foreach (var received in channel.ReadAllAsync(timeout.Token))
         {
-            var response = RaftFrame.ReadAnswer(received).Answer;
+            var response = RaftFrame.ReadResponse(received).Answer;
 
             // A mutated term that was accepted would make all later requests stale.
             _raftTerm = Math.Max(_raftTerm, response.RaftTerm);
@@ -141,7 +141,7 @@ internal sealed class MemberTarget : FuzzTarget
         {
             await connection.Transport.Output.WriteAsync(handshake);
             await connection.Transport.Output.CompleteAsync();
-            await HandshakeReader.ReadAnswerAsync(connection.Transport.Input, ProtocolVersions.Current, timeout.Token);
+            await HandshakeReader.ReadResponseAsync(connection.Transport.Input, ProtocolVersions.Current, timeout.Token);
         }
         catch (IOException)
         {

@@ -48,7 +48,7 @@ public sealed class LeaderServiceTests
         mayEnd.SetResult();
 
         await ExpectAsync(harness, "end 1", "dispose", "create", "start 2");
-        Assert.Equal(1, harness.Script.MostAtOnce);
+        Assert.Equal(1, harness.Script.MaxAtOnce);
     }
 
     [Fact]

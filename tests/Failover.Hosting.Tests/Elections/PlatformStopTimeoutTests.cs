@@ -12,7 +12,8 @@ public sealed class PlatformStopTimeoutTests
     [InlineData("NOTIFY_SOCKET", 120, "systemd")]
     [InlineData("PATH", 30, null)]
     public void A_platform_is_named_that_waits_no_longer_than_the_host(string variable, int hostSeconds, string? platform) =>
-        Assert.Equal(platform, PlatformStopTimeout.FindShort(TimeSpan.FromSeconds(hostSeconds), name => name == variable ? "x" : null)?.Platform);
+        Assert.Equal(
+            platform, PlatformStopTimeout.FindShort(TimeSpan.FromSeconds(hostSeconds), name => name == variable ? "x" : null)?.Platform);
 
     [Fact]
     public void No_platform_waits_for_ever() =>

@@ -13,7 +13,7 @@ internal sealed class ServiceScript
 
     public Action Creating { get; set; } = () => { };
 
-    public int MostAtOnce { get; private set; }
+    public int MaxAtOnce { get; private set; }
 
     public static async Task UntilLost(Leadership leadership, CancellationToken lost) =>
         await Task.Delay(Timeout.InfiniteTimeSpan, TimeProvider.System, lost);
@@ -26,7 +26,7 @@ internal sealed class ServiceScript
 
     public async Task RunAsync(Leadership leadership, CancellationToken lost)
     {
-        MostAtOnce = Math.Max(MostAtOnce, Interlocked.Increment(ref _running));
+        MaxAtOnce = Math.Max(MaxAtOnce, Interlocked.Increment(ref _running));
         Note($"start {leadership.Term}");
         try
         {

@@ -102,20 +102,22 @@ internal sealed class DotNextCluster : IRaftCluster
     public HardState PromiseOf(string member)
     {
         var (raftTerm, vote) = HardStateFile.Read(Path.Combine(SettingsOf(member).DataDirectory, "promise"))!;
-        return new HardState(raftTerm, Members.FirstOrDefault(name => RaftMember.IdOf(name).ToString().Equals(vote, StringComparison.OrdinalIgnoreCase)));
+        return new HardState(
+            raftTerm, Members.FirstOrDefault(name => RaftMember.IdOf(name).ToString().Equals(vote, StringComparison.OrdinalIgnoreCase)));
     }
 
     public async Task MissElectionsAsync(string member, int terms)
     {
         var settings = SettingsOf(member);
-        await using var log = await OpenLog.OpenAsync(settings, new MemberView(member, static () => { }), TestEpochs.Create(), () => long.MaxValue, _ => { }, Token);
+        await using var log = await OpenLog.OpenAsync(
+            settings, new MemberView(member, static () => { }), TestEpochs.Create(), () => long.MaxValue, _ => { }, Token);
         for (var count = 0; count < terms; count++)
         {
             await ((DotNext.Net.Cluster.Consensus.Raft.IPersistentState)log.Storage)
                 .IncrementTermAsync(RaftMember.IdOf(member), Token);
         }
 
-        await log.Storage.KeepPromisesAsync(Token);
+        await log.Storage.PersistHardStateAsync(Token);
     }
 
     /// <summary>Has a member lead where the election timeouts are too long for anybody to stand by itself.</summary>

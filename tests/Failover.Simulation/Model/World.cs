@@ -234,7 +234,8 @@ internal sealed class World
         {
             // It is on, and nobody listens there.
             Coverage.Mark(address == place ? "probe refused by another machine" : "probe refused by the next owner of an address");
-            Agenda.After(Network.Delay(from.Host.Place, from.Host.Place), () => answer(Network.HasAddress(from.Host.Place) ? new ProbeResponse(true, null) : silent));
+            Agenda.After(Network.Delay(from.Host.Place, from.Host.Place), () => answer(
+                Network.HasAddress(from.Host.Place) ? new ProbeResponse(true, null) : silent));
             return;
         }
 

@@ -25,7 +25,8 @@ internal sealed class PortCluster : IAsyncDisposable
     public static ClusterPortOptions ProbeBriefly(ClusterPortOptions options) =>
         options with { ProbeTimeout = TimeSpan.FromMilliseconds(200) };
 
-    public IReadOnlyDictionary<string, FakeEpochRegistry> Marks { get; } = new[] { "a", "b", "c", "joined" }.ToDictionary(name => name, _ => new FakeEpochRegistry());
+    public IReadOnlyDictionary<string, FakeEpochRegistry> Marks { get; } =
+        new[] { "a", "b", "c", "joined" }.ToDictionary(name => name, _ => new FakeEpochRegistry());
 
     public RecordingLogger Log { get; } = new();
 
@@ -57,7 +58,8 @@ internal sealed class PortCluster : IAsyncDisposable
     /// <summary>Starts the port of a member without a vote, which the others do not know.</summary>
     public async Task<ClusterPort> JoinAsync(string member, Func<ClusterPortOptions, ClusterPortOptions> change)
     {
-        var port = Create(member, options => change(options with { FindMembership = () => new MembershipInfo(HasVote: false, MembershipInfo.None) }));
+        var port = Create(
+            member, options => change(options with { FindMembership = () => new MembershipInfo(HasVote: false, MembershipInfo.None) }));
         await port.StartAsync(TestContext.Current.CancellationToken);
         return port;
     }

@@ -23,10 +23,10 @@ internal sealed class RawPeer : IDisposable
 
     public void EndSending() => _socket.Shutdown(SocketShutdown.Send);
 
-    public async Task<HandshakeResponse> ReadAnswerAsync()
+    public async Task<HandshakeResponse> ReadResponseAsync()
     {
         var header = WireHeader.Read(await ReadAsync(WireHeader.Size));
-        Assert.Equal(WireHeader.AnswerMagic, header.Magic);
+        Assert.Equal(WireHeader.ResponseMagic, header.Magic);
         return HandshakeResponse.Decode(header.Versions, await ReadAsync(header.BodyBytes));
     }
 

@@ -8,7 +8,7 @@ namespace Failover.Administration;
 internal sealed class AlertCommand(string program) : IAlertReceiver
 {
     /// <summary>Limits the wait for stderr, which a child process may keep open after the program has exited.</summary>
-    private static readonly TimeSpan ComplaintPatience = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan ErrorOutputTimeout = TimeSpan.FromSeconds(1);
 
     public string Name => $"The command '{program}'";
 
@@ -72,7 +72,7 @@ internal sealed class AlertCommand(string program) : IAlertReceiver
 
     private static async Task<string> DescribeAsync(Task<string?> complaint)
     {
-        await ((Task)complaint).WaitAsync(ComplaintPatience, TimeProvider.System).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        await ((Task)complaint).WaitAsync(ErrorOutputTimeout, TimeProvider.System).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         return complaint.IsCompletedSuccessfully && await complaint is { } text
             ? $": {AlertProblem.Quote(text)}"
             : "";

@@ -13,7 +13,7 @@ internal sealed class AlertDelivery(AlertReceivers receivers, IAlertReceiver rec
     private static readonly TimeSpan[] Pauses = [.. new[] { 1, 2, 4, 8, 16, 30, 60 }.Select(seconds => TimeSpan.FromSeconds(seconds))];
 
     /// <summary>The maximum Retry-After delay that is honored.</summary>
-    private static readonly TimeSpan LongestAsked = TimeSpan.FromHours(1);
+    private static readonly TimeSpan MaxRetryAfter = TimeSpan.FromHours(1);
 
     private readonly Channel<(Alert Alert, long Since)> _waiting = Channel.CreateUnbounded<(Alert, long)>();
 
@@ -71,6 +71,6 @@ internal sealed class AlertDelivery(AlertReceivers receivers, IAlertReceiver rec
     private static TimeSpan PauseAfter(int tries, TimeSpan? asked)
     {
         var own = Pauses[Math.Min(tries, Pauses.Length - 1)];
-        return asked is not { } wanted || wanted <= own ? own : wanted < LongestAsked ? wanted : LongestAsked;
+        return asked is not { } wanted || wanted <= own ? own : wanted < MaxRetryAfter ? wanted : MaxRetryAfter;
     }
 }

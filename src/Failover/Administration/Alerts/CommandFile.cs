@@ -7,7 +7,7 @@ namespace Failover.Administration;
 internal static partial class CommandFile
 {
     private const int ExecuteAccess = 1;
-    private const int LongestFirstLine = 256;
+    private const int MaxFirstLineLength = 256;
 
     private static ReadOnlySpan<byte> ByteOrderMark => [0xEF, 0xBB, 0xBF];
 
@@ -72,7 +72,7 @@ internal static partial class CommandFile
 
         try
         {
-            Span<byte> start = stackalloc byte[LongestFirstLine];
+            Span<byte> start = stackalloc byte[MaxFirstLineLength];
             using var file = File.OpenHandle(path);
             return FindProblemInScript(path, start[..RandomAccess.Read(file, start, 0)]);
         }

@@ -16,7 +16,7 @@ internal sealed class AuditPump(
     [FromKeyedServices(FailoverClock.Key)] TimeProvider timeProvider,
     ILoggerFactory loggers) : BackgroundService
 {
-    private const int MostAtOnce = 100;
+    private const int MaxAtOnce = 100;
     private static readonly TimeSpan RetryDelay = TimeSpan.FromSeconds(1);
 
     private readonly ILogger _logger = loggers.CreateLogger(LogCategories.AuditPump);
@@ -59,7 +59,7 @@ internal sealed class AuditPump(
                 }
 
                 origin = state.Origin;
-                var records = backlog.After(last.Value, MostAtOnce, state.Audit);
+                var records = backlog.After(last.Value, MaxAtOnce, state.Audit);
                 if (records.Count > 0)
                 {
                     if (last > 0 && records[0].Number > last + 1)

@@ -51,7 +51,7 @@ internal static class FailoverServices
                 registrations,
                 provider.GetService<IHostEnvironment>())) with
         {
-            EarlierProcessTimeout = ShutdownBudget.LongestStop(provider.GetRequiredService<IOptions<HostOptions>>().Value.ShutdownTimeout),
+            PreviousProcessTimeout = ShutdownBudget.MaxStopTime(provider.GetRequiredService<IOptions<HostOptions>>().Value.ShutdownTimeout),
         });
     }
 

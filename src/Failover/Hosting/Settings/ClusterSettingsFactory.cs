@@ -51,7 +51,7 @@ internal static class ClusterSettingsFactory
     private static ClusterSettings CreateVoter(FailoverOptions options, string applicationName)
     {
         var members = MemberList.Read(options.Members).ToFrozenDictionary(member => member.Name, member => Read(member.Address).EndPoint);
-        var self = string.IsNullOrEmpty(options.Member) ? ClusterSettings.LoneMember : options.Member;
+        var self = string.IsNullOrEmpty(options.Member) ? ClusterSettings.StandaloneMember : options.Member;
         if (members.Count == 0)
         {
             members = new Dictionary<string, EndPoint> { [self] = new IPEndPoint(IPAddress.Loopback, 0) }.ToFrozenDictionary();
@@ -62,8 +62,8 @@ internal static class ClusterSettingsFactory
         {
             ClusterAddress = options.ClusterAddress is { } own ? Read(own).EndPoint : null,
             ListenEndPoint = options.ListenAddress is { } address ? ParseListen(address) : null,
-            PreviousDirectory = options.DataDirectory is null && self != ClusterSettings.LoneMember
-                ? DefaultDirectory(applicationName, options.ClusterId, ClusterSettings.LoneMember)
+            PreviousDirectory = options.DataDirectory is null && self != ClusterSettings.StandaloneMember
+                ? DefaultDirectory(applicationName, options.ClusterId, ClusterSettings.StandaloneMember)
                 : null,
             IsWithoutSettings = options.Members.Count == 0 && options.DataDirectory is null,
         };

@@ -17,7 +17,8 @@ internal static class ClusterSettingsMapping
 
     /// <summary>The cluster port's settings.</summary>
     public static ClusterPortOptions ToPortOptions(
-        this ClusterSettings settings, Guid process, CertificateStore? certificates, Func<MembershipInfo> membership, TimeProvider timeProvider) => new()
+        this ClusterSettings settings, Guid process, CertificateStore? certificates, Func<MembershipInfo> membership,
+        TimeProvider timeProvider) => new()
         {
             ClusterId = settings.ClusterId,
             Self = settings.Self,
@@ -29,7 +30,7 @@ internal static class ClusterSettingsMapping
             ListenEndPoint = settings.ListenEndPoint,
             Application = settings.Application,
             ProbeTimeout = settings.ProbeTimeout,
-            EarlierProcessTimeout = settings.EarlierProcessTimeout,
+            PreviousProcessTimeout = settings.PreviousProcessTimeout,
             TrustsProxies = settings.CrashDetection == CrashDetection.ConnectionRefusedByProxy,
             Security = certificates is null
                 ? PlainConnections.Instance

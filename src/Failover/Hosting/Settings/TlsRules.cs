@@ -50,7 +50,7 @@ internal static class TlsRules
             new CertificateLoader(
                 options.Tls,
                 names.JudgeOf(
-                    options.Member ?? ClusterSettings.LoneMember,
+                    options.Member ?? ClusterSettings.StandaloneMember,
                     options.Join.Count > 0,
                     canVote: options.Join.Count == 0 || options.DataDirectory is not null)).Load();
         }

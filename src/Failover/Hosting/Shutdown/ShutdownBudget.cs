@@ -10,7 +10,7 @@ internal sealed class ShutdownBudget
     private static readonly TimeSpan StopMargin = TimeSpan.FromSeconds(5);
 
     /// <summary>The maximum value of <see cref="FailoverOptions.ShutdownHandOverTimeout"/>.</summary>
-    private static readonly TimeSpan LongestHandOver = TimeSpan.FromHours(1);
+    private static readonly TimeSpan MaxHandOverTime = TimeSpan.FromHours(1);
 
     /// <summary>Divides up the host's shutdown timeout.</summary>
     /// <param name="handOverTimeout">The value of <see cref="FailoverOptions.ShutdownHandOverTimeout"/>.</param>
@@ -25,8 +25,8 @@ internal sealed class ShutdownBudget
 
     /// <summary>The maximum time that a process with this host timeout takes to stop.</summary>
     /// <param name="hostTimeout">The value of <c>HostOptions.ShutdownTimeout</c>, which may be infinite.</param>
-    public static TimeSpan LongestStop(TimeSpan hostTimeout) =>
-        (hostTimeout == Timeout.InfiniteTimeSpan ? LongestHandOver : hostTimeout) + StopMargin;
+    public static TimeSpan MaxStopTime(TimeSpan hostTimeout) =>
+        (hostTimeout == Timeout.InfiniteTimeSpan ? MaxHandOverTime : hostTimeout) + StopMargin;
 
     /// <summary>The host's shutdown timeout for all its services.</summary>
     public TimeSpan Host { get; }

@@ -9,11 +9,11 @@ internal sealed class WarmUpDirectory : IDisposable
     public const string Prefix = "failover-warm-up-";
 
     /// <summary>The age at which a directory is stale: several times the longest warm-up.</summary>
-    private static readonly TimeSpan LongestUse = TimeSpan.FromMinutes(5);
+    private static readonly TimeSpan MaxUseTime = TimeSpan.FromMinutes(5);
 
     public WarmUpDirectory()
     {
-        var oldest = TimeProvider.System.GetUtcNow().UtcDateTime - LongestUse;
+        var oldest = TimeProvider.System.GetUtcNow().UtcDateTime - MaxUseTime;
         foreach (var left in new DirectoryInfo(System.IO.Path.GetTempPath()).GetDirectories($"{Prefix}*").Where(left => left.LastWriteTimeUtc < oldest))
         {
             TryDelete(left.FullName);

@@ -15,7 +15,7 @@ internal static class StateFrames
     /// <summary>Requests the next chunk. It is shorter than any query.</summary>
     public static readonly ReadOnlyMemory<byte> GoOn = new byte[] { 0 };
 
-    private const int MostBytes = 512 * 1024 * 1024;
+    private const int MaxBytes = 512 * 1024 * 1024;
 
     /// <summary>Removes the next chunk from a response, and returns its frame. The first byte indicates whether more follow.</summary>
     public static byte[] Cut(ref ReadOnlyMemory<byte> rest)
@@ -48,9 +48,9 @@ internal static class StateFrames
             }
 
             var frame = frames.Current;
-            if (answer.WrittenCount + frame.Length > MostBytes)
+            if (answer.WrittenCount + frame.Length > MaxBytes)
             {
-                throw new InvalidDataException($"the state is larger than {MostBytes} bytes");
+                throw new InvalidDataException($"the state is larger than {MaxBytes} bytes");
             }
 
             answer.Write(frame.Span[1..]);

@@ -15,7 +15,7 @@ namespace Failover.Membership;
 internal sealed class StateServer(
     RecentEntries recent, ClusterFeed feed, VoterRegistry voters, Func<bool> hasVote, TimeProvider timeProvider)
 {
-    private static readonly TimeSpan LongestWait = TimeSpan.FromMinutes(1);
+    private static readonly TimeSpan MaxWait = TimeSpan.FromMinutes(1);
 
     private Dictionary<string, string> Voters =>
         voters.ToDictionary(voter => voter.Key, voter => EndPointText.Format(voter.Value), StringComparer.Ordinal);
@@ -63,7 +63,7 @@ internal sealed class StateServer(
     private async Task<StateNews> WaitForNewsAsync(StateQuery query, StateNews? told)
     {
         var began = timeProvider.GetTimestamp();
-        var patience = TimeSpan.FromMilliseconds(Math.Clamp(query.PatienceMs, 1, LongestWait.TotalMilliseconds));
+        var patience = TimeSpan.FromMilliseconds(Math.Clamp(query.PatienceMs, 1, MaxWait.TotalMilliseconds));
         while (true)
         {
             // Taken first, so that no change is missed.

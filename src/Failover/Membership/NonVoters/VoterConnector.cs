@@ -57,7 +57,7 @@ internal sealed class VoterConnector(
         Problem = connection is null ? string.Join(" ", search.Errors.Select(error => error.Message).Distinct().Order()) : null;
 
         // A rejected certificate or name stays rejected until an operator changes it.
-        Backoff = !search.Errors.IsEmpty && search.Errors.All(IsRejection) ? RefusedMembers.LongestDelay : RetryDelay;
+        Backoff = !search.Errors.IsEmpty && search.Errors.All(IsRejection) ? RefusedMembers.MaxDelay : RetryDelay;
         return connection;
     }
 

@@ -129,7 +129,7 @@ internal static class DirectoryExamination
     private static DirectoryReport ReadRecords(DirectoryReport report, DirectoryFiles files)
     {
         var record = FindRecord(files, out var present, out var voters);
-        var promise = File.Exists(present.Promise) ? HardStateFile.Read(present.Promise) ?? HardStateFile.Read(present.Promise) : null;
+        var hardState = File.Exists(present.Promise) ? HardStateFile.Read(present.Promise) ?? HardStateFile.Read(present.Promise) : null;
         var progress = File.Exists(present.Progress) ? ProgressFile.Read(present.Progress) ?? ProgressFile.Read(present.Progress) : null;
         return report with
         {
@@ -138,7 +138,7 @@ internal static class DirectoryExamination
             Format = File.Exists(files.Voters) ? 2 : 1,
             List = voters?.Generation ?? VoterList.First,
             Voters = record?.Members ?? [],
-            RaftTerm = Math.Max(record?.RaftTerm ?? 0, promise?.RaftTerm ?? 0),
+            RaftTerm = Math.Max(record?.RaftTerm ?? 0, hardState?.RaftTerm ?? 0),
             LastIndex = progress?.LastIndex ?? 0,
             Newest = record?.Marks[^1],
             IsAbandoned = File.Exists(files.Abandoned),
@@ -150,7 +150,7 @@ internal static class DirectoryExamination
         DirectoryReport report, string path, TimeProvider timeProvider, CancellationToken cancellationToken)
     {
         // Any name will do, because opening the log detects a damaged record.
-        var self = report.Member ?? ClusterSettings.LoneMember;
+        var self = report.Member ?? ClusterSettings.StandaloneMember;
         using var store = new VoterStore(path, report.Cluster ?? "", self);
         var generation = store.Open()?.Generation ?? VoterList.First;
         var nowhere = new IPEndPoint(IPAddress.None, 0);

@@ -25,7 +25,7 @@ internal sealed class DurableLog : WriteAheadLog, IPersistentState
     private readonly EntryCopier _copier = new();
     private readonly StateMachineAdapter _machine;
     private readonly Action<Exception> _fail;
-    private readonly HardStateStore _promises;
+    private readonly HardStateStore _hardState;
     private readonly LogFlusher _flusher;
     private readonly AsyncLock _appendTurn = AsyncLock.Semaphore(1, 1);
     private Task? _initialization;
@@ -46,30 +46,30 @@ internal sealed class DurableLog : WriteAheadLog, IPersistentState
     {
         _machine = machine;
         _fail = fail;
-        _promises = new HardStateStore(directory, fail);
-        _flusher = new LogFlusher(directory, this, _promises, freeSpace, fail);
+        _hardState = new HardStateStore(directory, fail);
+        _flusher = new LogFlusher(directory, this, _hardState, freeSpace, fail);
         DiskFlush.Directory(directory.RaftPath);
     }
 
     /// <summary>Called after each commit, on a coordinator or a follower. Must not block or throw.</summary>
     public Action? Committed { get; set; }
 
-    public long RaftTerm => _promises.RaftTerm;
+    public long RaftTerm => _hardState.RaftTerm;
 
     /// <inheritdoc />
-    long IPersistentState.Term => _promises.RaftTerm;
+    long IPersistentState.Term => _hardState.RaftTerm;
 
     /// <summary>Whether the current Raft term and vote are persisted, so that messages may be sent.</summary>
-    public bool ArePromisesKept => _promises.AreKept;
+    public bool IsHardStatePersisted => _hardState.AreKept;
 
     /// <summary>Whether this member has voted for the given member in the current Raft term.</summary>
-    public bool HasVotedFor(in ClusterMemberId member) => _promises.HasVotedFor(member);
+    public bool HasVotedFor(in ClusterMemberId member) => _hardState.HasVotedFor(member);
 
     /// <summary>How long a flush takes on this disk.</summary>
-    public TimeSpan FlushTime => _promises.Clock.Usual;
+    public TimeSpan FlushTime => _hardState.Clock.Usual;
 
     /// <summary>When the pending write began; null if there is none.</summary>
-    public TimeSpan? WritingSince => _promises.Clock.Since ?? _flusher.Clock.Since;
+    public TimeSpan? WritingSince => _hardState.Clock.Since ?? _flusher.Clock.Since;
 
     /// <summary>The followers' acknowledgements in this member's leadership; null once another leader is known.</summary>
     public ProgressTracker? Followers => _followers;
@@ -91,25 +91,26 @@ internal sealed class DurableLog : WriteAheadLog, IPersistentState
 
     /// <summary>Persists the current Raft term and vote. Call this before sending a message.</summary>
     /// <exception cref="IOException">The write failed; nothing more may be sent.</exception>
-    public ValueTask KeepPromisesAsync(CancellationToken token) => _promises.KeepAsync(token);
+    public ValueTask PersistHardStateAsync(CancellationToken token) => _hardState.KeepAsync(token);
 
     /// <inheritdoc />
-    bool IPersistentState.IsVotedFor(in ClusterMemberId id) => _promises.MayVoteFor(id);
+    bool IPersistentState.IsVotedFor(in ClusterMemberId id) => _hardState.MayVoteFor(id);
 
     /// <inheritdoc />
-    ValueTask<long> IPersistentState.IncrementTermAsync(ClusterMemberId member, CancellationToken token) => new(_promises.Increment(member));
+    ValueTask<long> IPersistentState.IncrementTermAsync(ClusterMemberId member, CancellationToken token) =>
+        new(_hardState.Increment(member));
 
     /// <inheritdoc />
     ValueTask IPersistentState.UpdateTermAsync(long term, bool resetLastVote, CancellationToken token)
     {
-        _promises.Raise(term, resetLastVote);
+        _hardState.Raise(term, resetLastVote);
         return ValueTask.CompletedTask;
     }
 
     /// <inheritdoc />
     ValueTask IPersistentState.UpdateVotedForAsync(ClusterMemberId member, CancellationToken token)
     {
-        _promises.Vote(member);
+        _hardState.Vote(member);
         return ValueTask.CompletedTask;
     }
 
@@ -268,7 +269,7 @@ internal sealed class DurableLog : WriteAheadLog, IPersistentState
         }
 
         await base.DisposeAsyncCore().ConfigureAwait(false);
-        await _promises.DisposeAsync().ConfigureAwait(false);
+        await _hardState.DisposeAsync().ConfigureAwait(false);
     }
 
     private static async Task RunInBackgroundAsync(Func<ValueTask> work)
@@ -302,7 +303,7 @@ internal sealed class DurableLog : WriteAheadLog, IPersistentState
             _machine.OnLogVerified();
         }
 
-        await _promises.MeasureAsync().ConfigureAwait(false);
+        await _hardState.MeasureAsync().ConfigureAwait(false);
 
         await replay.ConfigureAwait(false);
         _lastTerm = await ReadTermAsync(LastEntryIndex).ConfigureAwait(false);

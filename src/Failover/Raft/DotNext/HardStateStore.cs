@@ -28,7 +28,7 @@ internal sealed class HardStateStore : IAsyncDisposable
     {
         _directory = directory;
         _fail = fail;
-        _file = directory.OpenPromises();
+        _file = directory.OpenHardState();
         _state = _kept = State.Of(directory.Promised);
     }
 
@@ -68,7 +68,7 @@ internal sealed class HardStateStore : IAsyncDisposable
     public async ValueTask DisposeAsync()
     {
         await _copying.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        _directory.CopyPromise(_kept.ToPromise());
+        _directory.CopyHardState(_kept.ToHardState());
         _file.Dispose();
         _turn.Dispose();
     }
@@ -107,7 +107,7 @@ internal sealed class HardStateStore : IAsyncDisposable
     private async ValueTask WriteAsync(State state)
     {
         using var watched = _directory.Disk.Begin();
-        await Clock.MeasureAsync(() => _file.WriteAsync(state.ToPromise())).ConfigureAwait(false);
+        await Clock.MeasureAsync(() => _file.WriteAsync(state.ToHardState())).ConfigureAwait(false);
     }
 
     private async Task CopyAsync()
@@ -117,9 +117,9 @@ internal sealed class HardStateStore : IAsyncDisposable
             for (State? copied = null; copied != _kept;)
             {
                 copied = _kept;
-                var (raftTerm, vote) = copied.ToPromise();
+                var (raftTerm, vote) = copied.ToHardState();
                 _directory.Keep(record => record with { RaftTerm = raftTerm, Vote = vote });
-                _directory.CopyPromise(copied.ToPromise());
+                _directory.CopyHardState(copied.ToHardState());
                 await Task.Yield();
             }
         }
@@ -131,10 +131,10 @@ internal sealed class HardStateStore : IAsyncDisposable
 
     private sealed record State(long RaftTerm, ClusterMemberId? Vote)
     {
-        public static State Of(HardState promise) =>
-            new(promise.RaftTerm, promise.Vote is { } vote ? new ClusterMemberId(Convert.FromHexString(vote)) : null);
+        public static State Of(HardState hardState) =>
+            new(hardState.RaftTerm, hardState.Vote is { } vote ? new ClusterMemberId(Convert.FromHexString(vote)) : null);
 
-        public HardState ToPromise()
+        public HardState ToHardState()
         {
             if (Vote is not { } vote)
             {

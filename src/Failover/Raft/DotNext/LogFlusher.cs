@@ -16,7 +16,7 @@ namespace Failover.Raft;
 internal sealed class LogFlusher(
     DataDirectory directory,
     WriteAheadLog log,
-    HardStateStore promises,
+    HardStateStore hardState,
     Func<long> freeSpace,
     Action<Exception> fail)
 {
@@ -52,7 +52,7 @@ internal sealed class LogFlusher(
         await WriteAsync(async () =>
         {
             var lastIndex = log.LastEntryIndex;
-            var keeping = promises.KeepAsync(CancellationToken.None);
+            var keeping = hardState.KeepAsync(CancellationToken.None);
             await FlushAsync().ConfigureAwait(false);
             await keeping.ConfigureAwait(false);
             Failpoints.Reach(Failpoint.EntriesFlushed);

@@ -8,12 +8,12 @@ namespace Failover.Raft;
 internal sealed class OpenLog : IAsyncDisposable
 {
     private readonly DataDirectory _directory;
-    private readonly EpochRegistry _marks;
+    private readonly EpochRegistry _epochs;
 
-    private OpenLog(DataDirectory directory, EpochRegistry marks, StateMachineAdapter machine, DurableLog storage)
+    private OpenLog(DataDirectory directory, EpochRegistry epochs, StateMachineAdapter machine, DurableLog storage)
     {
         _directory = directory;
-        _marks = marks;
+        _epochs = epochs;
         Machine = machine;
         Storage = storage;
     }
@@ -28,7 +28,7 @@ internal sealed class OpenLog : IAsyncDisposable
     public static async Task<OpenLog> OpenAsync(
         ConsensusSettings settings,
         IReplicatedStateMachine machine,
-        EpochRegistry marks,
+        EpochRegistry epochs,
         Func<long> freeSpace,
         Action<Exception> fail,
         CancellationToken token,
@@ -44,8 +44,8 @@ internal sealed class OpenLog : IAsyncDisposable
             RestoreNewest(directory, adapter);
             storage = new DurableLog(directory, adapter, freeSpace, fail);
             await InitializeAsync(directory, storage, token).ConfigureAwait(false);
-            marks.Open(directory, fail);
-            return new OpenLog(directory, marks, adapter, storage);
+            epochs.Open(directory, fail);
+            return new OpenLog(directory, epochs, adapter, storage);
         }
         catch (Exception error)
         {
@@ -80,7 +80,7 @@ internal sealed class OpenLog : IAsyncDisposable
     /// <summary>Unlocks the data directory. Also called on its own when disposal cannot complete.</summary>
     public void ReleaseDirectory()
     {
-        _marks.Close();
+        _epochs.Close();
         _directory.Dispose();
     }
 

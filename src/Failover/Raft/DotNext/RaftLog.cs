@@ -16,7 +16,7 @@ internal sealed class RaftLog : IReplicatedLog
     private readonly IReplicatedLogObserver _observer;
     private readonly IRaftPort _port;
     private readonly Func<string, CancellationToken, Task> _probe;
-    private readonly EpochRegistry _marks;
+    private readonly EpochRegistry _epochs;
     private readonly ILogger _logger;
     private readonly TimeProvider _time;
     private readonly ElectionBackoff _pace;
@@ -31,7 +31,7 @@ internal sealed class RaftLog : IReplicatedLog
     /// <param name="observer">Is notified of coordinator changes and failures.</param>
     /// <param name="port">Opens and accepts Raft channels.</param>
     /// <param name="probe">Performs a handshake with the named member, without throwing on failure.</param>
-    /// <param name="marks">Receives the data directory once it is open.</param>
+    /// <param name="epochs">Receives the data directory once it is open.</param>
     /// <param name="logger">The logger.</param>
     /// <param name="time">The clock for all timeouts.</param>
     public RaftLog(
@@ -40,7 +40,7 @@ internal sealed class RaftLog : IReplicatedLog
         IReplicatedLogObserver observer,
         IRaftPort port,
         Func<string, CancellationToken, Task> probe,
-        EpochRegistry marks,
+        EpochRegistry epochs,
         ILogger logger,
         TimeProvider time)
     {
@@ -49,7 +49,7 @@ internal sealed class RaftLog : IReplicatedLog
         _observer = observer;
         _port = port;
         _probe = probe;
-        _marks = marks;
+        _epochs = epochs;
         _logger = logger;
         _time = time;
         _pace = new ElectionBackoff(settings);
@@ -85,7 +85,7 @@ internal sealed class RaftLog : IReplicatedLog
         try
         {
             _log = await OpenLog
-                .OpenAsync(_settings, _machine, _marks, () => FreeSpace(_settings.DataDirectory), _failure.Report, cancellationToken, Disk)
+                .OpenAsync(_settings, _machine, _epochs, () => FreeSpace(_settings.DataDirectory), _failure.Report, cancellationToken, Disk)
                 .ConfigureAwait(false);
             if (_failure.Error is { } error)
             {
@@ -190,7 +190,7 @@ internal sealed class RaftLog : IReplicatedLog
             && member.Clock.Lost(ended, rank))
         {
             _logger.CampaigningEarly(coordinator, ended);
-            member.Pulse.Wake();
+            member.Heartbeats.Wake();
         }
     }
 
@@ -210,7 +210,7 @@ internal sealed class RaftLog : IReplicatedLog
         {
             // DotNext makes a single voter the leader without an election, but each leadership still needs a new Raft term.
             await ((IPersistentState)storage).IncrementTermAsync(RaftMember.IdOf(_settings.Self), token).ConfigureAwait(false);
-            await storage.KeepPromisesAsync(token).ConfigureAwait(false);
+            await storage.PersistHardStateAsync(token).ConfigureAwait(false);
         }
 
         var roster = new VoterSet(_settings.Self, [.. _settings.Members.Keys]);
@@ -223,7 +223,7 @@ internal sealed class RaftLog : IReplicatedLog
         var links = roster.Others.ToDictionary(
             member => member, member => Add(new MemberLink(member, _port, _settings, () => clock.Patience, _time)));
         var inbound = new InboundChannels(links.Values, _time);
-        var node = new RaftNode(roster, links.Values, clock, terms, _failure, () => _marks.MayCampaign && IsReachable(), _logger, _time)
+        var node = new RaftNode(roster, links.Values, clock, terms, _failure, () => _epochs.MayCampaign && IsReachable(), _logger, _time)
         {
             AuditTrail = storage,
         };
@@ -231,10 +231,11 @@ internal sealed class RaftLog : IReplicatedLog
         var leadership = Add(new LeadershipWatcher(node, _settings.Self, _observer));
         Add(node);
         var driver = Watch(() => _observer.BusySince);
-        var pulse = Add(new HeartbeatLoop(node, clock, _settings, _failure, driver, Watch(() => storage.WritingSince), IsReachable, _logger));
+        var heartbeats = Add(
+            new HeartbeatLoop(node, clock, _settings, _failure, driver, Watch(() => storage.WritingSince), IsReachable, _logger));
 
         // Set before the node starts, because the observer may call back as soon as this member leads.
-        _member = new Member(node, leadership, clock, pulse);
+        _member = new Member(node, leadership, clock, heartbeats);
 
         // Notify followers of a commit immediately instead of with the next heartbeat.
         storage.Committed = node.Beat;
@@ -243,10 +244,10 @@ internal sealed class RaftLog : IReplicatedLog
             token)
             .ConfigureAwait(false);
         Add(new RaftServer(_port, node, inbound));
-        pulse.Wake();
+        heartbeats.Wake();
         var health = new RaftHealth(node, storage, _settings, roster, _pace, links, inbound, _failure.Report, _logger, _time);
         Add(new BackgroundLoop(health.RunAsync));
-        Add(new BackgroundLoop(new EpochAnnouncer(_marks, _settings, _probe, _time).RunAsync));
+        Add(new BackgroundLoop(new EpochAnnouncer(_epochs, _settings, _probe, _time).RunAsync));
 
         bool IsReachable() => _port.IsReachable && !clock.IsUnreachable(inbound.MissingFor);
 
@@ -302,5 +303,5 @@ internal sealed class RaftLog : IReplicatedLog
     }
 
     /// <summary>The components that participate in the cluster.</summary>
-    private sealed record Member(RaftNode Node, LeadershipWatcher Leadership, ElectionTimer Clock, HeartbeatLoop Pulse);
+    private sealed record Member(RaftNode Node, LeadershipWatcher Leadership, ElectionTimer Clock, HeartbeatLoop Heartbeats);
 }

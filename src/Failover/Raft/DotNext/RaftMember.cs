@@ -65,7 +65,7 @@ internal sealed class RaftMember(string name, EndPoint address, RaftNode node, M
     /// <summary>Sends this follower a heartbeat with the commit index, if this process leads. Does not wait.</summary>
     public void Beat()
     {
-        if (!node.Leads || node.Log.Followers is not { } followers || !node.Log.ArePromisesKept || node.HasFailed)
+        if (!node.Leads || node.Log.Followers is not { } followers || !node.Log.IsHardStatePersisted || node.HasFailed)
         {
             return;
         }
@@ -75,7 +75,7 @@ internal sealed class RaftMember(string name, EndPoint address, RaftNode node, M
         var commitIndex = Math.Min(stored, node.Log.LastCommittedEntryIndex);
         link!.Ask(
             new RaftRequest.Append(followers.RaftTerm, stored, stored == 0 ? 0 : followers.RaftTerm, commitIndex, []),
-            answer => OnBeatAnswered(followers, question, answer));
+            answer => OnHeartbeatResponse(followers, question, answer));
     }
 
     /// <inheritdoc />
@@ -142,7 +142,7 @@ internal sealed class RaftMember(string name, EndPoint address, RaftNode node, M
             () => InstallAsync(followers, (StoredSnapshot)snapshot, token), new() { Term = term, Value = HeartbeatResult.Replicated }, token);
     }
 
-    private void OnBeatAnswered(ProgressTracker followers, long question, RaftResponse answer)
+    private void OnHeartbeatResponse(ProgressTracker followers, long question, RaftResponse answer)
     {
         if (!node.Answered(followers, name, question, answer))
         {
@@ -178,7 +178,8 @@ internal sealed class RaftMember(string name, EndPoint address, RaftNode node, M
 
     /// <summary>Sends a batch, and the earlier entries that the follower lacks. DotNext would take several rounds.</summary>
     private async Task<Result<ReplicationStatus>> AppendAsync(
-        ProgressTracker followers, IReadOnlyList<BinaryLogEntry> batch, (long Index, long Term) before, long commitIndex, CancellationToken token)
+        ProgressTracker followers, IReadOnlyList<BinaryLogEntry> batch, (long Index, long Term) before, long commitIndex,
+        CancellationToken token)
     {
         var (log, term, target) = (node.Log, followers.RaftTerm, before.Index + batch.Count);
 

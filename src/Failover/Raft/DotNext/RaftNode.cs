@@ -108,7 +108,7 @@ internal sealed class RaftNode : RaftCluster<RaftMember>
             || beat.RaftTerm != Log.RaftTerm
             || beat.PrecedingIndex > Log.LastEntryIndex
             || Leader?.Name != sender
-            || !Log.ArePromisesKept
+            || !Log.IsHardStatePersisted
             || _failure.HasOccurred)
         {
             return null;
@@ -143,7 +143,7 @@ internal sealed class RaftNode : RaftCluster<RaftMember>
     /// <exception cref="IOException">Nothing may be sent.</exception>
     public ValueTask PrepareAsync(CancellationToken token) => _failure.Error is { } error
         ? throw new IOException("This member has failed and no longer sends messages.", error)
-        : Log.KeepPromisesAsync(token);
+        : Log.PersistHardStateAsync(token);
 
     /// <summary>Sends a heartbeat to all followers if this member leads. Does not wait.</summary>
     public void Beat()
@@ -273,7 +273,8 @@ internal sealed class RaftNode : RaftCluster<RaftMember>
             Candidacy.OnLeading();
 
             // A single voter leads for as long as it runs, and DotNext raises this event before its token exists.
-            Log.BeginLeading(new ProgressTracker(_roster, AuditTrail.Term, _time) { Ended = _roster.Quorum == 1 ? default : ConsensusToken });
+            Log.BeginLeading(
+                new ProgressTracker(_roster, AuditTrail.Term, _time) { Ended = _roster.Quorum == 1 ? default : ConsensusToken });
             Heard(AuditTrail.Term);
         }
 

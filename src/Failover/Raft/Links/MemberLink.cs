@@ -13,7 +13,7 @@ namespace Failover.Raft;
 /// </remarks>
 internal sealed class MemberLink : IAsyncDisposable
 {
-    private static readonly TimeSpan LongestDial = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan MaxDialTime = TimeSpan.FromSeconds(2);
 
     /// <summary>The delay before reconnecting after a refused or lost connection.</summary>
     private static readonly TimeSpan RetryDelay = TimeSpan.FromMilliseconds(50);
@@ -181,7 +181,8 @@ internal sealed class MemberLink : IAsyncDisposable
         }
     }
 
-    private bool TrySend(Connection connection, RaftFrame.Kind kind, long question, ReadOnlyMemory<byte> piece, Action<RaftResponse?> answered)
+    private bool TrySend(
+        Connection connection, RaftFrame.Kind kind, long question, ReadOnlyMemory<byte> piece, Action<RaftResponse?> answered)
     {
         if (IsSilent)
         {
@@ -211,13 +212,13 @@ internal sealed class MemberLink : IAsyncDisposable
             {
                 var channel = await DialAsync(limit).ConfigureAwait(false);
                 var took = _time.GetElapsedTime(began);
-                first = limit = new TimeSpan(Math.Max(shortest.Ticks, Math.Min(4 * took.Ticks, 2 * LongestDial.Ticks)));
+                first = limit = new TimeSpan(Math.Max(shortest.Ticks, Math.Min(4 * took.Ticks, 2 * MaxDialTime.Ticks)));
                 await UseAsync(channel, took / 2).ConfigureAwait(false);
             }
             catch (TimeoutException)
             {
                 // Retry sooner than the OS would retransmit a lost packet, and double the timeout for a distant member.
-                limit = limit < LongestDial ? 2 * limit : first;
+                limit = limit < MaxDialTime ? 2 * limit : first;
                 continue;
             }
             catch (Exception)
@@ -258,7 +259,7 @@ internal sealed class MemberLink : IAsyncDisposable
             await foreach (var frame in channel.ReadAllAsync(connection.Reading).ConfigureAwait(false))
             {
                 Volatile.Write(ref _waitingSince, 0);
-                var (question, answer) = RaftFrame.ReadAnswer(frame);
+                var (question, answer) = RaftFrame.ReadResponse(frame);
                 if (_open.TryRemove(question, out var answered))
                 {
                     answered(answer);

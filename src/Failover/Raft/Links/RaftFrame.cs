@@ -12,7 +12,7 @@ internal static class RaftFrame
     public const int PieceLength = 256 * 1024;
 
     private const int HeaderLength = 1 + sizeof(long);
-    private const int AnswerLength = HeaderLength + sizeof(long) + 1 + sizeof(long);
+    private const int ResponseLength = HeaderLength + sizeof(long) + 1 + sizeof(long);
 
     public enum Kind : byte
     {
@@ -35,7 +35,7 @@ internal static class RaftFrame
 
     public static byte[] Answer(long question, RaftResponse answer)
     {
-        var frame = new byte[AnswerLength];
+        var frame = new byte[ResponseLength];
         WriteHeader(frame, Kind.Answer, question);
         BinaryPrimitives.WriteInt64LittleEndian(frame.AsSpan(HeaderLength), answer.RaftTerm);
         frame[HeaderLength + sizeof(long)] = (byte)answer.Verdict;
@@ -49,9 +49,9 @@ internal static class RaftFrame
         : throw new InvalidDataException($"a Raft frame of {frame.Length} bytes is too short");
 
     /// <exception cref="InvalidDataException">The frame is not a response.</exception>
-    public static (long Question, RaftResponse Answer) ReadAnswer(ReadOnlyMemory<byte> frame)
+    public static (long Question, RaftResponse Answer) ReadResponse(ReadOnlyMemory<byte> frame)
     {
-        if (frame.Length < AnswerLength || frame.Span[0] != (byte)Kind.Answer)
+        if (frame.Length < ResponseLength || frame.Span[0] != (byte)Kind.Answer)
         {
             throw new InvalidDataException("the response to a Raft request is malformed");
         }

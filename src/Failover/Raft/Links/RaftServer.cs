@@ -8,10 +8,10 @@ namespace Failover.Raft;
 internal sealed class RaftServer : IAsyncDisposable
 {
     /// <summary>The maximum number of concurrent requests per channel, excluding those that need no disk access.</summary>
-    private const int MostQuestions = 16;
+    private const int MaxRequests = 16;
 
     /// <summary>The maximum length of a request in bytes, sized for a snapshot.</summary>
-    private const int LongestQuestion = 512 * 1024 * 1024;
+    private const int MaxRequestBytes = 512 * 1024 * 1024;
 
     private readonly RaftNode _node;
     private readonly InboundChannels _inbound;
@@ -59,7 +59,7 @@ internal sealed class RaftServer : IAsyncDisposable
     {
         // Do not block the accept loop.
         await Task.CompletedTask.ConfigureAwait(ConfigureAwaitOptions.ForceYielding);
-        using var places = new SemaphoreSlim(MostQuestions, MostQuestions);
+        using var places = new SemaphoreSlim(MaxRequests, MaxRequests);
         var pieces = new Pieces();
         var news = Task.CompletedTask;
         _inbound.OnOpened();
@@ -100,7 +100,7 @@ internal sealed class RaftServer : IAsyncDisposable
             _inbound.OnClosed();
 
             // Wait for pending requests to release the semaphore before it is disposed.
-            for (var place = 0; place < MostQuestions; place++)
+            for (var place = 0; place < MaxRequests; place++)
             {
                 await places.WaitAsync().ConfigureAwait(false);
             }
@@ -161,9 +161,9 @@ internal sealed class RaftServer : IAsyncDisposable
                 (_question, _content) = (question, new ArrayBufferWriter<byte>());
             }
 
-            if (_content.WrittenCount + piece.Length > LongestQuestion)
+            if (_content.WrittenCount + piece.Length > MaxRequestBytes)
             {
-                throw new InvalidDataException($"a Raft message is longer than {LongestQuestion} bytes");
+                throw new InvalidDataException($"a Raft message is longer than {MaxRequestBytes} bytes");
             }
 
             _content.Write(piece);

@@ -9,12 +9,12 @@ namespace Failover.Storage;
 /// Every handshake carries storage epochs, but in a stable cluster the next one may be days away. Until then, a rollback of this member's
 /// directory would go undetected.
 /// </remarks>
-/// <param name="marks">Tracks which peers lack the newest epoch.</param>
+/// <param name="epochs">Tracks which peers lack the newest epoch.</param>
 /// <param name="settings">The cluster settings.</param>
 /// <param name="probe">Performs a handshake with the named member, without throwing on failure.</param>
 /// <param name="time">The clock for the interval.</param>
 internal sealed class EpochAnnouncer(
-    EpochRegistry marks,
+    EpochRegistry epochs,
     ConsensusSettings settings,
     Func<string, CancellationToken, Task> probe,
     TimeProvider time)
@@ -27,7 +27,7 @@ internal sealed class EpochAnnouncer(
         using var timer = new PeriodicTimer(Interval, time);
         while (await timer.WaitForNextTickAsync(stopping).ConfigureAwait(false))
         {
-            foreach (var member in marks.Unaware(settings.Members.Keys))
+            foreach (var member in epochs.Unaware(settings.Members.Keys))
             {
                 await probe(member, stopping).ConfigureAwait(false);
             }

@@ -21,7 +21,7 @@ internal sealed class EpochRegistry(TimeProvider time, ILogger logger) : IEpochR
     private readonly Dictionary<string, (long Generation, EpochExchange Marks)> _heardBefore = [];
     private Dictionary<string, StorageEpoch> _remembered = [];
     private DataDirectory? _directory;
-    private ClusterBootstrap? _founding;
+    private ClusterBootstrap? _bootstrap;
     private Action<Exception> _fail = _ => { };
     private bool _isOutdated;
 
@@ -44,7 +44,7 @@ internal sealed class EpochRegistry(TimeProvider time, ILogger logger) : IEpochR
         {
             lock (_lock)
             {
-                return _directory is null ? [] : _founding!.Awaited;
+                return _directory is null ? [] : _bootstrap!.Awaited;
             }
         }
     }
@@ -56,7 +56,7 @@ internal sealed class EpochRegistry(TimeProvider time, ILogger logger) : IEpochR
         {
             lock (_lock)
             {
-                return _directory is null || _founding!.MayCampaign;
+                return _directory is null || _bootstrap!.MayCampaign;
             }
         }
     }
@@ -72,24 +72,25 @@ internal sealed class EpochRegistry(TimeProvider time, ILogger logger) : IEpochR
         {
             return _directory is null
                 ? default
-                : new EpochExchange(_directory.Record.Marks[^1], _remembered.GetValueOrDefault(member), _acknowledged.GetValueOrDefault(member))
+                : new EpochExchange(
+                    _directory.Record.Marks[^1], _remembered.GetValueOrDefault(member), _acknowledged.GetValueOrDefault(member))
                 {
-                    Founding = _founding!.Own,
+                    Bootstrap = _bootstrap!.Own,
                 };
         }
     }
 
     /// <inheritdoc />
-    public EpochVerdict Hear(string member, EpochExchange marks)
+    public EpochVerdict Hear(string member, EpochExchange epochs)
     {
         lock (_lock)
         {
             if (_directory is null)
             {
                 // Checked when the directory opens, before the first vote, provided that it is the directory of the same voter set.
-                if (marks.Listener != default)
+                if (epochs.Listener != default)
                 {
-                    _heardBefore[member] = (FindGeneration(), marks);
+                    _heardBefore[member] = (FindGeneration(), epochs);
                 }
 
                 return EpochVerdict.Fits;
@@ -100,15 +101,15 @@ internal sealed class EpochRegistry(TimeProvider time, ILogger logger) : IEpochR
                 return EpochVerdict.Fits;
             }
 
-            Remember(member, marks);
+            Remember(member, epochs);
             if (!_isOutdated)
             {
-                Judge(_directory, member, marks.Listener);
-                _acknowledged[member] = _isOutdated ? default : marks.Listener;
+                Judge(_directory, member, epochs.Listener);
+                _acknowledged[member] = _isOutdated ? default : epochs.Listener;
             }
 
             return _isOutdated ? EpochVerdict.Outdated
-                : Accepts(_directory, member, marks.Founding) ? EpochVerdict.Fits
+                : Accepts(_directory, member, epochs.Bootstrap) ? EpochVerdict.Fits
                 : EpochVerdict.Undecided;
         }
     }
@@ -134,7 +135,7 @@ internal sealed class EpochRegistry(TimeProvider time, ILogger logger) : IEpochR
             _remembered = Read(directory.PeersPath);
             _fail = fail;
             _directory = directory;
-            _founding = new ClusterBootstrap(directory, asksOthers: Senders is not null && ListsMayDiffer);
+            _bootstrap = new ClusterBootstrap(directory, asksOthers: Senders is not null && ListsMayDiffer);
             foreach (var (member, heard) in _heardBefore.Where(pair => pair.Value.Generation == FindGeneration()))
             {
                 Hear(member, heard.Marks);
@@ -176,30 +177,30 @@ internal sealed class EpochRegistry(TimeProvider time, ILogger logger) : IEpochR
     }
 
     // A recorded epoch is replaced only by a member that has acknowledged it.
-    private void Remember(string member, EpochExchange marks)
+    private void Remember(string member, EpochExchange epochs)
     {
         var remembered = _remembered.GetValueOrDefault(member);
-        if (marks.Acknowledged != remembered || marks.Speaker.Number <= remembered.Number)
+        if (epochs.Acknowledged != remembered || epochs.Speaker.Number <= remembered.Number)
         {
             return;
         }
 
-        _remembered[member] = marks.Speaker;
+        _remembered[member] = epochs.Speaker;
         _save ??= time.CreateTimer(_ => SaveWhenDue(), null, SaveDelay, Timeout.InfiniteTimeSpan);
     }
 
-    private bool Accepts(DataDirectory directory, string member, BootstrapReport founding)
+    private bool Accepts(DataDirectory directory, string member, BootstrapReport bootstrap)
     {
         try
         {
             var history = directory.Record.History;
-            var accepts = _founding!.Accepts(member, founding);
+            var accepts = _bootstrap!.Accepts(member, bootstrap);
             if (directory.Record.History is { } taken && taken != history)
             {
                 logger.HistoryTaken(member, taken.Index);
             }
 
-            if (_founding.BegunWithoutThis is { } others)
+            if (_bootstrap.BegunWithoutThis is { } others)
             {
                 _fail(directory.BegunElsewhere(others));
             }
@@ -213,14 +214,14 @@ internal sealed class EpochRegistry(TimeProvider time, ILogger logger) : IEpochR
         }
     }
 
-    private void Judge(DataDirectory directory, string member, StorageEpoch mark)
+    private void Judge(DataDirectory directory, string member, StorageEpoch epoch)
     {
         try
         {
-            var had = directory.Record.Had(mark);
+            var had = directory.Record.Had(epoch);
             if (directory.IsRejoining)
             {
-                Rejoin(directory, had ? null : mark);
+                Rejoin(directory, had ? null : epoch);
             }
             else if (!had)
             {
@@ -240,9 +241,9 @@ internal sealed class EpochRegistry(TimeProvider time, ILogger logger) : IEpochR
 
     private static void Rejoin(DataDirectory directory, StorageEpoch? beyond)
     {
-        if (beyond is { } mark)
+        if (beyond is { } epoch)
         {
-            directory.Keep(record => record.Beyond(mark));
+            directory.Keep(record => record.Beyond(epoch));
         }
         else if (directory.Record.OutdatedBy is not null)
         {

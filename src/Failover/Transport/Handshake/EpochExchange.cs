@@ -9,5 +9,5 @@ namespace Failover.Transport;
 internal readonly record struct EpochExchange(StorageEpoch Speaker, StorageEpoch Listener, StorageEpoch Acknowledged)
 {
     /// <summary>The sender's bootstrap report.</summary>
-    public BootstrapReport Founding { get; init; }
+    public BootstrapReport Bootstrap { get; init; }
 }

@@ -17,10 +17,10 @@ internal static class HandshakeReader
     }
 
     /// <inheritdoc cref="ReadRequestAsync"/>
-    public static async ValueTask<HandshakeResponse> ReadAnswerAsync(
+    public static async ValueTask<HandshakeResponse> ReadResponseAsync(
         PipeReader input, ProtocolVersions own, CancellationToken cancellationToken)
     {
-        var (versions, body) = await ReadAsync(input, WireHeader.AnswerMagic, own, cancellationToken);
+        var (versions, body) = await ReadAsync(input, WireHeader.ResponseMagic, own, cancellationToken);
         return HandshakeResponse.Decode(versions, body);
     }
 

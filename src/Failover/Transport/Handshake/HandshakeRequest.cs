@@ -45,11 +45,11 @@ internal sealed record HandshakeRequest(
         WireBody.WriteName(body, Sender.Member);
         WireBody.WriteName(body, Target);
         WireBody.WriteInt64(body, Roster);
-        WireBody.WriteMarks(body, Marks);
+        WireBody.WriteEpochs(body, Marks);
         if (Configuration is not null)
         {
             WireBody.WriteConfiguration(body, Configuration);
-            WireBody.WriteFounding(body, Marks.Founding);
+            WireBody.WriteBootstrap(body, Marks.Bootstrap);
             WireBody.WriteInt64(body, JoinedPort ?? NoPort);
             WireBody.WriteInt64(body, Generation);
             WireBody.WriteHistory(body, History);
@@ -73,14 +73,14 @@ internal sealed record HandshakeRequest(
         var member = body.ReadName();
         var target = body.ReadName();
         var roster = body.ReadInt64();
-        var marks = body.ReadMarks();
+        var epochs = body.ReadEpochs();
         var configuration = body.ReadConfiguration();
-        marks = marks with { Founding = body.ReadFounding() };
+        epochs = epochs with { Bootstrap = body.ReadBootstrap() };
         var port = body.IsAtEnd ? NoPort : body.ReadInt64();
         var generation = body.ReadGeneration();
         return port is < NoPort or > IPEndPoint.MaxPort
             ? throw new HandshakeException($"{port} is not a valid port", ResponseCode.Malformed)
-            : new HandshakeRequest(versions, kind, cluster, new PeerIdentity(member, process), target, roster, marks, configuration)
+            : new HandshakeRequest(versions, kind, cluster, new PeerIdentity(member, process), target, roster, epochs, configuration)
             {
                 JoinedPort = port == NoPort ? null : (int)port,
                 Generation = generation,

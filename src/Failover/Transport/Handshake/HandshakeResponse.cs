@@ -34,7 +34,7 @@ internal sealed record HandshakeResponse(
         body.Write(Identity.Process.ToByteArray());
         WireBody.WriteInt64(body, RaftTerm);
         WireBody.WriteName(body, Identity.Member);
-        WireBody.WriteMarks(body, Marks);
+        WireBody.WriteEpochs(body, Marks);
         if (Route is not null || Configuration is not null)
         {
             WireBody.WriteText(body, Route ?? "");
@@ -43,12 +43,12 @@ internal sealed record HandshakeResponse(
         if (Configuration is not null)
         {
             WireBody.WriteConfiguration(body, Configuration);
-            WireBody.WriteFounding(body, Marks.Founding);
+            WireBody.WriteBootstrap(body, Marks.Bootstrap);
             WireBody.WriteInt64(body, Generation);
             WireBody.WriteHistory(body, History);
         }
 
-        return WireHeader.Frame(WireHeader.AnswerMagic, Versions, body.ToArray());
+        return WireHeader.Frame(WireHeader.ResponseMagic, Versions, body.ToArray());
     }
 
     /// <exception cref="HandshakeException">The body is malformed.</exception>
@@ -59,11 +59,11 @@ internal sealed record HandshakeResponse(
         var process = body.ReadGuid();
         var term = body.ReadInt64();
         var identity = new PeerIdentity(body.ReadName(), process);
-        var marks = body.ReadMarks();
+        var epochs = body.ReadEpochs();
         var route = body.IsAtEnd ? "" : body.ReadText();
         var configuration = body.ReadConfiguration();
-        marks = marks with { Founding = body.ReadFounding() };
-        return new HandshakeResponse(versions, code, identity, term, marks, route.Length == 0 ? null : route, configuration)
+        epochs = epochs with { Bootstrap = body.ReadBootstrap() };
+        return new HandshakeResponse(versions, code, identity, term, epochs, route.Length == 0 ? null : route, configuration)
         {
             Generation = body.ReadGeneration(),
             History = body.ReadHistory(),

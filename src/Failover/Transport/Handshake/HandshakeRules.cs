@@ -53,7 +53,8 @@ internal static class HandshakeRules
     }
 
     /// <summary>A voter that finds its data directory empty requests the state, like a joining member.</summary>
-    private static bool HasLostItsData(HandshakeRequest request) => request is { Kind: StreamKind.State, Generation: not MembershipInfo.None };
+    private static bool HasLostItsData(HandshakeRequest request) =>
+        request is { Kind: StreamKind.State, Generation: not MembershipInfo.None };
 
     /// <summary>
     /// Generations compare only within one history. A member that states its history detects a stale state itself, so it may read any.

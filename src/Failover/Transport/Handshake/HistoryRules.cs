@@ -26,6 +26,6 @@ internal static class HistoryRules
     };
 
     /// <summary>Removes the storage epochs that belong to another history: they describe another data directory, and must stop no voter.</summary>
-    public static EpochExchange Filter(EpochExchange marks, HistoryVerdict verdict) =>
-        verdict == HistoryVerdict.Compatible ? marks : default(EpochExchange) with { Founding = marks.Founding };
+    public static EpochExchange Filter(EpochExchange epochs, HistoryVerdict verdict) =>
+        verdict == HistoryVerdict.Compatible ? epochs : default(EpochExchange) with { Bootstrap = epochs.Bootstrap };
 }

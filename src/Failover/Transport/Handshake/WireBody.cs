@@ -11,7 +11,7 @@ internal ref struct WireBody(ReadOnlySpan<byte> bytes)
     /// <summary>The maximum length of a text field, chosen so that a whole message fits in <see cref="WireHeader.MaxBodyBytes"/>.</summary>
     private const int MaxTextBytes = 180;
 
-    private const int MarkBytes = sizeof(long) + 16;
+    private const int EpochBytes = sizeof(long) + 16;
 
     private static readonly UTF8Encoding StrictUtf8 = new(encoderShouldEmitUTF8Identifier: false, throwOnInvalidBytes: true);
 
@@ -66,23 +66,23 @@ internal ref struct WireBody(ReadOnlySpan<byte> bytes)
     }
 
     /// <summary>Writes the storage epochs, each as a number and an id.</summary>
-    public static void WriteMarks(Stream stream, EpochExchange marks)
+    public static void WriteEpochs(Stream stream, EpochExchange epochs)
     {
-        Span<byte> bytes = stackalloc byte[MarkBytes];
-        foreach (var mark in (ReadOnlySpan<StorageEpoch>)[marks.Speaker, marks.Listener, marks.Acknowledged])
+        Span<byte> bytes = stackalloc byte[EpochBytes];
+        foreach (var epoch in (ReadOnlySpan<StorageEpoch>)[epochs.Speaker, epochs.Listener, epochs.Acknowledged])
         {
-            BinaryPrimitives.WriteInt64LittleEndian(bytes, mark.Number);
-            mark.Id.TryWriteBytes(bytes[sizeof(long)..]);
+            BinaryPrimitives.WriteInt64LittleEndian(bytes, epoch.Number);
+            epoch.Id.TryWriteBytes(bytes[sizeof(long)..]);
             stream.Write(bytes);
         }
     }
 
     /// <summary>Writes the bootstrap report, which follows the configuration in both messages.</summary>
-    public static void WriteFounding(Stream stream, BootstrapReport founding)
+    public static void WriteBootstrap(Stream stream, BootstrapReport bootstrap)
     {
-        stream.WriteByte((byte)founding.State);
-        stream.Write(founding.History.ToByteArray());
-        WriteInt64(stream, founding.Index);
+        stream.WriteByte((byte)bootstrap.State);
+        stream.Write(bootstrap.History.ToByteArray());
+        WriteInt64(stream, bootstrap.Index);
     }
 
     /// <summary>Writes whether there is a history, and then the history. Releases before 1.0 skip both.</summary>
@@ -102,12 +102,12 @@ internal ref struct WireBody(ReadOnlySpan<byte> bytes)
 
     public Guid ReadGuid() => new(Take(16));
 
-    public EpochExchange ReadMarks() => new(ReadMark(), ReadMark(), ReadMark());
+    public EpochExchange ReadEpochs() => new(ReadEpoch(), ReadEpoch(), ReadEpoch());
 
     /// <summary>Reads the sender's configuration; null if its release does not send one.</summary>
     public PeerConfiguration? ReadConfiguration() => IsAtEnd ? null : new PeerConfiguration(ReadText(), ReadText(), ReadText());
 
-    public BootstrapReport ReadFounding() => IsAtEnd ? BootstrapReport.Unspoken : new((BootstrapState)ReadByte(), ReadGuid(), ReadInt64());
+    public BootstrapReport ReadBootstrap() => IsAtEnd ? BootstrapReport.Unspoken : new((BootstrapState)ReadByte(), ReadGuid(), ReadInt64());
 
     /// <summary>Reads the generation of the voter set; the first generation if the sender's release does not send one.</summary>
     public long ReadGeneration() => IsAtEnd ? MembershipInfo.First : ReadInt64();
@@ -147,7 +147,7 @@ internal ref struct WireBody(ReadOnlySpan<byte> bytes)
         return !text.Any(char.IsControl) ? text : throw new HandshakeException("a name has control characters", ResponseCode.Malformed);
     }
 
-    private StorageEpoch ReadMark() => new(ReadInt64(), ReadGuid());
+    private StorageEpoch ReadEpoch() => new(ReadInt64(), ReadGuid());
 
     private ReadOnlySpan<byte> Take(int count)
     {

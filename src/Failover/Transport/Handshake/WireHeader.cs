@@ -16,7 +16,7 @@ internal readonly record struct WireHeader(uint Magic, ProtocolVersions Versions
     public const uint RequestMagic = 0x3F564F46;
 
     /// <summary>"FOV!", which starts a response. It differs from the request's so that an echo is not mistaken for a response.</summary>
-    public const uint AnswerMagic = 0x21564F46;
+    public const uint ResponseMagic = 0x21564F46;
 
     /// <summary>Builds a complete message. New versions may only append fields to the body, and readers skip unknown fields.</summary>
     public static byte[] Frame(uint magic, ProtocolVersions versions, ReadOnlySpan<byte> body)

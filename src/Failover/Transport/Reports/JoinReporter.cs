@@ -26,7 +26,7 @@ internal sealed class JoinReporter(
     public static readonly TimeSpan RepeatAfter = TimeSpan.FromMinutes(5);
 
     /// <summary>How long a new cluster waits for its remaining members before warning. They are often started one at a time.</summary>
-    private static readonly TimeSpan BeginningPatience = TimeSpan.FromSeconds(3);
+    private static readonly TimeSpan BootstrapTimeout = TimeSpan.FromSeconds(3);
 
     private long _aloneSince = timeProvider.GetTimestamp();
     private long? _warnedAt;
@@ -52,7 +52,7 @@ internal sealed class JoinReporter(
             _warnedAt = null;
         }
 
-        if (timeProvider.GetElapsedTime(_aloneSince) < (awaited.Count > 0 ? BeginningPatience : patience)
+        if (timeProvider.GetElapsedTime(_aloneSince) < (awaited.Count > 0 ? BootstrapTimeout : patience)
             || (_warnedAt is { } warnedAt && timeProvider.GetElapsedTime(warnedAt) < RepeatAfter))
         {
             return;

@@ -34,7 +34,7 @@ internal sealed class PeerStatusProbe(ClusterPortOptions options, PortDialler di
         {
             await using var connection = await dialler.OpenAsync(StreamKind.Probe, member, options.Members[member], ended.Token);
             isConnected = true;
-            await dialler.ReadAnswerAsync(connection, connection.Transport.Input, StreamKind.Probe, member, ended.Token);
+            await dialler.ReadResponseAsync(connection, connection.Transport.Input, StreamKind.Probe, member, ended.Token);
             return null;
         }
         catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)

@@ -11,13 +11,13 @@ namespace Failover.Transport;
 internal sealed class CertificateTrial(
     ClusterPortOptions options,
     IClusterNetwork network,
-    IEpochRegistry marks,
+    IEpochRegistry epochs,
     PeerRegistry peers,
     MemberNames names,
     TlsMode mode,
     TimeProvider timeProvider)
 {
-    private const int MostNamed = 10;
+    private const int MaxNamed = 10;
 
     /// <summary>Returns the live non-voting members and their addresses. Default: none.</summary>
     public Func<IEnumerable<KeyValuePair<string, EndPoint>>> Joined { get; init; } = () => [];
@@ -35,12 +35,12 @@ internal sealed class CertificateTrial(
         var voters = options.Members.Where(member => member.Key != options.Self).OrderBy(member => member.Key, StringComparer.Ordinal).ToList();
         var others = voters.Concat(Joined()).ToList();
         var security = new TlsConnections(names, mode, () => credentials, timeProvider);
-        var dialler = new PortDialler(options with { Security = security }, network, marks, peers, new RefusedMembers(timeProvider));
+        var dialler = new PortDialler(options with { Security = security }, network, epochs, peers, new RefusedMembers(timeProvider));
         var answers = await Task.WhenAll(others.Select(member => AskAsync(dialler, member.Key, member.Value, cancellationToken)));
         var refusing = others.Where((_, index) => answers[index] == ResponseCode.WrongCertificate).Select(member => member.Key).ToList();
         if (refusing.Count > 0)
         {
-            return $"{string.Join(" and ", refusing.Take(MostNamed))}{(refusing.Count > MostNamed ? " …" : "")} " +
+            return $"{string.Join(" and ", refusing.Take(MaxNamed))}{(refusing.Count > MaxNamed ? " …" : "")} " +
                 "would reject the new certificate; see the logs there for the reason. " +
                 $"If its CA is new, first add the CA to Tls:Authority there: {PlainText.Masked(credentials.Certificate.Issuer)}.";
         }

@@ -84,7 +84,8 @@ internal sealed class MemberNames(string clusterId, IReadOnlyDictionary<string, 
         certificate,
         name => name.StartsWith(Cluster, StringComparison.OrdinalIgnoreCase)
             || IsSameHost(name, EndPointText.HostOf(address))
-            || members.Any(voter => name.Equals(voter.Key, StringComparison.OrdinalIgnoreCase) || IsSameHost(name, EndPointText.HostOf(voter.Value)))
+            || members.Any(
+                voter => name.Equals(voter.Key, StringComparison.OrdinalIgnoreCase) || IsSameHost(name, EndPointText.HostOf(voter.Value)))
             || FindKnownHost(name) is not null,
         $"a voter's certificate must be for {Cluster}… or {EndPointText.HostOf(address)}, or for its name in Failover:Join, " +
             $"as in 'n1={EndPointText.Format(address)}'",

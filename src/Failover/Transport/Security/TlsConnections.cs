@@ -14,7 +14,7 @@ internal sealed class TlsConnections(MemberNames names, TlsMode mode, Func<Crede
     /// <summary>
     /// Bounds the cache of plain members, because non-voting members keep arriving with new names. A full cache is cleared.
     /// </summary>
-    private const int MostRemembered = 1_000;
+    private const int MaxRemembered = 1_000;
 
     /// <summary>Members whose last TLS handshake failed for lack of TLS support. Empty unless plain connections are allowed.</summary>
     private ConcurrentDictionary<string, bool> _plainMembers = new(StringComparer.Ordinal);
@@ -64,7 +64,8 @@ internal sealed class TlsConnections(MemberNames names, TlsMode mode, Func<Crede
         else if (mode == TlsMode.Required)
         {
             throw new HandshakeException(
-                $"'{request.Sender.Member}' does not use TLS; configure certificates for it (Failover:Tls)", ResponseCode.EncryptionRequired);
+                $"'{request.Sender.Member}' does not use TLS; configure certificates for it (Failover:Tls)",
+                ResponseCode.EncryptionRequired);
         }
     }
 
@@ -86,7 +87,7 @@ internal sealed class TlsConnections(MemberNames names, TlsMode mode, Func<Crede
         await connection.Handshake.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         if (!connection.Handshake.IsCompletedSuccessfully && connection.CertificateProblem is null)
         {
-            if (_plainMembers.Count >= MostRemembered)
+            if (_plainMembers.Count >= MaxRemembered)
             {
                 _plainMembers.Clear();
             }
