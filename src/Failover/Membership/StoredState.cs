@@ -38,7 +38,7 @@ internal sealed record StoredState(ClusterState State, LogPosition Last, long Ra
             () => long.MaxValue,
             error => failure ??= error,
             cancellationToken);
-        await log.Storage.WaitForApplyAsync(log.Storage.LastCommittedEntryIndex, cancellationToken);
+        await log.WaitForApplyAsync(cancellationToken);
         var committed = machine.State;
         await log.Storage.CommitAllAsync();
         if (failure is not null)
@@ -46,17 +46,9 @@ internal sealed record StoredState(ClusterState State, LogPosition Last, long Ra
             throw new InvalidDataException($"The log could not be read: {failure.Message}", failure);
         }
 
-        return new StoredState(machine.State, end?.Position ?? await FindLastAsync(log), log.Storage.RaftTerm)
+        return new StoredState(machine.State, end?.Position ?? await log.FindLastAsync(), log.Storage.RaftTerm)
         {
             AtStart = consensus.Members.Count == 1 ? machine.State : committed,
         };
-    }
-
-    private static async Task<LogPosition> FindLastAsync(OpenLog log)
-    {
-        var index = log.Storage.LastEntryIndex;
-
-        // Raft terms never decrease along the log, and a snapshot may have replaced all entries.
-        return new LogPosition(index, Math.Max(log.Machine.Snapshot?.Term ?? 0, await log.Storage.ReadTermAsync(index)));
     }
 }

@@ -64,6 +64,18 @@ internal sealed class OpenLog : IAsyncDisposable
         }
     }
 
+    /// <summary>Waits until all committed entries are applied.</summary>
+    public ValueTask WaitForApplyAsync(CancellationToken token) => Storage.WaitForApplyAsync(Storage.LastCommittedEntryIndex, token);
+
+    /// <summary>Returns the position of the last entry.</summary>
+    public async Task<LogPosition> FindLastAsync()
+    {
+        var index = Storage.LastEntryIndex;
+
+        // Raft terms never decrease along the log, and a snapshot may have replaced all entries.
+        return new LogPosition(index, Math.Max(Machine.Snapshot?.Term ?? 0, await Storage.ReadTermAsync(index).ConfigureAwait(false)));
+    }
+
     public async ValueTask DisposeAsync()
     {
         try
