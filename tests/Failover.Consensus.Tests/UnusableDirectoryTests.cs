@@ -59,7 +59,7 @@ public sealed class UnusableDirectoryTests : IAsyncDisposable
         Assert.Equal(directory, error.Directory);
         Assert.StartsWith($"The data directory {directory} cannot be used: ", error.Message, StringComparison.Ordinal);
         Assert.Contains(reason, error.Message[error.Message.IndexOf("used: ", StringComparison.Ordinal)..], StringComparison.Ordinal);
-        Assert.Contains("Set Failover:DataDirectory to", error.Message, StringComparison.Ordinal);
+        Assert.Contains("set Failover:DataDirectory to", error.Message, StringComparison.Ordinal);
     }
 
     private async Task OpenAsync(string directory, Func<string, long>? freeSpace)
