@@ -32,10 +32,15 @@ install_tools() {
     iproute2 nftables gcc libc6-dev   # network and disk faults; the linker of Native AOT
     chromium                          # the dashboard
     prometheus jq                     # the alert rules and the alert guide
+    haproxy                           # the load balancer configuration
+    python3 flake8 mypy               # the Python sample and its linters
   )
   for package in "${packages[@]}"; do
     dpkg-query -W -f '${Status}' "$package" 2>/dev/null | grep -q 'ok installed' || missing+=("$package")
   done
+  # For ESLint. Detected by command, because other distributions of Node.js include npm and conflict with Debian's package.
+  command -v node >/dev/null || missing+=(nodejs)
+  command -v npm >/dev/null || missing+=(npm)
   [ "${#missing[@]}" -eq 0 ] && return
   apt-get update -qq && DEBIAN_FRONTEND=noninteractive apt-get install -y -qq --no-install-recommends "${missing[@]}" >/dev/null
 }
