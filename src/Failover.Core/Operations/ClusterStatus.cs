@@ -37,6 +37,15 @@ public sealed record ClusterStatus
     /// <summary>The voters, sorted by name, followed by the non-voting members.</summary>
     public required IReadOnlyList<MemberStatus> Members { get; init; }
 
+    /// <summary>
+    /// The health of the voters, derived from <see cref="Members"/>. Null without a session, because the view may then be out of date.
+    /// </summary>
+    public VoterHealth? Voters => HasSession
+        ? new VoterHealth(
+            Members.Count(member => !member.IsJoined),
+            [.. Members.Where(member => member is { IsJoined: false, Session: null }).Select(member => member.Name)])
+        : null;
+
     /// <summary>The elections, sorted by name.</summary>
     public required IReadOnlyList<ElectionStatus> Elections { get; init; }
 
