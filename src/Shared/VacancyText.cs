@@ -11,13 +11,17 @@ internal static class VacancyText
         VacancyCause.LeaseExpired => "lease expired",
         VacancyCause.Resigned => "resigned",
         VacancyCause.HandedOver => "handed over",
-        VacancyCause.Unhealthy => "leader unfit",
+        VacancyCause.Unhealthy => "leader unhealthy",
         VacancyCause.ServiceFailed => "leader service failed",
         VacancyCause.SessionReplaced => "leader rejoined",
         VacancyCause.Goodbye => "leader shut down",
         VacancyCause.Operator => "removed by an operator",
         _ => cause.ToString(),
     };
+
+    /// <summary>Describes the vacancy before a term. A release that was followed by a gap is not shown as a handover.</summary>
+    public static string Before(VacancyCause cause, double? vacantMs) =>
+        cause == VacancyCause.HandedOver && vacantMs > 0 ? WhileVacant(cause) : Of(cause);
 
     /// <summary>Describes an ongoing vacancy. A handover is reported as "released", because there is no successor yet.</summary>
     public static string WhileVacant(VacancyCause cause) => cause switch
