@@ -111,13 +111,13 @@ public sealed class HandshakeTests
     {
         await using var cluster = new PortCluster();
         var a = await cluster.StartAsync("a");
-        await cluster.StartAsync("b", options => options with { Versions = new(3, 4) });
+        await cluster.StartAsync("b", options => options with { Versions = new(4, 5) });
 
         var error = await Assert.ThrowsAsync<IOException>(() => a.DialSessionAsync("b", Cancellation));
 
         Assert.Contains("Member 'b'", error.Message, StringComparison.Ordinal);
-        Assert.Contains("the peer uses protocol versions 3 to 4, but this process uses version 2", error.Message, StringComparison.Ordinal);
-        await cluster.Log.WaitForAsync(3010, "the peer uses protocol version 2, but this process uses versions 3 to 4");
+        Assert.Contains("the peer uses protocol versions 4 to 5, but this process uses versions 2 to 3", error.Message, StringComparison.Ordinal);
+        await cluster.Log.WaitForAsync(3010, "the peer uses protocol versions 2 to 3, but this process uses versions 4 to 5");
     }
 
     [Fact]

@@ -70,13 +70,13 @@ public sealed class RaftStreamTests
         var old = await cluster.StartAsync("b", options => options with { Versions = new ProtocolVersions(1, 1) });
 
         var refused = await Assert.ThrowsAsync<IOException>(() => a.DialRaftAsync("b", Cancellation).SoonAsync());
-        Assert.Contains("protocol version 1, but this process uses version 2", refused.Message, StringComparison.Ordinal);
+        Assert.Contains("protocol version 1, but this process uses versions 2 to 3", refused.Message, StringComparison.Ordinal);
         Assert.Contains("docs/operations/upgrading.md", refused.Message, StringComparison.Ordinal);
         await cluster.Log.WaitForAsync(3011, "docs/operations/upgrading.md");
 
         // What it is answered names the protocol for the other side, too.
         var answered = await Assert.ThrowsAsync<IOException>(() => old.DialSessionAsync("a", Cancellation).SoonAsync());
-        Assert.Contains("protocol version 2, but this process uses version 1", answered.Message, StringComparison.Ordinal);
+        Assert.Contains("protocol versions 2 to 3, but this process uses version 1", answered.Message, StringComparison.Ordinal);
     }
 
     [Fact]

@@ -188,8 +188,13 @@ internal sealed class Coordinator
             }
 
             var address = CommandFields.Address("address", hello.ClusterAddress) is null ? hello.ClusterAddress : null;
-            var greeted =
-                new Link(channel, hello.Session) { Origin = hello.Origin, HasPolicies = hello.HasPolicies, ClusterAddress = address };
+            var greeted = new Link(channel, hello.Session)
+            {
+                Origin = hello.Origin,
+                HasPolicies = hello.HasPolicies,
+                MaxFormat = hello.MaxFormat,
+                ClusterAddress = address,
+            };
             Greeted(greeted, now);
         }
         else if (At(now) is { } term && _links.Find(channel) is { IsWelcome: true } link && MemberMessages.Take(term, link, message))

@@ -37,6 +37,13 @@ internal sealed record ClusterState
     /// </summary>
     public long LowestTerm { get; init; }
 
+    /// <summary>The <see cref="DataFormat"/> that a member must support to read this state and the log. It never falls.</summary>
+    public int Format
+    {
+        get => Math.Max(field, Voters is null ? DataFormat.Initial : DataFormat.WithVoterSet);
+        init;
+    }
+
     /// <summary>The generation of the current voter set.</summary>
     public long Generation => Voters?.Generation ?? VoterList.First;
 

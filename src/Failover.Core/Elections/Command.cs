@@ -40,6 +40,7 @@ namespace Failover.Elections;
 [JsonDerivedType(typeof(Refuse), "refuse")]
 [JsonDerivedType(typeof(ChangeVoters), "voters")]
 [JsonDerivedType(typeof(SettleVoters), "settle")]
+[JsonDerivedType(typeof(RaiseFormat), "newer-data-format-requires-upgrade")] // An earlier release quotes this in its error.
 internal abstract record Command
 {
     private Command()
@@ -238,6 +239,12 @@ internal abstract record Command
     public sealed record SettleVoters(long Generation) : Command
     {
         public override string? Apply(Transition transition) => VoterRules.Settle(transition, this);
+    }
+
+    /// <summary>Enters a later <see cref="DataFormat"/>. It precedes the first command that needs that format.</summary>
+    public sealed record RaiseFormat(int Format) : Command
+    {
+        public override string? Apply(Transition transition) => DataFormat.Raise(transition, this);
     }
 
     /// <summary>Records the rejection of an operator command, for the audit trail and for retries.</summary>

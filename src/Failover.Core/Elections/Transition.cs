@@ -42,6 +42,8 @@ internal sealed class Transition(ClusterState state, long index, long raftTerm, 
 
     public void RaiseTerms(long lowest) => State = State with { LowestTerm = lowest };
 
+    public void RaiseFormat(int format) => State = State with { Format = format };
+
     public void Set(VoterList voters) => State = State with { Voters = voters };
 
     public long NextRequest()

@@ -43,7 +43,7 @@ internal sealed record ClusterSnapshot
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public long LowestTerm { get; init; }
 
-    /// <summary>Only in format 2.</summary>
+    /// <summary>Since format 2.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public VoterList? Voters { get; init; }
 }

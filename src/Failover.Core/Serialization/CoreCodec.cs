@@ -12,11 +12,6 @@ namespace Failover.Serialization;
 /// </summary>
 internal static class CoreCodec
 {
-    private const int SnapshotFormat = 1;
-
-    /// <summary>Used after a membership change, because earlier releases would silently ignore the voter set.</summary>
-    private const int SnapshotFormatWithVoters = 2;
-
     /// <summary>Initializes the serializers before the first message and entry, which takes about 250 ms under the JIT.</summary>
     public static void Prepare() => _ = (CoreJson.Default.SessionMessage, CoreJson.Default.LogEntry);
 
@@ -63,10 +58,10 @@ internal static class CoreCodec
     {
         var snapshot = Read(bytes, CoreJson.Default.ClusterSnapshot);
         Complete<ClusterSnapshot, AuditRecord>(snapshot, [.. snapshot.EarlierDecisions ?? [], .. snapshot.Audit]);
-        return snapshot.Format is SnapshotFormat or SnapshotFormatWithVoters
+        return snapshot.Format is >= DataFormat.Initial and <= DataFormat.Latest
             ? FromSnapshot(snapshot)
             : throw new InvalidDataException(
-                $"The snapshot has format {snapshot.Format}; this version reads formats {SnapshotFormat} and {SnapshotFormatWithVoters}. " +
+                $"The snapshot has format {snapshot.Format}; this version reads formats {DataFormat.Initial} to {DataFormat.Latest}. " +
                 "Upgrade this member first.");
     }
 
@@ -91,7 +86,7 @@ internal static class CoreCodec
 
     private static ClusterSnapshot ToSnapshot(ClusterState state) => new()
     {
-        Format = state.Voters is null ? SnapshotFormat : SnapshotFormatWithVoters,
+        Format = state.Format,
         Index = state.Index,
         Members = [.. state.Members.Values],
         Elections = [.. state.Elections.Values.Select(ElectionSnapshotDto.Of)],
@@ -109,6 +104,7 @@ internal static class CoreCodec
 
     private static ClusterState FromSnapshot(ClusterSnapshot snapshot) => new()
     {
+        Format = snapshot.Format,
         Index = snapshot.Index,
         Members = Ordinal.Map(snapshot.Members, member => member.Name),
         Elections = ElectionTable.Of(snapshot.Elections.Select(election => election.ToState())),

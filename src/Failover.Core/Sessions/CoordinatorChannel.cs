@@ -1,3 +1,5 @@
+using Failover.Elections;
+
 namespace Failover.Sessions;
 
 /// <summary>The channel to the coordinator. Connects, retries after failures, and reconnects after a period of silence.</summary>
@@ -25,6 +27,12 @@ internal sealed class CoordinatorChannel(MemberSettings settings, Action<Session
 
     /// <summary>Whether the coordinator has accepted this session.</summary>
     public bool IsOpen => _phase == Phase.Open;
+
+    /// <summary>
+    /// The latest <see cref="DataFormat"/> that the coordinator supports; valid while the channel is open. A coordinator closes the channel
+    /// on a message that it does not know.
+    /// </summary>
+    public int MaxFormat { get; private set; }
 
     /// <summary>Whether the channel is connected but the handshake has not completed.</summary>
     public bool IsGreeting => _phase == Phase.Greeting;
@@ -90,7 +98,8 @@ internal sealed class CoordinatorChannel(MemberSettings settings, Action<Session
     /// <summary>Starts a handshake, on a new channel or for a new session.</summary>
     public void BeginGreeting(TimeSpan now) => (_phase, _heardAt) = (Phase.Greeting, now);
 
-    public void Open() => (_phase, LostSince) = (Phase.Open, null);
+    public void Open(int maxFormat) =>
+        (_phase, LostSince, MaxFormat) = (Phase.Open, null, Math.Max(maxFormat, DataFormat.WithVoterSet));
 
     public void Refused(string reason, TimeSpan now)
     {

@@ -104,7 +104,7 @@ internal sealed class MemberSession
         switch (message)
         {
             case SessionMessage.Welcome welcome when welcome.Id == Id && _channel.IsGreeting:
-                OnWelcome(now);
+                OnWelcome(welcome, now);
                 break;
             case SessionMessage.Outdated outdated when outdated.LastIncarnation >= Id.Incarnation:
                 Id = Id with { Incarnation = outdated.LastIncarnation };
@@ -292,14 +292,15 @@ internal sealed class MemberSession
         var hello = new SessionMessage.Hello(_settings.Describe(Id, isJoined, _unfit))
         {
             HasPolicies = true,
+            MaxFormat = DataFormat.Latest,
             ClusterAddress = _settings.ClusterAddress,
         };
         _channel.Send(isJoined ? hello with { Origin = _state.Origin } : hello);
     }
 
-    private void OnWelcome(TimeSpan now)
+    private void OnWelcome(SessionMessage.Welcome welcome, TimeSpan now)
     {
-        _channel.Open();
+        _channel.Open(welcome.MaxFormat);
 
         // The renewal goes first, because a coordinator may need longer than a lease to process thousands of registrations.
         Renew(now);

@@ -50,6 +50,9 @@ internal abstract record SessionMessage
         /// Whether the member supports <see cref="Consult"/>. An earlier release would close the channel on that message.
         /// </summary>
         public bool HasPolicies { get; init; }
+
+        /// <summary>The latest <see cref="DataFormat"/> that the member supports, or 0 from an earlier release.</summary>
+        public int MaxFormat { get; init; }
     }
 
     /// <summary>From a member, after the handshake: the elections for which it is a candidate.</summary>
@@ -99,7 +102,11 @@ internal abstract record SessionMessage
     public sealed record Decided(long Id, PromotionVerdictKind Kind, string? Member, string? Reason) : SessionMessage;
 
     /// <summary>From the coordinator: the session is open.</summary>
-    public sealed record Welcome(SessionId Id) : SessionMessage;
+    public sealed record Welcome(SessionId Id) : SessionMessage
+    {
+        /// <summary>The latest <see cref="DataFormat"/> that the coordinator supports, or 0 from an earlier release.</summary>
+        public int MaxFormat { get; init; }
+    }
 
     /// <summary>From the coordinator: the session has ended. The member must repeat the handshake with a higher incarnation.</summary>
     public sealed record Outdated(long LastIncarnation) : SessionMessage;

@@ -56,7 +56,10 @@ internal sealed class MemberRuntime : IMemberRuntime
         var certificates = settings.LoadCertificates(timeProvider, loggers.CreateLogger(LogCategories.CertificateStore));
         _metrics.Certificates = certificates;
         _port = new ClusterPort(
-            settings.ToPortOptions(process, certificates, () => _log!.Membership, timeProvider),
+            settings.ToPortOptions(process, certificates, () => _log!.Membership, timeProvider) with
+            {
+                FindFormat = () => Driver!.StateMachine.State.Format,
+            },
             network,
             () => _log!.RaftTerm,
             _epochs,

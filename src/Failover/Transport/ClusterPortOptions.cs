@@ -3,6 +3,7 @@ using System.Net;
 using System.Security.Cryptography;
 using System.Text;
 using Failover.Configuration;
+using Failover.Elections;
 
 namespace Failover.Transport;
 
@@ -81,8 +82,15 @@ internal sealed record ClusterPortOptions
     /// <summary>How long to wait for an earlier process of this member to release the port. Default: zero.</summary>
     public TimeSpan PreviousProcessTimeout { get; init; }
 
-    /// <summary>The protocol versions to offer. Default: all that this build supports.</summary>
-    public ProtocolVersions Versions { get; init; } = ProtocolVersions.Current;
+    /// <summary>Returns the data format of this member's state. Default: the initial format.</summary>
+    public Func<int> FindFormat { get; init; } = static () => DataFormat.Initial;
+
+    /// <summary>The protocol versions to offer. Default: all that this build supports and that the data format allows.</summary>
+    public ProtocolVersions Versions
+    {
+        get => FindFormat() > DataFormat.WithVoterSet ? ProtocolVersions.WithFormat3 : field;
+        init;
+    } = ProtocolVersions.Current;
 
     /// <summary>How connections are secured. Default: plain TCP.</summary>
     public IConnectionSecurity Security { get; init; } = PlainConnections.Instance;

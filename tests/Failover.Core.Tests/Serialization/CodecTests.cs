@@ -71,6 +71,7 @@ public sealed class CodecTests
             new Command.NoteDrill("e", "a", "b", [1.5, 2], By("k")),
             new Command.ChangeVoters(["a", "b"], new VoterList(2, [new Voter("a", "host:1") { IsAddressGiven = true }], By("k"))),
             new Command.SettleVoters(2),
+            new Command.RaiseFormat(3),
             new Command.Refuse(null, By("k"), "no") { Outcome = OperatorOutcome.Stale, Verb = "approve", Field = "revision", Request = 4 },
         ];
 
@@ -242,7 +243,7 @@ public sealed class CodecTests
     [Fact]
     public void A_snapshot_of_another_format_says_what_to_do()
     {
-        var text = Encoding.UTF8.GetString(CoreCodec.Encode(ClusterState.Initial)).Replace("\"format\":1", "\"format\":3", StringComparison.Ordinal);
+        var text = Encoding.UTF8.GetString(CoreCodec.Encode(ClusterState.Initial)).Replace("\"format\":1", "\"format\":4", StringComparison.Ordinal);
 
         var error = Assert.Throws<InvalidDataException>(() => CoreCodec.DecodeState(Encoding.UTF8.GetBytes(text)));
         Assert.Contains("Upgrade this member first", error.Message, StringComparison.Ordinal);

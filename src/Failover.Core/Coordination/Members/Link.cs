@@ -1,3 +1,4 @@
+using Failover.Elections;
 using Failover.Sessions;
 
 namespace Failover.Coordination.Members;
@@ -22,6 +23,9 @@ internal sealed class Link(int channel, SessionState session)
 
     /// <summary>Whether the member can evaluate custom policies for the coordinator.</summary>
     public bool HasPolicies { get; init; }
+
+    /// <summary>The latest <see cref="DataFormat"/> that the member supports.</summary>
+    public int MaxFormat { get => Math.Max(field, DataFormat.WithVoterSet); init; }
 
     /// <summary>Whether the session is open in the log and was accepted on this channel.</summary>
     public bool IsWelcome { get; set; }

@@ -176,6 +176,11 @@ internal sealed class SessionAdmission(TermContext context, LeaseExpiry leases, 
     private string? FindObstacle(Link link)
     {
         var (id, isVoter) = (link.Id, context.Voters.Contains(link.Id.Member));
+        if (link.MaxFormat < context.State.Format)
+        {
+            return $"the cluster uses data format {context.State.Format}, which the release of '{id.Member}' does not support; upgrade it";
+        }
+
         if (context.State.Find(id)?.Process == link.Session.Process)
         {
             // The process may not have learned yet that it was added to or removed from the voter set.
@@ -220,7 +225,7 @@ internal sealed class SessionAdmission(TermContext context, LeaseExpiry leases, 
     private void Welcome(Link link)
     {
         link.IsWelcome = true;
-        context.Send(link, new SessionMessage.Welcome(link.Id));
+        context.Send(link, new SessionMessage.Welcome(link.Id) { MaxFormat = DataFormat.Latest });
     }
 
     private void Refuse(Link link, string reason)

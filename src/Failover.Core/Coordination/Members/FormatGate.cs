@@ -1,0 +1,52 @@
+using Failover.Elections;
+using Failover.Sessions;
+
+namespace Failover.Coordination.Members;
+
+/// <summary>
+/// Decides whether the cluster may enter <see cref="DataFormat.Latest"/>, because a member stops at a log command that it does not know.
+/// Members that are down do not prevent it; they are rejected when they return with an earlier release.
+/// </summary>
+internal static class FormatGate
+{
+    /// <summary>Returns whether to wait for members to reconnect, and otherwise why the format cannot be used, or null.</summary>
+    public static (bool MustWait, string? Rejection) Check(TermContext context, ClusterState state)
+    {
+        if (state.Format >= DataFormat.Latest)
+        {
+            return (false, null);
+        }
+
+        // Only its handshake shows a member's release. A session that does not reconnect expires, which ends the wait.
+        if (state.Members.Values.Any(member => member.Session is { } session && context.Links.Of(session.Id) is null))
+        {
+            return (true, null);
+        }
+
+        var older = context.Links.All.Where(link => link.MaxFormat < DataFormat.Latest).Select(link => link.Id.Member);
+        if (older.Distinct().Order(StringComparer.Ordinal).ToArray() is [_, ..] names)
+        {
+            return (false, DataFormat.DescribeOlder(names));
+        }
+
+        // The voters that commit the entry must be able to apply it, and one without a session may run any release.
+        var absent = FindAbsentVoters(context, state);
+        if (context.Voters.Count - absent.Count >= VoterSet.QuorumOf(context.Voters.Count))
+        {
+            return (false, null);
+        }
+
+        var deadline = context.Since + context.Settings.Timing.Lease;
+        if (context.Now < deadline)
+        {
+            context.Wake(deadline);
+            return (true, null);
+        }
+
+        return (false, $"the release of {OperatorRules.List(absent)} is unknown; a majority of the voters must have a session first");
+    }
+
+    /// <summary>Returns the voters that have no session.</summary>
+    public static IReadOnlyList<string> FindAbsentVoters(TermContext context, ClusterState state) =>
+        [.. context.Voters.Where(voter => state.SessionOf(voter) is null)];
+}

@@ -1,0 +1,31 @@
+namespace Failover.Elections;
+
+/// <summary>The formats of the log and its snapshots. A cluster enters one when it first uses a feature that needs it.</summary>
+internal static class DataFormat
+{
+    public const int Initial = 1;
+
+    /// <summary>Adds the voter set. Also the latest format of a release that does not announce one.</summary>
+    public const int WithVoterSet = 2;
+
+    /// <summary>Adds the removal of elections, and partition sets.</summary>
+    public const int Latest = 3;
+
+    /// <summary>Describes why members of an earlier release prevent the use of <see cref="Latest"/>.</summary>
+    public static string DescribeOlder(IReadOnlyList<string> members) =>
+        $"{OperatorRules.List(members)} {(members.Count == 1 ? "runs" : "run")} a release that does not support data format {Latest}; "
+        + "upgrade all members first (docs/operations/upgrading.md)";
+
+    /// <summary>The rule for <see cref="Command.RaiseFormat"/>. Returns why it had no effect, or null.</summary>
+    public static string? Raise(Transition transition, Command.RaiseFormat command)
+    {
+        if (transition.State.Format >= command.Format)
+        {
+            return $"the data format is {transition.State.Format} already";
+        }
+
+        transition.Audit("format-raised", detail: $"from data format {transition.State.Format} to {command.Format}");
+        transition.RaiseFormat(command.Format);
+        return null;
+    }
+}
