@@ -41,6 +41,7 @@ internal sealed class Sight(IFailoverOperations operations, ElectionAccess acces
         return status with
         {
             Elections = elections,
+            PartitionSets = PartitionSetStatus.Summarize(elections),
             Members = [.. status.Members.Select(member => member with { Leads = [.. led[member.Name].Take(MostLedListed)] })],
         };
     }

@@ -11,4 +11,26 @@ public interface IFailoverCluster
     /// The coordinator is not the same as an election's leader. For the leader, see <see cref="ILeaderElection.Current"/>.
     /// </remarks>
     string? Coordinator { get; }
+
+    /// <summary>The voters and non-voting members that have an open session, sorted by name.</summary>
+    /// <remarks>
+    /// The list reflects the log entries that this member has applied, so it stops changing while this member cannot reach a majority. A
+    /// member that is missing from it may still be running.
+    /// </remarks>
+    IReadOnlyList<MemberInfo> Members => [];
+
+    /// <summary>
+    /// Streams <see cref="Members"/>: first the current list, then the new list after each change. A slow reader skips to the latest list.
+    /// The stream ends when this member has left the cluster.
+    /// </summary>
+    /// <param name="cancellationToken">Cancels the stream.</param>
+    IAsyncEnumerable<IReadOnlyList<MemberInfo>> WatchMembersAsync(CancellationToken cancellationToken = default) =>
+        new[] { Members }.ToAsyncEnumerable();
+
+    /// <summary>
+    /// Returns a partition set with the count that is committed to the log, or null if this member knows no such set yet. This member does
+    /// not have to run the set's service.
+    /// </summary>
+    /// <param name="name">The name of the set, which is case-sensitive.</param>
+    PartitionSet? FindPartitionSet(string name) => null;
 }

@@ -19,6 +19,9 @@ internal sealed record ClusterState
 
     public ElectionTable Elections { get; init; } = ElectionTable.Empty;
 
+    /// <summary>The partition sets, by name. Each partition has an election in <see cref="Elections"/>.</summary>
+    public ImmutableSortedDictionary<string, PartitionSet> PartitionSets { get; init; } = Ordinal.Empty<PartitionSet>();
+
     /// <summary>Results of recent operator commands, by key.</summary>
     public ImmutableSortedDictionary<string, OperatorResult> Results { get; init; } = Ordinal.Empty<OperatorResult>();
 
@@ -68,6 +71,9 @@ internal sealed record ClusterState
     /// <summary>Returns the names of the voters.</summary>
     /// <param name="configured">The configured voters, which apply until the first membership change.</param>
     public IReadOnlyCollection<string> VotersOr(IReadOnlyCollection<string> configured) => Voters?.Names ?? configured;
+
+    /// <summary>Returns the partition that has this election, or null for any other name.</summary>
+    public Partition? FindPartition(string election) => PartitionSet.Find(PartitionSets, election);
 
     public SessionState? SessionOf(string member) => Members.TryGetValue(member, out var found) ? found.Session : null;
 

@@ -1,3 +1,5 @@
+using System.Text.Json.Serialization;
+
 namespace Failover.Operations;
 
 /// <summary>The state of an election, as recorded in the replicated log. Immutable.</summary>
@@ -5,6 +7,10 @@ public sealed record ElectionStatus
 {
     /// <summary>The name of the election.</summary>
     public required string Name { get; init; }
+
+    /// <summary>The partition that this election assigns, or null for an ordinary election.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public Partition? Partition { get; init; }
 
     /// <summary>The term of the current leader, or of the last leader during a vacancy; 0 before the first leader.</summary>
     public required long Term { get; init; }

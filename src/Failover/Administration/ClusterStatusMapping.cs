@@ -21,6 +21,7 @@ internal static class ClusterStatusMapping
         ICertificateValidity? certificates)
     {
         var leaseRemaining = lease?.Remaining;
+        var elections = ElectionStatusMapping.Elections(state);
         return new ClusterStatus
         {
             ClusterId = settings.ClusterId,
@@ -33,7 +34,8 @@ internal static class ClusterStatusMapping
             Index = state.Index,
             MembersRevision = state.Generation,
             Members = Members(state, settings, coordinator),
-            Elections = ElectionStatusMapping.Elections(state),
+            Elections = elections,
+            PartitionSets = PartitionSetStatus.Summarize(elections),
             AuditCount = state.Audit.Count,
             AuditHead = state.Audit.Head,
             CertificateBegins = certificates?.Begins,

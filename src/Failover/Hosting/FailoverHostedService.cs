@@ -29,6 +29,7 @@ internal sealed class FailoverHostedService(
 
     private readonly ILogger _logger = loggers.CreateLogger(LogCategories.FailoverHostedService);
     private readonly Lock _gate = new();
+    private readonly LiveMembers _members = new(feed, settings);
 
     /// <summary>Completes when this member has left, or has given up trying.</summary>
     private readonly TaskCompletionSource _left = new(TaskCreationOptions.RunContinuationsAsynchronously);
@@ -45,7 +46,17 @@ internal sealed class FailoverHostedService(
     /// <inheritdoc/>
     public string? Coordinator => feed.Coordinator;
 
+    /// <inheritdoc/>
+    public IReadOnlyList<MemberInfo> Members => _members.Current;
+
     private bool IsHostStopping => lifetime?.ApplicationStopping.IsCancellationRequested == true;
+
+    /// <inheritdoc/>
+    public IAsyncEnumerable<IReadOnlyList<MemberInfo>> WatchMembersAsync(CancellationToken cancellationToken = default) =>
+        _members.WatchAsync(_left.Task, cancellationToken);
+
+    /// <inheritdoc/>
+    public PartitionSet? FindPartitionSet(string name) => feed.State.PartitionSets.GetValueOrDefault(name);
 
     public Task StartingAsync(CancellationToken cancellationToken)
     {

@@ -21,6 +21,7 @@ internal static class ElectionStatusMapping
         return new ElectionStatus
         {
             Name = election.Name,
+            Partition = state.FindPartition(election.Name),
             WhyVacant = vacancy?.Why,
             NextStep = vacancy?.NextStep,
             Term = election.Term,

@@ -1,0 +1,46 @@
+using System.Runtime.CompilerServices;
+using Failover.Configuration;
+
+namespace Failover.Membership;
+
+/// <summary>Lists the members that have an open session, for application code. Thread-safe.</summary>
+internal sealed class LiveMembers(ClusterFeed feed, ClusterSettings settings)
+{
+    public IReadOnlyList<MemberInfo> Current
+    {
+        get
+        {
+            var state = feed.State;
+            var voters = state.VotersOr([.. settings.Members.Keys]);
+            return
+            [
+                .. from member in state.Members.Values
+                   let session = member.Session
+                   where session is not null
+                   select new MemberInfo(member.Name, session.Id.Incarnation, session.Address, session.Labels)
+                   {
+                       IsVoter = voters.Contains(member.Name),
+                       IsAvailable = member.Drained is null && session is { Unfit: null, Deposed: null },
+                   },
+            ];
+        }
+    }
+
+    /// <summary>Streams the current list and each later one, until <paramref name="ended"/> completes.</summary>
+    public async IAsyncEnumerable<IReadOnlyList<MemberInfo>> WatchAsync(
+        Task ended, [EnumeratorCancellation] CancellationToken cancellationToken)
+    {
+        IReadOnlyList<MemberInfo>? last = null;
+        do
+        {
+            var changed = feed.NextChange;
+            if (Current is var members && last?.SequenceEqual(members) != true)
+            {
+                yield return last = members;
+            }
+
+            await Task.WhenAny(changed, ended).WaitAsync(cancellationToken);
+        }
+        while (!ended.IsCompleted);
+    }
+}
