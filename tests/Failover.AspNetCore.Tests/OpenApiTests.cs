@@ -41,7 +41,7 @@ public sealed class OpenApiTests : IAsyncLifetime
         ];
 
         Assert.Equal(endpoints, described);
-        Assert.Equal(29, described.Length);
+        Assert.Equal(30, described.Length);
     }
 
     /// <summary>The dashboard's files are for browsers.</summary>
@@ -105,6 +105,7 @@ public sealed class OpenApiTests : IAsyncLifetime
     [InlineData("resign", "expectedTerm reason dryRun", "")]
     [InlineData("pause", "durationMs reason dryRun", "")]
     [InlineData("resume", "reason dryRun", "")]
+    [InlineData("remove", "reason dryRun", "")]
     [InlineData("policy", "policy expectedRevision followsSettings reason dryRun", "policy")]
     [InlineData("drill", "target expectedTerm reason dryRun", "")]
     public void Every_field_of_every_body_is_described(string verb, string fields, string required)

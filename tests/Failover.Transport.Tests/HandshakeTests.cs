@@ -121,6 +121,21 @@ public sealed class HandshakeTests
     }
 
     [Fact]
+    public async Task An_earlier_release_is_rejected_once_the_cluster_uses_data_format_3()
+    {
+        await using var cluster = new PortCluster();
+        var format = 2;
+        var a = await cluster.StartAsync("a", options => options with { FindFormat = () => Volatile.Read(ref format) });
+        var b = await cluster.StartAsync("b", options => options with { Versions = new(2, 2) });
+        await b.OpenSessionAsync("a", a);
+
+        Volatile.Write(ref format, 3);
+
+        await Assert.ThrowsAsync<IOException>(() => b.DialSessionAsync("a", Cancellation));
+        await cluster.Log.WaitForAsync(3010, "The cluster uses data format 3, so upgrade the peer");
+    }
+
+    [Fact]
     public async Task Versions_that_overlap_talk_to_each_other()
     {
         await using var cluster = new PortCluster();

@@ -15,6 +15,7 @@ internal sealed class Sight(IFailoverOperations operations, ElectionAccess acces
     public const int MostRecords = 1_000;
 
     private const int MostLedListed = 100;
+    private const string RemovedVerb = "election-removed";
 
     /// <summary>Returns the current, filtered status.</summary>
     public ValueTask<ClusterStatus> StatusAsync() => LimitAsync(operations.Status);
@@ -76,7 +77,7 @@ internal sealed class Sight(IFailoverOperations operations, ElectionAccess acces
     /// <summary>Removes the records that the caller may not see.</summary>
     /// <remarks>
     /// A record for an election that does not exist comes from a mistyped command. Its error lists the existing elections, so only callers
-    /// who see all of them may read it.
+    /// who see all of them may read it. The record of a removal lists none.
     /// </remarks>
     public async ValueTask<IReadOnlyList<AuditRecord>> LimitAsync(IReadOnlyList<AuditRecord> records)
     {
@@ -89,7 +90,8 @@ internal sealed class Sight(IFailoverOperations operations, ElectionAccess acces
         var seen = new List<AuditRecord>();
         foreach (var record in records)
         {
-            if (record.Election is null || (known.Contains(record.Election) && await access.SeesAsync(record.Election)))
+            if (record.Election is not { } election
+                || ((known.Contains(election) || record.Verb == RemovedVerb) && await access.SeesAsync(election)))
             {
                 seen.Add(record);
             }

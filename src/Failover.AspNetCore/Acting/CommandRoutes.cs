@@ -61,6 +61,12 @@ internal sealed class CommandRoutes(OperatorInterface http)
             IsDrill = true,
             Check = body => NameRule.Check("target", body.Target),
         }),
+        Post(new Command<PlainBody>("remove-election", HttpJson.Of<PlainBody>(), ReasonRule.Required,
+            "Removes an election or a partition set of which no live member is a candidate. The first removal begins data format 3.",
+            (name, _, by) => new OperatorCommand.RemoveElection(name, by))
+        {
+            Path = "remove",
+        }),
         Post(new Command<PlainBody>("drain", HttpJson.Of<PlainBody>(), ReasonRule.Required,
             "Hands over the member's leaderships and makes it ineligible to lead.",
             (name, _, by) => new OperatorCommand.DrainMember(name, by))

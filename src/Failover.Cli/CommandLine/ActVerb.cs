@@ -79,6 +79,17 @@ internal abstract class ActVerb : ChangingVerb
     protected virtual Task<IReadOnlyList<string>> AdviseAsync(Call call, CliException error, CancellationToken cancellationToken) =>
         Task.FromResult<IReadOnlyList<string>>([]);
 
+    /// <summary>Before a prompt, shows the result of a dry run, which also rejects an invalid command.</summary>
+    protected async Task RehearseAsync(Call call, Plan plan, CancellationToken cancellationToken)
+    {
+        if (MustAsk(call))
+        {
+            var outlook = await call.Client.ActAsync(
+                plan.Route, Complete(call, plan.Body) with { DryRun = true }, Guid.NewGuid().ToString("N"), cancellationToken);
+            call.Printer.Remark(Piece.Warning("Would be done: "), $"{Plain(outlook.Message)}.");
+        }
+    }
+
     /// <summary>Adds the fields that all commands share to the body.</summary>
     protected ActBody Complete(Call call, ActBody body) => body with
     {

@@ -33,7 +33,7 @@ internal static class RequestView
         printer.Line(
             Piece.Strong($"Request {Words.Number(request.Number)}, revision {Words.Number(request.Revision)}"),
             $": promote {request.Candidate?.ToString() ?? "no one yet"} in {request.Election}, " +
-            $"in term {Words.Number(request.Term + 1)}");
+            (request.Term == 0 ? "as its first leader" : $"in term {Words.Number(request.Term + 1)}"));
         printer.Line(
             $"opened {Words.Time(request.OpenedAt)} ({Words.Ago(request.OpenedAt, clock)}), revised {Words.Time(request.RevisedAt)}; " +
             $"approvals: {Approvals(request)}");

@@ -24,6 +24,7 @@ internal static class AllVerbs
         new PauseVerb(),
         new ResumeVerb(),
         new DrillVerb(),
+        new RemoveElectionVerb(),
         new VerbGroup(
             "policy",
             "Shows or changes the promotion policy of an election.",

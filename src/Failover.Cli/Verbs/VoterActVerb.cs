@@ -9,14 +9,7 @@ internal abstract class VoterActVerb(string name, string description, params Exa
     protected sealed override async Task<Plan> PlanAsync(Call call, CancellationToken cancellationToken)
     {
         var plan = await base.PlanAsync(call, cancellationToken);
-        if (MustAsk(call))
-        {
-            // A dry run rejects an invalid change before the user is prompted.
-            var outlook = await call.Client.ActAsync(
-                plan.Route, Complete(call, plan.Body) with { DryRun = true }, Guid.NewGuid().ToString("N"), cancellationToken);
-            call.Printer.Remark(Piece.Warning("Would be done: "), $"{Plain(outlook.Message)}.");
-        }
-
+        await RehearseAsync(call, plan, cancellationToken);
         return plan;
     }
 

@@ -273,6 +273,9 @@ internal sealed class Coordinator
                 term.Releases.Vacated(vacated.Election, vacated.Term);
                 term.Evidence.Forget(vacated.Leader.Member);
                 break;
+            case ClusterEvent.Removed removed:
+                term.Forget(removed.Elections);
+                break;
             case ClusterEvent.PolicySet:
                 term.Policies.Look();
                 break;

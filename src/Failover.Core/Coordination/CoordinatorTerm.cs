@@ -71,4 +71,17 @@ internal sealed class CoordinatorTerm
 
     /// <summary>The earliest time to retry after a failed proposal.</summary>
     public TimeSpan ProposeAfter { get; set; }
+
+    /// <summary>Discards what the components hold about removed elections, unless a member has registered for them again.</summary>
+    public void Forget(IEnumerable<string> elections)
+    {
+        HashSet<string> removed = [.. elections.Where(election => !Reports.IsKnown(election))];
+        Candidates.ForgetElections(removed);
+        foreach (var election in removed)
+        {
+            Timers.Forget(election);
+            Releases.Forget(election);
+            Vacancies.Forget(election);
+        }
+    }
 }

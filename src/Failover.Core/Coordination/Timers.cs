@@ -66,5 +66,8 @@ internal sealed class Timers(TermContext context)
         }
     }
 
+    /// <summary>Removes the timers of a removed election.</summary>
+    public void Forget(string election) => _byElection.Remove(election);
+
     private readonly record struct Timer(TimeSpan Since, TimeSpan End);
 }

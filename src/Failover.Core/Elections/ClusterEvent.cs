@@ -32,6 +32,12 @@ internal abstract record ClusterEvent
 
     public sealed record HandOverAborted(string Election, long Term, string Reason) : ClusterEvent;
 
+    /// <summary>An operator removed an election or a partition set, which consisted of the listed elections.</summary>
+    public sealed record Removed(string Name, IReadOnlyList<string> Elections, OperatorNote By) : ClusterEvent;
+
+    /// <summary>The cluster entered a later <see cref="DataFormat"/>.</summary>
+    public sealed record FormatRaised(int Format) : ClusterEvent;
+
     /// <summary>The voter set changed. The new set takes over once a majority of it has the change.</summary>
     public sealed record VotersChanged(VoterList Voters) : ClusterEvent;
 

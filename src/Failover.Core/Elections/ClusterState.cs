@@ -40,6 +40,12 @@ internal sealed record ClusterState
     /// </summary>
     public long LowestTerm { get; init; }
 
+    /// <summary>
+    /// The highest term of any removed election. Every new election starts above it, so that one that is created again never reuses a term
+    /// (rule 9), and no names have to be remembered.
+    /// </summary>
+    public long LastRemovedTerm { get; init; }
+
     /// <summary>The <see cref="DataFormat"/> that a member must support to read this state and the log. It never falls.</summary>
     public int Format
     {
@@ -67,6 +73,9 @@ internal sealed record ClusterState
 
     /// <summary>The incarnation that a new session of this member must exceed.</summary>
     public long LastIncarnationOf(string member) => Members.TryGetValue(member, out var known) ? known.LastIncarnation : LastForgotten;
+
+    /// <summary>Rule 9: the term that follows an election's last term, which is 0 before its first leader.</summary>
+    public long TermAfter(long term) => Math.Max((term == 0 ? LastRemovedTerm : term) + 1, LowestTerm);
 
     /// <summary>Returns the names of the voters.</summary>
     /// <param name="configured">The configured voters, which apply until the first membership change.</param>

@@ -41,6 +41,7 @@ namespace Failover.Elections;
 [JsonDerivedType(typeof(ChangeVoters), "voters")]
 [JsonDerivedType(typeof(SettleVoters), "settle")]
 [JsonDerivedType(typeof(RaiseFormat), "newer-data-format-requires-upgrade")] // An earlier release quotes this in its error.
+[JsonDerivedType(typeof(Remove), "remove")]
 internal abstract record Command
 {
     private Command()
@@ -245,6 +246,15 @@ internal abstract record Command
     public sealed record RaiseFormat(int Format) : Command
     {
         public override string? Apply(Transition transition) => DataFormat.Raise(transition, this);
+    }
+
+    /// <summary>Removes an election. Requires data format 3.</summary>
+    public sealed record Remove(string Election, OperatorNote By) : Command, IAnsweredCommand
+    {
+        /// <summary>An addition to the result's message, or null.</summary>
+        public string? Remark { get; init; }
+
+        public override string? Apply(Transition transition) => RemovalRules.Remove(transition, this);
     }
 
     /// <summary>Records the rejection of an operator command, for the audit trail and for retries.</summary>

@@ -11,6 +11,9 @@ internal static class DataFormat
     /// <summary>Adds the removal of elections, and partition sets.</summary>
     public const int Latest = 3;
 
+    /// <summary>Marks the result of a command that was not sent because the coordinator does not support it.</summary>
+    public const string Field = "dataFormat";
+
     /// <summary>Describes why members of an earlier release prevent the use of <see cref="Latest"/>.</summary>
     public static string DescribeOlder(IReadOnlyList<string> members) =>
         $"{OperatorRules.List(members)} {(members.Count == 1 ? "runs" : "run")} a release that does not support data format {Latest}; "
@@ -26,6 +29,7 @@ internal static class DataFormat
 
         transition.Audit("format-raised", detail: $"from data format {transition.State.Format} to {command.Format}");
         transition.RaiseFormat(command.Format);
+        transition.Emit(new ClusterEvent.FormatRaised(command.Format));
         return null;
     }
 }

@@ -74,7 +74,7 @@ internal static class ElectionRules
     /// <summary>Starts the next term. The caller must have checked eligibility and approval.</summary>
     public static void Begin(Transition transition, ElectionState election, SessionState session, OperatorNote? by, bool force)
     {
-        var term = Math.Max(election.Term + 1, transition.State.LowestTerm);
+        var term = transition.State.TermAfter(election.Term);
         var vacancy = transition.At - election.Since;
         var record = new TermRecord(term, session.Id, election.Cause, transition.At)
         {

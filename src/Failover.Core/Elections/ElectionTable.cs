@@ -51,6 +51,8 @@ internal sealed class ElectionTable : IReadOnlyDictionary<string, ElectionState>
         return new ElectionTable(elections.ToImmutable(), last);
     }
 
+    public ElectionTable Without(string name) => new(_elections.Remove(name), new Change(name, _last));
+
     /// <summary>Returns the names of all elections that may differ in another table, which can be earlier, later or only planned.</summary>
     public HashSet<string> FindChanged(ElectionTable other)
     {

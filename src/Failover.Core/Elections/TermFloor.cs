@@ -18,7 +18,7 @@ internal static class TermFloor
     /// <param name="minimum">A lower bound from the operator, or from a history that is known to have replaced this one.</param>
     public static long Choose(ClusterState state, DateTimeOffset now, long minimum = 0)
     {
-        var known = state.Elections.Values.Select(election => election.Term).Append(state.LowestTerm).Max();
+        var known = state.Elections.Values.Select(election => election.Term).Append(state.LowestTerm).Append(state.LastRemovedTerm).Max();
         var microseconds = (now - DateTimeOffset.UnixEpoch).Ticks / TimeSpan.TicksPerMicrosecond;
         return Math.Max(known + Leap, Math.Max(microseconds, minimum));
     }

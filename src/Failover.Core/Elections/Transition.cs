@@ -40,6 +40,12 @@ internal sealed class Transition(ClusterState state, long index, long raftTerm, 
 
     public void Set(params ReadOnlySpan<ElectionState> elections) => State = State with { Elections = State.Elections.With(elections) };
 
+    public void Remove(ElectionState election) => State = State with
+    {
+        Elections = State.Elections.Without(election.Name),
+        LastRemovedTerm = Math.Max(State.LastRemovedTerm, election.Term),
+    };
+
     public void RaiseTerms(long lowest) => State = State with { LowestTerm = lowest };
 
     public void RaiseFormat(int format) => State = State with { Format = format };

@@ -23,6 +23,7 @@ namespace Failover.Operations;
 [JsonDerivedType(typeof(RemoveMember), "remove")]
 [JsonDerivedType(typeof(ReplaceMember), "replace")]
 [JsonDerivedType(typeof(MoveMember), "move")]
+[JsonDerivedType(typeof(RemoveElection), "remove-election")]
 [JsonDerivedType(typeof(NoteRefusal), "refused")]
 public abstract record OperatorCommand(OperatorNote By)
 {
@@ -298,6 +299,23 @@ public abstract record OperatorCommand(OperatorNote By)
 
         private protected override (string Field, string Message)? CheckFields() =>
             Name("election", Election);
+    }
+
+    /// <summary>
+    /// Removes an election of which no live member is a candidate. If it is created again, its terms continue above the old ones. The first
+    /// removal begins data format 3, which releases before 1.0 cannot read; a dry run reports this.
+    /// </summary>
+    /// <param name="Election">The name of the election.</param>
+    /// <param name="By">The actor, reason and idempotency key.</param>
+    public sealed record RemoveElection(string Election, OperatorNote By) : OperatorCommand(By)
+    {
+        internal override string VerbName => RemovalRules.Verb;
+
+        /// <inheritdoc/>
+        public override string? About => Election;
+
+        private protected override (string Field, string Message)? CheckFields() =>
+            Name("election", Election) ?? Reason(By, "to remove an election");
     }
 
     /// <summary>Changes an election's promotion policy.</summary>

@@ -43,6 +43,10 @@ internal sealed record ClusterSnapshot
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public long LowestTerm { get; init; }
 
+    /// <summary>Since format 3.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public long LastRemovedTerm { get; init; }
+
     /// <summary>Since format 2.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public VoterList? Voters { get; init; }

@@ -99,6 +99,7 @@ internal static class CoreCodec
         Origin = state.Origin,
         LastForgotten = state.LastForgotten,
         LowestTerm = state.LowestTerm,
+        LastRemovedTerm = state.LastRemovedTerm,
         Voters = state.Voters,
     };
 
@@ -115,6 +116,7 @@ internal static class CoreCodec
         Origin = snapshot.Origin,
         LastForgotten = snapshot.LastForgotten,
         LowestTerm = snapshot.LowestTerm,
+        LastRemovedTerm = snapshot.LastRemovedTerm,
         Voters = snapshot.Voters,
     };
 }

@@ -1,3 +1,5 @@
+using Failover.Elections;
+
 namespace Failover.Sessions;
 
 /// <summary>
@@ -13,7 +15,7 @@ internal sealed class PendingRequests(CoordinatorChannel channel)
     {
         // If two commands share a key, the first is kept, and its result completes both.
         _commands.TryAdd(command.By.Key, command);
-        channel.SendIfOpen(new SessionMessage.Ask(command));
+        Send(command);
     }
 
     public void Add(SessionMessage.Query query)
@@ -37,12 +39,27 @@ internal sealed class PendingRequests(CoordinatorChannel channel)
     {
         foreach (var command in _commands.Values)
         {
-            channel.SendIfOpen(new SessionMessage.Ask(command));
+            Send(command);
         }
 
         foreach (var query in _queries.Values)
         {
             channel.SendIfOpen(query);
         }
+    }
+
+    /// <summary>A coordinator of an earlier release would close the channel on a removal, so it is sent the rejection to record.</summary>
+    private void Send(OperatorCommand command)
+    {
+        if (command is OperatorCommand.RemoveElection && channel is { IsOpen: true, MaxFormat: < DataFormat.Latest, Coordinator: { } older })
+        {
+            var message = DataFormat.DescribeOlder([older]);
+            command = new OperatorCommand.NoteRefusal(command.VerbName, command.About, DataFormat.Field, message, command.By)
+            {
+                DryRun = command.DryRun,
+            };
+        }
+
+        channel.SendIfOpen(new SessionMessage.Ask(command));
     }
 }

@@ -33,8 +33,12 @@ internal sealed class FailoverMetrics : IDisposable
     private readonly Counter<long> _refusedRaftTerms;
     private readonly Counter<long> _alerts;
 
-    /// <summary>Never shrinks: an exporter may repeat the last value of a series that is no longer observed.</summary>
+    /// <summary>
+    /// Whether each series was last observed as 1. A series ends only with its election, and only at 0, because an exporter may repeat the
+    /// last value of a series that is no longer observed.
+    /// </summary>
     private readonly ConcurrentDictionary<string, bool> _electionsWithRequestGauge = new(StringComparer.Ordinal);
+    private HashSet<string> _configuredElections = [];
     private Func<long>? _logSize;
     private ICertificateValidity? _certificates;
     private bool _isStarted;
@@ -98,11 +102,12 @@ internal sealed class FailoverMetrics : IDisposable
     public void Started(IEnumerable<string> elections)
     {
         Volatile.Write(ref _isStarted, true);
-        foreach (var election in elections)
+        Volatile.Write(ref _configuredElections, [.. elections]);
+        foreach (var election in _configuredElections)
         {
             _leadershipsHeld.Add(0, _cluster, Election(election));
             _requests.Add(0, _cluster, Election(election), Change("opened"));
-            _electionsWithRequestGauge.TryAdd(election, true);
+            _electionsWithRequestGauge.TryAdd(election, false);
         }
     }
 
@@ -167,9 +172,22 @@ internal sealed class FailoverMetrics : IDisposable
         HashSet<string> open = _state is not null && _leaseRemaining() > TimeSpan.Zero
             ? [.. _state().Elections.Values.Where(election => election.Request is not null).Select(election => election.Name)]
             : [];
+        foreach (var (election, wasOpen) in _electionsWithRequestGauge)
+        {
+            var exists = _state is null || _state().Elections.ContainsKey(election);
+            if (wasOpen || exists || Volatile.Read(ref _configuredElections).Contains(election))
+            {
+                _electionsWithRequestGauge[election] = false;
+            }
+            else
+            {
+                _electionsWithRequestGauge.TryRemove(election, out _);
+            }
+        }
+
         foreach (var election in open)
         {
-            _electionsWithRequestGauge.TryAdd(election, true);
+            _electionsWithRequestGauge[election] = true;
         }
 
         return _electionsWithRequestGauge.Keys.Select(name => new Measurement<int>(open.Contains(name) ? 1 : 0, _cluster, Election(name)));

@@ -64,4 +64,11 @@ internal static partial class OperatorLog
         "The audit sink {Sink} is missing records {First} to {Last}: this member was offline, or the sink lagged, for longer than " +
         "records are retained.")]
     public static partial void AuditGap(this ILogger logger, string sink, long first, long last);
+
+    [LoggerMessage(1540, LogLevel.Information, "Election {Election}: {Actor} removed it: {Reason}.")]
+    public static partial void ElectionRemoved(this ILogger logger, string election, string actor, string? reason);
+
+    [LoggerMessage(1541, LogLevel.Information,
+        "The cluster now uses data format {Format}. Releases that do not support it can no longer join, or open the data directories.")]
+    public static partial void FormatRaised(this ILogger logger, int format);
 }

@@ -54,7 +54,8 @@ internal sealed class ApplicationCalls(DriverSettings settings, IClusterPort por
         return reply.Result switch
         {
             { Done: true } => await ReadAsync(
-                _ => ElectionSnapshots.Of(feed.State, feed.State.Elections[election], session.Id), cancellationToken),
+                _ => feed.State.Elections.TryGetValue(election, out var led) ? ElectionSnapshots.Of(feed.State, led, session.Id) : null,
+                cancellationToken) ?? throw new FailoverException($"The election '{election}' was removed after the handover."),
             { Message: var reason } => throw new FailoverException($"The handover of '{election}' was rejected: {reason}."),
             null => throw new FailoverException(HasStopped),
         };
@@ -83,7 +84,7 @@ internal sealed class ApplicationCalls(DriverSettings settings, IClusterPort por
         }
 
         return pending.Answer.Task.IsCompleted
-            ? new CommandReply(await pending.Answer.Task, pending.WasSent)
+            ? new CommandReply(await NameOlderMembersAsync(await pending.Answer.Task), pending.WasSent)
             : new CommandReply(null, pending.WasSent);
     }
 
@@ -216,6 +217,22 @@ internal sealed class ApplicationCalls(DriverSettings settings, IClusterPort por
         {
             waiting.TrySetException(new FailoverException(HasStopped));
         }
+    }
+
+    /// <summary>A coordinator of an earlier release cannot tell which members must be upgraded, so this member probes them.</summary>
+    private async Task<OperatorResult?> NameOlderMembersAsync(OperatorResult? result)
+    {
+        if (result is not { Field: DataFormat.Field })
+        {
+            return result;
+        }
+
+        var answers = await Task.WhenAll(feed.State.Members.Values
+            .Where(member => member.Session is not null && member.Name != settings.Session.Member)
+            .Select(member => port.ProbeAsync(member.Name, member.Session!.IsJoined ? member.Session.EndPoint : null, CancellationToken.None)));
+        string[] older = [.. answers.Where(answer => answer.IsOlderRelease).Select(answer => answer.Identity!.Member)];
+        var message = older.Length > 0 ? DataFormat.DescribeOlder(older) : result.Message;
+        return result with { Outcome = OperatorOutcome.Conflict, Field = null, Message = message };
     }
 
     /// <summary>Reads state that the loop thread owns.</summary>

@@ -26,7 +26,7 @@ internal sealed class ClusterEventReporter(MemberSettings member, IReadOnlyColle
             logger.ManyVacated(Severity.Of(many), many.Count, many.Describe(), string.Join(", ", leaders));
         }
 
-        var requests = new RequestReporter(events, logger);
+        var requests = new RequestReporter(events, logger) { State = state };
         foreach (var change in events)
         {
             if (isNews || change is ClusterEvent.SessionOpened or ClusterEvent.SessionClosed)
@@ -112,6 +112,12 @@ internal sealed class ClusterEventReporter(MemberSettings member, IReadOnlyColle
                 break;
             case ClusterEvent.PolicySet set:
                 logger.PolicySet(set.Election, set.By.Actor, set.Policy.Name, set.By.Reason);
+                break;
+            case ClusterEvent.Removed removed:
+                logger.ElectionRemoved(removed.Name, removed.By.Actor, removed.By.Reason);
+                break;
+            case ClusterEvent.FormatRaised raised:
+                logger.FormatRaised(raised.Format);
                 break;
             case ClusterEvent.CommandIgnored ignored:
                 logger.CommandRefused(state.Index, ignored.Reason);

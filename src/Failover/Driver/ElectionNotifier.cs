@@ -113,7 +113,17 @@ internal sealed class ElectionNotifier(MemberSettings member, MemberSession sess
     private IEnumerable<ElectionSnapshot> ChangesSince(ClusterState before)
     {
         var state = feed.State;
-        foreach (var election in state.Elections.Values)
+
+        // A removed election stays vacant in its last term until it has a leader again, so that watchers never see a term fall.
+        foreach (var led in before.Elections.Values.Where(election => !election.IsVacant))
+        {
+            if (state.Elections.GetValueOrDefault(led.Name) is not { Term: > 0 })
+            {
+                yield return new ElectionSnapshot { Election = led.Name, Term = led.Term, Cause = VacancyCause.Operator };
+            }
+        }
+
+        foreach (var election in state.Elections.Values.Where(election => election.Term > 0))
         {
             var known = before.Elections.GetValueOrDefault(election.Name);
             if (known is null || known.Term != election.Term || known.Leader != election.Leader)

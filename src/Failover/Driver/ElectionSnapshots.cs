@@ -24,7 +24,7 @@ internal static class ElectionSnapshots
         Term = vacated.Term,
         Cause = vacated.Cause,
         Since = vacated.At,
-        IsPaused = state.Elections[vacated.Election].Pause is not null,
+        IsPaused = state.Elections.GetValueOrDefault(vacated.Election)?.Pause is not null,
     };
 
     public static ElectionSnapshot Of(ClusterState state, ClusterEvent.Promoted promoted, SessionId self) => new()
@@ -35,7 +35,7 @@ internal static class ElectionSnapshots
         Cause = promoted.Cause,
         Since = promoted.At,
         IsSelf = promoted.Leader == self,
-        IsPaused = state.Elections[promoted.Election].Pause is not null,
+        IsPaused = state.Elections.GetValueOrDefault(promoted.Election)?.Pause is not null,
     };
 
     /// <summary>

@@ -47,7 +47,7 @@ internal sealed class PolicyReporter(MemberSettings member, IReadOnlyCollection<
     /// <summary>Compares a changed policy. Changes from before this process registered are skipped, because they may be obsolete.</summary>
     public void CompareChanged(ClusterState state, string name)
     {
-        if (!_waiting.Contains(name))
+        if (!_waiting.Contains(name) && state.Elections.ContainsKey(name))
         {
             Compare(state, name, LogLevel.Warning);
         }

@@ -15,6 +15,9 @@ internal sealed class RequestReporter(IReadOnlyList<ClusterEvent> events, ILogge
     /// <summary>The number of requests for each kind of change that has been logged so far.</summary>
     private readonly Dictionary<string, int> _counts = [];
 
+    /// <summary>The state after the entry.</summary>
+    public ClusterState State { get; init; } = ClusterState.Initial;
+
     public void Log(ClusterEvent.RequestChanged changed)
     {
         if (_counts.TryGetValue(changed.What, out var count))
@@ -39,7 +42,8 @@ internal sealed class RequestReporter(IReadOnlyList<ClusterEvent> events, ILogge
         switch (changed.What)
         {
             case "request-opened":
-                logger.RequestOpened(level, request.Election, request.Number, request.ApprovalsNeeded, candidate, request.Term + 1, request.Why);
+                var term = State.TermAfter(request.Term);
+                logger.RequestOpened(level, request.Election, request.Number, request.ApprovalsNeeded, candidate, term, request.Why);
                 return true;
             case "request-revised":
                 logger.RequestRevised(level, request.Election, request.Number, request.Revision, candidate);

@@ -101,7 +101,10 @@ internal sealed class Prober(
             {
                 var answer = await dialler.ReadResponseAsync(
                     connection, connection.Transport.Input, StreamKind.Probe, member, cancellationToken, isProbe: true);
-                return new ProbeResult(ProbeOutcome.Answered, answer.Identity, answer.RaftTerm, FindEndPoint(address, connection, answer));
+                return new ProbeResult(ProbeOutcome.Answered, answer.Identity, answer.RaftTerm, FindEndPoint(address, connection, answer))
+                {
+                    IsOlderRelease = !answer.Versions.Overlaps(ProtocolVersions.WithFormat3),
+                };
             }
             catch (HandshakeException exception) when (exception.Code == ResponseCode.NotServing)
             {

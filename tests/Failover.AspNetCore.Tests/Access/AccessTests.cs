@@ -18,7 +18,7 @@ public sealed class AccessTests
     [
         "elections/orders/approve", "elections/orders/reject", "elections/orders/promote", "elections/orders/hand-over", "elections/orders/resign",
         "elections/orders/pause", "elections/orders/resume", "elections/orders/policy", "elections/orders/drill", "members/n1/drain", "members/n1/undrain",
-        "members/n1/add", "members/n1/remove", "members/n1/replace", "members/n1/move",
+        "members/n1/add", "members/n1/remove", "members/n1/replace", "members/n1/move", "elections/orders/remove",
     ];
 
     [Theory]

@@ -52,7 +52,7 @@ public sealed class TeamTests : IAsyncLifetime
             }
         }
 
-        Assert.Equal(17, about.Count);
+        Assert.Equal(18, about.Count);
         Assert.Empty(_host.Operations.Asked);
 
         async Task AssertUnknownAsync(string method, string pattern)
@@ -163,6 +163,15 @@ public sealed class TeamTests : IAsyncLifetime
         _host.Operations.Change(status => status with { Elections = [status.Elections[0]] });
 
         Assert.Equal([1, 3, 5], await NumbersAsync("", Teams.Elsewhere));
+    }
+
+    [Fact]
+    public async Task A_team_sees_the_removal_of_its_election()
+    {
+        _host.Operations.Record("election-removed", "election-removed");
+        _host.Operations.Change(status => status with { Elections = [] });
+
+        Assert.Equal([7], await NumbersAsync("", Teams.Orders));
     }
 
     [Fact]

@@ -30,6 +30,7 @@ public sealed class CommandTests : IAsyncLifetime
         { "elections/orders/pause", """{"reason":"tired of it","durationMs":60000}""", new OperatorCommand.PauseElection("orders", 60_000, By) },
         { "elections/orders/pause", """{"reason":"tired of it"}""", new OperatorCommand.PauseElection("orders", null, By) },
         { "elections/orders/resume", """{"reason":"tired of it"}""", new OperatorCommand.ResumeElection("orders", By) },
+        { "elections/orders/remove", """{"reason":"tired of it"}""", new OperatorCommand.RemoveElection("orders", By) },
         {
             "elections/orders/policy",
             """{"reason":"tired of it","policy":{"name":"operator-approved","approvals":2,"requestTimeoutMs":5000,"onRequestTimeout":"Promote"}}""",

@@ -17,6 +17,7 @@ public sealed class OperatorCommandTests
         new OperatorCommand.UndrainMember("a", By),
         new OperatorCommand.PauseElection("e", null, By),
         new OperatorCommand.ResumeElection("e", By),
+        new OperatorCommand.RemoveElection("e", By),
         new OperatorCommand.SetPolicy("e", PromotionPolicy.Automatic, By),
         new OperatorCommand.RecordDrill("e", "a", "b", [1, 2], By),
         new OperatorCommand.NoteRefusal("pause", "e", "reason", "is missing", By),

@@ -72,6 +72,7 @@ public sealed class CodecTests
             new Command.ChangeVoters(["a", "b"], new VoterList(2, [new Voter("a", "host:1") { IsAddressGiven = true }], By("k"))),
             new Command.SettleVoters(2),
             new Command.RaiseFormat(3),
+            new Command.Remove("e", By("k")) { Remark = "first" },
             new Command.Refuse(null, By("k"), "no") { Outcome = OperatorOutcome.Stale, Verb = "approve", Field = "revision", Request = 4 },
         ];
 
@@ -169,6 +170,7 @@ public sealed class CodecTests
             new OperatorCommand.Reject("e", 1, 2, By("k")),
             new OperatorCommand.PromoteMember("e", 1, "a", true, By("k")),
             new OperatorCommand.ResignLeader("e", By("k")),
+            new OperatorCommand.RemoveElection("e", By("k")),
             new OperatorCommand.SetPolicy("e", Policy, By("k")),
             new OperatorCommand.RecordDrill("e", "a", "b", [1.5], By("k")),
             new OperatorCommand.NoteRefusal("approve", "e", "revision", "no", By("k")),

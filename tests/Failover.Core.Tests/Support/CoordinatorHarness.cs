@@ -95,10 +95,11 @@ internal sealed class CoordinatorHarness
 
     public void Become(TimeSpan missed = default) => Coordinator.StartCoordinating(RaftTerm, Log.State, Now, Now - missed);
 
-    public void Greet(string member, long incarnation = 1, Guid? process = null, int? channel = null, bool hasPolicies = true)
+    public void Greet(
+        string member, long incarnation = 1, Guid? process = null, int? channel = null, bool hasPolicies = true, int maxFormat = DataFormat.Latest)
     {
         var session = StateBuilder.Session(member, incarnation) with { EndPoint = null, Process = process ?? StateBuilder.ProcessOf(member, incarnation) };
-        Receive(member, new SessionMessage.Hello(session) { HasPolicies = hasPolicies }, channel);
+        Receive(member, new SessionMessage.Hello(session) { HasPolicies = hasPolicies, MaxFormat = maxFormat }, channel);
     }
 
     public void Receive(string member, SessionMessage message, int? channel = null) =>

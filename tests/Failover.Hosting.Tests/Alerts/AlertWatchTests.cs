@@ -81,6 +81,28 @@ public sealed class AlertWatchTests
     }
 
     [Fact]
+    public void The_alert_of_a_removed_election_is_resolved()
+    {
+        Assert.Empty(Look(0, coordinator: "n1"));
+        var sent = Assert.Single(Look(30, coordinator: "n1"));
+        var status = new ClusterStatus
+        {
+            ClusterId = "shop",
+            Member = "n1",
+            Coordinator = "n1",
+            HasSession = true,
+            Index = 8,
+            Members = [],
+            AuditCount = 0,
+            AuditHead = "",
+            Elections = [],
+        };
+
+        Assert.Equal([sent.Id], Assert.Single(_watch.Look(status, TimeSpan.FromSeconds(31))).Ends);
+        Assert.Empty(_watch.Look(status, TimeSpan.FromSeconds(90)));
+    }
+
+    [Fact]
     public void Without_a_majority_a_member_speaks_for_itself_and_of_nothing_else()
     {
         Assert.Empty(Look(0, coordinator: "n1"));

@@ -139,6 +139,16 @@ public sealed class MetricsTests : IDisposable
         Apply(new Command.CloseRequest("orders", 1, "no longer needed"));
         Assert.Equal("failover.requests.open {request} 0 failover.election=orders", Observe());
 
+        // The series of a removed election ends, but not at 1, which an exporter could repeat.
+        Apply(new Command.OpenRequest("orders", 0, _feed.State.Elections["orders"].PolicyRevision, session, "asked", evidence));
+        Assert.Equal("failover.requests.open {request} 1 failover.election=orders", Observe());
+        Apply(new Command.CloseSession(session, VacancyCause.Goodbye, "stopped"));
+        Apply(new Command.Remove("orders", new OperatorNote("ann", "renamed", "key")));
+        Assert.Equal("failover.requests.open {request} 0 failover.election=orders", Observe());
+        _measurements.Clear();
+        _listener.RecordObservableInstruments();
+        Assert.DoesNotContain(_measurements, line => line.Contains("orders", StringComparison.Ordinal));
+
         void Apply(Command command) =>
             _feed.State = StateMachine.Apply(_feed.State, _feed.State.Index + 1, 1, new LogEntry("n1", default, [command])).State;
 

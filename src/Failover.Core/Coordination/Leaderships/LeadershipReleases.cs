@@ -58,6 +58,14 @@ internal sealed class LeadershipReleases(TermContext context, ICandidateFacts ca
         }
     }
 
+    /// <summary>Clears the state of a removed election.</summary>
+    public void Forget(string election)
+    {
+        _released.Remove(election);
+        _releasedAt.Remove(election);
+        _gaps.Remove(election);
+    }
+
     public void Record(EntryPlan plan)
     {
         foreach (var (from, message) in _released.Values.ToArray())

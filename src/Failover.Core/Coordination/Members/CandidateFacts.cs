@@ -46,6 +46,15 @@ internal sealed class CandidateFacts(TermContext context, CrashDetector crashes)
         }
     }
 
+    /// <summary>Removes the positions in removed elections.</summary>
+    public void ForgetElections(IReadOnlySet<string> elections)
+    {
+        foreach (var position in _positions.Keys.Where(position => elections.Contains(position.Election)).ToArray())
+        {
+            _positions.Remove(position);
+        }
+    }
+
     /// <summary>Resets the counts to those in the log. Planned promotions are added afterwards.</summary>
     public void SetLeaderships(IReadOnlyDictionary<string, int> leaderships)
     {

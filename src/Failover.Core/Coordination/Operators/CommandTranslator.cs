@@ -28,6 +28,7 @@ internal sealed class CommandTranslator(TermContext context, CandidateFacts cand
             OperatorCommand.DeposeLeader c => [Depose(state, c)],
             OperatorCommand.DrainMember c => [(Command?)FindUnknown(c, c.Member) ?? new Command.Drain(c.Member, c.By)],
             OperatorCommand.UndrainMember c => [(Command?)FindUnknown(c, c.Member) ?? new Command.Undrain(c.Member, c.By)],
+            OperatorCommand.RemoveElection c => ElectionRemoval.Plan(context, state, c),
             OperatorCommand.ChangeMember c => _voters.Plan(state, c) is { } change ? [change] : [],
             _ => [Refuse(command, OperatorOutcome.Invalid, $"unknown command {command.GetType().Name}")],
         };

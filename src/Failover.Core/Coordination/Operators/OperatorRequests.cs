@@ -35,8 +35,7 @@ internal sealed class OperatorRequests(TermContext context, CandidateFacts candi
         {
             if (pending.Command.DryRun)
             {
-                var result = Rehearse(plan.State, pending);
-                if (!probes.IsRunning(key))
+                if (Rehearse(plan.State, pending) is { } result && !probes.IsRunning(key))
                 {
                     Answer(key, result);
                 }
@@ -69,11 +68,16 @@ internal sealed class OperatorRequests(TermContext context, CandidateFacts candi
             ? [CommandTranslator.Refuse(pending.Command, OperatorOutcome.Conflict, rejection)]
             : _translator.Translate(state, pending.Command);
 
-    /// <summary>Performs a dry run by applying the command to a copy of the state.</summary>
-    private OperatorResult Rehearse(ClusterState state, PendingCommand pending)
+    /// <summary>Performs a dry run by applying the command to a copy of the state. Returns null if it must wait.</summary>
+    private OperatorResult? Rehearse(ClusterState state, PendingCommand pending)
     {
         var command = pending.Command;
         var commands = Translate(state, pending).ToArray();
+        if (commands is [] && command is OperatorCommand.RemoveElection)
+        {
+            return null;
+        }
+
         var tried = StateMachine.Apply(state, state.Index, 0, new LogEntry(context.Settings.Self, default, [.. commands]));
         var answer = tried.Events
             .OfType<ClusterEvent.OperatorAnswered>()

@@ -43,6 +43,13 @@ internal sealed class VacancyFilling(TermContext context, Timers timers, Candida
         }
     }
 
+    /// <summary>Clears the state of a removed election.</summary>
+    public void Forget(string election)
+    {
+        _consultations.Remove(election);
+        _waiting.Remove(election);
+    }
+
     public void Fill(EntryPlan plan, ElectionState election)
     {
         _waiting.Remove(election.Name);

@@ -1,0 +1,30 @@
+using Failover.Coordination.Members;
+using Failover.Elections;
+
+namespace Failover.Coordination.Operators;
+
+/// <summary>Plans the removal of an election. Only a removal that takes effect may raise the data format.</summary>
+internal static class ElectionRemoval
+{
+    /// <summary>Returns the log commands, a rejection, or none while waiting for members to reconnect.</summary>
+    public static IEnumerable<Command> Plan(TermContext context, ClusterState state, OperatorCommand.RemoveElection command)
+    {
+        var (mustWait, rejection) = FormatGate.Check(context, state);
+        if ((rejection ?? RemovalRules.FindObstacle(state, command.Election)) is { } obstacle)
+        {
+            return [CommandTranslator.Refuse(command, OperatorOutcome.Conflict, obstacle)];
+        }
+
+        var removal = new Command.Remove(command.Election, command.By);
+        return mustWait ? []
+            : state.Format >= DataFormat.Latest ? [removal]
+            : [new Command.RaiseFormat(DataFormat.Latest), removal with { Remark = DescribeRaise(context, state) }];
+    }
+
+    private static string DescribeRaise(TermContext context, ClusterState state) =>
+        $"this begins data format {DataFormat.Latest}, which cannot be undone: releases before 1.0 can no longer join the cluster or "
+        + "open its data directories"
+        + (FormatGate.FindAbsentVoters(context, state) is [_, ..] absent
+            ? $"; not connected, and unable to return without an upgrade if older: {OperatorRules.List(absent)}"
+            : "");
+}

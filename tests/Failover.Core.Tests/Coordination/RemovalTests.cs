@@ -1,0 +1,225 @@
+using System.Text;
+using Failover.Serialization;
+using static Failover.Core.Tests.Support.StateBuilder;
+
+namespace Failover.Core.Tests.Coordination;
+
+/// <summary>The removal of the election "old", which only the member d has used, and the version gate in front of it.</summary>
+public sealed class RemovalTests
+{
+    private const long LastTerm = 3;
+
+    [Fact]
+    public void An_unused_election_is_removed_and_audited_once()
+    {
+        var coordinator = CoordinatorHarness.Settled(Abandoned());
+
+        var result = coordinator.Ask(Remove("k"));
+
+        Assert.Equal((OperatorOutcome.Done, "old", LastTerm), (result.Outcome, result.Election, result.Term));
+        Assert.Equal(["e"], coordinator.Log.State.Elections.Keys);
+        Assert.Equal(result, coordinator.Ask(Remove("k"), through: "a"));
+        Assert.Equal(OperatorOutcome.NotFound, coordinator.Ask(Remove("again")).Outcome);
+        var record = Assert.Single(coordinator.Log.State.Audit.Decisions.Records, record => record.Verb == "election-removed");
+        Assert.Equal(("old", LastTerm, "ann", "maintenance"), (record.Election, record.Term, record.Actor, record.Reason));
+    }
+
+    [Fact]
+    public void Live_candidates_prevent_the_removal_and_the_format_stays()
+    {
+        var coordinator = CoordinatorHarness.Settled();
+
+        var result = coordinator.Ask(new OperatorCommand.RemoveElection("e", By("k")));
+
+        Assert.Equal(OperatorOutcome.Conflict, result.Outcome);
+        Assert.Equal("e is in use by a, b, c; stop those members or restart them without e first", result.Message);
+        Assert.Equal("remove-election-refused", coordinator.Log.State.Audit.Newest.Verb);
+        Assert.Equal(DataFormat.Initial, coordinator.Log.State.Format);
+    }
+
+    [Fact]
+    public void A_registration_that_is_committed_first_prevents_the_removal()
+    {
+        var log = Abandoned().Apply(Register("a"));
+
+        Assert.Contains("in use by a;", log.RefusalOf(new Command.Remove("old", By("k"))), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void A_member_that_restarted_without_the_election_is_no_live_candidate()
+    {
+        var log = Abandoned().Apply(new Command.OpenSession(Session("d", 2)), new Command.Remove("old", By("k")));
+
+        Assert.True(log.Answer("k").Done);
+    }
+
+    [Fact]
+    public void An_open_request_is_withdrawn()
+    {
+        var log = Asked(Approved()).Apply(Close("b"), Close("c"), new Command.Remove("e", By("k")));
+
+        Assert.Single(log.Events.OfType<ClusterEvent.RequestClosed>());
+        Assert.Equal(["request-withdrawn", "election-removed"], log.State.Audit.Records.TakeLast(2).Select(record => record.Verb));
+    }
+
+    [Fact]
+    public void A_handover_that_lost_all_candidates_gets_its_result()
+    {
+        var log = ThreeCandidates().Lead("a").Apply(new Command.BeginHandOver("e", 1, "b", By("handover")))
+            .Apply(Close("a"), Close("b"), Close("c"), new Command.Remove("e", By("k")));
+
+        Assert.Equal((OperatorOutcome.Conflict, "e was removed"), (log.Answer("handover").Outcome, log.Answer("handover").Message));
+    }
+
+    [Fact]
+    public void Terms_continue_after_a_snapshot_and_a_removal_without_a_leader_in_between()
+    {
+        var log = Removed().Apply(Register("a"), Close("a"), new Command.Remove("old", By("second")));
+        var restored = CoreCodec.DecodeState(CoreCodec.Encode(log.State));
+        Assert.Equal(DataFormat.Latest, restored.Format);
+
+        var entry = new LogEntry("c", At, [Register("b"), new Command.Promote("old", 0, Id("b"))]);
+
+        Assert.Equal(LastTerm + 1, StateMachine.Apply(restored, restored.Index + 1, 7, entry).State.Elections["old"].Term);
+    }
+
+    [Fact]
+    public void Other_elections_keep_consecutive_terms() => Assert.Equal(2, Removed().Apply(Close("a")).Lead("b").Term());
+
+    [Fact]
+    public void A_recovery_leaps_over_the_terms_of_removed_elections_even_if_the_clock_is_wrong() =>
+        Assert.Equal(LastTerm + TermFloor.Leap, TermFloor.Choose(Removed().State, DateTimeOffset.UnixEpoch));
+
+    [Fact]
+    public void Nothing_of_a_removed_name_remains_after_its_audit_records_have_expired()
+    {
+        var log = Removed();
+        for (var number = 2; number < 1_300; number++)
+        {
+            var id = Id("d", number);
+            log.Apply(
+                new Command.OpenSession(Session("d", number)),
+                new Command.Enrol(id, [new Enrolment($"job-{number}", 0, PromotionPolicy.Automatic)]),
+                new Command.Promote($"job-{number}", 0, id),
+                new Command.CloseSession(id, VacancyCause.Goodbye, "stopped"),
+                new Command.Remove($"job-{number}", By($"k{number}")));
+        }
+
+        Assert.DoesNotContain("\"job-2\"", Encoding.UTF8.GetString(CoreCodec.Encode(log.State)), StringComparison.Ordinal);
+        Assert.Equal(["e"], log.State.Elections.Keys);
+    }
+
+    [Fact]
+    public void A_dry_run_warns_of_the_new_format_only_before_its_first_use()
+    {
+        var coordinator = CoordinatorHarness.Settled(Abandoned());
+        coordinator.Crash("a");
+
+        var first = coordinator.Ask(Remove("k") with { DryRun = true }).Message;
+
+        Assert.StartsWith("would be done: old is removed; this begins data format 3, which cannot be undone", first, StringComparison.Ordinal);
+        Assert.EndsWith("upgrade if older: a", first, StringComparison.Ordinal);
+        Assert.Equal(DataFormat.Initial, coordinator.Log.State.Format);
+        var raised = CoordinatorHarness.Settled(Abandoned().Apply(new Command.RaiseFormat(DataFormat.Latest)));
+        Assert.Equal("would be done: old is removed", raised.Ask(Remove("k") with { DryRun = true }).Message);
+    }
+
+    [Fact]
+    public void Members_of_an_earlier_release_are_named_until_they_are_upgraded()
+    {
+        var coordinator = CoordinatorHarness.Settled(Abandoned());
+        coordinator.Greet("a", maxFormat: 0);
+        coordinator.Greet("b", maxFormat: 0);
+
+        var result = coordinator.Ask(Remove("k"), through: "c");
+
+        Assert.Equal(OperatorOutcome.Conflict, result.Outcome);
+        Assert.StartsWith("a, b run a release that does not support data format 3", result.Message, StringComparison.Ordinal);
+        Assert.Equal(DataFormat.Initial, coordinator.Log.State.Format);
+        coordinator.Greet("a");
+        coordinator.Greet("b");
+        Assert.True(coordinator.Ask(Remove("later")).Done);
+    }
+
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    public void A_removal_waits_for_a_session_whose_release_is_not_known_yet(bool dryRun)
+    {
+        var coordinator = CoordinatorHarness.Settled(Abandoned());
+        coordinator.Coordinator.Disconnected(CoordinatorHarness.ChannelOf("a"), coordinator.Now);
+
+        coordinator.Receive("b", new SessionMessage.Ask(Remove("k") with { DryRun = dryRun }));
+        coordinator.CommitAll();
+        Assert.Empty(coordinator.SentTo<SessionMessage.Answer>("b"));
+
+        coordinator.Greet("a", maxFormat: 0);
+        coordinator.CommitAll();
+        Assert.StartsWith("a runs a release", Assert.Single(coordinator.SentTo<SessionMessage.Answer>("b")).Result.Message, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void A_majority_of_the_voters_must_be_known_to_support_the_format()
+    {
+        var coordinator = CoordinatorHarness.Settled(Abandoned());
+        coordinator.Crash("a");
+        coordinator.Crash("b");
+
+        var result = coordinator.Until(2_500).Ask(Remove("k"), through: "c");
+
+        Assert.StartsWith("the release of a, b is unknown", result.Message, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void An_earlier_release_gets_no_session_after_the_first_removal()
+    {
+        var coordinator = CoordinatorHarness.Settled(Removed());
+
+        coordinator.Greet("a", incarnation: 2, maxFormat: 0);
+
+        Assert.Contains("data format 3", Assert.Single(coordinator.SentTo<SessionMessage.NotWelcome>("a")).Reason, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void A_coordinator_of_an_earlier_release_is_sent_only_the_rejection()
+    {
+        var member = new MemberHarness();
+        member.Session.Ask(Remove("k"));
+        member.Session.CoordinatorIs("c", member.Now);
+        member.Session.Dialled("c", 1, member.Now);
+
+        member.Receive(new SessionMessage.Welcome(member.Session.Id));
+
+        var sent = Assert.IsType<OperatorCommand.NoteRefusal>(Assert.Single(member.Sent<SessionMessage.Ask>()).Command);
+        Assert.StartsWith("c runs a release", sent.Message, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void A_snapshot_keeps_its_format_until_the_first_removal()
+    {
+        var text = Encoding.UTF8.GetString(CoreCodec.Encode(Abandoned().State));
+
+        Assert.StartsWith("{\"format\":1,", text, StringComparison.Ordinal);
+        Assert.DoesNotContain("removed", text, StringComparison.OrdinalIgnoreCase);
+    }
+
+    private static OperatorCommand.RemoveElection Remove(string key) => new("old", By(key));
+
+    private static Command.Enrol Register(string member) => new(Id(member), [new Enrolment("old", 0, PromotionPolicy.Automatic)]);
+
+    private static Command.CloseSession Close(string member) => new(Id(member), VacancyCause.Goodbye, "stopped");
+
+    private static StateBuilder Abandoned()
+    {
+        var log = ThreeCandidates().Lead("a").Apply(new Command.OpenSession(Session("d")), Register("d"));
+        for (var term = 1; term <= LastTerm; term++)
+        {
+            log.Lead("d", election: "old").Apply(new Command.Vacate("old", term, VacancyCause.Resigned, null, 0));
+        }
+
+        return log.Apply(Close("d"));
+    }
+
+    private static StateBuilder Removed() =>
+        Abandoned().Apply(new Command.RaiseFormat(DataFormat.Latest), new Command.Remove("old", By("removal")));
+}
