@@ -1,4 +1,5 @@
 using System.Globalization;
+using Failover.Simulation.Engine;
 using Failover.Simulation.Faults;
 using Failover.Simulation.Model;
 using Failover.Simulation.Runs;
@@ -191,6 +192,21 @@ public sealed class SimulationTests(ITestOutputHelper output)
     {
         var violations = Enumerable.Range(1, 1_000).Select(seed => RecoveryRun.Run((ulong)seed, Enum.Parse<ListBug>(bug)));
         Assert.Equal(invariant, violations.FirstOrDefault(violation => violation is not null)?.Invariant);
+    }
+
+    [Fact]
+    public void Terms_rise_while_an_election_is_removed_and_created_again()
+    {
+        var (from, seeds) = (FromEnvironment("FAILOVER_SIM_FROM", 1), FromEnvironment("FAILOVER_SIM_SEEDS", 200) / 25);
+        var coverage = new Coverage();
+        for (var seed = from; seed < from + seeds; seed++)
+        {
+            var violation = RemovalRun.Run((ulong)seed, coverage);
+            Assert.True(violation is null, $"Seed {seed}: {violation?.Message}");
+        }
+
+        output.WriteLine($"Led again after a removal: {coverage["led again after a removal"]} times");
+        Assert.True(coverage["led again after a removal"] >= seeds / 2);
     }
 
     [Fact]

@@ -26,7 +26,7 @@ internal sealed class AgreementCheck(World world) : Check(world, "agreement")
         var hash = new HashCode();
         hash.Add(state.Audit.Head);
         hash.Add(state.Audit.Count);
-        hash.Add(state.LastRequest);
+        hash.Add((state.LastRequest, state.Format, state.LastRemovedTerm));
         hash.Add((state.Origin, state.LowestTerm, state.LastForgotten, state.Voters?.Id, state.Voters?.IsSettled));
         foreach (var voter in state.Voters?.Voters ?? [])
         {

@@ -71,6 +71,7 @@ internal sealed class AtMostOnceCheck(World world) : Check(world, "at most once"
         Command.RejectRequest c => c.By.Key,
         Command.PromoteByOperator c => c.By.Key,
         Command.ChangePolicy c => c.By.Key,
+        Command.Remove c => c.By.Key,
         Command.NoteDrill c => c.By.Key,
         _ => null,
     };

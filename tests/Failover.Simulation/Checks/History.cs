@@ -24,6 +24,18 @@ internal sealed class History
                 new EventsCheck(world),
                 new RecoveryCheck(world),
             ]
+            : world.Settings.Removes
+            ?
+            [
+                new OneLeaderCheck(world),
+                new LeaseCheck(world),
+                new TermsRiseCheck(world),
+                new AgreementCheck(world),
+                new AtMostOnceCheck(world),
+                new NoGhostCheck(world),
+                new EventsCheck(world),
+                new RemovalCheck(world),
+            ]
             :
             [
                 approvals,

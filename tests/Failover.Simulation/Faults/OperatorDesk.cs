@@ -60,7 +60,7 @@ internal sealed class OperatorDesk(World world)
         var process = Newest();
         foreach (var election in process.State.Elections.Values.Where(election => election.Policy.Name != PromotionPolicy.AutomaticName))
         {
-            if (!election.IsVacant || election.Pause is not null)
+            if (!election.IsVacant || election.Pause is not null || election.Candidates.IsEmpty)
             {
                 _vacantSince.Remove(election.Name);
                 continue;

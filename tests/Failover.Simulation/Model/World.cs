@@ -94,6 +94,9 @@ internal sealed class World
     /// <summary>Whether nothing goes wrong any more.</summary>
     public bool IsHealed { get; set; }
 
+    /// <summary>The election that processes started from now on do not register for, or null.</summary>
+    public string? DroppedElection { get; set; }
+
     /// <summary>All living processes.</summary>
     public IEnumerable<MemberProcess> Processes
     {
@@ -282,7 +285,8 @@ internal sealed class World
         CanVote = host.CanVote,
         Enrolments = host.Place == Settings.Witness
             ? []
-            : [.. Enumerable.Range(1, Settings.Elections).Select(election => new Enrolment($"e{election}", PriorityOf(host), host.Policy ?? Settings.PolicyOf(election - 1)))],
+            : [.. Enumerable.Range(1, Settings.Elections).Select(election => new Enrolment($"e{election}", PriorityOf(host), host.Policy ?? Settings.PolicyOf(election - 1)))
+                .Where(registration => registration.Election != DroppedElection)],
         Labels = Settings.LabelsOf(host.Place),
         Timing = new Timing
         {

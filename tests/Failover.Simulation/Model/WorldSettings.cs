@@ -19,6 +19,9 @@ internal sealed record WorldSettings
     /// <summary>Whether most members are lost for good, and one that is left goes on alone, with a history of its own.</summary>
     public bool Recovers { get; init; }
 
+    /// <summary>Whether the last election is removed and created again.</summary>
+    public bool Removes { get; init; }
+
     /// <summary>The number of elections; every member that is no witness is a candidate in each.</summary>
     public required int Elections { get; init; }
 
