@@ -12,11 +12,16 @@ Type.GetType("Failover.Diagnostics.Failpoints, Failover", throwOnError: true)!
 
 var builder = Host.CreateApplicationBuilder(args);
 builder.Logging.SetMinimumLevel(LogLevel.Warning);
-builder.Services.AddFailover(builder.Configuration.GetSection("Failover"))
+var failover = builder.Services.AddFailover(builder.Configuration.GetSection("Failover"))
     .AddElection("orders")
     .AddElection("stock", election => election.Promotion.Policy = PromotionPolicy.OperatorApprovedName)
     .AddLeaderService<Worker>("orders")
     .AddLeaderService<Worker>("stock")
     .AddAuditFile(builder.Configuration["AuditFile"]!);
+if (builder.Configuration["ExtraElection"] is { } extra)
+{
+    failover.AddElection(extra);
+}
+
 builder.Services.AddHostedService<Desk>();
 await builder.Build().RunAsync();

@@ -29,7 +29,7 @@ internal sealed class MixedCluster : IAsyncDisposable
         .Select(output => HeldTime.Parse(output.Member, output.Line));
 
     /// <summary>Starts or restarts a member. Any name other than those of the initial voters joins as a non-voting member.</summary>
-    public void Start(string member, string program)
+    public void Start(string member, string program, params string[] arguments)
     {
         if (!_ports.ContainsKey(member))
         {
@@ -48,6 +48,7 @@ internal sealed class MixedCluster : IAsyncDisposable
                 $"--Failover:DataDirectory={Path.Combine(_directory, member)}",
                 $"--AuditFile={AuditFile(member)}",
                 .. membership,
+                .. arguments,
             ],
             line => _output.Enqueue((member, line)));
     }
@@ -82,6 +83,17 @@ internal sealed class MixedCluster : IAsyncDisposable
         }
 
         await process!.DisposeAsync();
+    }
+
+    /// <summary>Waits until a member exits by itself, and returns its exit code.</summary>
+    public async Task<int> WaitForExitAsync(string member)
+    {
+        await WaitAsync(() => _processes[member].HasExited, $"{member} has not exited");
+        _processes.Remove(member, out var process);
+        await using (process)
+        {
+            return process!.ExitCode;
+        }
     }
 
     /// <summary>Waits until a member writes that to its log.</summary>

@@ -14,9 +14,9 @@ public sealed class UpdateTests
     private const string Second = "79e273c3ef8732ebad6fbdd8bbd91c65d1a57d20";
 
     /// <summary>The first release that can form a cluster with later ones.</summary>
-    private const string Third = "f416d8cf269f6973a771e8e2e3b73786d537a563";
+    internal const string Third = "f416d8cf269f6973a771e8e2e3b73786d537a563";
 
-    private static readonly string Today = Path.Combine(AppContext.BaseDirectory, "Failover.CompatibilityTests.Member.dll");
+    internal static readonly string Today = Path.Combine(AppContext.BaseDirectory, "Failover.CompatibilityTests.Member.dll");
 
     private static readonly OperatorNote Note = new("test", "members of two releases", "replaced by the member");
 
