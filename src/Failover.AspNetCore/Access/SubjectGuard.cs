@@ -25,7 +25,12 @@ internal sealed class SubjectGuard(OperatorInterface http)
             return;
         }
 
-        if (route.IsAboutElection)
+        if (route.AcceptsPartitionSet
+            && (await http.See(caller).StatusAsync()).PartitionSets.FirstOrDefault(set => set.Name == name) is { } seen)
+        {
+            await CheckPartitionsAsync(caller, new PartitionSet(name, seen.Count));
+        }
+        else if (route.IsAboutElection)
         {
             await CheckElectionAsync(route.Audience, caller, name);
         }
@@ -79,6 +84,17 @@ internal sealed class SubjectGuard(OperatorInterface http)
         if (audience == Audience.Operate && !await caller.Elections.OperatesAsync(name))
         {
             throw Forbid($"you may see the election '{name}', but not operate it");
+        }
+    }
+
+    private static async Task CheckPartitionsAsync(Caller caller, PartitionSet set)
+    {
+        foreach (var partition in set.Partitions)
+        {
+            if (!await caller.Elections.OperatesAsync(partition.Election))
+            {
+                throw Forbid($"you may not operate every partition of '{set.Name}'");
+            }
         }
     }
 

@@ -26,6 +26,9 @@ internal sealed record Command<TBody>(
     /// <summary>Whether the command changes the voter set, which affects every election.</summary>
     public bool ChangesVoters { get; init; }
 
+    /// <summary>Whether the name in the path may also be that of a partition set.</summary>
+    public bool AcceptsPartitionSet { get; init; }
+
     /// <summary>Whether the command's handover is the first half of a drill.</summary>
     public bool IsDrill { get; init; }
 

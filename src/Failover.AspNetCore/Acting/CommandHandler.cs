@@ -44,6 +44,12 @@ internal sealed class CommandHandler(OperatorInterface http)
             asked.By.Key,
             result.Outcome,
             result.Message);
+        if (!caller.Elections.SeesAll && result.Message.StartsWith("there is no election", StringComparison.Ordinal))
+        {
+            // The election was removed after the access check, and the coordinator's message lists hidden elections.
+            throw await http.See(caller).UnknownAsync(RequestValues.ReadName(context));
+        }
+
         await (result.Done
             ? Answer.JsonAsync(context, result, FailoverJson.Default.OperatorResult)
             : Answer.ProblemAsync(context, Problems.Of(result)));

@@ -66,6 +66,7 @@ internal sealed class CommandRoutes(OperatorInterface http)
             (name, _, by) => new OperatorCommand.RemoveElection(name, by))
         {
             Path = "remove",
+            AcceptsPartitionSet = true,
         }),
         Post(new Command<PlainBody>("drain", HttpJson.Of<PlainBody>(), ReasonRule.Required,
             "Hands over the member's leaderships and makes it ineligible to lead.",
@@ -116,6 +117,7 @@ internal sealed class CommandRoutes(OperatorInterface http)
             Pattern = $"/{(command.IsAboutMember ? "members" : "elections")}/{{name}}/{command.Path}",
             Audience = Audience.Operate,
             ConcernsAllElections = command.ChangesVoters,
+            AcceptsPartitionSet = command.AcceptsPartitionSet,
             Id = InCamelCase(command.Verb),
             Summary = command.Summary,
             Body = typeof(TBody),

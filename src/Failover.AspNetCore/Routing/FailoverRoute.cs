@@ -21,6 +21,9 @@ internal sealed record FailoverRoute
     /// <summary>Whether the caller must be allowed to operate every election, regardless of the name in the path.</summary>
     public bool ConcernsAllElections { get; init; }
 
+    /// <summary>Whether the name in the path may also be that of a partition set.</summary>
+    public bool AcceptsPartitionSet { get; init; }
+
     /// <summary>The required authorization.</summary>
     public required Audience Audience { get; init; }
 

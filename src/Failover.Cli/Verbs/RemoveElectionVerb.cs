@@ -34,7 +34,8 @@ internal sealed class RemoveElectionVerb : ActVerb
         try
         {
             var status = await call.GetStatusAsync(cancellationToken);
-            return KnownNames.FindMember(typed, status.Elections.Select(election => election.Name));
+            string[] names = [.. status.Elections.Select(election => election.Partition?.Set ?? election.Name).Distinct()];
+            return names.Contains(typed) ? typed : Closest.ButForCase(typed, names) ?? typed;
         }
         catch (CliException error) when (error.ExitCode == ExitCode.Failed)
         {

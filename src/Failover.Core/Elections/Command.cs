@@ -248,7 +248,7 @@ internal abstract record Command
         public override string? Apply(Transition transition) => DataFormat.Raise(transition, this);
     }
 
-    /// <summary>Removes an election. Requires data format 3.</summary>
+    /// <summary>Removes an election or a partition set. Requires data format 3.</summary>
     public sealed record Remove(string Election, OperatorNote By) : Command, IAnsweredCommand
     {
         /// <summary>An addition to the result's message, or null.</summary>

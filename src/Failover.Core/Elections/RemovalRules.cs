@@ -1,32 +1,46 @@
 namespace Failover.Elections;
 
-/// <summary>Rules for removing an election.</summary>
+/// <summary>Rules for removing an election or a partition set.</summary>
 internal static class RemovalRules
 {
     /// <summary>The name of the operator command.</summary>
     public const string Verb = "remove-election";
 
-    /// <summary>Returns why the election cannot be removed now, or null.</summary>
+    /// <summary>Returns the election with this name, or the elections of the partition set; none if the name is unknown.</summary>
+    public static ElectionState[] Find(ClusterState state, string name) =>
+        state.PartitionSets.TryGetValue(name, out var set) ? [.. set.Partitions.Select(partition => state.Elections[partition.Election])]
+        : state.Elections.TryGetValue(name, out var election) ? [election]
+        : [];
+
+    /// <summary>Returns why the election or partition set cannot be removed now, or null.</summary>
     public static string? FindObstacle(ClusterState state, string name)
     {
+        if (state.FindPartition(name) is { Set: var set })
+        {
+            return $"{name} is a partition of {set}; remove the whole set";
+        }
+
         // The registration of a member's earlier process does not count, because the member may have restarted without the election.
         string[] live =
         [
-            .. state.Elections[name].Candidates.Values
+            .. Find(state, name).SelectMany(election => election.Candidates.Values)
                 .Where(candidate => state.SessionOf(candidate.Member)?.Process == candidate.Process)
-                .Select(candidate => candidate.Member),
+                .Select(candidate => candidate.Member)
+                .Distinct(),
         ];
-        return live.Length == 0
-            ? null
-            : $"{name} is in use by {OperatorRules.List(live)}; stop {(live.Length == 1 ? "that member" : "those members")} or restart "
-                + $"{(live.Length == 1 ? "it" : "them")} without {name} first";
+        return live switch
+        {
+            [] => null,
+            [var member] => $"{name} is in use by {member}; stop that member or restart it without {name} first",
+            _ => $"{name} is in use by {OperatorRules.List(live)}; stop those members or restart them without {name} first",
+        };
     }
 
-    /// <summary>Removes an election that has no live candidate, and therefore no leader. Returns why it had no effect, or null.</summary>
+    /// <summary>Removes elections that have no live candidate, and therefore no leader. Returns why it had no effect, or null.</summary>
     public static string? Remove(Transition transition, Command.Remove command)
     {
         var name = command.Election;
-        if (transition.Election(name) is not { } election)
+        if (Find(transition.State, name) is not [_, ..] elections)
         {
             return OperatorRules.RejectUnknown(transition, command.By, Verb, name);
         }
@@ -36,12 +50,19 @@ internal static class RemovalRules
             return OperatorRules.Reject(transition, command.By, Verb, name, obstacle);
         }
 
-        EndPendingWork(transition, election);
-        transition.Remove(election);
-        transition.Emit(new ClusterEvent.Removed(name, [name], command.By));
-        transition.Audit("election-removed", name, term: election.Term, by: command.By);
-        var remark = command.Remark is null ? "" : $"; {command.Remark}";
-        transition.Answer(command.By, OperatorOutcome.Done, $"{name} is removed{remark}", name, election.Term);
+        var detail = transition.State.PartitionSets.ContainsKey(name) ? $"partition count {elections.Length}" : null;
+        foreach (var election in elections)
+        {
+            EndPendingWork(transition, election);
+            transition.Remove(election);
+        }
+
+        var term = elections.Max(election => election.Term);
+        transition.RemovePartitionSet(name);
+        transition.Emit(new ClusterEvent.Removed(name, [.. elections.Select(election => election.Name)], command.By));
+        transition.Audit("election-removed", name, term: term, by: command.By, detail: detail);
+        var message = $"{name} is removed{(detail is null ? "" : " with all its partitions")}";
+        transition.Answer(command.By, OperatorOutcome.Done, command.Remark is null ? message : $"{message}; {command.Remark}", name, term);
         return null;
     }
 

@@ -46,6 +46,8 @@ internal sealed class Transition(ClusterState state, long index, long raftTerm, 
         LastRemovedTerm = Math.Max(State.LastRemovedTerm, election.Term),
     };
 
+    public void RemovePartitionSet(string name) => State = State with { PartitionSets = State.PartitionSets.Remove(name) };
+
     public void RaiseTerms(long lowest) => State = State with { LowestTerm = lowest };
 
     public void RaiseFormat(int format) => State = State with { Format = format };

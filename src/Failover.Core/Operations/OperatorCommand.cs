@@ -302,10 +302,10 @@ public abstract record OperatorCommand(OperatorNote By)
     }
 
     /// <summary>
-    /// Removes an election of which no live member is a candidate. If it is created again, its terms continue above the old ones. The first
-    /// removal begins data format 3, which releases before 1.0 cannot read; a dry run reports this.
+    /// Removes an election or a partition set of which no live member is a candidate. If it is created again, its terms continue above the
+    /// old ones. The first removal begins data format 3, which releases before 1.0 cannot read; a dry run reports this.
     /// </summary>
-    /// <param name="Election">The name of the election.</param>
+    /// <param name="Election">The name of the election or partition set.</param>
     /// <param name="By">The actor, reason and idempotency key.</param>
     public sealed record RemoveElection(string Election, OperatorNote By) : OperatorCommand(By)
     {

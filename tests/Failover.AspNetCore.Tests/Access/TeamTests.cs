@@ -165,6 +165,34 @@ public sealed class TeamTests : IAsyncLifetime
         Assert.Equal([1, 3, 5], await NumbersAsync("", Teams.Elsewhere));
     }
 
+    [Theory]
+    [InlineData("sees=jobs.0;sees=jobs.1;operates=jobs.0;operates=jobs.1", HttpStatusCode.OK)]
+    [InlineData("sees=jobs.0;sees=jobs.1;operates=jobs.0", HttpStatusCode.Forbidden)]
+    [InlineData("sees=jobs.0;operates=jobs.0", HttpStatusCode.Forbidden)]
+    [InlineData("sees=orders;operates=orders", HttpStatusCode.NotFound)]
+    public async Task Removing_a_partition_set_needs_permission_for_every_partition(string claims, HttpStatusCode expected)
+    {
+        var partitions = new PartitionSet("jobs", 2).Partitions;
+        _host.Operations.Change(status => status with
+        {
+            Elections = [.. partitions.Select(partition => status.Elections[0] with { Name = partition.Election, Partition = partition })],
+        });
+
+        Assert.Equal(expected, (await AskAsync("POST", "/failover/elections/jobs/remove", $"name=jo;role=operators;{claims}")).Status);
+    }
+
+    [Fact]
+    public async Task A_command_that_races_with_a_removal_reveals_no_other_election()
+    {
+        _host.Operations.Answer = command =>
+            new OperatorResult(command.By.Key, OperatorOutcome.NotFound, $"there is no election 'orders'; there are {Hidden}", "orders");
+
+        var (status, text) = await AskAsync("POST", "/failover/elections/orders/resume", Teams.Orders);
+
+        Assert.Equal(HttpStatusCode.NotFound, status);
+        Assert.DoesNotContain(Hidden, text, StringComparison.Ordinal);
+    }
+
     [Fact]
     public async Task A_team_sees_the_removal_of_its_election()
     {

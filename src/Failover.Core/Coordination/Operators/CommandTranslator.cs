@@ -13,7 +13,10 @@ internal sealed class CommandTranslator(TermContext context, CandidateFacts cand
     /// <summary>Returns the log commands for an operator command, or none if it is already in progress or must wait.</summary>
     public IEnumerable<Command> Translate(ClusterState state, OperatorCommand command)
     {
-        if (command.About is { } election && command is not OperatorCommand.NoteRefusal && !state.Elections.ContainsKey(election))
+        if (command.About is { } election
+            && command is not OperatorCommand.NoteRefusal
+            && !state.Elections.ContainsKey(election)
+            && !(command is OperatorCommand.RemoveElection && state.PartitionSets.ContainsKey(election)))
         {
             return [Refuse(command, OperatorOutcome.NotFound, $"there is no election '{election}'; there are {ListElections(state)}")];
         }
