@@ -15,22 +15,27 @@ public sealed class DeposedCoordinatorTests
     {
         await using var cluster = await ManualCluster.StartAsync(3);
         var (coordinator, ahead) = (cluster.Member("m1"), cluster.Member("m3"));
+        var term = coordinator.Log.RaftTerm;
         using var mayRespond = new ManualResetEventSlim(isHeartbeat);
         cluster.Network.Loses = (from, to, frame) =>
         {
-            if (from == "m3" && ManualCluster.ResponseIn(frame) is { RaftTerm: 2 })
+            if (from == "m3" && ManualCluster.ResponseIn(frame)?.RaftTerm == term + 1)
             {
                 mayRespond.Wait(Token);
             }
 
-            return to == "m3" && ManualCluster.RequestIn(frame) is RaftRequest.Append { RaftTerm: 1 } append
-                && append.Entries.Count == 0 != isHeartbeat;
+            return to == "m3" && ManualCluster.RequestIn(frame) is RaftRequest.Append append
+                && append.RaftTerm == term && append.Entries.Count == 0 != isHeartbeat;
         };
-        await ((IPersistentState)ahead.Log.Storage).UpdateTermAsync(2, resetLastVote: true, Token);
+        await ((IPersistentState)ahead.Log.Storage).UpdateTermAsync(term + 1, resetLastVote: true, Token);
 
         if (isHeartbeat)
         {
-            coordinator.Log.Node.Beat();
+            await ManualCluster.UntilAsync(() =>
+            {
+                coordinator.Log.Node.Beat();
+                return !coordinator.Log.Node.Leads;
+            });
         }
         else
         {
@@ -39,9 +44,9 @@ public sealed class DeposedCoordinatorTests
         }
 
         await coordinator.Observer.Changed.UntilAsync(() => coordinator.Observer.LeadsIn is null, "steps down");
-        await ManualCluster.UntilAsync(() => coordinator.Log.RaftTerm == 2);
+        await ManualCluster.UntilAsync(() => coordinator.Log.RaftTerm == term + 1);
         var successor = cluster.Member("m2");
-        successor.Log.ReplaceCoordinator("m1", 1, rank: 0);
+        successor.Log.ReplaceCoordinator("m1", term, rank: 0);
         await ManualCluster.UntilAsync(() =>
         {
             // DotNext grants no vote for 10 ms after a round, and this cluster has no election timer to repeat a failed campaign.
@@ -50,6 +55,17 @@ public sealed class DeposedCoordinatorTests
         });
         await cluster.ProposeAsync("c");
         await ahead.Machine.UntilAsync(isHeartbeat ? ["a", "c"] : ["a", "b", "c"]);
+    }
+
+    /// <summary>DotNext may depose it without a resignation, and it must then vote for a successor at once.</summary>
+    [Fact]
+    public async Task A_coordinator_denies_votes_only_while_it_leads()
+    {
+        await using var cluster = await ManualCluster.StartAsync(3);
+        var coordinator = cluster.Member("m1").Log;
+
+        Assert.True(coordinator.Node.HearsLeader);
+        Assert.False(coordinator.Clock.HearsLeader);
     }
 
     [Fact]

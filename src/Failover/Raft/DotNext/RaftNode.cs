@@ -275,7 +275,8 @@ internal sealed class RaftNode : RaftCluster<RaftMember>
             // A single voter leads for as long as it runs, and DotNext raises this event before its token exists.
             Log.BeginLeading(
                 new ProgressTracker(_roster, AuditTrail.Term, _time) { Ended = _roster.Quorum == 1 ? default : ConsensusToken });
-            Heard(AuditTrail.Term);
+            _clock.Elected();
+            Candidacy.Turn.End();
         }
 
         Turned?.Invoke();

@@ -112,6 +112,16 @@ internal sealed class ElectionTimer(ConsensusSettings settings, ElectionBackoff 
         }
     }
 
+    /// <summary>Records that this member leads. That is no leader's message: once deposed, it may vote for a successor at once.</summary>
+    public void Elected()
+    {
+        lock (_lock)
+        {
+            (_lostTerm, _isLeaderGone, _heardAt) = (-1, false, null);
+            CampaignAfter(Between(settings.Timing.LowerElectionTimeout, settings.Timing.UpperElectionTimeout));
+        }
+    }
+
     /// <summary>Records that the leader of the Raft term is gone. Returns false if that was already known.</summary>
     /// <param name="raftTerm">The Raft term.</param>
     /// <param name="rank">The number of members that campaign before this one.</param>
