@@ -6,8 +6,6 @@ namespace Failover.Consensus.Tests;
 /// <summary>A lost coordinator is replaced without waiting for any timeout, whatever arrives late or in the wrong order.</summary>
 public sealed class CampaignTests
 {
-    private static readonly RaftRequest.Append LateHeartbeat = new(1, 2, 1, 2, []);
-
     private static CancellationToken Token => TestContext.Current.CancellationToken;
 
     /// <summary>m2 learns of the loss after m3, which has priority, and so rejects m3's request.</summary>
@@ -16,14 +14,15 @@ public sealed class CampaignTests
     {
         await using var cluster = await ManualCluster.StartAsync(3);
         var (second, third) = (cluster.Member("m2"), cluster.Member("m3"));
+        var term = third.Log.RaftTerm;
         var rejected = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
         await cluster.StopAsync("m1");
         await ManualCluster.UntilAsync(() => third.Log.Node.Members.Any(member => member is { Name: "m1", Link.IsOpen: false }));
         third.Log.Node.Candidacy.Ended += () => rejected.TrySetResult();
 
-        third.Log.ReplaceCoordinator("m1", 1, rank: 0);
+        third.Log.ReplaceCoordinator("m1", term, rank: 0);
         await rejected.Task.WaitAsync(TimeSpan.FromMinutes(1), Token);
-        second.Log.ReplaceCoordinator("m1", 1, rank: 0);
+        second.Log.ReplaceCoordinator("m1", term, rank: 0);
 
         Assert.Equal("m2", (await cluster.CoordinatorAsync()).Name);
     }
@@ -33,6 +32,7 @@ public sealed class CampaignTests
     {
         await using var cluster = await ManualCluster.StartAsync(3);
         var third = cluster.Member("m3");
+        var term = third.Log.RaftTerm;
         var rival = new TaskCompletionSource<Task<RaftResponse>>(TaskCreationOptions.RunContinuationsAsynchronously);
         await cluster.StopAsync("m1");
         await ManualCluster.UntilAsync(() => third.Log.Node.Members.Any(member => member is { Name: "m1", Link.IsOpen: false }));
@@ -40,13 +40,13 @@ public sealed class CampaignTests
         {
             if (from == "m2" && ManualCluster.ResponseIn(frame) is { Verdict: RaftVerdict.No })
             {
-                rival.TrySetResult(third.Log.Node.AnswerAsync("m2", new RaftRequest.Vote(2, 2, 1, IsBinding: true)));
+                rival.TrySetResult(third.Log.Node.AnswerAsync("m2", new RaftRequest.Vote(term + 1, 2, term, IsBinding: true)));
             }
         };
 
-        third.Log.ReplaceCoordinator("m1", 1, rank: 0);
+        third.Log.ReplaceCoordinator("m1", term, rank: 0);
 
-        Assert.Equal(new RaftResponse(2, RaftVerdict.Yes), await await rival.Task.WaitAsync(TimeSpan.FromMinutes(1), Token));
+        Assert.Equal(new RaftResponse(term + 1, RaftVerdict.Yes), await await rival.Task.WaitAsync(TimeSpan.FromMinutes(1), Token));
     }
 
     [Fact]
@@ -54,13 +54,14 @@ public sealed class CampaignTests
     {
         await using var cluster = await ManualCluster.StartAsync(2);
         var second = cluster.Member("m2");
+        var term = second.Log.RaftTerm;
         await cluster.Member("m1").Log.ResignAsync(Token);
 
         // The first heartbeat restarts DotNext's timer, so the campaign cannot begin before the second.
-        await second.Log.Node.AnswerAsync("m1", LateHeartbeat);
-        second.Log.Clock.Lost(1, rank: 1);
+        await second.Log.Node.AnswerAsync("m1", LateHeartbeat(term));
+        second.Log.Clock.Lost(term, rank: 1);
         second.Log.Node.Campaign();
-        await second.Log.Node.AnswerAsync("m1", LateHeartbeat);
+        await second.Log.Node.AnswerAsync("m1", LateHeartbeat(term));
 
         Assert.Equal("m2", (await cluster.CoordinatorAsync()).Name);
     }
@@ -70,17 +71,18 @@ public sealed class CampaignTests
     {
         await using var cluster = await ManualCluster.StartAsync(2);
         var second = cluster.Member("m2");
+        var term = second.Log.RaftTerm;
         await cluster.Member("m1").Log.ResignAsync(Token);
         var votes = 0;
         cluster.Network.Sending = (from, _, frame) =>
         {
-            if (from == "m1" && ManualCluster.ResponseIn(frame) is { RaftTerm: 2, Verdict: RaftVerdict.Yes } && ++votes == 1)
+            if (from == "m1" && ManualCluster.ResponseIn(frame) is { Verdict: RaftVerdict.Yes } vote && vote.RaftTerm > term && ++votes == 1)
             {
-                second.Log.Node.AnswerAsync("m1", LateHeartbeat).GetAwaiter().GetResult();
+                second.Log.Node.AnswerAsync("m1", LateHeartbeat(term)).GetAwaiter().GetResult();
             }
         };
 
-        second.Log.ReplaceCoordinator("m1", 1, rank: 0);
+        second.Log.ReplaceCoordinator("m1", term, rank: 0);
 
         Assert.Equal("m2", (await cluster.CoordinatorAsync()).Name);
     }
@@ -129,4 +131,6 @@ public sealed class CampaignTests
         estimate.Add(TimeSpan.FromSeconds(1));
         Assert.Equal(TimeSpan.FromSeconds(1), estimate.Value);
     }
+
+    private static RaftRequest.Append LateHeartbeat(long term) => new(term, 2, term, 2, []);
 }

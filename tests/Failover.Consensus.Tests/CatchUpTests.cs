@@ -51,10 +51,11 @@ public sealed class CatchUpTests
     public async Task A_follower_rejects_a_heartbeat_beyond_its_log()
     {
         await using var cluster = await ManualCluster.StartAsync(3);
-        var (follower, beyond) = (cluster.Member("m2").Log.Node, new RaftRequest.Append(1, 10, 1, 10, []));
+        var term = cluster.Member("m2").Log.RaftTerm;
+        var (follower, beyond) = (cluster.Member("m2").Log.Node, new RaftRequest.Append(term, 10, term, 10, []));
 
         Assert.Null(follower.TryAnswer("m1", beyond));
-        Assert.Equal(new RaftResponse(1, RaftVerdict.No, LastIndex: 2), await follower.AnswerAsync("m1", beyond));
+        Assert.Equal(new RaftResponse(term, RaftVerdict.No, LastIndex: 2), await follower.AnswerAsync("m1", beyond));
     }
 
     /// <summary>Raft paper, figure 13, steps 6 and 7.</summary>
@@ -104,6 +105,7 @@ public sealed class CatchUpTests
     {
         await using var cluster = await ManualCluster.StartAsync(3, entriesPerSnapshot: 10);
         var coordinator = cluster.Member("m1");
+        var term = coordinator.Log.RaftTerm;
         await cluster.StopAsync("m3");
         await ProposeAsync(cluster, isMissing ? 8 : 12);
         var file = await UntilSnapshotAsync(coordinator, 10);
@@ -121,7 +123,7 @@ public sealed class CatchUpTests
         Assert.Contains(file, await coordinator.Logger.UntilAsync(3102), StringComparison.Ordinal);
         await cluster.StopAsync("m2");
         await coordinator.ProposeAsync("z");
-        Assert.Equal(1, coordinator.Observer.LeadsIn);
+        Assert.Equal(term, coordinator.Observer.LeadsIn);
     }
 
     private static MemberLink LinkOf(TestMember from, string to) => from.Log.Node.Members.Single(member => member.Name == to).Link!;

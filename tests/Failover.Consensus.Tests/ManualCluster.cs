@@ -8,7 +8,8 @@ internal static class ManualCluster
     public static TestCluster Create(int size, int entriesPerSnapshot = 2_000) =>
         new(size) { LowerElectionTimeout = TimeSpan.FromMinutes(30), EntriesPerSnapshot = entriesPerSnapshot };
 
-    /// <summary>Starts a cluster in which m1 coordinates in Raft term 1, and all members have applied "a" as entry 2.</summary>
+    /// <summary>Starts a cluster in which m1 coordinates, and all members have applied "a" as entry 2.</summary>
+    /// <remarks>The Raft term may be above 1: on a busy machine DotNext discards a victory, and m1 then wins the next term.</remarks>
     public static async Task<TestCluster> StartAsync(int size, int entriesPerSnapshot = 2_000)
     {
         var cluster = Create(size, entriesPerSnapshot);

@@ -72,8 +72,7 @@ public sealed class NetworkNeighbourTests(ITestOutputHelper output)
 
     private void Configure(FailoverOptions options, bool hasCertificates)
     {
-        // A busy machine is not what is tested.
-        options.LeaseDuration = TimeSpan.FromSeconds(10);
+        TolerantTimings.ApplyWithStableCoordinator(options);
         if (hasCertificates)
         {
             var certificate = _authority.Issue(options.Member!);

@@ -65,7 +65,11 @@ public sealed class BootstrapAgainTests
         await cluster.Members.StartAsync("n2");
         await cluster.ExecuteAsync("n1", by => new OperatorCommand.AddMember("n2", by));
         await cluster.ExecuteAsync("n1", by => new OperatorCommand.RemoveMember("n2", by));
-        await cluster.Members.WaitForCandidatesAsync(Election);
+
+        // Until it has applied its removal, n2 is a voter of the old cluster, and stays one.
+        await cluster.Members.WaitUntilAsync(
+            () => cluster.Operations("n2").Status.Members.Any(member => member is { Name: "n2", IsJoined: true }),
+            () => "n2 has not applied its removal");
         await cluster.CrashAsync("n1");
 
         Directory.Delete(cluster.Members.DataDirectory("n1"), recursive: true);

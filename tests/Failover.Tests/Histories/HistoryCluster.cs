@@ -72,11 +72,10 @@ internal sealed class HistoryCluster : IAsyncDisposable
     /// <summary>Repeats a command until it is done: the member that it names may still be connecting.</summary>
     public async Task ExecuteAsync(string member, Func<OperatorNote, OperatorCommand> command)
     {
-        using var deadline = new CancellationTokenSource(Members.Patience);
-        var note = NextNote();
-        while (await Operations(member).ExecuteAsync(command(note), deadline.Token) is { Done: false } result)
+        var (began, note) = (TimeProvider.System.GetTimestamp(), NextNote());
+        while (await Operations(member).ExecuteAsync(command(note), TestContext.Current.CancellationToken) is { Done: false } result)
         {
-            Assert.False(deadline.IsCancellationRequested, result.Message);
+            Assert.True(TimeProvider.System.GetElapsedTime(began) < Members.Patience, $"{result.Message}\n{string.Join('\n', Log.Alarming)}");
             note = result.Outcome is OperatorOutcome.Unknown or OperatorOutcome.Unavailable ? note : NextNote();
             await Task.Delay(TimeSpan.FromMilliseconds(50), TimeProvider.System, TestContext.Current.CancellationToken);
         }
