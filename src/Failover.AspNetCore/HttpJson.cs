@@ -30,6 +30,7 @@ namespace Failover.AspNetCore;
 [JsonSerializable(typeof(MoveBody))]
 [JsonSerializable(typeof(PlainBody))]
 [JsonSerializable(typeof(NoBody))]
+[JsonSerializable(typeof(CurrentLeader))]
 [JsonSerializable(typeof(Problem))]
 [JsonSerializable(typeof(Permissions))]
 internal sealed partial class HttpJson : JsonSerializerContext

@@ -1,7 +1,6 @@
 using Failover.AspNetCore.Access;
 using Failover.AspNetCore.Answers;
 using Failover.AspNetCore.Routing;
-using Failover.Serialization;
 using Microsoft.AspNetCore.Http;
 
 namespace Failover.AspNetCore.Reading;
@@ -21,8 +20,8 @@ internal sealed class LeaderRoutes(OperatorInterface http)
         Get(
             "/elections/{name}/leader",
             "getLeader",
-            "Returns the current leader, or 503 if there is none or this member is not connected to a majority.",
-            typeof(LeaderInfo),
+            "Returns the current leader and its term, or 503 if there is none or this member is not connected to a majority.",
+            typeof(CurrentLeader),
             LeaderAsync),
     ];
 
@@ -56,13 +55,13 @@ internal sealed class LeaderRoutes(OperatorInterface http)
     {
         var name = RequestValues.ReadName(context);
         return FindLeader(context, name) is { } leader
-            ? Answer.JsonAsync(context, leader, FailoverJson.Default.LeaderInfo)
+            ? Answer.JsonAsync(context, leader, HttpJson.Default.CurrentLeader)
             : Answer.ProblemAsync(context, NotNow(name, $"'{name}' has no leader"));
     }
 
     private bool IsEnrolled(string name) => http.Elections.Names.Contains(name);
 
-    private LeaderInfo? FindLeader(HttpContext context, string name)
+    private CurrentLeader? FindLeader(HttpContext context, string name)
     {
         var local = IsEnrolled(name) ? http.Election(name) : null;
         if ((local is null ? http.Operations.Outage : context.RequestServices.GetOutage(local)) is not null)
@@ -71,8 +70,9 @@ internal sealed class LeaderRoutes(OperatorInterface http)
         }
 
         // An election that only other members have registered is still part of the cluster status.
-        return local is not null ? local.Current.Leader
-            : http.Operations.Status.Elections.FirstOrDefault(election => election.Name == name) is { } election ? election.Leader
+        return local?.Current is { } current ? CurrentLeader.Of(current.Leader, current.Term)
+            : http.Operations.Status.Elections.FirstOrDefault(election => election.Name == name) is { } election
+                ? CurrentLeader.Of(election.Leader, election.Term)
             : throw new Refusal(StatusCodes.Status404NotFound, $"there is no election '{name}'", RequestValues.Name);
     }
 

@@ -39,6 +39,7 @@ public sealed class LeaderRouteTests : IAsyncLifetime
 
         Assert.Equal("n2", leader.GetProperty("member").GetString());
         Assert.Equal("http://n2:80", leader.GetProperty("address").GetString());
+        Assert.Equal(8, leader.GetProperty("term").GetInt64());
     }
 
     [Fact]
