@@ -38,4 +38,10 @@ public sealed class ElectionOptions
     /// What happens when a leader service does not stop after leadership is lost. Default: <see cref="StuckServiceAction.Report"/>.
     /// </summary>
     public StuckServiceAction StuckServiceAction { get; set; }
+
+    /// <summary>
+    /// Whether the leader's work runs in another process, which can outlive this one (<c>failover run</c>). A crash of this member then
+    /// proves nothing, and it opens no new session until its leader service has ended.
+    /// </summary>
+    internal bool RunsOutOfProcess { get; set; }
 }

@@ -121,6 +121,32 @@ public sealed class LeaseRulesTests
         Assert.Equal(StateBuilder.Id("a", 2), coordinator.Log.State.SessionOf("a")!.Id);
     }
 
+    [Theory]
+    [InlineData(false, true, true)]
+    [InlineData(true, false, true)]
+    [InlineData(true, true, false)]
+    public void Rule4_the_only_voter_waits_after_a_restart_if_it_led_with_an_expiry_only_session(bool expiryOnly, bool leads, bool atOnce)
+    {
+        var lease = LeaseRules.Of(TimeSpan.FromSeconds(2), 0.02, expiryOnly);
+        var log = new StateBuilder().Apply(
+            new Command.OpenSession(StateBuilder.Session("c") with { EndPoint = null, Lease = lease }),
+            new Command.Enrol(StateBuilder.Id("c"), leads ? [new Enrolment("e", 0, PromotionPolicy.Automatic)] : []));
+        var coordinator = new CoordinatorHarness(leads ? log.Lead("c") : log, isOnlyVoter: true);
+        coordinator.Become();
+
+        coordinator.Greet("c", incarnation: 2);
+        coordinator.Answer(refused: false, StateBuilder.ProcessOf("c", 2));
+        coordinator.CommitAll();
+        Assert.Equal(StateBuilder.Id("c", atOnce ? 2 : 1), coordinator.Log.State.SessionOf("c")!.Id);
+
+        if (!atOnce)
+        {
+            coordinator.At(2_040).Coordinator.Tick(coordinator.Now);
+            coordinator.CommitAll();
+            Assert.Equal(StateBuilder.Id("c", 2), coordinator.Log.State.SessionOf("c")!.Id);
+        }
+    }
+
     /// <summary>The member a leads, with these sessions instead of the usual ones; everybody is connected.</summary>
     private static CoordinatorHarness Led(params SessionState[] sessions) => Led("a", confirmsCrashes: true, sessions);
 

@@ -16,13 +16,14 @@ internal sealed class CoordinatorHarness
         StateBuilder? log = null,
         bool confirmCrashes = true,
         TimeSpan? firstStepDownDelay = null,
-        NonVoterCommands nonVoterCommands = default)
+        NonVoterCommands nonVoterCommands = default,
+        bool isOnlyVoter = false)
     {
         Log = log ?? StateBuilder.ThreeCandidates();
         var settings = new CoordinatorSettings
         {
             Self = "c",
-            Members = Members,
+            Members = isOnlyVoter ? ["c"] : Members,
             FindConfiguredAddress = member => Addresses.GetValueOrDefault(member),
             FindStoredVoters = () => StoredVoters,
             ConfirmCrashes = confirmCrashes,

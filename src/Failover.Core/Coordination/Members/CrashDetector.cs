@@ -21,13 +21,12 @@ internal sealed class CrashDetector(TermContext context, LeaseExpiry leases, Pro
     /// Rule 4: whether a member's new session may replace its older one. This is safe if both belong to one process, or to the only voter,
     /// whose data directory admits one process at a time. A new process at the same address does not prove that the old one has ended,
     /// because the address may have moved during a partition, so that case also requires that the old session leads nothing.
+    /// So does a session that ends only by expiry, because its work may outlive its process.
     /// </summary>
     public bool MayReplace(SessionState older, SessionState newer, ClusterState state) =>
         older.Process == newer.Process
-        || (context.Voters.Count == 1 && !newer.IsJoined)
-        || (older.EndPoint is not null
-            && older.EndPoint == newer.EndPoint
-            && state.Elections.Values.All(election => election.Leader != older.Id));
+        || (context.Voters.Count == 1 && !newer.IsJoined && (older.Lease is not { ExpiryOnly: true } || LeadsNothing(older, state)))
+        || (older.EndPoint is not null && older.EndPoint == newer.EndPoint && LeadsNothing(older, state));
 
     public void SaidGoodbye(SessionId session) => _goodbyes[session.Member] = session;
 
@@ -74,6 +73,9 @@ internal sealed class CrashDetector(TermContext context, LeaseExpiry leases, Pro
             _goodbyes.Remove(session.Member);
         }
     }
+
+    private static bool LeadsNothing(SessionState session, ClusterState state) =>
+        state.Elections.Values.All(election => election.Leader != session.Id);
 
     /// <summary>Both members must have crash confirmation enabled, and the session must have no open channel.</summary>
     private bool HasCrashed(SessionState session) =>

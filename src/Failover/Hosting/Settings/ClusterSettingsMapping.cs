@@ -72,9 +72,10 @@ internal static class ClusterSettingsMapping
                 : [.. settings.Elections.OrderBy(election => election.Key, StringComparer.Ordinal).Select(election =>
                     new Enrolment(election.Key, election.Value.Priority, election.Value.Promotion.ToPolicy()))],
             Timing = settings.Timing,
-            LeaseExpiryOnly = settings.CrashDetection == CrashDetection.LeaseExpiryOnly,
-            EndsWithServicesOf = settings
-                .Elections.Where(election => election.Value.StuckServiceAction == StuckServiceAction.TerminateProcess)
+            LeaseExpiryOnly = settings.CrashDetection == CrashDetection.LeaseExpiryOnly
+                || settings.Elections.Values.Any(election => election.RunsOutOfProcess),
+            EndsWithServicesOf = settings.Elections
+                .Where(pair => pair.Value is { StuckServiceAction: StuckServiceAction.TerminateProcess } or { RunsOutOfProcess: true })
                 .Select(election => election.Key)
                 .ToFrozenSet(StringComparer.Ordinal),
         };
