@@ -1,11 +1,15 @@
 using System.Text;
+using Failover.Cli.Running;
 
 namespace Failover.Cli;
 
 /// <summary>The entry point. It is an explicit class because, with ASP.NET Core, the generated one would be public.</summary>
 internal static class Program
 {
-    public static async Task<int> Main(string[] arguments)
+    public static Task<int> Main(string[] arguments) =>
+        arguments is [Guardian.Command, .. var rest] ? Task.FromResult(Guardian.Run(rest)) : RunToolAsync(arguments);
+
+    private static async Task<int> RunToolAsync(string[] arguments)
     {
         if (OperatingSystem.IsWindows())
         {

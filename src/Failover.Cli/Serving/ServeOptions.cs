@@ -1,8 +1,9 @@
+using Failover.Cli.Running;
 using Failover.Configuration;
 
 namespace Failover.Cli.Serving;
 
-/// <summary>The command-line options of <c>failover serve</c>. Omitted values come from the configuration.</summary>
+/// <summary>The command-line options of <c>failover serve</c> and <c>run</c>. Omitted values come from the configuration.</summary>
 internal sealed record ServeOptions
 {
     /// <summary>The cluster address of an unconfigured member, which local applications can join.</summary>
@@ -42,7 +43,13 @@ internal sealed record ServeOptions
     /// <summary>Whether <c>--join</c> was specified, with or without addresses.</summary>
     public bool IsJoinPresent { get; init; }
 
-    /// <summary>Applies the command line to the configured options, and makes the member a witness.</summary>
+    /// <summary>The election and the program of <c>failover run</c>, or null for a witness.</summary>
+    public RunOptions? Run { get; init; }
+
+    /// <summary>Whether to open an HTTP port. <c>failover run</c> does so only on request, because its program may need the port.</summary>
+    public bool ServesHttp => Run is null || Urls.Count > 0;
+
+    /// <summary>Applies the command line to the configured options.</summary>
     /// <exception cref="CliException">The options do not describe a possible voter.</exception>
     public void ApplyTo(FailoverOptions options)
     {
@@ -58,6 +65,14 @@ internal sealed record ServeOptions
         }
 
         options.IsJoinPresent |= IsJoinPresent;
+        if (Run is null)
+        {
+            MakeWitness(options);
+        }
+    }
+
+    private static void MakeWitness(FailoverOptions options)
+    {
         if (options is { Join.Count: > 0, DataDirectory: null or "" })
         {
             throw CliException.Usage(

@@ -2,26 +2,25 @@ using Failover.Configuration;
 
 namespace Failover.Cli.Serving;
 
-/// <summary>What <c>failover serve</c> prints once it runs: how to reach it, and which options have no effect.</summary>
+/// <summary>What a member prints once it runs: how to reach it, and which options have no effect.</summary>
 internal static class StartupReport
 {
-    public static void Print(Call call, VoterHost host)
+    public static void Print(Call call, VoterHost host, ServeOptions options)
     {
         foreach (var warning in WarningsOnAccess(host).Concat(WarningsOnIgnoredOptions(call, host)))
         {
             call.Printer.Remark(Piece.Warning(warning));
         }
 
-        if (call.IsJson)
+        var dashboards = host.Urls.Select(url => Piece.Command($"{WithoutWildcard(url)}/failover/")).ToList();
+        if (call.IsJson || options.Run is not null)
         {
+            // Standard output is reserved for JSON, or for the program.
+            dashboards.ForEach(dashboard => call.Printer.Remark("Dashboard: ", dashboard));
             return;
         }
 
-        foreach (var url in host.Urls)
-        {
-            call.Printer.Line("Dashboard: ", Piece.Command($"{WithoutWildcard(url)}/failover/"));
-        }
-
+        dashboards.ForEach(dashboard => call.Printer.Line("Dashboard: ", dashboard));
         call.Printer.Line("Applications join with: ", Piece.Command(JoinVariables(host.Settings)));
         call.Printer.Deliver();
     }
@@ -42,7 +41,7 @@ internal static class StartupReport
 
     private static IEnumerable<string> WarningsOnAccess(VoterHost host)
     {
-        if (host.Operators.IsEmpty && !host.AllowsAnonymous)
+        if (host.Urls.Count > 0 && host.Operators.IsEmpty && !host.AllowsAnonymous)
         {
             yield return "The dashboard and the management API reject all requests, because no operator is configured. " +
                 "Set a token for each operator (Operators:NAME or --token), or use --anonymous for a local trial.";
@@ -56,7 +55,7 @@ internal static class StartupReport
 
     private static IEnumerable<string> WarningsOnIgnoredOptions(Call call, VoterHost host)
     {
-        var options = call.Options;
+        var (options, command) = (call.Options, call.Parse.CommandResult.Command.Name);
         if (call.Get(options.Token) is { } token && host.Operators.Find(token) is null)
         {
             yield return $"--token is ignored: {OperatorBook.TokenRule}.";
@@ -75,14 +74,14 @@ internal static class StartupReport
 
         if (call.Get(options.Authority) is not null)
         {
-            yield return "--cacert is ignored by serve. Set the CA for connections between members with Failover:Tls:Authority.";
+            yield return $"--cacert is ignored by {command}. Set the CA for connections between members with Failover:Tls:Authority.";
         }
 
         foreach (var option in new Option[] { options.Servers, options.Context, options.Timeout })
         {
             if (call.Parse.GetResult(option) is { Implicit: false })
             {
-                yield return $"{option.Name} is ignored, because serve is not a client. " +
+                yield return $"{option.Name} is ignored, because {command} is not a client. " +
                     "Use --http for its address, and --join to join a cluster.";
             }
         }

@@ -13,7 +13,7 @@ using Microsoft.Extensions.Options;
 
 namespace Failover.Cli.Serving;
 
-/// <summary>Hosts a witness with the management API, the dashboard and health checks.</summary>
+/// <summary>Hosts a member with the management API, the dashboard and health checks.</summary>
 internal sealed class VoterHost : IAsyncDisposable
 {
     private const string Name = "failover";
@@ -45,10 +45,11 @@ internal sealed class VoterHost : IAsyncDisposable
         builder.Services.AddFailover(builder.Configuration.GetSection("Failover"))
             .ConfigureHttp(http => http.AllowAnonymousOnLoopback = options.AllowsAnonymous);
         builder.Services.AddFailover(options.ApplyTo);
+        options.Run?.AddTo(builder);
         builder.Services.AddHealthChecks().AddFailover();
         TokenAuthentication.AddTo(builder.Services, Operators);
-        ServeUrls(builder, options.Urls);
-        ServesHttps = HasHttpsAddress(builder.Configuration);
+        ServeUrls(builder, options);
+        ServesHttps = options.ServesHttp && HasHttpsAddress(builder.Configuration);
         UseCertificate(builder, ServesHttps ? options.HttpsCertificate : null);
 
         _app = builder.Build();
@@ -134,13 +135,17 @@ internal sealed class VoterHost : IAsyncDisposable
         });
     }
 
-    private static void ServeUrls(WebApplicationBuilder builder, IReadOnlyList<string> urls)
+    private static void ServeUrls(WebApplicationBuilder builder, ServeOptions options)
     {
         var configuration = builder.Configuration;
         string[] places = ["urls", "http_ports", "https_ports", "Kestrel:Endpoints"];
-        if (urls.Count > 0)
+        if (!options.ServesHttp)
         {
-            builder.WebHost.UseUrls([.. urls]);
+            builder.WebHost.UseServer(new NoHttpServer());
+        }
+        else if (options.Urls.Count > 0)
+        {
+            builder.WebHost.UseUrls([.. options.Urls]);
         }
         else if (!places.Any(place => configuration.GetSection(place).Exists()))
         {

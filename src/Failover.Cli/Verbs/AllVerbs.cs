@@ -52,6 +52,7 @@ internal static class AllVerbs
         new SetAddressVerb(),
         new RecoverVerb(),
         new ServeVerb(),
+        new RunVerb(),
         new CertsVerb(),
         new CompletionVerb(),
     ];

@@ -1,0 +1,18 @@
+using System.Globalization;
+
+namespace Failover.Cli.Running;
+
+/// <summary>The wrapper's only message to its guardian. A new run number starts the program, and a repeated one moves its deadlines.</summary>
+internal sealed record GuardianRequest(long Run, long Term, Deadlines Deadlines)
+{
+    /// <summary>The term of a trial run, in which the guardian starts a process that does nothing instead of the program.</summary>
+    public const long TrialTerm = 0;
+
+    public static GuardianRequest Parse(string line)
+    {
+        var numbers = Array.ConvertAll(line.Split(' '), word => long.Parse(word, CultureInfo.InvariantCulture));
+        return new GuardianRequest(numbers[0], numbers[1], new Deadlines(numbers[2], numbers[3]));
+    }
+
+    public string ToLine() => $"{Run} {Term} {Deadlines.StopAt} {Deadlines.KillAt}";
+}

@@ -1,0 +1,92 @@
+using Microsoft.AspNetCore.Builder;
+using Microsoft.Extensions.Configuration;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Hosting;
+using Microsoft.Extensions.Logging;
+using Microsoft.Extensions.Logging.Console;
+
+namespace Failover.Cli.Running;
+
+/// <summary>What <c>failover run</c> adds to a member: one election, and the program that its leader runs.</summary>
+internal sealed class RunOptions
+{
+    public static readonly TimeSpan DefaultGrace = TimeSpan.FromSeconds(10);
+
+    private static readonly TimeSpan DefaultLease = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan MaxDefaultMargin = TimeSpan.FromSeconds(2);
+
+    /// <summary>The part of the lease that the default margin leaves for a change of coordinator.</summary>
+    private static readonly TimeSpan RenewalReserve = TimeSpan.FromSeconds(2);
+
+    /// <summary>The time that a stop may take in addition to the grace period.</summary>
+    private static readonly TimeSpan StopReserve = TimeSpan.FromSeconds(10);
+
+    public required string Election { get; init; }
+
+    /// <summary>The program's full path, followed by its arguments.</summary>
+    public required IReadOnlyList<string> Command { get; init; }
+
+    public required TimeSpan Grace { get; init; }
+
+    public string? AdvertisedAddress { get; init; }
+
+    public string? Policy { get; init; }
+
+    public ServiceFailureAction? OnExit { get; init; }
+
+    /// <summary>The exit of the program that stopped this member with <see cref="ServiceFailureAction.StopHost"/>, or null.</summary>
+    public ProgramExit? FinalExit { get; set; }
+
+    /// <summary>Registers the election and its services. Call it after the configuration, which the command line overrides.</summary>
+    public void AddTo(WebApplicationBuilder builder)
+    {
+        var services = builder.Services;
+        services.AddFailover(options => ApplyTo(options, builder.Configuration.GetSection("Failover")))
+            .AddElection(Election)
+            .AddLeaderService<ProgramService>(Election);
+        services.AddSingleton(this).AddSingleton<GuardianKeeper>().AddHostedService<HangupHandler>();
+        services.AddHostedService(provider => provider.GetRequiredService<GuardianKeeper>());
+
+        // A member may use 80% of the host's timeout for its handover.
+        services.Configure<HostOptions>(host => host.ShutdownTimeout = Max(host.ShutdownTimeout, (Grace + StopReserve) * 1.25));
+
+        // Standard output belongs to the program.
+        services.Configure<ConsoleLoggerOptions>(console => console.LogToStandardErrorThreshold = LogLevel.Trace);
+    }
+
+    private void ApplyTo(FailoverOptions options, IConfiguration configured)
+    {
+        if (options.Witness)
+        {
+            throw CliException.Usage("Failover:Witness is true, and a witness never leads.", "Remove the setting, or use failover serve.");
+        }
+
+        if (string.IsNullOrEmpty(configured[nameof(options.LeaseDuration)]))
+        {
+            options.LeaseDuration = DefaultLease;
+        }
+
+        if (string.IsNullOrEmpty(configured[nameof(options.LeaseSafetyMargin)]) && options.LeaseDuration > RenewalReserve)
+        {
+            TimeSpan[] limits = [MaxDefaultMargin, options.LeaseDuration * 0.4, options.LeaseDuration - RenewalReserve];
+            options.LeaseSafetyMargin = Max(options.LeaseSafetyMargin, limits.Min());
+        }
+
+        options.AdvertisedAddress = AdvertisedAddress ?? options.AdvertisedAddress;
+        options.ShutdownHandOverTimeout = Max(options.ShutdownHandOverTimeout, Grace + StopReserve);
+
+        // A shared settings file may list other elections, which this member would lead without doing their work.
+        var election = options.Elections[Election];
+        options.Elections.Clear();
+        options.Elections.Add(Election, election);
+        election.RunsOutOfProcess = true;
+        election.Promotion.Policy = Policy ?? election.Promotion.Policy;
+        election.ServiceFailureAction = OnExit ?? election.ServiceFailureAction;
+        election.StopTimeout = Max(election.StopTimeout, Grace + StopReserve);
+
+        // The guardian kills a stuck program, so the wrapper has no reason to terminate.
+        election.StuckServiceAction = StuckServiceAction.Report;
+    }
+
+    private static TimeSpan Max(TimeSpan first, TimeSpan second) => first > second ? first : second;
+}

@@ -1,0 +1,109 @@
+using System.Collections;
+using System.ComponentModel;
+using System.Runtime.InteropServices;
+
+namespace Failover.Cli.Running;
+
+/// <summary>Starts a process in a new process group, which <see cref="System.Diagnostics.Process"/> cannot do on Unix.</summary>
+internal static unsafe partial class UnixProcess
+{
+    // POSIX_SPAWN_SETPGROUP, POSIX_SPAWN_SETSIGDEF and POSIX_SPAWN_SETSIGMASK, which have the same values on Linux and macOS.
+    private const short Flags = 0x02 | 0x04 | 0x08;
+    private const int Interrupted = 4;
+
+    /// <summary>The space for an opaque C type, in longs. The largest, glibc's <c>posix_spawnattr_t</c>, has 336 bytes.</summary>
+    private const int OpaqueSize = 128;
+
+    /// <summary>Starts a program with default signal handling, although .NET ignores SIGPIPE, and with /dev/null as its input.</summary>
+    /// <param name="command">The program's full path, followed by its arguments.</param>
+    /// <param name="hidden">A descriptor to close in the new process.</param>
+    /// <exception cref="Win32Exception">The program cannot be started.</exception>
+    public static int Spawn(string[] command, int hidden)
+    {
+        var actions = stackalloc long[OpaqueSize];
+        var attributes = stackalloc long[OpaqueSize];
+        var signals = stackalloc long[OpaqueSize];
+        var variables = Environment.GetEnvironmentVariables().Cast<DictionaryEntry>().Select(entry => $"{entry.Key}={entry.Value}");
+        Check(InitActions(actions));
+        Check(InitAttributes(attributes));
+        try
+        {
+            Check(AddOpen(actions, descriptor: 0, "/dev/null", flags: 0, mode: 0));
+            Check(AddClose(actions, hidden));
+            Check(SetFlags(attributes, Flags));
+            Check(EmptySet(signals));
+            Check(SetSignalMask(attributes, signals));
+            Check(FillSet(signals));
+            Check(SetDefaultSignals(attributes, signals));
+            Check(Spawn(out var id, command[0], actions, attributes, [.. command, null], [.. variables, null]));
+            return id;
+        }
+        finally
+        {
+            _ = DestroyActions(actions);
+            _ = DestroyAttributes(attributes);
+        }
+    }
+
+    /// <summary>Blocks until a child process exits.</summary>
+    public static ProgramExit Wait(int id)
+    {
+        int status;
+        while (WaitPid(id, out status, options: 0) < 0)
+        {
+            if (Marshal.GetLastPInvokeError() != Interrupted)
+            {
+                return new ProgramExit(ExitCode.Failed, "exited with an unknown code");
+            }
+        }
+
+        return (status & 0x7F) is var signal and not 0 ? ProgramExit.BySignal(signal) : ProgramExit.WithCode((status >> 8) & 0xFF);
+    }
+
+    private static void Check(int error)
+    {
+        if (error != 0)
+        {
+            throw new Win32Exception(error);
+        }
+    }
+
+    [LibraryImport("libc", EntryPoint = "posix_spawn", StringMarshalling = StringMarshalling.Utf8)]
+    private static partial int Spawn(out int id, string path, void* actions, void* attributes, string?[] arguments, string?[] variables);
+
+    [LibraryImport("libc", EntryPoint = "posix_spawn_file_actions_init")]
+    private static partial int InitActions(void* actions);
+
+    [LibraryImport("libc", EntryPoint = "posix_spawn_file_actions_addopen", StringMarshalling = StringMarshalling.Utf8)]
+    private static partial int AddOpen(void* actions, int descriptor, string path, int flags, int mode);
+
+    [LibraryImport("libc", EntryPoint = "posix_spawn_file_actions_addclose")]
+    private static partial int AddClose(void* actions, int descriptor);
+
+    [LibraryImport("libc", EntryPoint = "posix_spawn_file_actions_destroy")]
+    private static partial int DestroyActions(void* actions);
+
+    [LibraryImport("libc", EntryPoint = "posix_spawnattr_init")]
+    private static partial int InitAttributes(void* attributes);
+
+    [LibraryImport("libc", EntryPoint = "posix_spawnattr_setflags")]
+    private static partial int SetFlags(void* attributes, short flags);
+
+    [LibraryImport("libc", EntryPoint = "posix_spawnattr_setsigmask")]
+    private static partial int SetSignalMask(void* attributes, void* signals);
+
+    [LibraryImport("libc", EntryPoint = "posix_spawnattr_setsigdefault")]
+    private static partial int SetDefaultSignals(void* attributes, void* signals);
+
+    [LibraryImport("libc", EntryPoint = "posix_spawnattr_destroy")]
+    private static partial int DestroyAttributes(void* attributes);
+
+    [LibraryImport("libc", EntryPoint = "sigemptyset")]
+    private static partial int EmptySet(void* signals);
+
+    [LibraryImport("libc", EntryPoint = "sigfillset")]
+    private static partial int FillSet(void* signals);
+
+    [LibraryImport("libc", EntryPoint = "waitpid", SetLastError = true)]
+    private static partial int WaitPid(int id, out int status, int options);
+}

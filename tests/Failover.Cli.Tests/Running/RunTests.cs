@@ -1,0 +1,108 @@
+using Failover.Cli.Running;
+using Failover.Testing;
+
+namespace Failover.Cli.Tests.Running;
+
+/// <summary>The command line of <c>failover run</c>, and what its program inherits.</summary>
+public sealed class RunTests : IDisposable
+{
+    private readonly string _folder = Directory.CreateTempSubdirectory("failover-run-").FullName;
+
+    public void Dispose() => Directory.Delete(_folder, recursive: true);
+
+    [Theory]
+    [InlineData("run jobs", "The program is missing.")]
+    [InlineData("run jobs --", "The program is missing.")]
+    [InlineData("run -- sh", "The election is missing.")]
+    [InlineData("run -- sh -c true", "The election is missing.")]
+    [InlineData("run jobs sh work.sh", "Unexpected argument: sh. Put -- before the program.")]
+    [InlineData("run jobs python3 -u work.py", "Unexpected argument: python3. Put -- before the program.")]
+    [InlineData("run a/b -- sh", "<election>: 'a/b' is not a valid name")]
+    [InlineData("run jobs --grase 5s -- sh", "Did you mean --grace?")]
+    [InlineData("run jobs --grace 2h -- sh", "--grace: '2h' is not valid")]
+    [InlineData("run jobs --policy manual -- sh", "--policy: 'manual' is not valid")]
+    [InlineData("run jobs --policy automatic-within-limits -- sh", "needs a limit")]
+    [InlineData("run jobs -- no-such-program", "The program 'no-such-program' cannot be run: it is not in PATH.")]
+    [InlineData("run jobs -- ./no-such-program", "cannot be run: the file does not exist.")]
+    [InlineData("run jobs -- /", "cannot be run: it is a directory.")]
+    [InlineData("run jobs -- ~/server", "'~' is not expanded")]
+    [InlineData("run jobs -- sh+work.sh", "pass the program and each argument separately")]
+    [InlineData("run jobs --Failover:Witness=true -- sh", "a witness never leads")]
+    [InlineData("run --Failover:LeaseDuraton 00:00:05 jobs -- sh", "did you mean LeaseDuration?")]
+    public async Task Bad_input_is_a_usage_error_that_names_the_cause(string line, string message)
+    {
+        var tool = new Tool();
+
+        Assert.Equal(2, await tool.RunAsync([.. line.Split(' ').Select(word => word.Replace('+', ' '))]));
+
+        Assert.Contains(message, tool.Error.Text, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_file_without_execute_permission_is_rejected_at_startup()
+    {
+        var (tool, file) = (new Tool(), Path.Combine(_folder, "server"));
+        await File.WriteAllTextAsync(file, "#!/bin/sh\n", TestContext.Current.CancellationToken);
+
+        Assert.Equal(2, await tool.RunAsync("run", "jobs", "--", file));
+
+        Assert.Contains("chmod +x", tool.Error.Text, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("00:00:02")]
+    [InlineData("00:00:02.100")]
+    [InlineData("00:00:03")]
+    [InlineData("00:00:04")]
+    [InlineData("00:05:00")]
+    public async Task The_default_margin_fits_the_lease_and_the_timeouts_fit_the_grace_period(string lease)
+    {
+        var tool = new Tool();
+
+        // An invalid setting makes the member report all errors instead of starting.
+        await tool.RunAsync("run", "jobs", "--grace=30m", $"--Failover:LeaseDuration={lease}", "--Failover:WarmUp=maybe", "--", "sh");
+
+        Assert.Equal("Failover:WarmUp = 'maybe': must be true or false.", Assert.Single(tool.ServiceErrors));
+    }
+
+    [Theory]
+    [InlineData("FAILOVER_TOKEN", true)]
+    [InlineData("Operators__alice", true)]
+    [InlineData("VIEWERS:monitor", true)]
+    [InlineData("DOTNET_Operators__alice", true)]
+    [InlineData("FAILOVER__TLS__PASSWORD", true)]
+    [InlineData("Failover__Alerts__Webhook", true)]
+    [InlineData("ASPNETCORE_Kestrel__Certificates__Default__Password", true)]
+    [InlineData("NOTIFY_SOCKET", true)]
+    [InlineData("FAILOVER_SERVERS", false)]
+    [InlineData("Database__Main__Password", false)]
+    [InlineData("OPERATORS_FILE", false)]
+    public void Only_the_wrappers_secrets_are_private(string variable, bool isPrivate) =>
+        Assert.Equal(isPrivate, ProgramEnvironment.IsPrivate(variable));
+
+    [Theory]
+    [InlineData("exit 7", 7)]
+    [InlineData("exit 0", 0)]
+    [InlineData("kill -PIPE $$", 141)]
+    public async Task The_program_gets_its_arguments_and_variables_and_determines_the_exit_code(string end, int expected)
+    {
+        const string Script = """
+            printf '[%s]' "$@" "$FAILOVER_ELECTION" "$FAILOVER_TERM" "$FAILOVER_MEMBER" "$KEPT" "$Operators__alice" "$(cat)"
+            echo problem >&2
+            """;
+        await File.WriteAllTextAsync(Path.Combine(_folder, "show.sh"), $"{Script}\n{end}\n", TestContext.Current.CancellationToken);
+        using var port = new ReservedPort();
+
+        var (exitCode, output) = await ToolProcess.RunAsync(
+            $"cd '{_folder}'; echo input | failover run jobs --member n1 --members n1=127.0.0.1:{port.Number} --data data --on-exit stop " +
+            $"{RunCluster.LongLease} -- sh show.sh 'a b' '' --help -- '$HOME' é >out",
+            ("KEPT", "kept"),
+            ("Operators__alice", "a-token-for-alice"));
+
+        Assert.True(exitCode == expected, output);
+        Assert.Contains("problem\n", output, StringComparison.Ordinal);
+        Assert.Equal(
+            "[a b][][--help][--][$HOME][é][jobs][1][n1][kept][][]",
+            await File.ReadAllTextAsync(Path.Combine(_folder, "out"), TestContext.Current.CancellationToken));
+    }
+}
