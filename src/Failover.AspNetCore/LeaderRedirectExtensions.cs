@@ -12,7 +12,8 @@ public static class LeaderRedirectExtensions
     /// </summary>
     /// <remarks>
     /// The redirect adds a <c>failover-term</c> query parameter, which prevents redirect loops while members disagree about the leader. It
-    /// is removed before the endpoint runs. Most clients drop the <c>Authorization</c> header when redirected to another host.
+    /// is removed before the endpoint runs. Most clients drop the <c>Authorization</c> header when redirected to another host, so a
+    /// client that uses <c>RouteToLeader</c> gets 421 instead, and retries by itself.
     /// </remarks>
     /// <typeparam name="TBuilder">The type of the builder.</typeparam>
     /// <param name="builder">The builder returned by <c>MapGet</c>, <c>MapGroup</c> or a similar method.</param>

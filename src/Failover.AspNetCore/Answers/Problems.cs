@@ -62,6 +62,7 @@ internal static class Problems
         StatusCodes.Status412PreconditionFailed => "The state has changed",
         StatusCodes.Status413PayloadTooLarge => "Request body too large",
         StatusCodes.Status415UnsupportedMediaType => "Unsupported media type",
+        StatusCodes.Status421MisdirectedRequest => "Not the leader",
         StatusCodes.Status429TooManyRequests => "Too many requests",
         StatusCodes.Status503ServiceUnavailable => "Temporarily unavailable",
         StatusCodes.Status504GatewayTimeout => "Outcome unknown",

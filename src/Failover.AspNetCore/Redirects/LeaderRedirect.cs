@@ -15,6 +15,13 @@ internal sealed class LeaderRedirect(string election, RequestDelegate next)
     /// <summary>The query parameter that carries the term. It is removed before the endpoint runs.</summary>
     public const string TermParameter = "failover-term";
 
+    /// <summary>Marks a client that finds the leader itself. It gets 421 instead of a redirect, which would drop its credentials.</summary>
+    public const string RoutedHeader = "Failover-Routed";
+
+    /// <summary>Returns a leader's advertised address if it is an HTTP URL.</summary>
+    public static Uri? AddressOf(LeaderInfo leader) =>
+        Uri.TryCreate(leader.Address, UriKind.Absolute, out var address) && address.Scheme is "http" or "https" ? address : null;
+
     /// <summary>Handles one request.</summary>
     public Task InvokeAsync(HttpContext context)
     {
@@ -23,6 +30,11 @@ internal sealed class LeaderRedirect(string election, RequestDelegate next)
         if (here.IsLeader)
         {
             return next(context);
+        }
+
+        if (context.Request.Headers.ContainsKey(RoutedHeader))
+        {
+            return RefuseAsync(context, $"this member is not the leader of '{election}'", StatusCodes.Status421MisdirectedRequest);
         }
 
         if (context.RequestServices.GetOutage(here) is not null)
@@ -40,9 +52,6 @@ internal sealed class LeaderRedirect(string election, RequestDelegate next)
             : RedirectAsync(context, address, now.Term);
     }
 
-    private static Uri? AddressOf(LeaderInfo leader) =>
-        Uri.TryCreate(leader.Address, UriKind.Absolute, out var address) && address.Scheme is "http" or "https" ? address : null;
-
     private static Task RedirectAsync(HttpContext context, Uri address, long term)
     {
         // A path in the advertised address is the leader's path base. Without one, assume that it has the same path base as this member.
@@ -56,10 +65,10 @@ internal sealed class LeaderRedirect(string election, RequestDelegate next)
         return Task.CompletedTask;
     }
 
-    private static Task RefuseAsync(HttpContext context, string detail)
+    private static Task RefuseAsync(HttpContext context, string detail, int status = StatusCodes.Status503ServiceUnavailable)
     {
         context.Response.Headers.CacheControl = "no-store";
-        return Answer.ProblemAsync(context, Problems.Create(StatusCodes.Status503ServiceUnavailable, detail));
+        return Answer.ProblemAsync(context, Problems.Create(status, detail));
     }
 
     private static long TakeTerm(HttpRequest request)

@@ -1,0 +1,138 @@
+using System.Collections.Concurrent;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Logging;
+
+namespace Failover.AspNetCore.Clients;
+
+/// <summary>Tracks the leaders of the elections that one client sends requests to. Thread-safe.</summary>
+/// <remarks>
+/// An election that this host registered is watched directly. All others share one watch of the cluster status, which is costly to build.
+/// </remarks>
+internal sealed class LeaderDirectory(IServiceProvider services, LeaderRoutingOptions options) : IDisposable
+{
+    private readonly Lock _gate = new();
+    private readonly CancellationTokenSource _disposed = new();
+    private readonly ConcurrentDictionary<string, LeaderTracker> _trackers = new(StringComparer.OrdinalIgnoreCase);
+    private readonly IFailoverCluster? _cluster = services.GetService<IFailoverCluster>();
+    private readonly IFailoverOperations? _operations = services.GetService<IFailoverOperations>();
+    private volatile Dictionary<string, ElectionStatus> _elections = [];
+    private bool _watchesStatus;
+
+    public TimeProvider Time { get; } = services.GetService<TimeProvider>() ?? TimeProvider.System;
+
+    public ILogger Logger { get; } = services.GetRequiredService<ILoggerFactory>().CreateLogger("Failover.AspNetCore");
+
+    /// <summary>Returns the tracker of an election, or of the partition with the key; null if the set does not exist yet.</summary>
+    public LeaderTracker? Find(string name, string? key) => (_cluster?.FindPartitionSet(name), key) switch
+    {
+        (null, null) => Track(name),
+        (null, _) => _cluster is null ? throw NotAMember(name) : null,
+        (_, null) => throw new InvalidOperationException(
+            $"'{name}' is a partition set, so each request needs a key. Call RouteToLeader(\"{name}\", request => key)."),
+        var (set, _) => Track(set.GetPartition(key).Election),
+    };
+
+    /// <summary>Explains why no leader is known.</summary>
+    public string DescribeVacancy(string name, LeaderView? view) =>
+        _operations?.Outage is { } outage ? $"the leader is unknown: {outage}"
+        : view is null ? $"the cluster has no partition set '{name}'; check the name, and that a member runs its service"
+        : view.Term == 0 ? "the election has never had a leader; check its name, its candidates and its promotion policy"
+        : "the election has no leader";
+
+    /// <inheritdoc/>
+    public void Dispose() => _disposed.Cancel();
+
+    private static InvalidOperationException NotAMember(string name) =>
+        new($"RouteToLeader(\"{name}\") requires this host to be a member of the cluster. Call AddFailover.");
+
+    private LeaderTracker Track(string election)
+    {
+        if (_trackers.TryGetValue(election, out var tracker))
+        {
+            return tracker;
+        }
+
+        lock (_gate)
+        {
+            return _trackers.GetOrAdd(election, CreateTracker);
+        }
+    }
+
+    private LeaderTracker CreateTracker(string name)
+    {
+        if (FindRegistered(name) is { } election)
+        {
+            var tracker = new LeaderTracker(() => election.Current, GraceOf, Time);
+            Start(() => tracker.WatchAsync(election, _disposed.Token));
+            return tracker;
+        }
+
+        if (!_watchesStatus)
+        {
+            var operations = _operations ?? throw NotAMember(name);
+            _watchesStatus = true;
+            Update(operations.Status);
+            Start(async () =>
+            {
+                await foreach (var status in operations.WatchAsync(_disposed.Token))
+                {
+                    Update(status);
+                }
+            });
+        }
+
+        return new LeaderTracker(() => ReadStatus(name), GraceOf, Time);
+    }
+
+    private ILeaderElection? FindRegistered(string name)
+    {
+        try
+        {
+            return services.GetKeyedService<ILeaderElection>(name) ?? services.GetService<ILeaderElectionFactory>()?.Get(name);
+        }
+        catch (ArgumentException)
+        {
+            return null;
+        }
+    }
+
+    private ElectionSnapshot ReadStatus(string name) => _elections.GetValueOrDefault(name) is { } status
+        ? new ElectionSnapshot { Election = name, Term = status.Term, Leader = status.Leader, Cause = status.Cause }
+        : new ElectionSnapshot { Election = name, Term = 0 };
+
+    private void Update(ClusterStatus status)
+    {
+        // Until its first session, a member replays old log entries, whose leaders are long gone.
+        if (!status.HasSession && _elections.Count == 0)
+        {
+            return;
+        }
+
+        _elections = status.Elections
+            .DistinctBy(election => election.Name, StringComparer.OrdinalIgnoreCase)
+            .ToDictionary(election => election.Name, StringComparer.OrdinalIgnoreCase);
+        foreach (var (_, tracker) in _trackers)
+        {
+            tracker.Refresh();
+        }
+    }
+
+    /// <summary>A leader that released its leadership is running and will respond. One that lost its session may be frozen.</summary>
+    private TimeSpan GraceOf(LeaderInfo leader, VacancyCause cause) => cause switch
+    {
+        VacancyCause.HandedOver or VacancyCause.Resigned or VacancyCause.Goodbye or VacancyCause.Unhealthy or VacancyCause.ServiceFailed =>
+            options.HandoverGrace,
+        VacancyCause.Operator when HasSession(leader) => options.HandoverGrace,
+        _ => TimeSpan.Zero,
+    };
+
+    private bool HasSession(LeaderInfo leader) => _operations?.Status.Members.Any(
+        member => member.Name == leader.Member && member.Session?.Incarnation == leader.Incarnation) == true;
+
+    /// <summary>The watch outlives the request that starts it, so it must not keep that request's context.</summary>
+    private void Start(Func<Task> watch)
+    {
+        using var flow = ExecutionContext.SuppressFlow();
+        _ = Task.Run(watch, _disposed.Token);
+    }
+}
