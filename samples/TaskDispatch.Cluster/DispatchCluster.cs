@@ -3,7 +3,6 @@ using System.Globalization;
 using System.Net;
 using Failover.Testing;
 using TaskDispatch.Store;
-using TaskDispatch.Working;
 
 namespace TaskDispatch.Cluster;
 

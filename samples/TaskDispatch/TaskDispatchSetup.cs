@@ -28,11 +28,15 @@ public static class TaskDispatchSetup
         services.AddSingleton(provider => Options(provider).Store.CreateStore());
         services.AddSingleton(provider => new MemberRecord(Options(provider).RecordDirectory, Options(provider).Member));
         services.AddSingleton<ActiveDesk>();
-        services.AddSingleton<LeaderFollower>();
-        services.AddSingleton(provider => new WorkClient(CreateHttpClient(Options(provider))));
+
+        // A live leader responds within the long poll. The extra time allows for the network.
+        services.AddHttpClient(TaskDispatchOptions.Election)
+            .ConfigureHttpClient((provider, http) => http.Timeout = Options(provider).LongPoll + TimeSpan.FromSeconds(5))
+            .RemoveAllLoggers()
+            .RouteToLeader(TaskDispatchOptions.Election);
 
         services.AddHostedService<StoreInitializer>();
-        services.AddHostedService(provider => provider.GetRequiredService<LeaderFollower>());
+        services.AddHostedService<LeaderRecorder>();
         services.AddHostedService<Worker>();
         services.AddHostedService<Producer>();
         return services;
@@ -40,8 +44,4 @@ public static class TaskDispatchSetup
 
     private static TaskDispatchOptions Options(IServiceProvider provider) =>
         provider.GetRequiredService<IOptions<TaskDispatchOptions>>().Value;
-
-    /// <summary>A live leader responds within the long poll. The extra time allows for the network.</summary>
-    private static HttpClient CreateHttpClient(TaskDispatchOptions options) =>
-        new(MemberConnection.CreateHandler()) { Timeout = options.LongPoll + TimeSpan.FromSeconds(5) };
 }

@@ -1,7 +1,6 @@
 using System.Net.Http.Headers;
 using System.Text.Json;
 using TaskDispatch.Cluster;
-using TaskDispatch.Working;
 
 namespace Comparison.Columns;
 

@@ -2,7 +2,6 @@ using System.Data.Common;
 using Microsoft.Extensions.Options;
 using TaskDispatch.Records;
 using TaskDispatch.Store;
-using TaskDispatch.Working;
 
 namespace TaskDispatch.Producing;
 
@@ -47,8 +46,7 @@ public sealed partial class Producer(
             catch (DbException error)
             {
                 LogRetry(task.ClientKey, error.Message);
-                await time.PauseAsync(options.Value.RetryDelay, stopping);
-                stopping.ThrowIfCancellationRequested();
+                await Task.Delay(options.Value.RetryDelay, time, stopping);
             }
         }
     }

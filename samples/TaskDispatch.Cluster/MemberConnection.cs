@@ -1,7 +1,7 @@
 using System.Net.Sockets;
 using System.Security.Cryptography.X509Certificates;
 
-namespace TaskDispatch.Working;
+namespace TaskDispatch.Cluster;
 
 /// <summary>Connects HTTP clients to members, which may die at any moment.</summary>
 public static class MemberConnection

@@ -1,7 +1,7 @@
 using Failover.Tests.Shared;
-using TaskDispatch.Working;
+using TaskDispatch.Cluster;
 
-namespace TaskDispatch.Tests.Working;
+namespace Failover.ProcessTests;
 
 public sealed class MemberConnectionTests
 {
