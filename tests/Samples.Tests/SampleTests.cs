@@ -16,6 +16,16 @@ public sealed class SampleTests
         await sample.LineAsync("leading in term 1");
     }
 
+    [Fact]
+    public async Task Partitions_runs_every_partition_on_a_single_member()
+    {
+        await using var sample = new RunningSample("Partitions");
+        for (var index = 0; index < 6; index++)
+        {
+            await sample.LineAsync($"orders.{index} started in term");
+        }
+    }
+
     /// <summary>As docs/getting-started.md has it: first alone, then with two others, then one is killed.</summary>
     [Fact]
     public async Task Minimal_becomes_one_of_three_whose_terms_go_on()

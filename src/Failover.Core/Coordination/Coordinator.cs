@@ -263,6 +263,7 @@ internal sealed class Coordinator
                 term.Crashes.Forget(session.Id);
                 term.Admission.Forget(session.Id);
                 term.Reports.Forget(session.Id);
+                term.Balancer.Forget(session.Id);
                 if (session.IsJoined)
                 {
                     term.Candidates.Forget(session.Id.Member);
@@ -319,10 +320,12 @@ internal sealed class Coordinator
         term.Leases.Record(plan);
         term.Admission.Record(plan);
         term.Reports.Record(plan);
+        term.Partitions.Record(plan);
         term.Releases.Record(plan);
         term.Operators.Handle(plan);
         term.Policies.Follow(plan);
         VisitElections(term, plan);
+        term.Balancer.Rebalance(plan);
         if (plan.IsEmpty)
         {
             _stepDown.StepDownIfUseful(context, term.Candidates, term.Proof.SlowAt);
@@ -339,7 +342,7 @@ internal sealed class Coordinator
     {
         var state = plan.State;
         var visits = 0;
-        term.Candidates.SetLeaderships(term.Agenda.CountLeaderships(state));
+        term.Candidates.SetLeaderships(state, term.Agenda.CountLeaderships(state));
         term.Visits.Begin(state);
         foreach (var election in term.Visits.InTurn(term.Agenda.Of(state)))
         {

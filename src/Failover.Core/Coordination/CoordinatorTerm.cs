@@ -18,7 +18,9 @@ internal sealed class CoordinatorTerm
         Candidates = new CandidateFacts(context, Crashes);
         Proof = new ReadIndexRound(context, Admission);
         Reports = new MemberReports(context);
-        Policies = new PolicySettings(context, Reports);
+        Balancer = new Balancer(context, Candidates);
+        Partitions = new PartitionAdmission(context, Balancer);
+        Policies = new PolicySettings(context, Reports, Partitions);
         Releases = new LeadershipReleases(context, Candidates);
         Agenda = new ElectionAgenda(Timers);
         Visits = new ElectionVisits(context, Timers, Candidates);
@@ -45,6 +47,10 @@ internal sealed class CoordinatorTerm
     public ReadIndexRound Proof { get; }
 
     public MemberReports Reports { get; }
+
+    public Balancer Balancer { get; }
+
+    public PartitionAdmission Partitions { get; }
 
     public PolicySettings Policies { get; }
 

@@ -20,12 +20,11 @@ internal static class MemberMessages
             case SessionMessage.Renew renewal:
                 return Renewed(term, link, renewal);
             case SessionMessage.Enrolments enrolments:
-                term.Reports.Enrol(link.Id, enrolments.Items);
-                link.HasEnrolled |= enrolments.IsLast;
-                term.Policies.Look();
+                Enrol(term, link, enrolments);
                 return true;
             case SessionMessage.Released { Election: var left } when !term.Reports.IsKnown(left):
-            case SessionMessage.Position { Election: var sought } when !term.Reports.IsKnown(sought):
+            case SessionMessage.Position { Election: var sought }
+                when !term.Reports.IsKnown(sought) && !term.Partitions.IsPending(link.Id, sought):
                 return false;
             case SessionMessage.Began began:
                 term.Releases.Began(began.Election, began.Term);
@@ -57,6 +56,19 @@ internal static class MemberMessages
             default:
                 return true;
         }
+    }
+
+    private static void Enrol(CoordinatorTerm term, Link link, SessionMessage.Enrolments enrolments)
+    {
+        term.Reports.Enrol(link.Id, enrolments.Items);
+        term.Partitions.Enrol(link.Id, enrolments.PartitionSets ?? []);
+        foreach (var enrolment in enrolments.Items.Where(item => item.BalanceDelayMs is not null && term.Reports.IsKnown(item.Election)))
+        {
+            term.Balancer.RequestForElection(link.Id, enrolment);
+        }
+
+        link.HasEnrolled |= enrolments.IsLast;
+        term.Policies.Look();
     }
 
     private static PromotionVerdict? VerdictOf(SessionMessage.Decided decided)

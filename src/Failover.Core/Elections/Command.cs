@@ -16,6 +16,7 @@ namespace Failover.Elections;
 [JsonDerivedType(typeof(OpenSession), "open")]
 [JsonDerivedType(typeof(CloseSession), "close")]
 [JsonDerivedType(typeof(Enrol), "enrol")]
+[JsonDerivedType(typeof(EnrolPartitions), "partitions")]
 [JsonDerivedType(typeof(SetFitness), "fitness")]
 [JsonDerivedType(typeof(Depose), "depose")]
 [JsonDerivedType(typeof(Vacate), "vacate")]
@@ -73,6 +74,12 @@ internal abstract record Command
         public LeaseRules? Lease { get; init; }
 
         public override string? Apply(Transition transition) => SessionRules.Enrol(transition, this);
+    }
+
+    /// <summary>Registers a session's member for a partition set, and creates the set if it is new. Needs data format 3.</summary>
+    public sealed record EnrolPartitions(SessionId Id, PartitionEnrolment Enrolment) : Command
+    {
+        public override string? Apply(Transition transition) => PartitionRules.Enrol(transition, this);
     }
 
     /// <summary>Records why a member is unhealthy. A null reason marks it healthy.</summary>

@@ -48,7 +48,8 @@ internal static class SessionRules
             return $"session {command.Id} is not open";
         }
 
-        AddCandidate(transition, session, command.Enrolments);
+        var state = transition.State;
+        AddCandidate(transition, session, command.Enrolments.Where(enrolment => !PartitionRules.IsReserved(state, enrolment.Election)));
         if (command.EndPoint is not null || command.Lease is not null)
         {
             var learned = session with { EndPoint = command.EndPoint ?? session.EndPoint, Lease = command.Lease ?? session.Lease };
@@ -89,7 +90,7 @@ internal static class SessionRules
         return null;
     }
 
-    private static void AddCandidate(Transition transition, SessionState session, IEnumerable<Enrolment> enrolments)
+    public static void AddCandidate(Transition transition, SessionState session, IEnumerable<Enrolment> enrolments)
     {
         Dictionary<string, ElectionState> changed = [];
         Enrolment? last = null;

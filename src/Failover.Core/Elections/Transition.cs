@@ -52,6 +52,8 @@ internal sealed class Transition(ClusterState state, long index, long raftTerm, 
 
     public void RaiseFormat(int format) => State = State with { Format = format };
 
+    public void Set(PartitionSet set) => State = State with { PartitionSets = State.PartitionSets.SetItem(set.Name, set) };
+
     public void Set(VoterList voters) => State = State with { Voters = voters };
 
     public long NextRequest()

@@ -32,6 +32,12 @@ internal static class Eligibility
             return new Ineligibility(IneligibilityReason.NotACandidate);
         }
 
+        // A restarted member may have another partition count, so the log alone must already exclude it.
+        if (session.Process != candidate.Process && state.FindPartition(election.Name) is not null)
+        {
+            return new Ineligibility(IneligibilityReason.NotEnrolled);
+        }
+
         if (facts is not null && FindUnheard(session, candidate, facts) is { } unheard)
         {
             return new Ineligibility(unheard);

@@ -14,6 +14,9 @@ internal interface ICandidateFacts
     /// <summary>How many elections the member leads.</summary>
     int LeadershipsOf(string member);
 
+    /// <summary>How many partitions of the set the member leads.</summary>
+    int PartitionsOf(string set, string member);
+
     /// <summary>The name of the coordinator.</summary>
     string Coordinator { get; }
 }

@@ -44,10 +44,11 @@ internal sealed class LeadershipSpread
     }
 
     /// <summary>Returns the moves that produce the most even distribution, in election order. Empty if it is already optimal.</summary>
-    public static IReadOnlyList<LeadershipMove> Plan(IReadOnlyList<LeadershipPlacement> seats)
+    /// <remarks>The plan is partial if it needs more than <paramref name="maxSteps"/> improvements.</remarks>
+    public static IReadOnlyList<LeadershipMove> Plan(IReadOnlyList<LeadershipPlacement> seats, int maxSteps = int.MaxValue)
     {
         var spread = new LeadershipSpread(seats);
-        while (spread.TryImprove())
+        while (maxSteps-- > 0 && spread.TryImprove())
         {
         }
 

@@ -3,8 +3,8 @@ using Failover.Elections;
 namespace Failover.Promotion;
 
 /// <summary>
-/// The candidates of an election, ranked by priority, then reported position, then fewest leaderships, then not being the coordinator (so
-/// that one crash does not affect both roles), then name.
+/// The candidates of an election, ranked by priority, then reported position, then fewest partitions of the same set, then fewest
+/// leaderships, then not being the coordinator (so that one crash does not affect both roles), then name.
 /// </summary>
 /// <param name="Eligible">The candidates that may be promoted now, best first.</param>
 /// <param name="Excluded">The other candidates, each with its reason.</param>
@@ -29,7 +29,8 @@ internal sealed record Ranking(IReadOnlyList<RankedCandidate> Eligible, IReadOnl
                 facts.LeadershipsOf(candidate.Member)));
         }
 
-        eligible.Sort((left, right) => Compare(left, right, facts.Coordinator));
+        var set = state.FindPartition(election.Name)?.Set;
+        eligible.Sort((left, right) => Compare(left, right, set, facts));
         return new Ranking(eligible, excluded);
     }
 
@@ -66,10 +67,14 @@ internal sealed record Ranking(IReadOnlyList<RankedCandidate> Eligible, IReadOnl
         Labels = state.SessionOf(member)?.Labels ?? ReadOnlyDictionary<string, string>.Empty,
     };
 
-    private static int Compare(RankedCandidate left, RankedCandidate right, string coordinator)
+    private static int Compare(RankedCandidate left, RankedCandidate right, string? set, ICandidateFacts facts)
     {
+        var coordinator = facts.Coordinator;
         var order = right.Priority.CompareTo(left.Priority);
         order = order != 0 ? order : right.Position.CompareTo(left.Position);
+        order = order != 0 || set is null
+            ? order
+            : facts.PartitionsOf(set, left.Session.Member).CompareTo(facts.PartitionsOf(set, right.Session.Member));
         order = order != 0 ? order : left.Leaderships.CompareTo(right.Leaderships);
         order = order != 0 ? order : (left.Session.Member == coordinator).CompareTo(right.Session.Member == coordinator);
         return order != 0 ? order : string.CompareOrdinal(left.Session.Member, right.Session.Member);

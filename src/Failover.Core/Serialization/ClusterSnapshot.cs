@@ -17,6 +17,10 @@ internal sealed record ClusterSnapshot
 
     public required ImmutableArray<ElectionSnapshotDto> Elections { get; init; }
 
+    /// <summary>Since format 3; null if there are none.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public IReadOnlyList<PartitionSet>? PartitionSets { get; init; }
+
     public required ImmutableArray<OperatorResult> Results { get; init; }
 
     public required long LastRequest { get; init; }

@@ -47,6 +47,7 @@ internal static class CoreCodec
         if (message is SessionMessage.Enrolments enrolments)
         {
             Complete(message, enrolments.Items);
+            Complete<SessionMessage, PartitionEnrolment>(message, [.. enrolments.PartitionSets ?? []]);
         }
 
         return MessageRules.IsSound(message)
@@ -58,6 +59,7 @@ internal static class CoreCodec
     {
         var snapshot = Read(bytes, CoreJson.Default.ClusterSnapshot);
         Complete<ClusterSnapshot, AuditRecord>(snapshot, [.. snapshot.EarlierDecisions ?? [], .. snapshot.Audit]);
+        Complete<ClusterSnapshot, PartitionSet>(snapshot, [.. snapshot.PartitionSets ?? []]);
         return snapshot.Format is >= DataFormat.Initial and <= DataFormat.Latest
             ? FromSnapshot(snapshot)
             : throw new InvalidDataException(
@@ -72,7 +74,7 @@ internal static class CoreCodec
             return JsonSerializer.Deserialize(bytes, type)
                 ?? throw new InvalidDataException($"Expected a {typeof(T).Name}, found null.");
         }
-        catch (Exception error) when (error is JsonException or NotSupportedException)
+        catch (Exception error) when (error is JsonException or NotSupportedException or ArgumentException)
         {
             throw new InvalidDataException(
                 $"These {bytes.Length} bytes are not a {typeof(T).Name} that this version can read: {error.Message}", error);
@@ -90,6 +92,7 @@ internal static class CoreCodec
         Index = state.Index,
         Members = [.. state.Members.Values],
         Elections = [.. state.Elections.Values.Select(ElectionSnapshotDto.Of)],
+        PartitionSets = state.PartitionSets.IsEmpty ? null : [.. state.PartitionSets.Values],
         Results = [.. state.ResultOrder.Select(key => state.Results[key])],
         LastRequest = state.LastRequest,
         Audit = [.. state.Audit.Records],
@@ -109,6 +112,7 @@ internal static class CoreCodec
         Index = snapshot.Index,
         Members = Ordinal.Map(snapshot.Members, member => member.Name),
         Elections = ElectionTable.Of(snapshot.Elections.Select(election => election.ToState())),
+        PartitionSets = Ordinal.Map(snapshot.PartitionSets ?? [], set => set.Name),
         Results = Ordinal.Map(snapshot.Results, result => result.Key),
         ResultOrder = ImmutableQueue.CreateRange(snapshot.Results.Select(result => result.Key)),
         LastRequest = snapshot.LastRequest,

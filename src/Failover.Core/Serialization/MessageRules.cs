@@ -16,7 +16,8 @@ internal static class MessageRules
     {
         SessionMessage.Hello { Session.Lease: { } lease } => lease.LeaseMs > 0 && double.IsFinite(lease.ClockRateTolerance),
         SessionMessage.Seen { HeardMsAgo: { } time } => double.IsFinite(time),
-        SessionMessage.Enrolments enrolments => enrolments.Items.All(item => IsSound(item.Policy)),
+        SessionMessage.Enrolments enrolments => enrolments.Items.Concat(enrolments.PartitionSets?.Select(set => set.Settings) ?? [])
+            .All(item => IsSound(item.Policy) && IsTime(item.BalanceDelayMs)),
         SessionMessage.Ask { Command: OperatorCommand.PauseElection pause } => IsTime(pause.DurationMs),
         SessionMessage.Ask { Command: OperatorCommand.SetPolicy change } => IsSound(change.Policy),
         _ => true,

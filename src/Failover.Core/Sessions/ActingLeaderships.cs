@@ -102,7 +102,7 @@ internal sealed class ActingLeaderships(MemberSettings settings, CoordinatorChan
         {
             AskRelease(new SessionMessage.Released(release.Election, release.Term, release.Cause, release.Reason, 0));
         }
-        else if (settings.Enrolments.Any(enrolment => enrolment.Election == release.Election))
+        else if (settings.AllEnrolments.Any(enrolment => enrolment.Election == release.Election))
         {
             // This member may not have applied the promotion yet.
             _askedEarly[release.Election] = release;

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Failover.Elections;
 
 namespace Failover.Sessions;
 
@@ -6,7 +7,7 @@ namespace Failover.Sessions;
 /// Sends this member's registrations and positions to the coordinator. Changed positions are sent with the next renewal, so frequent
 /// reports add no traffic.
 /// </summary>
-internal sealed class CandidacyReports(MemberSettings settings, CoordinatorChannel channel)
+internal sealed class CandidacyReports(MemberSettings settings, CoordinatorChannel channel, Action<SessionOutput> output)
 {
     private const int EnrolmentsPerMessage = 250;
 
@@ -24,6 +25,7 @@ internal sealed class CandidacyReports(MemberSettings settings, CoordinatorChann
 
     public void SendAll()
     {
+        SendPartitionSets();
         var sent = 0;
         do
         {
@@ -47,5 +49,23 @@ internal sealed class CandidacyReports(MemberSettings settings, CoordinatorChann
         }
 
         _changed.Clear();
+    }
+
+    private void SendPartitionSets()
+    {
+        if (channel.MaxFormat < DataFormat.Latest)
+        {
+            foreach (var set in settings.PartitionSets)
+            {
+                output(new SessionOutput.EnrolmentRejected(set.Settings.Election, DataFormat.DescribeOlder([channel.Coordinator!])));
+            }
+
+            return;
+        }
+
+        foreach (var batch in settings.PartitionSets.Chunk(EnrolmentsPerMessage))
+        {
+            channel.SendIfOpen(new SessionMessage.Enrolments([]) { PartitionSets = batch });
+        }
     }
 }

@@ -32,7 +32,7 @@ internal sealed class MemberSession
         _channel = new CoordinatorChannel(settings, Output);
         _leaderships = new ActingLeaderships(settings, _channel, Output);
         _questions = new PendingRequests(_channel);
-        _candidacy = new CandidacyReports(settings, _channel);
+        _candidacy = new CandidacyReports(settings, _channel, Output);
         Id = new SessionId(settings.Member, 1);
     }
 
@@ -113,6 +113,9 @@ internal sealed class MemberSession
             case SessionMessage.NotWelcome refusal:
                 Output(new SessionOutput.Refused(refusal.Reason));
                 _channel.Refused(refusal.Reason, now);
+                break;
+            case SessionMessage.EnrolmentRejected rejected:
+                Output(new SessionOutput.EnrolmentRejected(rejected.Name, rejected.Reason));
                 break;
             case SessionMessage.Confirmed confirmed when IsOpen:
                 OnConfirmed(confirmed.Number, now);

@@ -27,6 +27,12 @@ internal sealed record MemberSettings
     /// <summary>The elections for which this member is a candidate. Empty for a witness.</summary>
     public ImmutableArray<Enrolment> Enrolments { get; init; } = [];
 
+    /// <summary>The partition sets for which this member is a candidate. Empty for a witness.</summary>
+    public ImmutableArray<PartitionEnrolment> PartitionSets { get; init; } = [];
+
+    /// <summary>The registrations for ordinary elections and for each partition.</summary>
+    public IEnumerable<Enrolment> AllEnrolments => Enrolments.Concat(PartitionSets.SelectMany(set => set.Expand()));
+
     public required Timing Timing { get; init; }
 
     /// <summary>Whether only lease expiry proves that this process has ended.</summary>

@@ -16,6 +16,7 @@ namespace Failover.Sessions;
 [JsonDerivedType(typeof(Welcome), "welcome")]
 [JsonDerivedType(typeof(Outdated), "outdated")]
 [JsonDerivedType(typeof(NotWelcome), "notwelcome")]
+[JsonDerivedType(typeof(EnrolmentRejected), "enrolment-rejected")]
 [JsonDerivedType(typeof(Confirmed), "confirmed")]
 [JsonDerivedType(typeof(Release), "release")]
 [JsonDerivedType(typeof(Answer), "answer")]
@@ -60,6 +61,10 @@ internal abstract record SessionMessage
     {
         /// <summary>Whether this is the last batch. Earlier releases, in which policies do not follow the settings, never set it.</summary>
         public bool IsLast { get; init; }
+
+        /// <summary>The partition sets, or null. An earlier release would mistake them for elections if they were items.</summary>
+        [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+        public IReadOnlyList<PartitionEnrolment>? PartitionSets { get; init; }
     }
 
     /// <summary>From a member: a request to renew its lease.</summary>
@@ -113,6 +118,9 @@ internal abstract record SessionMessage
 
     /// <summary>From the coordinator: the session is rejected for the given reason. The member retries later.</summary>
     public sealed record NotWelcome(string Reason) : SessionMessage;
+
+    /// <summary>From the coordinator: why the member is not a candidate of an election or a partition set.</summary>
+    public sealed record EnrolmentRejected(string Name, string Reason) : SessionMessage;
 
     /// <summary>From the coordinator: after the renewal arrived, a majority confirmed that it is still the coordinator (rule 2).</summary>
     public sealed record Confirmed(long Number) : SessionMessage;

@@ -48,6 +48,9 @@ internal abstract record SessionOutput
     /// <summary>The coordinator rejected the session for the given reason.</summary>
     public sealed record Refused(string Reason) : SessionOutput;
 
+    /// <summary>This member is not a candidate of an election or a partition set, for the given reason.</summary>
+    public sealed record EnrolmentRejected(string Name, string Reason) : SessionOutput;
+
     /// <summary>The session has ended permanently, and this member holds no leadership.</summary>
     public sealed record Stopped : SessionOutput;
 }

@@ -166,6 +166,37 @@ public sealed class TestCluster : IAsyncDisposable
                     $"{string.Join("; ", seen!.Candidates.Select(candidate => $"{candidate.Member}: {candidate.Excluded ?? "eligible"}"))}");
     }
 
+    /// <summary>
+    /// Waits until every partition of a set has a leader and the running members' shares differ by at most one. Every running member must
+    /// be able to lead the set. Set a short <see cref="ElectionOptions.BalanceDelay"/> if members join or return during the test.
+    /// </summary>
+    /// <param name="set">The name of the partition set.</param>
+    /// <returns>The owner of each partition, by index.</returns>
+    /// <exception cref="TimeoutException">The set is not balanced within <see cref="Patience"/>.</exception>
+    public async Task<IReadOnlyList<TestMember>> WaitForPartitionsAsync(string set)
+    {
+        (TestMember Member, IReadOnlyList<Partition> Partitions)[] shares = [];
+        await WaitUntilAsync(
+            () =>
+            {
+                shares = [.. Running.Select(member => (member, member.GetPartitions(set)))];
+                Partition[] led = [.. shares.SelectMany(share => share.Partitions)];
+                return led is [{ Count: var count }, ..]
+                    && led.Length == count
+                    && led.Distinct().Count() == count
+                    && shares.Max(share => share.Partitions.Count) - shares.Min(share => share.Partitions.Count) <= 1;
+            },
+            () => $"the partitions of '{set}' are not all led and balanced: " +
+                string.Join(", ", shares.Select(share => $"{share.Member.Name} leads {share.Partitions.Count}")));
+        return
+        [
+            .. from share in shares
+               from partition in share.Partitions
+               orderby partition.Index
+               select share.Member,
+        ];
+    }
+
     /// <summary>Waits until a condition is true, polling every 5 ms.</summary>
     /// <param name="condition">The condition.</param>
     /// <param name="describe">Describes the unmet condition for the exception message.</param>

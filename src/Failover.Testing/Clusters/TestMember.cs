@@ -1,3 +1,4 @@
+using Failover.Configuration;
 using Failover.Hosting;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
@@ -30,6 +31,14 @@ public sealed class TestMember
     /// <summary>Returns this member's view of an election.</summary>
     /// <param name="name">The name of the election.</param>
     public ILeaderElection Election(string name) => Host.Services.GetRequiredService<ILeaderElectionFactory>().Get(name);
+
+    /// <summary>Returns the partitions of a set that this member leads at this instant, ordered by index.</summary>
+    /// <param name="set">The name of the partition set.</param>
+    /// <exception cref="ArgumentException">The member has not registered the set.</exception>
+    public IReadOnlyList<Partition> GetPartitions(string set) =>
+        Host.Services.GetRequiredService<ClusterSettings>().PartitionSets.TryGetValue(set, out var registered)
+            ? [.. registered.Partitions.Where(partition => Election(partition.Election).IsLeader)]
+            : throw new ArgumentException($"{Name} has no partition set '{set}'. Call AddPartitionedLeaderService.", nameof(set));
 
     /// <summary>Starts the host, and marks the member as gone if that fails.</summary>
     internal async Task StartAsync()

@@ -71,7 +71,10 @@ internal sealed class Balance(
     {
         while (true)
         {
-            var moves = LeadershipSpread.Plan([.. Seats(state)]);
+            // Each partition set is spread separately, as automatic balancing does, so that neither undoes the other's moves.
+            var moves = Seats(state).GroupBy(placement => state.FindPartition(placement.Election)?.Set)
+                .SelectMany(group => LeadershipSpread.Plan([.. group]))
+                .ToArray();
             var unknown = moves.Take(first).Where(move => !_confirmed.ContainsKey(move.Election)).ToArray();
             if (unknown.Length == 0)
             {

@@ -49,8 +49,11 @@ internal sealed record ClusterSettings
     /// </summary>
     public string? PreviousDirectory { get; init; }
 
-    /// <summary>The elections that this host registered.</summary>
+    /// <summary>The elections that this host registered, including one for each partition.</summary>
     public required IReadOnlyDictionary<string, ElectionOptions> Elections { get; init; }
+
+    /// <summary>The partition sets that this host registered, by name.</summary>
+    public IReadOnlyDictionary<string, PartitionSet> PartitionSets { get; init; } = new Dictionary<string, PartitionSet>();
 
     public required IReadOnlyDictionary<string, string> Labels { get; init; }
 

@@ -1,13 +1,25 @@
 namespace Failover;
 
-/// <summary>This member's settings for one election and its leader services.</summary>
+/// <summary>This member's settings for one election or partition set, and its leader services.</summary>
 public sealed class ElectionOptions
 {
     /// <summary>
-    /// This member's priority when the election has no leader; the highest is preferred. A preferred member that returns does not take over
-    /// automatically; use <c>failover balance</c>. Default: 0. From -1000 to 1000.
+    /// This member's priority when the election has no leader; the highest is preferred. A preferred member that returns takes over only
+    /// with <see cref="AutoBalance"/> or <c>failover balance</c>. Default: 0. From -1000 to 1000.
     /// </summary>
     public int Priority { get; set; }
+
+    /// <summary>
+    /// Whether leaderships are handed over automatically to spread them evenly. Configure the same on all members. Default: true for a
+    /// partition set, false for an ordinary election.
+    /// </summary>
+    public bool? AutoBalance { get; set; }
+
+    /// <summary>
+    /// How long membership must be stable before automatic balancing starts. Make it longer than the restart of a member. Default: 30 s.
+    /// From 0 to 1 h.
+    /// </summary>
+    public TimeSpan BalanceDelay { get; set; } = TimeSpan.FromSeconds(30);
 
     /// <summary>
     /// The election's promotion policy. Configure the same on all members. A policy that an operator has set takes precedence.

@@ -19,6 +19,7 @@ internal static class ElectionOptionsRules
             CheckPromotion(election.Promotion, registrations, own.Within(nameof(election.Promotion)));
         }
 
+        CheckPartitionSets(options, registrations, problems);
         var known = options.Elections.Count == 0
             ? "none is registered"
             : $"the registered elections are {string.Join(", ", options.Elections.Keys)}";
@@ -29,6 +30,29 @@ internal static class ElectionOptionsRules
                 null,
                 $"{use.Call} needs an election of that name; {known}. " +
                 $"Call AddElection(\"{use.Election}\"), or add it to the configuration.");
+        }
+    }
+
+    private static void CheckPartitionSets(FailoverOptions options, FailoverRegistrations registrations, ConfigurationProblems problems)
+    {
+        foreach (var name in options.Elections.Keys)
+        {
+            if (PartitionSet.Find(registrations.PartitionSets, name) is { Set: var set })
+            {
+                problems.Add(
+                    $"Elections:{name}",
+                    null,
+                    $"is the name of a partition of '{set}'. Choose another name, or configure all partitions under Elections:{set}.");
+            }
+        }
+
+        var ordinary = registrations.LeaderServices.Where(use => !use.IsPartitioned);
+        foreach (var use in ordinary.Where(use => registrations.PartitionSets.ContainsKey(use.Election)))
+        {
+            problems.Add(
+                $"Elections:{use.Election}",
+                null,
+                $"is a partition set, but {use.Call} needs an ordinary election. Choose another name for one of them.");
         }
     }
 
@@ -75,6 +99,7 @@ internal static class ElectionOptionsRules
     private static void CheckElection(ElectionOptions election, ConfigurationProblems problems)
     {
         problems.CheckRange(nameof(election.Priority), election.Priority, -1000, 1000);
+        problems.CheckRange(nameof(election.BalanceDelay), election.BalanceDelay, TimeSpan.Zero, Hour);
         problems.CheckRange(nameof(election.StopTimeout), election.StopTimeout, TimeSpan.Zero, Hour);
         problems.CheckEnum(nameof(election.ServiceFailureAction), election.ServiceFailureAction);
         problems.CheckEnum(nameof(election.StuckServiceAction), election.StuckServiceAction);

@@ -26,6 +26,9 @@ internal sealed class FailoverRegistrations
     /// <summary>The leadership handlers, in the order of registration.</summary>
     public ElectionUses Handlers { get; } = [];
 
+    /// <summary>The partition sets, by name. Each is configured like the election of that name.</summary>
+    public Dictionary<string, PartitionSet> PartitionSets { get; } = new(StringComparer.OrdinalIgnoreCase);
+
     /// <summary>The names of the built-in policies, followed by the custom ones.</summary>
     public List<string> PolicyNames { get; } =
         [PromotionPolicy.AutomaticName, PromotionPolicy.OperatorApprovedName, PromotionPolicy.WithinLimitsName];

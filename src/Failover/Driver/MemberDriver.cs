@@ -386,6 +386,9 @@ internal sealed class MemberDriver : IReplicatedLogObserver
             case SessionOutput.Refused refused:
                 _logger.SessionRefused(refused.Reason);
                 break;
+            case SessionOutput.EnrolmentRejected rejected:
+                _logger.EnrolmentRejected(rejected.Name, rejected.Reason);
+                break;
             case SessionOutput.Stopped:
                 _stopped.TrySetResult();
                 break;

@@ -28,7 +28,7 @@ internal sealed class ElectionFactory(
     /// <summary>Creates an election and its leader service runners without starting them.</summary>
     public LeaderElection Create(string name, ElectionOptions options) => new(
         name,
-        [.. registrations.LeaderServices.Of(name).Select(use => CreateRunner(use, options))],
+        [.. CreateRunners(name, options)],
         start,
         driver,
         watchdog,
@@ -39,6 +39,16 @@ internal sealed class ElectionFactory(
     /// <summary>Creates and starts a handler's event queue.</summary>
     public HandlerPump CreatePump(ILeadershipHandler handler) => new(handler, metrics, timeProvider, _handlerLogger);
 
-    private LeaderServiceRunner CreateRunner(ElectionUse use, ElectionOptions options) => new(
-        use, options, scopes, driver, new StuckServiceGuard(watchdog, terminator, metrics, _serviceLogger), host, timeProvider, _serviceLogger);
+    private IEnumerable<LeaderServiceRunner> CreateRunners(string election, ElectionOptions options)
+    {
+        var partition = PartitionSet.Find(settings.PartitionSets, election);
+        foreach (var use in registrations.LeaderServices.Of(partition?.Set ?? election))
+        {
+            var guard = new StuckServiceGuard(watchdog, terminator, metrics, _serviceLogger);
+            yield return new LeaderServiceRunner(use, options, scopes, driver, guard, host, timeProvider, _serviceLogger)
+            {
+                Partition = partition,
+            };
+        }
+    }
 }

@@ -71,6 +71,13 @@ internal sealed class ElectionRegistry : ILeaderElectionFactory
     public ILeaderElection Get(string name)
     {
         ArgumentNullException.ThrowIfNull(name);
+        if (_settings.PartitionSets.TryGetValue(name, out var set))
+        {
+            throw new ArgumentException(
+                $"'{name}' is a partition set, not an election. Pass the Election of one of its partitions, such as '{set[0]}'.",
+                nameof(name));
+        }
+
         return _elections.GetValueOrDefault(name) ?? throw new ArgumentException(
             $"No election '{name}' is registered. Registered elections: {(Names.Count == 0 ? "none" : string.Join(", ", Names))}. " +
             $"Call AddElection(\"{name}\"), or add it to the configuration.",
@@ -101,7 +108,12 @@ internal sealed class ElectionRegistry : ILeaderElectionFactory
             var scope = _scopes.CreateAsyncScope();
             _handlerScopes.Add(scope);
             var handler = (ILeadershipHandler)scope.ServiceProvider.GetRequiredService(type);
-            _elections[election].AddHandler(StartPump(handler));
+            var pump = StartPump(handler);
+            var set = _settings.PartitionSets.GetValueOrDefault(election);
+            foreach (var name in set?.Partitions.Select(partition => partition.Election) ?? [election])
+            {
+                _elections[name].AddHandler(pump);
+            }
         }
     }
 

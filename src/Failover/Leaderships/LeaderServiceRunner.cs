@@ -26,6 +26,9 @@ internal sealed class LeaderServiceRunner(
 
     private readonly RestartDelay _restartDelay = new(options.RestartDelay, options.MaxRestartDelay);
 
+    /// <summary>The partition that the service receives, or null in an ordinary election.</summary>
+    public Partition? Partition { get; init; }
+
     /// <summary>Completes when no run is active or pending. Never faults.</summary>
     public Task Idle { get; private set; } = Task.CompletedTask;
 
@@ -161,6 +164,11 @@ internal sealed class LeaderServiceRunner(
 #pragma warning disable CA1031 // Any exception from the application's service triggers the configured failure action.
         try
         {
+            if (Partition is not null)
+            {
+                scope.ServiceProvider.GetRequiredService<PartitionScope>().Set(Partition);
+            }
+
             var service = (LeaderService)scope.ServiceProvider.GetRequiredService(use.Type);
             await service.ExecuteAsync(leadership, leadership.Token);
         }

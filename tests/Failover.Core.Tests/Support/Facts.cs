@@ -17,5 +17,7 @@ internal sealed class Facts : ICandidateFacts
 
     public long PositionOf(string election, string member) => Positions.GetValueOrDefault(member);
 
+    public int PartitionsOf(string set, string member) => 0;
+
     public int LeadershipsOf(string member) => Leaderships.GetValueOrDefault(member);
 }

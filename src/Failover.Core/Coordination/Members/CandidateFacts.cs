@@ -12,6 +12,10 @@ internal sealed class CandidateFacts(TermContext context, CrashDetector crashes)
     /// <summary>How many elections each member leads, including planned promotions.</summary>
     private readonly Dictionary<string, int> _leaderships = [];
 
+    /// <summary>How many partitions each member leads, by set. A set is counted on first use, in <c>_counted</c>.</summary>
+    private readonly Dictionary<string, Dictionary<string, int>> _partitions = [];
+    private ClusterState _counted = context.State;
+
     /// <inheritdoc/>
     public string Coordinator => context.Settings.Self;
 
@@ -35,6 +39,9 @@ internal sealed class CandidateFacts(TermContext context, CrashDetector crashes)
     /// <inheritdoc/>
     public int LeadershipsOf(string member) => _leaderships.GetValueOrDefault(member);
 
+    /// <inheritdoc/>
+    public int PartitionsOf(string set, string member) => CountPartitions(set).GetValueOrDefault(member);
+
     public void ReportPosition(string election, string member, long position) => _positions[(election, member)] = position;
 
     /// <summary>Removes the positions of a non-voting member that has left and may never return.</summary>
@@ -56,8 +63,10 @@ internal sealed class CandidateFacts(TermContext context, CrashDetector crashes)
     }
 
     /// <summary>Resets the counts to those in the log. Planned promotions are added afterwards.</summary>
-    public void SetLeaderships(IReadOnlyDictionary<string, int> leaderships)
+    public void SetLeaderships(ClusterState state, IReadOnlyDictionary<string, int> leaderships)
     {
+        _counted = state;
+        _partitions.Clear();
         _leaderships.Clear();
         foreach (var (member, count) in leaderships)
         {
@@ -65,7 +74,14 @@ internal sealed class CandidateFacts(TermContext context, CrashDetector crashes)
         }
     }
 
-    public void AddLeadership(string member) => _leaderships[member] = LeadershipsOf(member) + 1;
+    public void AddLeadership(string member, Partition? partition)
+    {
+        _leaderships[member] = LeadershipsOf(member) + 1;
+        if (partition is not null)
+        {
+            CountPartitions(partition.Set)[member] = PartitionsOf(partition.Set, member) + 1;
+        }
+    }
 
     /// <summary>
     /// Rule 8: a member can be promoted only if it has acknowledged the confirmation of a renewal received since this time. The
@@ -83,4 +99,11 @@ internal sealed class CandidateFacts(TermContext context, CrashDetector crashes)
         && state.Members.Values.Any(member => member.Session is { } session
             && election.Candidates.ContainsKey(member.Name)
             && context.Links.Of(session.Id) is null or { ConfirmedBackAt: null });
+
+    private Dictionary<string, int> CountPartitions(string set) => _partitions[set] = _partitions.GetValueOrDefault(set)
+        ?? (_counted.PartitionSets.GetValueOrDefault(set)?.Partitions ?? [])
+            .Select(partition => _counted.Elections[partition.Election].Leader?.Member)
+            .OfType<string>()
+            .CountBy(member => member)
+            .ToDictionary();
 }

@@ -118,7 +118,7 @@ internal sealed class MemberReports(TermContext context)
         _fitness.Clear();
     }
 
-    private static bool IsWellFormed(Enrolment enrolment) =>
+    public static bool IsWellFormed(Enrolment enrolment) =>
         NameSyntax.IsValid(enrolment.Election)
         && enrolment.Policy.Name.Length <= NameSyntax.MaxLength
         && enrolment.Policy.WithinLabel is not { Length: > NameSyntax.MaxLength };
@@ -142,7 +142,16 @@ internal sealed class MemberReports(TermContext context)
         while (missing.Count < most && own.TryTake(out var enrolment))
         {
             var election = state.Elections.GetValueOrDefault(enrolment.Election);
-            if (election is null && room-- <= 0)
+            if (PartitionRules.IsReserved(state, enrolment.Election))
+            {
+                const string why = "a partition set uses that name; rename the election, or register the partition set instead";
+                LeaveOut(session.Id, why, enrolment);
+                if (context.Links.Of(session.Id) is { } link)
+                {
+                    context.Send(link, new SessionMessage.EnrolmentRejected(enrolment.Election, why));
+                }
+            }
+            else if (election is null && room-- <= 0)
             {
                 LeaveOut(session.Id, $"this cluster has {MemberLimits.Elections} elections, and takes no more", enrolment);
             }

@@ -5,7 +5,7 @@ namespace Failover.Coordination.Members;
 /// <summary>
 /// Updates an election's policy from the settings once all members announce the same policy (docs/design/coordinator.md).
 /// </summary>
-internal sealed class PolicySettings(TermContext context, MemberReports reports)
+internal sealed class PolicySettings(TermContext context, MemberReports reports, PartitionAdmission partitions)
 {
     /// <summary>
     /// Whether all policies are up to date with the announced settings. Avoids scanning every election for a rare change.
@@ -17,7 +17,7 @@ internal sealed class PolicySettings(TermContext context, MemberReports reports)
 
     public void Follow(EntryPlan plan)
     {
-        if (_isSettled || reports.HasWaitingEnrolments || !HasEveryMemberEnrolled(plan.State))
+        if (_isSettled || reports.HasWaitingEnrolments || partitions.HasWaiting || !HasEveryMemberEnrolled(plan.State))
         {
             return;
         }

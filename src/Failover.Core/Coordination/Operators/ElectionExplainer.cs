@@ -56,7 +56,7 @@ internal sealed class ElectionExplainer(
             return null;
         }
 
-        candidates.SetLeaderships(agenda.CountLeaderships(context.State));
+        candidates.SetLeaderships(context.State, agenda.CountLeaderships(context.State));
         var ranking = Ranking.Of(context.State, election, candidates);
         return new Explanation
         {

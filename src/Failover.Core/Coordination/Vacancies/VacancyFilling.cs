@@ -19,6 +19,9 @@ internal sealed class VacancyFilling(TermContext context, Timers timers, Candida
     /// <summary>Why each election is still vacant. Used in explanations.</summary>
     private readonly Dictionary<string, string> _waiting = [];
 
+    /// <summary>The sessions that were open when this member became the coordinator.</summary>
+    private readonly HashSet<SessionId> _inheritedSessions = [.. context.OpenSessions.Select(session => session.Id)];
+
     /// <summary>Why the election is still vacant, or null if nothing blocks a promotion.</summary>
     public string? WhyVacant(string election) => _waiting.GetValueOrDefault(election);
 
@@ -63,7 +66,6 @@ internal sealed class VacancyFilling(TermContext context, Timers timers, Candida
         var ranking = Ranking.Of(plan.State, election, candidates);
         if (ranking.Eligible.Count > 0 || election.Request is not null)
         {
-            StartWaitForFirstLeader(election, ranking);
             if (IsSettling(plan.State, election, ranking))
             {
                 _waiting[election.Name] = "waiting for better candidates to connect";
@@ -99,27 +101,54 @@ internal sealed class VacancyFilling(TermContext context, Timers timers, Candida
     {
         if (plan.Add(new Command.Promote(election.Name, election.Term, promote.Session, promote.AllowedBy)))
         {
-            candidates.AddLeadership(promote.Session.Member);
+            candidates.AddLeadership(promote.Session.Member, plan.State.FindPartition(election.Name));
         }
     }
 
     /// <summary>
     /// Whether to wait for better candidates: a new election waits for members to register, a new coordinator for them to reconnect.
     /// </summary>
-    private bool IsSettling(ClusterState state, ElectionState election, Ranking ranking) => election.Term == 0
-        ? WaitsForFirstLeader(election, ranking) && !timers.HasElapsed(TimerKey.FirstLeader(election))
-        : candidates.IsGathering(state, election);
-
-    private void StartWaitForFirstLeader(ElectionState election, Ranking ranking)
+    private bool IsSettling(ClusterState state, ElectionState election, Ranking ranking)
     {
-        if (WaitsForFirstLeader(election, ranking))
+        var isPartition = state.FindPartition(election.Name) is not null;
+        if (election.Term > 0)
         {
-            timers.Start(TimerKey.FirstLeader(election), context.Settings.FirstLeaderWait);
+            return candidates.IsGathering(state, election) || (isPartition && IsRestarting(election, ranking));
         }
+
+        // The first member to register would otherwise get all partitions.
+        if (isPartition ? AreAllVoters(ranking) : ranking.Eligible.Count >= context.Voters.Count)
+        {
+            return false;
+        }
+
+        timers.Start(TimerKey.FirstLeader(election), isPartition ? context.Settings.FirstPartitionWait : context.Settings.FirstLeaderWait);
+        return !timers.HasElapsed(TimerKey.FirstLeader(election));
     }
 
-    private bool WaitsForFirstLeader(ElectionState election, Ranking ranking) =>
-        election.Term == 0 && ranking.Eligible.Count < context.Voters.Count;
+    /// <summary>
+    /// Whether the whole cluster has just restarted, and more candidates may follow. If a candidate's session outlived the previous
+    /// coordinator, this is a failover, which must not wait.
+    /// </summary>
+    private bool IsRestarting(ElectionState election, Ranking ranking)
+    {
+        var until = context.Since + context.Settings.FirstPartitionWait;
+        if (context.Now >= until
+            || election.HandOver is not null
+            || AreAllVoters(ranking)
+            || ranking.Eligible.Any(candidate => _inheritedSessions.Contains(candidate.Session)))
+        {
+            return false;
+        }
+
+        context.Wake(until);
+        return true;
+    }
+
+    /// <summary>Whether the eligible candidates are exactly the voters. The number of non-voting members to expect is unknown.</summary>
+    private bool AreAllVoters(Ranking ranking) =>
+        ranking.Eligible.Count == context.Voters.Count
+        && ranking.Eligible.All(candidate => context.Voters.Contains(candidate.Session.Member));
 
     /// <summary>
     /// Unless the policy is automatic, aborts a handover whose target is no longer eligible, because no other member was approved.

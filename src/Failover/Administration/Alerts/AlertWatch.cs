@@ -21,6 +21,8 @@ internal sealed class AlertWatch(TimeSpan patience)
     /// <summary>Active alerts by id, kept until their condition is resolved.</summary>
     private readonly Dictionary<string, Standing> _standing = new(StringComparer.Ordinal);
 
+    private readonly PartitionSetAlerts _sets = new(patience);
+
     /// <summary>The log index at which this member lost the majority. The log cannot advance until a majority is back.</summary>
     private long? _lostAfter;
 
@@ -50,7 +52,8 @@ internal sealed class AlertWatch(TimeSpan patience)
         return
         [
             .. End(status, isMine, now),
-            .. Note(status.Elections.SelectMany(election => Find(status, election)), isMine, now),
+            .. Note(status.Elections.SelectMany(election => election.Partition is null ? Find(status, election) : []), isMine, now),
+            .. Note(_sets.Find(status), isMine, now),
         ];
     }
 
@@ -85,8 +88,10 @@ internal sealed class AlertWatch(TimeSpan patience)
     private IEnumerable<Alert> End(ClusterStatus status, bool isMine, TimeSpan now)
     {
         var elections = status.Elections.ToDictionary(election => election.Name);
+        var incomplete = status.PartitionSets.Where(set => set.Led < set.Count).Select(set => set.Name).ToHashSet<string?>();
         var over = _standing.Values
             .Where(standing => standing.Alert.Election is not { } election || elections.GetValueOrDefault(election) is not { Leader: null })
+            .Where(standing => !incomplete.Contains(standing.Alert.Election))
             .ToLookup(standing => standing.Alert.Election);
         foreach (var ended in over)
         {
@@ -148,6 +153,8 @@ internal sealed class AlertWatch(TimeSpan patience)
         var (what, text) = (name, election?.Leader) switch
         {
             (null, _) => (Alert.MajorityAgain, $"{status.Member} is connected to a majority of cluster {status.ClusterId} again."),
+            _ when status.PartitionSets.FirstOrDefault(set => set.Name == name) is { } set =>
+                (Alert.LeadsAgain, $"{name}: {set.Describe()}."),
             (_, null) => (Alert.LeadsAgain, $"Election {name} no longer exists."),
             (_, { } leader) => (Alert.LeadsAgain, $"{leader.Member} leads {name} again, in term {election!.Term}."),
         };

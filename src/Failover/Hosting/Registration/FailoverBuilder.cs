@@ -36,6 +36,25 @@ internal sealed class FailoverBuilder(IServiceCollection services, FailoverRegis
         return this;
     }
 
+    /// <summary>See <see cref="FailoverBuilderExtensions.AddPartitionedLeaderService"/>.</summary>
+    public void AddPartitionedLeaderService<[DynamicallyAccessedMembers(DynamicallyAccessedMemberTypes.PublicConstructors)] TService>(
+        PartitionSet set, Action<ElectionOptions>? configure)
+        where TService : LeaderService
+    {
+        if (Registrations.PartitionSets.TryGetValue(set.Name, out var earlier) && earlier.Count != set.Count)
+        {
+            throw new ArgumentException(
+                $"The partition set '{set.Name}' is already registered with {earlier.Count} partitions. Use that count, or another name.");
+        }
+
+        var use = new ElectionUse(nameof(AddPartitionedLeaderService), typeof(TService), set.Name) { IsPartitioned = true };
+        Add(Registrations.LeaderServices, use);
+        Registrations.PartitionSets.TryAdd(set.Name, set);
+        Registrations.AddElection(set.Name, configure);
+        Services.TryAddScoped(provider => provider.GetRequiredService<PartitionScope>().Get());
+        Services.TryAddScoped<TService>();
+    }
+
     /// <inheritdoc />
     public IFailoverBuilder AddLeadershipHandler<[DynamicallyAccessedMembers(DynamicallyAccessedMemberTypes.PublicConstructors)] THandler>(
         string election)

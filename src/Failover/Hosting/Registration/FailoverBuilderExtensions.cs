@@ -44,4 +44,32 @@ public static class FailoverBuilderExtensions
         builder.Services.TryAddScoped<TService>();
         return builder.AddLeaderService<HostedLeaderService<TService>>(election);
     }
+
+    /// <summary>
+    /// Runs one instance of a leader service for each partition of a set, and spreads the partitions evenly over the members. The service
+    /// receives its <see cref="Partition"/> through constructor injection.
+    /// </summary>
+    /// <remarks>
+    /// Each partition has its own election, such as <c>orders.3</c>. The first member commits the count to the log, and a member with
+    /// another count leads no partition. Every member of the cluster must run a release that supports partition sets.
+    /// </remarks>
+    /// <typeparam name="TService">The type of the leader service, which is resolved from a new scope for each leadership.</typeparam>
+    /// <param name="builder">The builder returned by <c>AddFailover</c>.</param>
+    /// <param name="name">The set's name: 1 to 95 letters, digits, <c>-</c>, <c>_</c> or <c>.</c>.</param>
+    /// <param name="partitions">The number of partitions, from 1 to <see cref="PartitionSet.MaxCount"/>.</param>
+    /// <param name="configure">
+    /// An optional delegate that sets defaults for all partitions. The <c>Elections:{name}</c> configuration section overrides them.
+    /// </param>
+    /// <exception cref="ArgumentException">
+    /// The name or the count is invalid, or the set is already registered with another count or with this service.
+    /// </exception>
+    public static IFailoverBuilder AddPartitionedLeaderService<
+        [DynamicallyAccessedMembers(DynamicallyAccessedMemberTypes.PublicConstructors)] TService
+    >(this IFailoverBuilder builder, string name, int partitions, Action<ElectionOptions>? configure = null)
+        where TService : LeaderService
+    {
+        ArgumentNullException.ThrowIfNull(builder);
+        FailoverServices.GetOrAdd(builder.Services).AddPartitionedLeaderService<TService>(new PartitionSet(name, partitions), configure);
+        return builder;
+    }
 }

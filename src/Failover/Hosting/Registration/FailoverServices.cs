@@ -49,7 +49,7 @@ internal static class FailoverServices
             ConfigurationAdvice.For(
                 provider.GetRequiredService<IOptions<FailoverOptions>>().Value,
                 registrations,
-                provider.GetService<IHostEnvironment>())) with
+                provider.GetService<IHostEnvironment>())).WithPartitionSets(registrations.PartitionSets) with
         {
             PreviousProcessTimeout = ShutdownBudget.MaxStopTime(provider.GetRequiredService<IOptions<HostOptions>>().Value.ShutdownTimeout),
         });
@@ -121,6 +121,7 @@ internal static class FailoverServices
         services.AddSingleton(new HostOwner());
         services.AddSingleton(provider => new HostStart(
             provider.GetRequiredService<HostOwner>(), Clock(provider), Logger(provider, LogCategories.HostStart)));
+        services.AddScoped<PartitionScope>();
         services.AddSingleton<ElectionFactory>();
         services.AddSingleton<ElectionRegistry>();
         services.AddSingleton<ILeaderElectionFactory>(provider => provider.GetRequiredService<ElectionRegistry>());

@@ -23,6 +23,15 @@ internal static class ClusterSettingsFactory
                 Advice = [.. advice ?? []],
             });
 
+    /// <summary>Replaces the election that configures each set with the elections of the set's partitions.</summary>
+    public static ClusterSettings WithPartitionSets(this ClusterSettings settings, IReadOnlyDictionary<string, PartitionSet> sets)
+    {
+        var elections = settings.Elections.SelectMany(election => sets.TryGetValue(election.Key, out var set)
+            ? set.Partitions.Select(partition => KeyValuePair.Create(partition.Election, election.Value))
+            : [election]);
+        return settings with { PartitionSets = sets, Elections = elections.ToDictionary() };
+    }
+
     private static ClusterSettings CreateJoined(FailoverOptions options)
     {
         var entries = MemberList.Read(options.Join).Concat(MemberList.Read(options.Members))

@@ -69,8 +69,13 @@ internal static class ClusterSettingsMapping
             Labels = settings.Labels,
             Enrolments = settings.IsWitness
                 ? []
-                : [.. settings.Elections.OrderBy(election => election.Key, StringComparer.Ordinal).Select(election =>
-                    new Enrolment(election.Key, election.Value.Priority, election.Value.Promotion.ToPolicy()))],
+                : [.. settings.Elections.Where(election => PartitionSet.Find(settings.PartitionSets, election.Key) is null)
+                    .OrderBy(election => election.Key, StringComparer.Ordinal)
+                    .Select(election => ToEnrolment(election.Key, election.Value, isPartitionSet: false))],
+            PartitionSets = settings.IsWitness
+                ? []
+                : [.. settings.PartitionSets.Values.Select(set =>
+                    new PartitionEnrolment(ToEnrolment(set.Name, settings.Elections[set[0].Election], isPartitionSet: true), set.Count))],
             Timing = settings.Timing,
             LeaseExpiryOnly = settings.CrashDetection == CrashDetection.LeaseExpiryOnly
                 || settings.Elections.Values.Any(election => election.RunsOutOfProcess),
@@ -98,4 +103,10 @@ internal static class ClusterSettingsMapping
             QuarantineAfterServiceFailure = settings.QuarantineAfterServiceFailure,
         };
     }
+
+    private static Enrolment ToEnrolment(string name, ElectionOptions options, bool isPartitionSet) =>
+        new(name, options.Priority, options.Promotion.ToPolicy())
+        {
+            BalanceDelayMs = (options.AutoBalance ?? isPartitionSet) ? (int)options.BalanceDelay.TotalMilliseconds : null,
+        };
 }

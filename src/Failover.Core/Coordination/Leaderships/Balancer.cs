@@ -1,0 +1,164 @@
+using Failover.Audit;
+using Failover.Coordination.Members;
+using Failover.Elections;
+using Failover.Promotion;
+using Failover.Sessions;
+
+namespace Failover.Coordination.Leaderships;
+
+/// <summary>
+/// Balances leaderships through handovers, among the members that request it, once those members have been stable for their delay. Each
+/// partition set is balanced separately, and all ordinary elections together (docs/design/coordinator.md).
+/// </summary>
+internal sealed class Balancer(TermContext context, CandidateFacts candidates)
+{
+    /// <summary>Limits how many leader services of a group restart at once, and how long planning blocks the coordinator.</summary>
+    public const int MaxHandOvers = 32;
+
+    /// <summary>The name of the group of all ordinary elections.</summary>
+    private const string Ordinary = "";
+
+    private const string Reason = $"{OperatorDecisions.BalanceReason}spreads the leaderships";
+
+    private static readonly TimeSpan RoundInterval = TimeSpan.FromMilliseconds(250);
+    private static readonly TimeSpan MinIdleInterval = TimeSpan.FromSeconds(1);
+
+    private readonly Dictionary<string, Group> _groups = [];
+
+    /// <summary>The ordinary elections that each session allows to be moved.</summary>
+    private readonly HashSet<(SessionId Session, string Election)> _movable = [];
+
+    private TimeSpan _nextRound;
+
+    /// <summary>Records the balancing setting of a session's registration for an ordinary election.</summary>
+    public void RequestForElection(SessionId session, Enrolment enrolment)
+    {
+        if (Request(Ordinary, session, enrolment))
+        {
+            _movable.Add((session, enrolment.Election));
+        }
+    }
+
+    /// <summary>Records the balancing setting of a session's registration for a partition set.</summary>
+    public void RequestForSet(SessionId session, Enrolment enrolment) => Request(enrolment.Election, session, enrolment);
+
+    /// <summary>Removes the requests of a closed session.</summary>
+    public void Forget(SessionId session)
+    {
+        _movable.RemoveWhere(request => request.Session == session);
+        foreach (var (name, group) in _groups)
+        {
+            if (group.Delays.Remove(session) && group.Delays.Count == 0)
+            {
+                _groups.Remove(name);
+            }
+        }
+    }
+
+    public void Rebalance(EntryPlan plan)
+    {
+        if (context.Now < _nextRound)
+        {
+            context.Wake(_nextRound);
+            return;
+        }
+
+        foreach (var (name, group) in _groups)
+        {
+            _nextRound = context.Now + RoundInterval;
+            var delay = group.Delays.Values.Max();
+            var available = group.Delays.Keys.Where(session => IsAvailable(plan.State, session)).ToHashSet();
+            if (!available.SetEquals(group.Available))
+            {
+                (group.Available, group.DueAt) = (available, context.Now + delay);
+            }
+            else if (context.Now >= group.DueAt)
+            {
+                // A balanced group is checked again, because quarantines, pauses and positions change without a membership change.
+                var idleInterval = delay > MinIdleInterval ? delay : MinIdleInterval;
+                group.DueAt = context.Now + (StartHandOvers(plan, name, available) ? RoundInterval : idleInterval);
+            }
+
+            context.Wake(group.DueAt);
+        }
+    }
+
+    private bool Request(string name, SessionId session, Enrolment enrolment)
+    {
+        if (enrolment.BalanceDelayMs is not { } milliseconds)
+        {
+            return false;
+        }
+
+        var delays = (_groups[name] = _groups.GetValueOrDefault(name) ?? new Group()).Delays;
+        delays[session] = TimeSpan.FromMilliseconds(Math.Max(milliseconds, delays.GetValueOrDefault(session).TotalMilliseconds));
+        return true;
+    }
+
+    private bool IsAvailable(ClusterState state, SessionId session) =>
+        state.Find(session) is { Unfit: null, Deposed: null }
+        && state.Members[session.Member].Drained is null
+        && candidates.FindUnheard(session) is null;
+
+    /// <summary>Starts the next handovers of a group. Returns false if the group is as even as it can be.</summary>
+    private bool StartHandOvers(EntryPlan plan, string name, HashSet<SessionId> available)
+    {
+        var state = plan.State;
+        ElectionState[] elections = name == Ordinary
+            ? [.. state.Elections.Values.Where(election => state.FindPartition(election.Name) is null)]
+            : [.. state.PartitionSets.GetValueOrDefault(name)?.Partitions.Select(partition => state.Elections[partition.Election]) ?? []];
+
+        // A leadership that is being handed over already counts for its target.
+        LeadershipPlacement[] placements =
+        [
+            .. from election in elections
+               let leader = election.HandOver?.Target ?? election.Leader?.Member
+               where leader is not null
+               select new LeadershipPlacement(election.Name, leader, FindHolders(state, election, name, available)),
+        ];
+        var room = MaxHandOvers - elections.Count(election => election.HandOver is not null);
+        var moves = LeadershipSpread.Plan(placements, maxSteps: room);
+        foreach (var move in moves.Take(room).TakeWhile(_ => !plan.IsFull))
+        {
+            var by = new OperatorNote("balancer", Reason, $"balance-{state.Index}-{plan.Count}", OperatorNote.Application);
+            plan.Add(new Command.BeginHandOver(move.Election, state.Elections[move.Election].Term, move.To, by) { IsRoutine = true });
+        }
+
+        return moves.Count > 0 || room < MaxHandOvers;
+    }
+
+    /// <summary>Returns the members that may lead the election, or none if its leadership must not move.</summary>
+    private string[] FindHolders(ClusterState state, ElectionState election, string group, HashSet<SessionId> available)
+    {
+        if (!AllowsBalancing(election.Policy)
+            || election.Leader is not { } leader
+            || !available.Contains(leader)
+            || (group == Ordinary && !_movable.Contains((leader, election.Name))))
+        {
+            return [];
+        }
+
+        var position = candidates.PositionOf(election.Name, leader.Member);
+        return
+        [
+            .. BalanceRules.FindHolders(state, election)
+                .Where(member => available.Contains(state.SessionOf(member)!.Id))
+                .Where(member => candidates.PositionOf(election.Name, member) >= position),
+        ];
+    }
+
+    /// <summary>If automatic promotions are limited, they are reserved for failures.</summary>
+    private static bool AllowsBalancing(PromotionPolicy policy) =>
+        policy is { Name: PromotionPolicy.AutomaticName } or { Name: PromotionPolicy.WithinLimitsName, MostPromotions: null };
+
+    private sealed class Group
+    {
+        /// <summary>The delay that each session requests.</summary>
+        public Dictionary<SessionId, TimeSpan> Delays { get; } = [];
+
+        /// <summary>The sessions that could lead in the last round.</summary>
+        public HashSet<SessionId> Available { get; set; } = [];
+
+        public TimeSpan DueAt { get; set; }
+    }
+}

@@ -1,0 +1,52 @@
+using Failover.Configuration;
+using Failover.Operations;
+using Failover.Shared;
+
+namespace Failover.Administration;
+
+/// <summary>Finds the alerts of partition sets. A crash can vacate many partitions, so a set raises each event only once.</summary>
+/// <param name="patience">How long a vacancy must last before it raises an alert.</param>
+internal sealed class PartitionSetAlerts(TimeSpan patience)
+{
+    /// <summary>Identifies each set's current outage by its first vacancy, until all partitions have a leader again.</summary>
+    private Dictionary<string, string> _outages = [];
+
+    /// <summary>Returns the alerts that are active now.</summary>
+    public List<Alert> Find(ClusterStatus status)
+    {
+        var vacant = status.Elections.Where(election => election is { Partition: not null, Leader: null })
+            .ToLookup(election => election.Partition!.Set);
+        _outages = vacant.ToDictionary(
+            set => set.Key, set => _outages.GetValueOrDefault(set.Key) ?? IdOf(set.MinBy(election => election.Since)!));
+        return
+        [
+            .. from set in status.PartitionSets
+               from alike in vacant[set.Name].GroupBy(EventOf)
+               select new Alert(
+                   $"{status.ClusterId}/{_outages[set.Name]}-{alike.Key}",
+                   alike.Key,
+                   status.ClusterId,
+                   set.Name,
+                   status.Member,
+                   $"{set.Name}: {set.Describe()}. {Describe(alike)}."),
+        ];
+    }
+
+    private static string IdOf(ElectionStatus election) =>
+        $"{election.Name}-after-term-{election.Term}-{election.Since.ToUnixTimeSeconds()}";
+
+    private static string EventOf(ElectionStatus election) =>
+        election.Request is not { } request ? Alert.NobodyLeads : request.IsEscalated ? Alert.RequestEscalated : Alert.RequestOpened;
+
+    private string Describe(IGrouping<string, ElectionStatus> alike)
+    {
+        var count = CountText.Of(alike.Count(), "partition");
+        var causes = string.Join("; ", alike.Select(election => VacancyText.WhileVacant(election.Cause)).Distinct());
+        return alike.Key switch
+        {
+            Alert.RequestOpened => $"Promotion is awaiting approval for {count} ({causes})",
+            Alert.RequestEscalated => $"Promotion is still undecided for {count} ({causes})",
+            _ => $"The set has been incomplete for {ConfigurationProblems.Show(patience)}, with no leader for {count} ({causes})",
+        };
+    }
+}

@@ -1,0 +1,243 @@
+using Failover.Coordination.Leaderships;
+using static Failover.Core.Tests.Support.StateBuilder;
+
+namespace Failover.Core.Tests.Coordination;
+
+public sealed class BalancerTests
+{
+    private const string Orders = "orders";
+    private const int Delay = 30;
+    private const int Settled = Delay + 5;
+
+    private static readonly Enrolment Balanced = new(Orders, 0, PromotionPolicy.Automatic) { BalanceDelayMs = Delay * 1_000 };
+
+    private readonly CoreCluster _cluster = new();
+
+    [Fact]
+    public void Partitions_follow_membership_from_3_to_5_to_2_to_4_with_the_fewest_moves()
+    {
+        Assert.Equal(64, CountMoves(() => Start("a", "b", "c")));
+        Assert.Equal([22, 21, 21], _cluster.Shares(Orders));
+
+        Assert.Equal(25, CountMoves(() => Start("d", "e")));
+        Assert.Equal([13, 13, 13, 13, 12], _cluster.Shares(Orders));
+
+        var orphans = 64 - _cluster.CountLed("d", Orders) - _cluster.CountLed("e", Orders);
+        Assert.Equal(orphans, CountMoves(() => Array.ForEach(["a", "b", "c"], _cluster.Crash)));
+        Assert.Equal([32, 32], _cluster.Shares(Orders));
+
+        Assert.Equal(32, CountMoves(() => Start("a", "f")));
+        Assert.Equal([16, 16, 16, 16], _cluster.Shares(Orders));
+    }
+
+    [Fact]
+    public void Members_that_start_within_moments_of_each_other_need_no_rebalancing()
+    {
+        foreach (var member in "abc")
+        {
+            Start($"{member}");
+            _cluster.Run(1);
+        }
+
+        _cluster.Run(1);
+        Assert.Equal([22, 21, 21], _cluster.Shares(Orders));
+    }
+
+    [Fact]
+    public void A_restart_of_the_whole_cluster_spreads_the_partitions_at_once()
+    {
+        CountMoves(() => Start("a", "b"));
+        _cluster.Stop("a");
+        _cluster.Stop("b");
+        _cluster.ReelectCoordinator();
+        Start("a");
+        _cluster.Run(1);
+        Start("b");
+        _cluster.Run(3);
+
+        Assert.Equal([32, 32], _cluster.Shares(Orders));
+    }
+
+    [Fact]
+    public void A_failover_right_after_a_coordinator_change_does_not_wait_for_more_members()
+    {
+        CountMoves(() => Start("a", "b"));
+        _cluster.ReelectCoordinator();
+        _cluster.Run(0.5);
+        _cluster.Stop("a");
+
+        Assert.Equal([64], _cluster.Shares(Orders));
+    }
+
+    [Fact]
+    public void A_new_member_receives_only_its_share_and_only_after_the_delay()
+    {
+        CountMoves(() => Start("a", "b", "c"));
+        _cluster.Promotions.Clear();
+
+        Start("d");
+        _cluster.Run(Delay - 1);
+        Assert.Empty(_cluster.Promotions);
+
+        _cluster.Run(Settled);
+        Assert.Equal(Enumerable.Repeat("d", 16), _cluster.Promotions.Select(promotion => promotion.Member));
+    }
+
+    [Fact]
+    public void A_rolling_restart_of_five_members_moves_each_partition_at_most_three_times()
+    {
+        string[] members = ["a", "b", "c", "d", "e"];
+        CountMoves(() => Start(members));
+
+        var moves = CountMoves(() => Array.ForEach(members, member =>
+        {
+            _cluster.Stop(member);
+            _cluster.Run(5);
+            Start(member);
+            _cluster.Run(10);
+        }));
+
+        Assert.InRange(_cluster.Promotions.CountBy(promotion => promotion.Election).Max(count => count.Value), 1, 3);
+        Assert.InRange(moves, 64, 96);
+        Assert.Equal([13, 13, 13, 13, 12], _cluster.Shares(Orders));
+    }
+
+    [Fact]
+    public void Each_set_is_even_whatever_else_its_members_lead()
+    {
+        _cluster.Start("a", settings => WithSet(settings, Balanced, 6) with { Enrolments = [.. Jobs(null)] });
+        _cluster.Start("b", settings => WithSet(settings, Balanced, 6));
+        _cluster.Run(5);
+
+        Assert.Equal([3, 3], _cluster.Shares(Orders));
+    }
+
+    [Fact]
+    public void A_restarting_member_of_another_application_does_not_postpone_balancing()
+    {
+        CountMoves(() => Start("a"));
+        Start("b");
+        for (var restart = 0; restart < 4; restart++)
+        {
+            _cluster.Start("other", settings => settings with { Enrolments = [.. Jobs(Balanced.BalanceDelayMs)] });
+            _cluster.Run(8);
+            _cluster.Stop("other");
+        }
+
+        Assert.Equal([32, 32], _cluster.Shares(Orders));
+    }
+
+    [Fact]
+    public void A_large_set_moves_in_batches_and_a_new_coordinator_finishes_the_work()
+    {
+        CountMoves(() => Start("a", Balanced, 256));
+        Array.ForEach(["b", "c", "d"], member => Start(member, Balanced, 256));
+        while (_cluster.CountLed("a", Orders) == 256)
+        {
+            _cluster.Run(0.05);
+        }
+
+        _cluster.ReelectCoordinator();
+        _cluster.Run(Settled);
+
+        Assert.Equal([64, 64, 64, 64], _cluster.Shares(Orders));
+        Assert.Equal(256 + 192, _cluster.Promotions.Count);
+        Assert.Equal(Balancer.MaxHandOvers, _cluster.MaxHandOvers);
+    }
+
+    [Theory]
+    [InlineData(null, 0)]
+    [InlineData(Delay * 1_000, 3)]
+    public void Ordinary_elections_move_only_on_request(int? delayMs, int moves)
+    {
+        CountMoves(() => _cluster.Start("a", settings => settings with { Enrolments = [.. Jobs(delayMs)] }));
+
+        Assert.Equal(moves, CountMoves(() => _cluster.Start("b", settings => settings with { Enrolments = [.. Jobs(delayMs)] })));
+    }
+
+    [Fact]
+    public void An_operators_choice_and_a_paused_partition_stay_and_count_toward_the_share()
+    {
+        CountMoves(() => Array.ForEach(["a", "b"], member => Start(member, Balanced, 4)));
+        var ofB = _cluster.Promotions.Where(promotion => promotion.Member == "b").Select(promotion => promotion.Election).ToArray();
+        var ofA = _cluster.Promotions.Where(promotion => promotion.Member == "a").Select(promotion => promotion.Election).ToArray();
+        _cluster.Ask(new OperatorCommand.PauseElection(ofA[0], null, Operator("ann", "pause")));
+        Array.ForEach(ofB, election => _cluster.Ask(new OperatorCommand.HandOverLeadership(election, "a", Operator("ann", election))));
+
+        Assert.Equal(1, CountMoves(() => { }));
+        Assert.Equal([(ofA[1], "b")], _cluster.Promotions);
+    }
+
+    [Fact]
+    public void A_drained_member_receives_nothing_until_it_is_undrained()
+    {
+        CountMoves(() => Start("a", "b"));
+
+        Assert.Equal(32, CountMoves(() => _cluster.Ask(new OperatorCommand.DrainMember("a", Operator("ann", "drain")))));
+        Assert.Equal(32, CountMoves(() => _cluster.Ask(new OperatorCommand.UndrainMember("a", Operator("ann", "undrain")))));
+    }
+
+    [Fact]
+    public void A_member_with_a_lower_priority_receives_nothing()
+    {
+        CountMoves(() => Start("a"));
+
+        Assert.Equal(0, CountMoves(() => Start("b", Balanced with { Priority = -1 })));
+    }
+
+    [Fact]
+    public void A_quarantined_member_receives_nothing_until_the_quarantine_ends()
+    {
+        CountMoves(() => Start("a", Balanced, 2));
+        Array.ForEach(
+            ["orders.0", "orders.1"], election => _cluster["a"].Resign(election, 1, VacancyCause.ServiceFailed, "failed", 100_000));
+        CountMoves(() => Start("b", Balanced, 2));
+        Assert.Equal(2, _cluster.CountLed("b", Orders));
+
+        _cluster.Run(100);
+        Assert.Equal([1, 1], _cluster.Shares(Orders));
+    }
+
+    [Fact]
+    public void A_member_with_a_lower_position_receives_nothing()
+    {
+        CountMoves(() => Start("a", Balanced, 2));
+        Array.ForEach(["orders.0", "orders.1"], election => _cluster["a"].SetPosition(election, 10));
+        Assert.Equal(0, CountMoves(() => Start("b", Balanced, 2)));
+
+        Assert.Equal(1, CountMoves(() => _cluster["b"].SetPosition("orders.1", 10)));
+        Assert.Equal([("orders.1", "b")], _cluster.Promotions);
+    }
+
+    [Theory]
+    [InlineData(PromotionPolicy.OperatorApprovedName, null)]
+    [InlineData(PromotionPolicy.WithinLimitsName, 5)]
+    public void Nothing_moves_under_a_policy_that_needs_approval_or_counts_promotions(string policy, int? limit)
+    {
+        var enrolment = Balanced with { Policy = new PromotionPolicy { Name = policy, MostPromotions = limit } };
+        Assert.Equal(4, CountMoves(() => Start("a", enrolment, 4)));
+
+        Assert.Equal(0, CountMoves(() => Start("b", enrolment, 4)));
+        Assert.Equal([4], _cluster.Shares(Orders));
+    }
+
+    private static MemberSettings WithSet(MemberSettings settings, Enrolment enrolment, int count) =>
+        settings with { PartitionSets = [new PartitionEnrolment(enrolment, count)] };
+
+    private static IEnumerable<Enrolment> Jobs(int? delayMs) =>
+        Enumerable.Range(0, 6).Select(number => Balanced with { Election = $"job{number}", BalanceDelayMs = delayMs });
+
+    private void Start(params string[] members) => Array.ForEach(members, member => Start(member, Balanced));
+
+    private void Start(string member, Enrolment enrolment, int count = 64) =>
+        _cluster.Start(member, settings => WithSet(settings, enrolment, count));
+
+    /// <summary>Counts the promotions from a change until the cluster has settled.</summary>
+    private int CountMoves(Action change)
+    {
+        _cluster.Promotions.Clear();
+        change();
+        _cluster.Run(Settled);
+        return _cluster.Promotions.Count;
+    }
+}

@@ -1,0 +1,210 @@
+using Failover.Serialization;
+
+namespace Failover.Core.Tests.Support;
+
+/// <summary>
+/// A coordinator on the only voter, and non-voting members with real sessions, on a fake clock. Messages and entries pass through the
+/// codec. A leader service takes one step to stop. Fails the test if two members lead one election, or one set with different counts.
+/// </summary>
+internal sealed class CoreCluster
+{
+    public const string Voter = "z";
+
+    private static readonly TimeSpan Step = TimeSpan.FromMilliseconds(50);
+
+    private static readonly Timing Timing = new()
+    {
+        Lease = TimeSpan.FromSeconds(2),
+        SafetyMargin = TimeSpan.FromMilliseconds(100),
+        RenewalInterval = TimeSpan.FromMilliseconds(250),
+    };
+
+    private readonly Coordinator _coordinator = new(new CoordinatorSettings { Self = Voter, Members = [Voter], Timing = Timing });
+    private readonly List<Node> _nodes = [];
+    private TimeSpan _now = TimeSpan.FromSeconds(100);
+    private long _raftTerm = 1;
+    private int _lastId;
+
+    public CoreCluster()
+    {
+        _coordinator.StartCoordinating(_raftTerm, Log.State, _now);
+        Start(Voter, settings => settings with { IsJoined = false });
+        Run(1);
+    }
+
+    public StateBuilder Log { get; } = new();
+
+    /// <summary>Every leadership that has begun, in order.</summary>
+    public List<(string Election, string Member)> Promotions { get; } = [];
+
+    /// <summary>Every rejection that a member would log.</summary>
+    public List<(string Member, string Reason)> Rejections { get; } = [];
+
+    /// <summary>The members whose handshake is that of an earlier release.</summary>
+    public HashSet<string> Outdated { get; } = [];
+
+    /// <summary>The largest number of handovers that were in progress at once.</summary>
+    public int MaxHandOvers { get; private set; }
+
+    public MemberSession this[string member] => Find(member).Session;
+
+    public void Start(string member, Func<MemberSettings, MemberSettings> configure)
+    {
+        var process = new Guid(++_lastId, 0, 0, new byte[8]);
+        var node = new Node(configure(new MemberSettings { Member = member, Process = process, IsJoined = true, Timing = Timing }));
+        _nodes.Add(node);
+        node.Session.Applied(Log.State, null, _now);
+        node.Session.CoordinatorIs(Voter, _now);
+    }
+
+    public void Stop(string member)
+    {
+        this[member].Stop(_now);
+        Run(1);
+        Assert.Null(Log.State.SessionOf(member));
+        Crash(member);
+    }
+
+    public void Crash(string member)
+    {
+        _coordinator.Disconnected(Find(member).Channel, _now);
+        _nodes.Remove(Find(member));
+    }
+
+    /// <summary>Starts a new Raft term, in which the coordinator has only the state of a snapshot.</summary>
+    public void ReelectCoordinator() =>
+        _coordinator.StartCoordinating(++_raftTerm, CoreCodec.DecodeState(CoreCodec.Encode(Log.State)), _now);
+
+    public void Ask(OperatorCommand command)
+    {
+        this[Voter].Ask(command);
+        Run(1);
+        Assert.True(Log.State.Results[command.By.Key].Done, Log.State.Results[command.By.Key].Message);
+    }
+
+    /// <summary>The number of leaderships of each member that has any, among the elections with the prefix, in descending order.</summary>
+    public int[] Shares(string prefix) =>
+        [.. _nodes.Select(node => CountLed(node.Settings.Member, prefix)).Where(count => count > 0).OrderDescending()];
+
+    public int CountLed(string member, string prefix) =>
+        Find(member).Held.Keys.Count(election => election.StartsWith(prefix, StringComparison.Ordinal));
+
+    public void Run(double seconds)
+    {
+        for (var end = _now + TimeSpan.FromSeconds(seconds); _now < end;)
+        {
+            _now += Step;
+            foreach (var node in _nodes)
+            {
+                while (node.Stopping.TryDequeue(out var release))
+                {
+                    node.Held.Remove(release.Election);
+                    node.Session.Released(release.Election, release.Term, _now);
+                }
+
+                node.Session.Tick(_now);
+            }
+
+            // Only when it is due, so that a missing wake-up fails the test.
+            if (_coordinator.WakeAt <= _now)
+            {
+                _coordinator.Tick(_now);
+            }
+
+            while (Deliver())
+            {
+            }
+        }
+    }
+
+    private Node Find(string member) => _nodes.Single(node => node.Settings.Member == member);
+
+    private bool Deliver()
+    {
+        var ofMembers = _nodes.SelectMany(node => node.Session.TakeOutputs().Select(output => (node, output))).ToList();
+        ofMembers.ForEach(pair => Execute(pair.node, pair.output));
+        var ofCoordinator = _coordinator.TakeOutputs().ToList();
+        ofCoordinator.ForEach(Execute);
+        return ofMembers.Count + ofCoordinator.Count > 0;
+    }
+
+    private void Execute(Node node, SessionOutput output)
+    {
+        switch (output)
+        {
+            case SessionOutput.Dial:
+                node.Session.Dialled(Voter, node.Channel = ++_lastId, _now);
+                break;
+            case SessionOutput.Send { Message: SessionMessage.Hello hello } send when Outdated.Contains(node.Settings.Member):
+                _coordinator.Received(send.Channel, hello with { MaxFormat = 0 }, _now);
+                break;
+            case SessionOutput.Send send:
+                _coordinator.Received(send.Channel, CoreCodec.DecodeMessage(CoreCodec.Encode(send.Message)), _now);
+                break;
+            case SessionOutput.CloseChannel close:
+                _coordinator.Disconnected(close.Channel, _now);
+                break;
+            case SessionOutput.LeadershipBegan began:
+                Assert.DoesNotContain(_nodes, other => other.Held.ContainsKey(began.Election));
+                node.Held.Add(began.Election, began.Term);
+                Promotions.Add((began.Election, node.Settings.Member));
+                var leading = _nodes.Where(other => other.Held.Count > 0).SelectMany(other => other.Settings.PartitionSets);
+                Assert.All(leading, set => Assert.Equal(Log.State.PartitionSets[set.Settings.Election].Count, set.Count));
+                break;
+            case SessionOutput.AskRelease release:
+                node.Stopping.Enqueue(release);
+                break;
+            case SessionOutput.LeadershipEnded ended:
+                node.Held.Remove(ended.Election);
+                break;
+            case SessionOutput.Look look:
+                node.Session.Saw(look.Member, Reachability.Refuses, null);
+                break;
+            case SessionOutput.EnrolmentRejected rejected:
+                Rejections.Add((node.Settings.Member, rejected.Reason));
+                break;
+        }
+    }
+
+    private void Execute(CoordinatorOutput output)
+    {
+        switch (output)
+        {
+            case CoordinatorOutput.Send send:
+                _nodes.Find(node => node.Channel == send.Channel)?.Session
+                    .Received(send.Channel, CoreCodec.DecodeMessage(CoreCodec.Encode(send.Message)), _now);
+                break;
+            case CoordinatorOutput.CloseChannel close:
+                _nodes.Find(node => node.Channel == close.Channel)?.Session.ChannelClosed(close.Channel, _now);
+                break;
+            case CoordinatorOutput.RaftRoundTrip trip:
+                _coordinator.RoundTripEnded(trip.Id, proved: true, _now);
+                break;
+            case CoordinatorOutput.Probe probe:
+                var process = _nodes.Find(node => node.Settings.Member == probe.Member)?.Settings.Process;
+                _coordinator.Probed(probe.Id, new ProbeResponse(Refused: false, process), _now);
+                break;
+            case CoordinatorOutput.Propose propose:
+                Log.Apply(CoreCodec.DecodeEntry(CoreCodec.Encode(new LogEntry(Voter, StateBuilder.At, propose.Commands))).Commands);
+                MaxHandOvers = Math.Max(MaxHandOvers, Log.State.Elections.Values.Count(election => election.HandOver is not null));
+                _nodes.ForEach(node => node.Session.Applied(Log.State, Log.Events, _now));
+                _coordinator.Applied(Log.State, Log.Events, _now);
+                _coordinator.Proposed(propose.Proposal, applied: true, _now);
+                break;
+        }
+    }
+
+    private sealed class Node(MemberSettings settings)
+    {
+        public MemberSettings Settings => settings;
+
+        public MemberSession Session { get; } = new(settings);
+
+        public int Channel { get; set; }
+
+        /// <summary>The term of each election whose service is running.</summary>
+        public Dictionary<string, long> Held { get; } = [];
+
+        public Queue<SessionOutput.AskRelease> Stopping { get; } = [];
+    }
+}
