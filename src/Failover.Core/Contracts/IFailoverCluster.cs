@@ -17,14 +17,14 @@ public interface IFailoverCluster
     /// The list reflects the log entries that this member has applied, so it stops changing while this member cannot reach a majority. A
     /// member that is missing from it may still be running.
     /// </remarks>
-    IReadOnlyList<MemberInfo> Members => [];
+    IReadOnlyList<LiveMember> Members => [];
 
     /// <summary>
     /// Streams <see cref="Members"/>: first the current list, then the new list after each change. A slow reader skips to the latest list.
     /// The stream ends when this member has left the cluster.
     /// </summary>
     /// <param name="cancellationToken">Cancels the stream.</param>
-    IAsyncEnumerable<IReadOnlyList<MemberInfo>> WatchMembersAsync(CancellationToken cancellationToken = default) =>
+    IAsyncEnumerable<IReadOnlyList<LiveMember>> WatchMembersAsync(CancellationToken cancellationToken = default) =>
         new[] { Members }.ToAsyncEnumerable();
 
     /// <summary>

@@ -47,12 +47,12 @@ internal sealed class FailoverHostedService(
     public string? Coordinator => feed.Coordinator;
 
     /// <inheritdoc/>
-    public IReadOnlyList<MemberInfo> Members => _members.Current;
+    public IReadOnlyList<LiveMember> Members => _members.Current;
 
     private bool IsHostStopping => lifetime?.ApplicationStopping.IsCancellationRequested == true;
 
     /// <inheritdoc/>
-    public IAsyncEnumerable<IReadOnlyList<MemberInfo>> WatchMembersAsync(CancellationToken cancellationToken = default) =>
+    public IAsyncEnumerable<IReadOnlyList<LiveMember>> WatchMembersAsync(CancellationToken cancellationToken = default) =>
         _members.WatchAsync(_left.Task, cancellationToken);
 
     /// <inheritdoc/>

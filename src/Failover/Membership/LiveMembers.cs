@@ -6,7 +6,7 @@ namespace Failover.Membership;
 /// <summary>Lists the members that have an open session, for application code. Thread-safe.</summary>
 internal sealed class LiveMembers(ClusterFeed feed, ClusterSettings settings)
 {
-    public IReadOnlyList<MemberInfo> Current
+    public IReadOnlyList<LiveMember> Current
     {
         get
         {
@@ -17,7 +17,7 @@ internal sealed class LiveMembers(ClusterFeed feed, ClusterSettings settings)
                 .. from member in state.Members.Values
                    let session = member.Session
                    where session is not null
-                   select new MemberInfo(member.Name, session.Id.Incarnation, session.Address, session.Labels)
+                   select new LiveMember(member.Name, session.Id.Incarnation, session.Address, session.Labels)
                    {
                        IsVoter = voters.Contains(member.Name),
                        IsAvailable = member.Drained is null && session is { Unfit: null, Deposed: null },
@@ -27,10 +27,10 @@ internal sealed class LiveMembers(ClusterFeed feed, ClusterSettings settings)
     }
 
     /// <summary>Streams the current list and each later one, until <paramref name="ended"/> completes.</summary>
-    public async IAsyncEnumerable<IReadOnlyList<MemberInfo>> WatchAsync(
+    public async IAsyncEnumerable<IReadOnlyList<LiveMember>> WatchAsync(
         Task ended, [EnumeratorCancellation] CancellationToken cancellationToken)
     {
-        IReadOnlyList<MemberInfo>? last = null;
+        IReadOnlyList<LiveMember>? last = null;
         do
         {
             var changed = feed.NextChange;

@@ -5,7 +5,7 @@ namespace Failover;
 /// <param name="Incarnation">The number of the member's session. It increases with each session that the member opens.</param>
 /// <param name="Address">The address the member advertises to applications (for example its HTTP base address), or null.</param>
 /// <param name="Labels">The member's labels, for example <c>zone</c>.</param>
-public sealed record MemberInfo(string Name, long Incarnation, string? Address, IReadOnlyDictionary<string, string> Labels)
+public sealed record LiveMember(string Name, long Incarnation, string? Address, IReadOnlyDictionary<string, string> Labels)
 {
     /// <summary>Whether the member is a voter.</summary>
     public bool IsVoter { get; init; }
