@@ -29,6 +29,20 @@ groups:
         for: 30s
         labels: { severity: page }
         annotations: { summary: "{{ $labels.instance }} has reached no majority for 30 s." }
+      # A member without a valid lease reports 0 voters up, so only connected members are counted.
+      - alert: VoterIsDown
+        expr: min by (cluster, namespace, failover_cluster) (failover_voters - (failover_voters_up > 0)) > 0
+        for: 2m
+        labels: { severity: ticket }
+        annotations: { summary: "Voters down in cluster {{ $labels.failover_cluster }}: {{ $value }}." }
+      # The second clause exempts a healthy cluster of one or two voters, which never tolerates a failure.
+      - alert: NoVoterMayFail
+        expr: |
+          max by (cluster, namespace, failover_cluster) (failover_voters_failure_tolerance) == 0
+          and min by (cluster, namespace, failover_cluster) (failover_voters - failover_voters_up) > 0
+        for: 5m
+        labels: { severity: page }
+        annotations: { summary: "Cluster {{ $labels.failover_cluster }} cannot tolerate another voter failure." }
       - alert: LeadersChange
         expr: |
           max by (cluster, namespace, failover_cluster) (

@@ -84,6 +84,14 @@ internal sealed record ClusterState
     /// <summary>Returns the partition that has this election, or null for any other name.</summary>
     public Partition? FindPartition(string election) => PartitionSet.Find(PartitionSets, election);
 
+    /// <summary>Returns the health of the voters.</summary>
+    /// <param name="configured">The configured voters, which apply until the first membership change.</param>
+    public VoterHealth HealthOfVoters(IReadOnlyCollection<string> configured)
+    {
+        var voters = VotersOr(configured);
+        return new VoterHealth(voters.Count, [.. voters.Where(voter => SessionOf(voter) is null)]);
+    }
+
     public SessionState? SessionOf(string member) => Members.TryGetValue(member, out var found) ? found.Session : null;
 
     /// <summary>Returns the open session with exactly this id, or null.</summary>

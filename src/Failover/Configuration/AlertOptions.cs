@@ -1,6 +1,6 @@
 namespace Failover;
 
-/// <summary>Where alerts are sent when a promotion request opens or an election has no leader. Default: no alerts.</summary>
+/// <summary>Where alerts are sent when a promotion request opens, an election has no leader or a voter is down. Default: none.</summary>
 /// <example>
 /// <code language="json">
 /// "Alerts": { "Webhook": "https://hooks.example/on-call", "NobodyLeadsFor": "00:00:30" }
@@ -24,6 +24,11 @@ public sealed class AlertOptions
     /// How long an election may have no leader, or this member no majority, before an alert is sent. Default: 30 s. From 1 s to 1 day.
     /// </summary>
     public TimeSpan NobodyLeadsFor { get; set; } = TimeSpan.FromSeconds(30);
+
+    /// <summary>
+    /// How long a voter may be down before an alert is sent. Default: the value of <see cref="NobodyLeadsFor"/>. From 1 s to 1 day.
+    /// </summary>
+    public TimeSpan? VoterDownFor { get; set; }
 
     internal bool IsConfigured => Webhook is not null || Command is not null;
 }

@@ -7,6 +7,11 @@ internal static class AlertRules
     {
         problems.CheckRange(
             $"Alerts:{nameof(alerts.NobodyLeadsFor)}", alerts.NobodyLeadsFor, TimeSpan.FromSeconds(1), TimeSpan.FromDays(1));
+        if (alerts.VoterDownFor is { } voterDownFor)
+        {
+            problems.CheckRange($"Alerts:{nameof(alerts.VoterDownFor)}", voterDownFor, TimeSpan.FromSeconds(1), TimeSpan.FromDays(1));
+        }
+
         if (alerts.Webhook is { } webhook
             && !(Uri.TryCreate(webhook, UriKind.Absolute, out var address) && address.Scheme is "http" or "https"))
         {

@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using System.Diagnostics.Metrics;
 using System.Text.Json;
 using Failover.Elections;
+using Failover.Operations;
 
 namespace Failover.Diagnostics;
 
@@ -19,6 +20,7 @@ internal sealed class FailoverMetrics : IDisposable
     private readonly KeyValuePair<string, object?> _cluster;
     private readonly Func<TimeSpan?> _leaseRemaining;
     private readonly Func<ClusterState>? _state;
+    private readonly Func<VoterHealth>? _voters;
     private readonly Meter _meter;
     private readonly Counter<long> _renewals;
     private readonly Counter<long> _promotions;
@@ -48,12 +50,18 @@ internal sealed class FailoverMetrics : IDisposable
     /// <param name="meterFactory">The host's factory, or null to create a meter.</param>
     /// <param name="clusterId">The <c>failover.cluster</c> tag of every measurement.</param>
     /// <param name="state">The source of <c>failover.requests.open</c>.</param>
+    /// <param name="voters">The source of the <c>failover.voters</c> gauges.</param>
     public FailoverMetrics(
-        Func<TimeSpan?> leaseRemaining, IMeterFactory? meterFactory = null, string clusterId = "", Func<ClusterState>? state = null)
+        Func<TimeSpan?> leaseRemaining,
+        IMeterFactory? meterFactory = null,
+        string clusterId = "",
+        Func<ClusterState>? state = null,
+        Func<VoterHealth>? voters = null)
     {
         _cluster = new KeyValuePair<string, object?>("failover.cluster", clusterId);
         _leaseRemaining = leaseRemaining;
         _state = state;
+        _voters = voters;
         _meter = meterFactory?.Create(MeterName) ?? new Meter(MeterName);
         _renewals = _meter.CreateCounter<long>("failover.renewals", "{renewal}", "Renewals of this member's session, by result.");
         _promotions = _meter.CreateCounter<long>("failover.promotions", "{promotion}", "Promotions applied here, by cause.");
@@ -75,6 +83,14 @@ internal sealed class FailoverMetrics : IDisposable
         _refusedRaftTerms = _meter.CreateCounter<long>(
             "failover.raft_terms.refused", "{message}", "Messages rejected for their Raft term, by member.");
         _alerts = _meter.CreateCounter<long>("failover.alerts", "{alert}", "Alert delivery attempts, by receiver and result.");
+        _meter.CreateObservableGauge("failover.voters", () => ObserveVoters(health => health.Total), "{voter}", "Voters of the cluster.");
+        _meter.CreateObservableGauge(
+            "failover.voters.up", () => ObserveVoters(health => WhileConnected(health.Up)), "{voter}", "Voters that have a session.");
+        _meter.CreateObservableGauge(
+            "failover.voters.failure_tolerance",
+            () => ObserveVoters(health => WhileConnected(health.FailureTolerance)),
+            "{voter}",
+            "Voters that may still fail before the cluster loses its majority.");
         _meter.CreateObservableGauge("failover.lease.remaining", ObserveLease, "s", "Remaining time of this member's lease.");
         _meter.CreateObservableGauge(
             "failover.certificate.remaining", ObserveCertificate, "s", "Time until this member's certificate expires.");
@@ -192,6 +208,12 @@ internal sealed class FailoverMetrics : IDisposable
 
         return _electionsWithRequestGauge.Keys.Select(name => new Measurement<int>(open.Contains(name) ? 1 : 0, _cluster, Election(name)));
     }
+
+    private IEnumerable<Measurement<int>> ObserveVoters(Func<VoterHealth, int> measure) =>
+        _voters is not null && Volatile.Read(ref _isStarted) ? [new Measurement<int>(measure(_voters()), _cluster)] : [];
+
+    /// <summary>A member without a valid lease reports 0, because its view may be out of date.</summary>
+    private int WhileConnected(int count) => _leaseRemaining() > TimeSpan.Zero ? count : 0;
 
     private IEnumerable<Measurement<long>> ObserveLogSize() =>
         LogSize is { } measure ? [new Measurement<long>(measure(), _cluster)] : [];

@@ -22,6 +22,7 @@ public sealed partial class AlertTests
             {
                 TolerantTimings.Apply(options);
                 options.Alerts.Webhook = receiver.Address;
+                options.Alerts.VoterDownFor = TimeSpan.FromDays(1);
             });
         await cluster.StartAsync();
         var leader = await cluster.WaitForLeaderAsync("dispatcher");

@@ -18,7 +18,13 @@ internal sealed record Alert(string Id, string Event, string Cluster, string? El
     public const string HistoryAbandoned = "history-abandoned";
     public const string LeadsAgain = "leads-again";
     public const string MajorityAgain = "majority-again";
+    public const string VoterDown = "voter-down";
+    public const string VoterUp = "voter-up";
     public const string Test = "test";
+
+    /// <summary>The voter that the event is about, or null.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public string? Voter { get; init; }
 
     /// <summary>The ids of the alerts that this event resolves, so that a pager can close them; null if there are none.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]

@@ -36,12 +36,15 @@ internal sealed class AlertService(
 
     private async Task WatchAsync(AlertDelivery[] deliveries, CancellationToken stoppingToken)
     {
-        var watch = new AlertWatch(options.Value.Alerts.NobodyLeadsFor);
+        var alerts = options.Value.Alerts;
+        var watch = new AlertWatch(alerts.NobodyLeadsFor);
+        var voters = new VoterAlertWatch(alerts.VoterDownFor ?? alerts.NobodyLeadsFor);
         var began = time.GetTimestamp();
         using var timer = new PeriodicTimer(Interval, time);
         while (await timer.WaitForNextTickAsync(stoppingToken))
         {
-            foreach (var alert in watch.Look(operations.Status, time.GetElapsedTime(began), feed.Abandonment))
+            var (state, status, now) = (feed.State, operations.Status, time.GetElapsedTime(began));
+            foreach (var alert in watch.Look(status, now, feed.Abandonment).Concat(voters.Evaluate(status, state, now)))
             {
                 Array.ForEach(deliveries, delivery => delivery.Post(alert));
             }

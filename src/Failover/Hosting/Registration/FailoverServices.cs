@@ -95,11 +95,13 @@ internal static class FailoverServices
     {
         var lease = provider.GetRequiredService<CurrentLease>();
         var feed = provider.GetRequiredService<ClusterFeed>();
+        var settings = provider.GetRequiredService<ClusterSettings>();
         return new FailoverMetrics(
             () => lease.Value?.Remaining,
             provider.GetService<IMeterFactory>(),
-            provider.GetRequiredService<ClusterSettings>().ClusterId,
-            () => feed.State);
+            settings.ClusterId,
+            () => feed.State,
+            () => feed.State.HealthOfVoters([.. settings.Members.Keys]));
     }
 
     private static IMemberRuntime CreateRuntime(IServiceProvider provider, ClusterSettings settings)
