@@ -48,6 +48,7 @@ internal sealed class VoterHost : IAsyncDisposable
         options.Run?.AddTo(builder);
         builder.Services.AddHealthChecks().AddFailover();
         TokenAuthentication.AddTo(builder.Services, Operators);
+        MetricsEndpoint.AddTo(builder.Services);
         ServeUrls(builder, options);
         ServesHttps = options.ServesHttp && HasHttpsAddress(builder.Configuration);
         UseCertificate(builder, ServesHttps ? options.HttpsCertificate : null);
@@ -60,6 +61,7 @@ internal sealed class VoterHost : IAsyncDisposable
         });
         _app.MapFailover("/failover");
         SignInPage.Map(_app, Operators);
+        MetricsEndpoint.Map(_app, options.AllowsAnonymous);
         _app.MapHealthChecks("/health/live", new HealthCheckOptions { Predicate = check => check.Tags.Contains("live") });
         _app.MapHealthChecks("/health/ready", new HealthCheckOptions { Predicate = check => check.Tags.Contains("ready") });
     }
