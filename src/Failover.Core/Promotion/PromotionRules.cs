@@ -45,8 +45,10 @@ internal static class PromotionRules
         IReadOnlyList<RankedCandidate> candidates,
         string? why)
     {
-        foreach (var candidate in candidates.Where(candidate => election.PassedOver.All(passed => passed.Session != candidate.Session)))
+        RankedCandidate[] open = [.. candidates.Where(other => election.PassedOver.All(passed => passed.Session != other.Session))];
+        if (open is [var best, ..])
         {
+            var candidate = FindStillProposed(election.Request, open, best) ?? best;
             return new PromotionDecision.Ask(
                 candidate.Session,
                 why ?? ApprovalRules.WhyNotApproved(election, state.Find(candidate.Session)!) ?? "it needs approval");
@@ -56,6 +58,16 @@ internal static class PromotionRules
         return new PromotionDecision.Wait(
             $"every eligible candidate was passed over ({string.Join("; ", reasons)}); an operator may promote one");
     }
+
+    /// <summary>
+    /// Returns the request's candidate if the best one was already known and wins only a tie-break. Otherwise every approval would change
+    /// the numbers of leaderships, and invalidate the revisions of all other open requests.
+    /// </summary>
+    private static RankedCandidate? FindStillProposed(PromotionRequest? request, RankedCandidate[] open, RankedCandidate best) =>
+        request is not null && request.Evidence.Candidates.Any(known => known.Rank is not null && known.Session == best.Session)
+            ? open.FirstOrDefault(candidate =>
+                candidate.Session == request.Candidate && (candidate.Priority, candidate.Position) == (best.Priority, best.Position))
+            : null;
 
     private static bool IsOurs(PromotionPolicy policy) =>
         policy.Name is PromotionPolicy.AutomaticName or PromotionPolicy.OperatorApprovedName or PromotionPolicy.WithinLimitsName;
