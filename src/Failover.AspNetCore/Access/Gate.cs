@@ -150,9 +150,17 @@ internal sealed class Gate(FailoverHttpOptions options, Func<IEnumerable<string>
             await context.ChallengeAsync(scheme);
         }
 
-        await ExplainAsync(context, $"authentication is required{Also(reason)}");
+        await ExplainAsync(context, $"{DescribeChallenge(context.Request)}{Also(reason)}");
         return null;
     }
+
+    private static string DescribeChallenge(HttpRequest request) => request.Headers.Authorization.ToString() switch
+    {
+        "" => "authentication is required",
+        var header when header.StartsWith("Bearer ", StringComparison.OrdinalIgnoreCase) =>
+            "the token was rejected: it is wrong, has expired, or is unknown to this member",
+        _ => "the credentials in the Authorization header were rejected",
+    };
 
     private static async Task<Caller?> ForbidAsync(HttpContext context, AuthorizationPolicy policy, string detail)
     {

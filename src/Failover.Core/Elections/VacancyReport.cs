@@ -27,13 +27,13 @@ internal sealed record VacancyReport(string Why, string? NextStep)
     private static string DescribeCause(ClusterState state, ElectionState election) =>
         election is { Cause: VacancyCause.Operator, Last: { } last } && state.Audit.Decisions.FindDeposal(last.Leader) is { } deposal
             ? $"{last.Leader.Member} was deposed by {deposal.Actor}{(deposal.Reason is null ? "" : $" ({deposal.Reason})")}"
-            : VacancyText.WhileVacant(election.Cause, election.Reason);
+            : DisplayText.Vacancy(election.Cause, election.Reason);
 
     private static (string What, string? NextStep) FindObstacle(ClusterState state, ElectionState election)
     {
         if (election.Request is { } request)
         {
-            return ($"request {request.Number} waits for approval", $"approve {election.Name}");
+            return ($"request {request.Number} is awaiting approval", $"approve {election.Name}");
         }
 
         if (election.Pause is { By: var by })
@@ -51,23 +51,33 @@ internal sealed record VacancyReport(string Why, string? NextStep)
         {
             [] => ($"no candidate is eligible{List(state, election, candidates[false])}", $"explain {election.Name}"),
             [var first, ..] eligible when eligible.All(IsPassedOver) =>
-                ("every candidate was rejected, or not decided on in time", $"promote {election.Name} {first} --reason TEXT"),
+                ("every candidate was rejected, or its request timed out", $"promote {election.Name} {first} --reason TEXT"),
             _ => ("the next leader is being chosen", $"explain {election.Name}"),
         };
 
         bool IsPassedOver(string member) => election.PassedOver.Any(passed => passed.Session == state.SessionOf(member)!.Id);
     }
 
+    /// <summary>Names the members that share a reason together, and does not repeat the reason of the vacancy.</summary>
     private static string List(ClusterState state, ElectionState election, IEnumerable<string> members)
     {
-        string[] reasons = [.. members.Select(member => $"{member}: {Eligibility.Check(state, election, member)!.Describe()}")];
+        string[] reasons = [.. members.GroupBy(Describe).Select(group => $"{OperatorRules.List([.. group])}: {group.Key}")];
         return reasons.Length == 0 ? ""
             : $" ({string.Join("; ", reasons.Take(MostNamed))}{(reasons.Length > MostNamed ? " …" : "")})";
+
+        string Describe(string member) => Eligibility.Check(state, election, member)! switch
+        {
+            { Reason: IneligibilityReason.Quarantined } when Repeats(election.Quarantined[member].Reason) => "it is quarantined",
+            { Reason: IneligibilityReason.Unfit, Detail: var detail } when Repeats(detail) => "it is unhealthy",
+            var other => DisplayText.Of(other.Describe()),
+        };
+
+        bool Repeats(string? reason) => reason is not null && reason == election.Reason;
     }
 
     /// <summary>A service that failed on several members probably has a common cause.</summary>
     private static string Forecast(ElectionState election) =>
         election.Quarantined.Values.Count(quarantine => quarantine.Cause == VacancyCause.ServiceFailed) > 1
-            ? "; the service failed on several members, so the next one will probably fail, too"
+            ? "; the service failed on several members, so the next one will probably fail as well"
             : "";
 }

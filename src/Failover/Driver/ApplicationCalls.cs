@@ -56,7 +56,7 @@ internal sealed class ApplicationCalls(DriverSettings settings, IClusterPort por
             { Done: true } => await ReadAsync(
                 _ => feed.State.Elections.TryGetValue(election, out var led) ? ElectionSnapshots.Of(feed.State, led, session.Id) : null,
                 cancellationToken) ?? throw new FailoverException($"The election '{election}' was removed after the handover."),
-            { Message: var reason } => throw new FailoverException($"The handover of '{election}' was rejected: {reason}."),
+            { Message: var reason } => throw new FailoverException($"The handover of '{election}' was rejected: {DisplayText.Of(reason)}."),
             null => throw new FailoverException(HasStopped),
         };
     }

@@ -81,7 +81,7 @@ internal sealed class ClusterEventReporter(MemberSettings member, IReadOnlyColle
                 break;
             case ClusterEvent.SessionClosed closed:
                 var severity = Severity.Of(closed.Cause);
-                logger.SessionClosed(severity, closed.Session.Id.Member, closed.Session.Id.Incarnation, closed.Reason);
+                logger.SessionClosed(severity, closed.Session.Id.Member, closed.Session.Id.Incarnation, LogText.Of(closed.Reason));
                 break;
             case ClusterEvent.Promoted promoted:
                 Trace(promoted);
@@ -102,7 +102,7 @@ internal sealed class ClusterEventReporter(MemberSettings member, IReadOnlyColle
                     handOver.By.Reason ?? $"by {handOver.By.Actor}");
                 break;
             case ClusterEvent.HandOverAborted aborted:
-                logger.HandOverAborted(aborted.Election, aborted.Term, aborted.Reason);
+                logger.HandOverAborted(aborted.Election, aborted.Term, LogText.Of(aborted.Reason));
                 break;
             case ClusterEvent.RequestChanged changed:
                 requests.Log(changed);
@@ -111,7 +111,7 @@ internal sealed class ClusterEventReporter(MemberSettings member, IReadOnlyColle
                 logger.RequestClosed(closed.Request.Election, closed.Request.Number, closed.How);
                 break;
             case ClusterEvent.PolicySet set:
-                logger.PolicySet(set.Election, set.By.Actor, set.Policy.Name, set.By.Reason);
+                logger.PolicySet(set.Election, set.By.Actor, set.Policy.Name, LogText.Of(set.By.Reason));
                 break;
             case ClusterEvent.Removed removed:
                 logger.ElectionRemoved(removed.Name, removed.By.Actor, removed.By.Reason);
@@ -120,7 +120,7 @@ internal sealed class ClusterEventReporter(MemberSettings member, IReadOnlyColle
                 logger.FormatRaised(raised.Format);
                 break;
             case ClusterEvent.CommandIgnored ignored:
-                logger.CommandRefused(state.Index, ignored.Reason);
+                logger.CommandRefused(state.Index, LogText.Of(ignored.Reason));
                 break;
         }
     }

@@ -35,7 +35,7 @@ internal sealed class PromotionPolicyInvoker(IServiceProvider services, TimeSpan
         catch (Exception error)
 #pragma warning restore CA1031
         {
-            logger.PolicyFailed(error, context.Election, name, error.Message);
+            logger.PolicyFailed(LogText.Of(error), context.Election, name, LogText.Of(error.Message));
             return PromotionVerdict.RequireApproval(PlainText.Shorten($"the policy '{name}' failed: {error.Message}", CommandLimits.Reason));
         }
     }

@@ -37,13 +37,14 @@ internal sealed class RequestReporter(IReadOnlyList<ClusterEvent> events, ILogge
     private bool Log(ClusterEvent.RequestChanged changed, bool isCounted)
     {
         var request = changed.Request;
-        var candidate = request.Candidate?.Member ?? "nobody";
+        var candidate = request.Candidate?.Member ?? "no candidate";
         var level = isCounted ? LogLevel.Debug : LogLevel.Warning;
         switch (changed.What)
         {
             case "request-opened":
                 var term = State.TermAfter(request.Term);
-                logger.RequestOpened(level, request.Election, request.Number, request.ApprovalsNeeded, candidate, term, request.Why);
+                logger.RequestOpened(
+                    level, request.Election, request.Number, request.ApprovalsNeeded, candidate, term, LogText.Of(request.Why));
                 return true;
             case "request-revised":
                 logger.RequestRevised(level, request.Election, request.Number, request.Revision, candidate);

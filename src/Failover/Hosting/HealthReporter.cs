@@ -102,14 +102,14 @@ internal sealed class HealthReporter(
         if (_unhealthySince is null)
         {
             _unhealthySince = askedAt;
-            _logger.BecameUnhealthy(problem, settings.UnhealthyGracePeriod.TotalSeconds);
+            _logger.BecameUnhealthy(LogText.Of(problem), settings.UnhealthyGracePeriod.TotalSeconds);
         }
 
         var elapsed = timeProvider.GetElapsedTime(_unhealthySince.Value);
         if (!_isReportedUnfit && elapsed >= settings.UnhealthyGracePeriod)
         {
             _isReportedUnfit = true;
-            _logger.StayedUnhealthy(elapsed.TotalSeconds, problem);
+            _logger.StayedUnhealthy(elapsed.TotalSeconds, LogText.Of(problem));
             driver.ReportHealth(isHealthy: false, problem);
         }
     }

@@ -85,7 +85,7 @@ internal sealed class HandlerPump
 #pragma warning restore CA1031
             {
                 _metrics.HandlerFailed(leadershipEvent.Election, HandlerName);
-                _logger.HandlerFailed(error, leadershipEvent.Election, HandlerName, leadershipEvent.Method);
+                _logger.HandlerFailed(LogText.Of(error), leadershipEvent.Election, HandlerName, leadershipEvent.Method);
             }
 
             _calling = null;

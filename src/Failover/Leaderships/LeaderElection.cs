@@ -312,7 +312,7 @@ internal sealed class LeaderElection : ILeaderElection, IElectionObserver
 
     private async Task ReleaseAsync(long term, HeldLeadership? leadership, string reason)
     {
-        _logger.ReleaseRequested(Name, term, reason);
+        _logger.ReleaseRequested(Name, term, LogText.Of(reason));
         if (leadership is not null)
         {
             await leadership.ServicesEnded;

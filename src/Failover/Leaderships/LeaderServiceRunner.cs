@@ -1,4 +1,5 @@
 using Failover.Configuration;
+using Failover.Diagnostics;
 using Failover.Driver;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
@@ -98,7 +99,7 @@ internal sealed class LeaderServiceRunner(
     /// <summary>Applies the configured failure action. Returns true if the service should be restarted.</summary>
     private async Task<bool> HandleFailureAsync(Exception error, int failuresInARow, HeldLeadership leadership)
     {
-        logger.ServiceFailed(error, leadership.Election, use.Job.Name, leadership.Term, options.ServiceFailureAction);
+        logger.ServiceFailed(LogText.Of(error), leadership.Election, use.Job.Name, leadership.Term, options.ServiceFailureAction);
         switch (options.ServiceFailureAction)
         {
             case ServiceFailureAction.Restart:
@@ -148,7 +149,7 @@ internal sealed class LeaderServiceRunner(
         }
         else if (!leadership.MayBegin)
         {
-            logger.ServiceFailedWhileStopping(error, leadership.Election, use.Job.Name, leadership.Term);
+            logger.ServiceFailedWhileStopping(LogText.Of(error), leadership.Election, use.Job.Name, leadership.Term);
             return null;
         }
 
@@ -187,7 +188,7 @@ internal sealed class LeaderServiceRunner(
         }
         catch (Exception error)
         {
-            logger.ServiceDisposalFailed(error, leadership.Election, use.Job.Name, leadership.Term);
+            logger.ServiceDisposalFailed(LogText.Of(error), leadership.Election, use.Job.Name, leadership.Term);
         }
 #pragma warning restore CA1031
 

@@ -20,7 +20,7 @@ internal sealed class LeadershipReporter(FailoverMetrics metrics, ILogger logger
     public Task OnRevokedAsync(Leadership leadership, CancellationToken cancellationToken)
     {
         metrics.LeadershipEnded(leadership.Election);
-        logger.Revoked(leadership.Election, leadership.Term, (leadership as HeldLeadership)?.EndReason);
+        logger.Revoked(leadership.Election, leadership.Term, LogText.Of((leadership as HeldLeadership)?.EndReason));
         return Task.CompletedTask;
     }
 

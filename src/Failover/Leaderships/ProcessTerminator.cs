@@ -21,7 +21,7 @@ internal sealed partial class ProcessTerminator(ILoggerFactory loggers) : IProce
     public void Terminate(string message, TimeSpan lastWords)
     {
         // Both writes may block, and a logger may only enqueue the message, so run them in the background and wait a fixed time.
-        InBackground(() => _logger.Terminating(message));
+        InBackground(() => _logger.Terminating(LogText.Of(message)));
         InBackground(() => Console.Error.WriteLine(message));
         using var never = new ManualResetEvent(initialState: false);
         never.WaitOne(lastWords);

@@ -68,7 +68,7 @@ internal sealed class TokenCanceller(ILogger logger)
         }
         catch (AggregateException error)
         {
-            logger.TokenCallbackFailed(error);
+            logger.TokenCallbackFailed(LogText.Of(error));
         }
     }
 }

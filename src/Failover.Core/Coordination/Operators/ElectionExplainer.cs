@@ -80,8 +80,8 @@ internal sealed class ElectionExplainer(
                 + $"it was promoted{how} to fill the vacancy ({VacancyText.Of(election.Cause)}), and its session is open.";
         }
 
-        var why = vacancies.WhyVacant(election.Name) ?? "a successor is being promoted";
-        return $"No leader after term {election.Term} ({VacancyText.WhileVacant(election.Cause, election.Reason)}): {why}.";
+        var why = DisplayText.Of(vacancies.WhyVacant(election.Name)) ?? "a successor is being promoted";
+        return $"No leader after term {election.Term} ({DisplayText.Vacancy(election.Cause, election.Reason)}): {why}.";
     }
 
     private IEnumerable<string> Details(ElectionState election, Ranking ranking)
@@ -122,7 +122,7 @@ internal sealed class ElectionExplainer(
 
         foreach (var passed in election.PassedOver)
         {
-            yield return $"{passed.Session} is not proposed: {passed.Reason}.";
+            yield return $"{passed.Session} is not proposed: {DisplayText.Of(passed.Reason)}.";
         }
 
         if (election.IsVacant && ranking.Eligible.Count == 0)

@@ -82,7 +82,7 @@ internal sealed class AuditPump(
             catch (Exception error)
 #pragma warning restore CA1031
             {
-                _logger.AuditSinkFailed(error, sink.GetType().Name, RetryDelay.TotalSeconds);
+                _logger.AuditSinkFailed(LogText.Of(error), sink.GetType().Name, RetryDelay.TotalSeconds);
                 last = null;
                 await Task.Delay(RetryDelay, timeProvider, stoppingToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
             }

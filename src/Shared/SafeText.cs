@@ -1,11 +1,11 @@
 using System.Globalization;
 using System.Text;
 
-namespace Failover.Cli.Output;
+namespace Failover.Shared;
 
 /// <summary>
-/// Sanitizes untrusted text, such as names and reasons, for a terminal. Control characters, escape sequences, bidirectional overrides and
-/// line breaks are shown as code points.
+/// Sanitizes untrusted text, such as names and reasons, for a terminal or a log. Control characters, escape sequences, bidirectional
+/// overrides and line breaks are shown as code points.
 /// </summary>
 internal static class SafeText
 {
