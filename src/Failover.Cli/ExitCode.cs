@@ -17,7 +17,7 @@ internal static class ExitCode
     /// <summary>The command conflicts with the current state, which must be reviewed before a retry.</summary>
     public const int Conflict = 4;
 
-    /// <summary>The cluster responded, but the condition of <c>status --check</c> or <c>wait</c> is not met.</summary>
+    /// <summary>The cluster responded, but the condition of a <c>status</c> check or of <c>wait</c> is not met.</summary>
     public const int NotSo = 5;
 
     /// <summary>Ended by Ctrl+C or SIGTERM.</summary>

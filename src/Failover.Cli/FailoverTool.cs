@@ -139,7 +139,7 @@ internal sealed class FailoverTool
             return error.ExitCode;
         }
 
-        printer.ErrorLine(Piece.Bad("failover: "), error.Message);
+        printer.ErrorLine(Piece.Bad("failover: "), error.Outcome is null ? error.Message : DisplayText.Of(error.Message));
         foreach (var next in error.Next)
         {
             printer.ErrorLine(["  ", .. Advice.PiecesOf(next)]);

@@ -27,7 +27,7 @@ internal abstract class ActVerb : ChangingVerb
         Options.Add(_key);
     }
 
-    protected sealed override async Task ChangeAsync(Call call, CancellationToken cancellationToken)
+    protected override async Task ChangeAsync(Call call, CancellationToken cancellationToken)
     {
         var plan = await PlanAsync(call, cancellationToken);
         foreach (var line in Outlook.Before(plan.Released))
@@ -36,7 +36,7 @@ internal abstract class ActVerb : ChangingVerb
         }
 
         await ConfirmAsync(call, plan.Question, cancellationToken);
-        var key = call.Get(_key) ?? Guid.NewGuid().ToString("N");
+        var key = KeyOf(call);
         try
         {
             await SendAsync(call, plan, key, cancellationToken);
@@ -89,6 +89,9 @@ internal abstract class ActVerb : ChangingVerb
             call.Printer.Remark(Piece.Warning("Would be done: "), $"{Plain(outlook.Message)}.");
         }
     }
+
+    /// <summary>Returns the idempotency key from the command line, or a new one.</summary>
+    protected string KeyOf(Call call) => call.Get(_key) ?? Guid.NewGuid().ToString("N");
 
     /// <summary>Adds the fields that all commands share to the body.</summary>
     protected ActBody Complete(Call call, ActBody body) => body with

@@ -77,11 +77,11 @@ internal abstract class ChangingVerb : Verb
         call.Printer.Line(result.IsDryRun ? Piece.Warning("Would be done: ") : Piece.Good("Done: "), $"{Plain(result.Message)}.");
     }
 
-    /// <summary>Strips the dry-run prefix and the final period, which the caller prints itself.</summary>
+    /// <summary>Rewords a result's message, without the dry-run prefix and the final period, which the caller prints itself.</summary>
     protected static string Plain(string message)
     {
         const string told = "would be done: ";
-        return (message.StartsWith(told, StringComparison.Ordinal) ? message[told.Length..] : message).TrimEnd('.');
+        return DisplayText.Of(message.StartsWith(told, StringComparison.Ordinal) ? message[told.Length..] : message).TrimEnd('.');
     }
 
     private static string Describe(ReasonRule rule) => rule switch

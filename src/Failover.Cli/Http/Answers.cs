@@ -55,7 +55,9 @@ internal static class Answers
             Election = problem.Election,
             Term = problem.Term ?? 0,
             Request = problem.Request ?? 0,
-            Next = NextOf(answer, isOurs: problem.Outcome is not null || problem.Detail is not null),
+            Next = problem.Detail?.StartsWith("the token was rejected", StringComparison.Ordinal) == true
+                ? ["Check the token in --token, FAILOVER_TOKEN or the saved context."]
+                : NextOf(answer, isOurs: problem.Outcome is not null || problem.Detail is not null),
         };
     }
 

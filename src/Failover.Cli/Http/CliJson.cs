@@ -15,6 +15,7 @@ namespace Failover.Cli.Http;
 [JsonSerializable(typeof(ChainReport))]
 [JsonSerializable(typeof(WatchedEvent))]
 [JsonSerializable(typeof(SavedContexts))]
+[JsonSerializable(typeof(IReadOnlyList<ApprovalReport>))]
 [JsonSerializable(typeof(IReadOnlyList<ListedContext>))]
 [JsonSerializable(typeof(IReadOnlyList<ServerHealth>))]
 [JsonSerializable(typeof(IReadOnlyList<MemberAlertTest>))]

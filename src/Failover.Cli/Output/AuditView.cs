@@ -76,7 +76,7 @@ internal static class AuditView
         By(record) is "-" ? "" : $", by {By(record)}",
         Why(record) is "" ? "" : Piece.Quiet($" ({Why(record)})"));
 
-    private static Piece What(AuditRecord record) => record.Refused ? Piece.Warning($"refused: {record.Verb}") : Piece.Strong(record.Verb);
+    private static Piece What(AuditRecord record) => new(DisplayText.Action(record), record.Refused ? Tone.Warning : Tone.Strong);
 
     private static string Member(AuditRecord record) => (record.From, record.Member) switch
     {
@@ -95,13 +95,7 @@ internal static class AuditView
 
     private static string Why(AuditRecord record)
     {
-        List<string> parts = [];
-        if (record.Cause is { } cause)
-        {
-            parts.Add(record.Verb == "promoted" ? Words.CauseOf(cause, record.VacantMs) : VacancyText.WhileVacant(cause));
-        }
-
-        parts.AddRange(new[] { record.Reason, record.Detail }.OfType<string>());
+        List<string> parts = DisplayText.Explanation(record) is { Length: > 0 } explanation ? [explanation] : [];
         if (record.Request != 0)
         {
             parts.Add($"request {Words.Number(record.Request)}, revision {Words.Number(record.Revision)}");

@@ -55,7 +55,7 @@ internal static class ElectionView
 
         foreach (var passed in election.PassedOver)
         {
-            printer.Line("skipped: ", Piece.Warning($"{passed.Session}, {passed.Reason}"));
+            printer.Line("skipped: ", Piece.Warning($"{passed.Session}, {DisplayText.Of(passed.Reason)}"));
         }
 
         printer.Line();
@@ -124,7 +124,7 @@ internal static class ElectionView
                 Words.Number(term.Term),
                 term.Leader.ToString(),
                 Words.Time(term.At),
-                Words.CauseOf(term.Cause, term.VacantMs),
+                VacancyText.Before(term.Cause, term.VacantMs),
                 Words.VacantBefore(term));
         }
 
@@ -134,12 +134,12 @@ internal static class ElectionView
     private static Piece Against(CandidateReport candidate, IReadOnlyList<PassedOver> passedOver)
     {
         var rejected = passedOver.FirstOrDefault(passed => passed.Session == candidate.Session)?.Reason;
-        return candidate switch
+        return (candidate with { Excluded = DisplayText.Of(candidate.Excluded) }) switch
         {
             { Excluded: { } why, Rank: not null } => Piece.Warning(why),
             { Excluded: { } why, CanForce: true } => Piece.Warning($"{why} (--force overrides)"),
             { Excluded: { } why } => Piece.Bad(why),
-            _ when rejected is not null => Piece.Warning(rejected),
+            _ when rejected is not null => Piece.Warning(DisplayText.Of(rejected)),
             { IsCoordinator: true } => Piece.Quiet("coordinator; others are preferred"),
             _ => "",
         };

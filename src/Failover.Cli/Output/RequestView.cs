@@ -18,12 +18,37 @@ internal static class RequestView
                 request.Candidate is { } candidate ? candidate.ToString() : Piece.Bad("none eligible"),
                 Approvals(request),
                 Words.Ago(request.OpenedAt, clock),
-                request.IsEscalated ? Piece.Bad($"{request.Why} (escalated)") : request.Why);
+                request.IsEscalated ? Piece.Bad($"{DisplayText.Of(request.Why)} (escalated)") : DisplayText.Of(request.Why));
         }
 
         printer.Grid(grid);
         printer.Line();
         printer.Line("Review and decide: ", Piece.Command($"failover approve {ShellWords.Quote(requests[0].Election)}"));
+        if (requests.Count > 1)
+        {
+            printer.Line("Approve several together: ", Piece.Command("failover approve --all"));
+        }
+    }
+
+    /// <summary>Prints the requests that are about to be approved together, each with its essential evidence.</summary>
+    public static void Summarize(Printer printer, IEnumerable<PromotionRequest> requests)
+    {
+        var grid = new Grid("ELECTION", "REQUEST", "REVISION", "CANDIDATE", "APPROVALS", "PREVIOUS LEADER") { Spare = ["APPROVALS"] };
+        foreach (var request in requests)
+        {
+            var evidence = request.Evidence;
+            grid.Add(
+                Piece.Strong(request.Election),
+                Words.Number(request.Number),
+                Words.Number(request.Revision),
+                request.Candidate is { } candidate ? candidate.ToString() : Piece.Bad("none eligible"),
+                Approvals(request),
+                evidence.OldLeader is not { } old ? "none"
+                    : !evidence.LeaseHasRunOut ? Piece.Bad($"{old}: {CanAct(evidence).Text}")
+                    : $"{old}: {VacancyText.WhileVacant(evidence.Cause)}; its address {Answer(evidence.OldLeaderAddress)}");
+        }
+
+        printer.Grid(grid);
     }
 
     /// <summary>Prints a request with all its evidence.</summary>
@@ -32,12 +57,14 @@ internal static class RequestView
         printer.Line(Piece.Bad($"{ElectionView.Vacancy(election, clock)}."));
         printer.Line(
             Piece.Strong($"Request {Words.Number(request.Number)}, revision {Words.Number(request.Revision)}"),
-            $": promote {request.Candidate?.ToString() ?? "no one yet"} in {request.Election}, " +
-            (request.Term == 0 ? "as its first leader" : $"in term {Words.Number(request.Term + 1)}"));
+            request.Candidate is not { } candidate
+                ? $": {request.Election} has no eligible candidate"
+                : $": promote {candidate} in {request.Election}, " +
+                    (request.Term == 0 ? "as its first leader" : $"in term {Words.Number(request.Term + 1)}"));
         printer.Line(
             $"opened {Words.Time(request.OpenedAt)} ({Words.Ago(request.OpenedAt, clock)}), revised {Words.Time(request.RevisedAt)}; " +
             $"approvals: {Approvals(request)}");
-        printer.Line("approval needed: ", request.Why);
+        printer.Line("approval needed: ", DisplayText.Of(request.Why));
         if (request.IsEscalated || request.IsTimedOut)
         {
             printer.Line(
@@ -97,7 +124,7 @@ internal static class RequestView
         sighting.HeardMsAgo is { } ago
         && evidence.Candidates.FirstOrDefault(candidate => candidate.IsCoordinator) is var coordinator
         && (coordinator is null || coordinator.Member == sighting.By)
-            ? $", last contact {Words.Milliseconds(ago)} earlier"
+            ? $", last contact {DisplayText.Duration(ago)} earlier"
             : "";
 
     private static string Answer(Reachability reachability) => reachability switch

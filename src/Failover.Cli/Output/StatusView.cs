@@ -3,25 +3,42 @@ namespace Failover.Cli.Output;
 /// <summary>Prints the cluster status.</summary>
 internal static class StatusView
 {
+    private const int MaxElections = 20;
+    private const int MaxMembers = 10;
+    private const int MaxVacancies = 3;
+
     /// <summary>The assumed certificate lifetime if the member does not report a start date.</summary>
     private static readonly TimeSpan UsualLife = TimeSpan.FromDays(300);
 
-    public static void Print(Printer printer, ClusterStatus status, TimeProvider clock)
+    /// <summary>Prints the totals, and then the elections and members that need attention most.</summary>
+    /// <param name="printer">The output.</param>
+    /// <param name="status">The status of the whole cluster.</param>
+    /// <param name="clock">The time from which ages are computed.</param>
+    /// <param name="selected">The elections that a filter selected, or null for all, with each partition set as one row.</param>
+    /// <param name="showsAll">Whether to print every row, however many there are.</param>
+    public static void Print(
+        Printer printer, ClusterStatus status, TimeProvider clock, IReadOnlyList<ElectionStatus>? selected = null, bool showsAll = false)
     {
         printer.Line(
             Piece.Strong(status.ClusterId),
             $" as seen by {status.Member}: coordinator ",
             status.Coordinator is { } coordinator ? coordinator : Piece.Bad("unknown"),
             $", log index {Words.Number(status.Index)}, audit record {Words.Number(status.AuditCount)}");
+        PrintTotals(printer, status);
         Warn(printer, status);
         WarnOfCertificate(printer, status, clock);
         printer.Line();
-        Elections(printer, status.Elections, clock, isOld: status.Outage is not null);
-        printer.Line();
-        Members(printer, status.Members, ["CLUSTER ADDRESS", "LABELS"]);
+        PrintElections(printer, status, clock, selected, showsAll);
+        if (selected is null)
+        {
+            printer.Line();
+            PrintMembers(printer, status.Members, showsAll ? int.MaxValue : MaxMembers);
+        }
+
         if (status.Outage is null)
         {
-            VacancyView.Print(printer, status.Elections, clock);
+            var elections = selected ?? status.Elections;
+            VacancyView.Print(printer, [.. elections.OrderBy(ElectionGrid.Rank)], clock, showsAll ? int.MaxValue : MaxVacancies);
         }
     }
 
@@ -57,28 +74,71 @@ internal static class StatusView
         }
     }
 
-    /// <summary>Prints the elections. <c>isOld</c> means that there is no majority, so the recorded leaders no longer lead.</summary>
-    public static void Elections(Printer printer, IReadOnlyList<ElectionStatus> elections, TimeProvider clock, bool isOld = false)
+    private static void PrintTotals(Printer printer, ClusterStatus status)
     {
-        if (elections.Count == 0)
+        if (status.Voters is not { } voters)
         {
-            printer.Line("No elections yet.");
             return;
         }
 
-        var grid = new Grid("ELECTION", "LEADER", "TERM", "SINCE", "POLICY", "NOTE") { Spare = ["POLICY", "TERM"] };
-        foreach (var election in elections)
+        var (all, led) = (status.Elections.Count, status.Elections.Count(election => election.Leader is not null));
+        printer.Line(
+            "Elections: ",
+            new Piece($"{Words.Number(led)} of {Words.Number(all)} led", led == all ? Tone.Good : Tone.Bad),
+            string.Concat(ElectionGrid.CountStates(status.Elections).Select(count => $", {count}")));
+
+        var tone = voters.Down.Count == 0 ? Tone.Good : voters.FailureTolerance == 0 ? Tone.Bad : Tone.Warning;
+        var others = status.Members.Count(member => member is { IsJoined: true, Session: not null });
+        printer.Line("Members: ", new Piece(VoterText.Summary(voters), tone), others == 0 ? "" : $"; {Words.Number(others)} non-voting");
+        if (VoterText.Warning(voters) is { } warning)
         {
-            grid.Add(
-                Piece.Strong(election.Name),
-                isOld ? Piece.Quiet(election.Leader is { } last ? $"none (last {last.Member})" : "none") : Leader(election),
-                Words.Number(election.Term),
-                Words.Ago(election.Since, clock),
-                election.Policy.Name,
-                ElectionView.Note(election));
+            printer.Line(new Piece(warning, tone));
+        }
+    }
+
+    private static void PrintElections(
+        Printer printer, ClusterStatus status, TimeProvider clock, IReadOnlyList<ElectionStatus>? selected, bool showsAll)
+    {
+        var elections = selected ?? status.Elections;
+        if (selected is not null)
+        {
+            printer.Line($"The filter matches {Words.Number(selected.Count)} of {Words.Count(status.Elections.Count, "election")}.");
+        }
+        else if (elections.Count == 0)
+        {
+            printer.Line("No elections yet.");
         }
 
-        printer.Grid(grid);
+        if (elections.Count == 0)
+        {
+            return;
+        }
+
+        var groupsSets = selected is null && !showsAll;
+        var omitted = ElectionGrid.PrintWorstFirst(
+            printer, elections, clock, isOld: status.Outage is not null, groupsSets, showsAll ? int.MaxValue : MaxElections);
+        if (omitted > 0)
+        {
+            printer.Line(Piece.Quiet($"… and {Words.Count(omitted, "more election")}. Use --state, --member, --name or --all."));
+        }
+
+        if (groupsSets && elections.Select(election => election.Partition).FirstOrDefault(partition => partition is not null) is { } first)
+        {
+            printer.Line("Expand a partition set: ", Piece.Command($"failover status --name {ShellWords.Quote(first.Set)}"));
+        }
+    }
+
+    /// <summary>Keeps the voters and the members with a problem if not all fit.</summary>
+    private static void PrintMembers(Printer printer, IReadOnlyList<MemberStatus> members, int maxRows)
+    {
+        var shown = members.Count <= maxRows
+            ? members
+            : [.. members.OrderBy(member => (member.IsJoined, member is { Unfit: null, Drained: null })).Take(maxRows)];
+        Members(printer, shown, ["CLUSTER ADDRESS", "LABELS"]);
+        if (shown.Count < members.Count)
+        {
+            printer.Line(Piece.Quiet($"… and {Words.Count(members.Count - shown.Count, "more member")}. Use --all."));
+        }
     }
 
     public static void Members(Printer printer, IReadOnlyList<MemberStatus> members, params string[] spare)
@@ -101,11 +161,6 @@ internal static class StatusView
         printer.Grid(grid);
     }
 
-    private static Piece Leader(ElectionStatus election) =>
-        election.Leader is not { } leader ? Piece.Bad($"vacant: {VacancyText.WhileVacant(election.Cause)}")
-        : election.Outage is not null ? Piece.Warning($"unknown (last {leader.Member})")
-        : Piece.Good($"{leader.Member}#{Words.Number(leader.Incarnation)}");
-
     private static string Leads(MemberStatus member) => member.Leads.Count switch
     {
         0 => "-",
@@ -120,6 +175,10 @@ internal static class StatusView
         if (member.IsJoined)
         {
             notes.Add(member.CanGetVote ? "non-voting, can become a voter" : "non-voting");
+        }
+        else if (member is { Session: null, Outage: null })
+        {
+            notes.Add("down");
         }
 
         if (member.IsCoordinator)

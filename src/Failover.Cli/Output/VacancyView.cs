@@ -3,22 +3,25 @@ namespace Failover.Cli.Output;
 /// <summary>Prints vacancies with their duration, cause and next step.</summary>
 internal static class VacancyView
 {
-    private const int Most = 20;
-
-    /// <summary>Prints each election that has no leader, preceded by an empty line.</summary>
-    public static void Print(Printer printer, IReadOnlyList<ElectionStatus> elections, TimeProvider clock)
+    /// <summary>Prints up to <c>max</c> elections that have no leader, each preceded by an empty line, and counts the rest.</summary>
+    public static void Print(Printer printer, IReadOnlyList<ElectionStatus> elections, TimeProvider clock, int max = 20)
     {
         var vacant = elections.Where(election => election.Leader is null).ToArray();
-        foreach (var election in vacant.Take(Most))
+        foreach (var election in vacant.Take(max))
         {
             printer.Line();
             Print(printer, election, clock);
         }
 
-        if (vacant.Length > Most)
+        if (vacant.Length > max)
         {
             printer.Line();
-            printer.Line(Piece.Bad($"No leader in {Words.Count(vacant.Length - Most, "more election")}."));
+            printer.Line(Piece.Bad($"No leader in {Words.Count(vacant.Length - max, "more election")}."));
+        }
+
+        if (vacant.Count(election => election.Request is not null) > 1)
+        {
+            printer.Line("Review and approve several together: ", Piece.Command("failover approve --all"));
         }
     }
 

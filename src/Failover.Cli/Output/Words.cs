@@ -28,10 +28,6 @@ internal static class Words
         ? "-"
         : string.Join(", ", labels.OrderBy(label => label.Key, StringComparer.Ordinal).Select(label => $"{label.Key}={label.Value}"));
 
-    /// <summary>Describes the cause of a past vacancy. A release that was followed by a gap is not shown as a handover.</summary>
-    public static string CauseOf(VacancyCause cause, double? vacantMs) =>
-        cause == VacancyCause.HandedOver && vacantMs > 0 ? VacancyText.WhileVacant(cause) : VacancyText.Of(cause);
-
     /// <summary>
     /// Formats the gap before a term. The log has no duration for a handover, because release and promotion are one entry.
     /// </summary>

@@ -83,7 +83,7 @@ internal abstract class DecisionVerb : ElectionActVerb
     private static (string Option, string? Value)[] Pin(long request, int revision) =>
         [("--request", Words.Number(request)), ("--revision", Words.Number(revision))];
 
-    private (long Request, int Revision)? Given(Call call) =>
+    protected (long Request, int Revision)? Given(Call call) =>
         call.Get(_request) is { } number && call.Get(_revision) is { } revision ? (number, revision) : null;
 
     private Plan Pinned(Call call, string election, long number, int revision, string? candidate, string? proposed = null) =>

@@ -5,6 +5,8 @@ internal sealed class RequestsVerb : Verb
     private readonly Argument<string> _election = Parsers.Name(
         "election", "The election whose request and evidence to show. Default: list all requests.", isOptional: true);
 
+    private readonly ElectionFilter _filter;
+
     public RequestsVerb()
         : base(
             "requests",
@@ -13,18 +15,21 @@ internal sealed class RequestsVerb : Verb
             new Example("requests dispatcher", "Shows the evidence without deciding."))
     {
         Arguments.Add(_election);
+        _filter = new ElectionFilter(this, hasState: false);
     }
 
     public override async Task RunAsync(Call call, CancellationToken cancellationToken)
     {
         if (call.Get(_election) is { Length: > 0 } name)
         {
+            _filter.RejectWith(call, name);
             Show(call, await KnownNames.FindElectionAndWarnAsync(call, name, cancellationToken));
             return;
         }
 
         var status = await call.GetStatusAndWarnAsync(cancellationToken);
-        IReadOnlyList<PromotionRequest> requests = [.. status.Elections.Select(election => election.Request).OfType<PromotionRequest>()];
+        var elections = _filter.Select(call, status);
+        IReadOnlyList<PromotionRequest> requests = [.. elections.Select(election => election.Request).OfType<PromotionRequest>()];
         if (call.IsJson)
         {
             call.Printer.Json(requests, FailoverJson.Default.IReadOnlyListPromotionRequest);
@@ -41,7 +46,7 @@ internal sealed class RequestsVerb : Verb
         call.Printer.Line("No pending promotion requests.");
         if (status.Outage is null)
         {
-            VacancyView.Print(call.Printer, status.Elections, call.Clock);
+            VacancyView.Print(call.Printer, elections, call.Clock);
         }
     }
 

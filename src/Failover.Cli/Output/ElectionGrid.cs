@@ -1,0 +1,96 @@
+namespace Failover.Cli.Output;
+
+/// <summary>Prints a table of elections.</summary>
+internal static class ElectionGrid
+{
+    /// <summary>Prints every election, in the given order.</summary>
+    /// <param name="printer">The output.</param>
+    /// <param name="elections">The elections.</param>
+    /// <param name="clock">The time from which ages are computed.</param>
+    /// <param name="isOld">Whether there is no majority, so that the recorded leaders no longer lead.</param>
+    public static void Print(Printer printer, IEnumerable<ElectionStatus> elections, TimeProvider clock, bool isOld) =>
+        Print(printer, elections.Select(election => RowOf(election, clock, isOld)));
+
+    /// <summary>Prints up to <c>maxRows</c> rows, the worst first, and returns the number of elections that they do not cover.</summary>
+    public static int PrintWorstFirst(
+        Printer printer, IEnumerable<ElectionStatus> elections, TimeProvider clock, bool isOld, bool groupsSets, int maxRows)
+    {
+        var rows = elections.GroupBy(election => groupsSets ? election.Partition?.Set ?? election.Name : election.Name)
+            .Select(group => (Name: group.Key, Elections: group.ToArray()))
+            .OrderBy(row => row.Elections.Min(Rank))
+            .ThenBy(row => !groupsSets || row.Elections[0].Partition is null)
+            .ThenBy(row => row.Elections[0].Partition?.Set ?? row.Name, StringComparer.Ordinal)
+            .ThenBy(row => row.Elections[0].Partition?.Index)
+            .ToArray();
+        Print(printer, rows.Take(maxRows).Select(row => groupsSets && row.Elections[0].Partition is not null
+            ? RowOfSet(row.Elections, clock)
+            : RowOf(row.Elections[0], clock, isOld)));
+        return rows.Skip(maxRows).Sum(row => row.Elections.Length);
+    }
+
+    /// <summary>Orders elections by urgency, the most urgent first. A vacancy without a request needs more than an approval.</summary>
+    public static int Rank(ElectionStatus election) => election switch
+    {
+        { Request.IsEscalated: true } => 0,
+        { Leader: null, Request: null } => 1,
+        { Leader: null } => 2,
+        _ when ElectionView.Note(election).Text.Length > 0 => 3,
+        _ => 4,
+    };
+
+    /// <summary>Counts the elections in each state that needs attention, for example <c>2 awaiting approval</c>.</summary>
+    public static IEnumerable<string> CountStates(IReadOnlyList<ElectionStatus> elections)
+    {
+        (int Count, string State)[] states =
+        [
+            (elections.Count(election => election.Request is not null), "awaiting approval"),
+            (elections.Count(election => election.Pause is not null), "paused"),
+            (elections.Count(election => election.HandOver is not null), "in a handover"),
+        ];
+        return states.Where(state => state.Count > 0).Select(state => $"{Words.Number(state.Count)} {state.State}");
+    }
+
+    private static void Print(Printer printer, IEnumerable<Piece[]> rows)
+    {
+        var grid = new Grid("ELECTION", "LEADER", "TERM", "SINCE", "POLICY", "NOTE") { Spare = ["POLICY", "TERM"] };
+        foreach (var row in rows)
+        {
+            grid.Add(row);
+        }
+
+        printer.Grid(grid);
+    }
+
+    private static Piece[] RowOf(ElectionStatus election, TimeProvider clock, bool isOld) =>
+    [
+        Piece.Strong(election.Name),
+        isOld ? Piece.Quiet(election.Leader is { } last ? $"none (last {last.Member})" : "none") : Leader(election),
+        Words.Number(election.Term),
+        Words.Ago(election.Since, clock),
+        election.Policy.Name,
+        ElectionView.Note(election),
+    ];
+
+    private static Piece[] RowOfSet(ElectionStatus[] partitions, TimeProvider clock)
+    {
+        var set = PartitionSetStatus.Summarize(partitions)[0];
+        var isKnown = partitions[0].Outage is null;
+        var leaders = string.Join(", ", set.Leaders.Select(leader => $"{leader.Key} {Words.Number(leader.Value)}"));
+        return
+        [
+            Piece.Strong($"{set.Name}.*"),
+            isKnown
+                ? new Piece($"{Words.Number(set.Led)} of {Words.Number(set.Count)} led", set.Led == set.Count ? Tone.Good : Tone.Bad)
+                : Piece.Warning("unknown"),
+            "-",
+            Words.Ago(partitions.Max(partition => partition.Since), clock),
+            partitions.DistinctBy(partition => partition.Policy.Name).Count() == 1 ? partitions[0].Policy.Name : "mixed",
+            string.Join("; ", CountStates(partitions).Concat(isKnown && set.Led > 0 ? [leaders] : [])),
+        ];
+    }
+
+    private static Piece Leader(ElectionStatus election) =>
+        election.Leader is not { } leader ? Piece.Bad($"vacant: {VacancyText.WhileVacant(election.Cause)}")
+        : election.Outage is not null ? Piece.Warning($"unknown (last {leader.Member})")
+        : Piece.Good($"{leader.Member}#{Words.Number(leader.Incarnation)}");
+}
