@@ -1,5 +1,5 @@
 #!/bin/sh
-# Restarts the voters of shop.yaml one at a time, which applies a changed pod template. It deletes a pod only while all others are ready.
+# Restarts the voters one at a time, which applies a changed pod template. It deletes a pod only while all others are ready.
 # Usage: restart.sh [STATEFULSET]
 set -eu
 name=${1:-shop}

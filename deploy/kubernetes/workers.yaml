@@ -1,4 +1,5 @@
-# Any number of non-voting members, which join the voters of shop.yaml. They can lead, and need no volume. Replace the image, then run:
+# Any number of non-voting members, which join the voters of shop.yaml or voters.yaml. They can lead, and need no volume.
+# Replace the image, then run:
 #   kubectl apply -f deploy/kubernetes/workers.yaml
 apiVersion: v1
 kind: Service
@@ -37,7 +38,7 @@ spec:
             - { name: cluster, containerPort: 7101 }
           env:
             # Change this before the first start: data directories and certificates are bound to it.
-            # It must be the same in shop.yaml and workers.yaml.
+            # It must be the same as in the voters' manifest.
             - { name: Failover__ClusterId, value: failover }
             - name: Failover__Member
               valueFrom: { fieldRef: { fieldPath: metadata.name } }

@@ -12,10 +12,12 @@ public sealed class DeploymentTests
 {
     private static readonly string[] Names = ["n1", "n2", "n3"];
 
-    [Fact]
-    public void Kubernetes_objects_are_valid_and_fit_each_other()
+    [Theory]
+    [InlineData("shop.yaml")]
+    [InlineData("voters.yaml")]
+    public void Kubernetes_objects_are_valid_and_fit_each_other(string file)
     {
-        var objects = KubernetesYaml.LoadAllFromString(Deployments.Text("deploy/kubernetes/shop.yaml"), strict: true);
+        var objects = KubernetesYaml.LoadAllFromString(Deployments.Text($"deploy/kubernetes/{file}"), strict: true);
         var set = Assert.Single(objects.OfType<V1StatefulSet>());
         var labels = set.Spec.Template.Metadata.Labels;
         var container = Assert.Single(set.Spec.Template.Spec.Containers);
@@ -38,10 +40,12 @@ public sealed class DeploymentTests
         Assert.All(container.Env, variable => Assert.Matches("^[A-Za-z0-9_]+$", variable.Name));
     }
 
-    [Fact]
-    public void Pods_without_a_disk_join_those_of_the_stateful_set()
+    [Theory]
+    [InlineData("shop.yaml")]
+    [InlineData("voters.yaml")]
+    public void Pods_without_a_disk_join_those_of_the_stateful_set(string file)
     {
-        var voters = KubernetesYaml.LoadAllFromString(Deployments.Text("deploy/kubernetes/shop.yaml"), strict: true);
+        var voters = KubernetesYaml.LoadAllFromString(Deployments.Text($"deploy/kubernetes/{file}"), strict: true);
         var objects = KubernetesYaml.LoadAllFromString(Deployments.Text("deploy/kubernetes/workers.yaml"), strict: true);
         var workers = Assert.Single(objects.OfType<V1Deployment>());
         var container = Assert.Single(workers.Spec.Template.Spec.Containers);
@@ -75,6 +79,7 @@ public sealed class DeploymentTests
     [InlineData("docker/Dockerfile")]
     [InlineData("docker/failover.Dockerfile")]
     [InlineData("kubernetes/shop.yaml")]
+    [InlineData("kubernetes/voters.yaml")]
     [InlineData("kubernetes/workers.yaml")]
     [InlineData("systemd/member.env")]
     [InlineData("windows/Install-Shop.ps1")]

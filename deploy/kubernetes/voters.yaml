@@ -1,0 +1,135 @@
+# Three voters that run "failover serve" and never lead. Apply this instead of shop.yaml, and run the application with workers.yaml.
+# See docs/deploy/kubernetes.md. Build the image from deploy/docker/failover.Dockerfile and set it below, then run:
+#   kubectl create secret generic shop-operators \
+#     --from-literal=admin="$(openssl rand -hex 16)" --from-literal=prometheus="$(openssl rand -hex 16)"
+#   kubectl apply -f deploy/kubernetes/voters.yaml
+apiVersion: v1
+kind: Service
+metadata:
+  name: shop-members
+  labels: { app: shop }
+spec:
+  clusterIP: None
+  publishNotReadyAddresses: true # Voters and operators must reach the pods before they are ready, and during an outage.
+  selector: { app: shop }
+  ports:
+    - { name: cluster, port: 7101 }
+    - { name: http, port: 8080 }
+---
+apiVersion: apps/v1
+kind: StatefulSet
+metadata:
+  name: shop
+  labels: { app: shop }
+spec:
+  serviceName: shop-members
+  replicas: 3
+  podManagementPolicy: Parallel # No pod is ready until all run, so OrderedReady would never start the second one.
+  updateStrategy:
+    # With Parallel, a RollingUpdate can delete a pod while another is down, which loses the majority. Use restart.sh instead.
+    type: OnDelete
+  selector:
+    matchLabels: { app: shop }
+  template:
+    metadata:
+      labels: { app: shop }
+    spec:
+      terminationGracePeriodSeconds: 40 # Longer than the host's shutdown timeout of 30 s.
+      automountServiceAccountToken: false
+      securityContext:
+        runAsNonRoot: true
+        runAsUser: 1654 # The user "app" of the .NET images.
+        fsGroup: 1654
+        seccompProfile: { type: RuntimeDefault }
+      affinity: # A node with two voters would be a single point of failure. Remove this only on a single-node test cluster.
+        podAntiAffinity:
+          requiredDuringSchedulingIgnoredDuringExecution:
+            - topologyKey: kubernetes.io/hostname
+              labelSelector:
+                matchLabels: { app: shop }
+      containers:
+        - name: failover
+          image: failover:latest
+          args: ["--http", "http://*:8080"] # The dashboard, the management API, the health checks and /metrics.
+          ports:
+            - { name: http, containerPort: 8080 }
+            - { name: cluster, containerPort: 7101 }
+          env:
+            # Change this before the first start: data directories and certificates are bound to it.
+            # It must be the same in voters.yaml and workers.yaml.
+            - { name: Failover__ClusterId, value: failover }
+            - name: Failover__Member
+              valueFrom: { fieldRef: { fieldPath: metadata.name } }
+            # A list, because some shells drop variables whose names contain '-'.
+            - { name: Failover__Members__0, value: "shop-0=shop-0.shop-members:7101" }
+            - { name: Failover__Members__1, value: "shop-1=shop-1.shop-members:7101" }
+            - { name: Failover__Members__2, value: "shop-2=shop-2.shop-members:7101" }
+            # Keep Members as it is when you scale up. A further pod joins, and "failover members add" records this address.
+            - { name: Failover__ClusterAddress, value: "$(Failover__Member).shop-members:7101" }
+            - { name: Failover__ListenAddress, value: "*:7101" } # IPv4 and IPv6.
+            - { name: Failover__DataDirectory, value: /data }
+            - { name: Failover__TrustNetwork, value: "true" } # The NetworkPolicy below allows only members on port 7101.
+            - name: Operators__admin # The CLI's token. Without the Secret, the management API rejects all requests.
+              valueFrom: { secretKeyRef: { name: shop-operators, key: admin, optional: true } }
+            - name: Viewers__prometheus # The bearer token for /metrics.
+              valueFrom: { secretKeyRef: { name: shop-operators, key: prometheus, optional: true } }
+          startupProbe:
+            httpGet: { path: /health/live, port: http }
+            periodSeconds: 1
+            failureThreshold: 300 # Allows for a slow start on a busy node.
+          livenessProbe:
+            httpGet: { path: /health/live, port: http }
+            timeoutSeconds: 5
+          readinessProbe: # Fails on every pod while the voters have no majority.
+            httpGet: { path: /health/ready, port: http }
+            periodSeconds: 5
+            timeoutSeconds: 2
+          resources:
+            requests: { cpu: 250m, memory: 256Mi }
+            limits: { memory: 512Mi } # No CPU limit, because a throttled coordinator delays lease renewals.
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities: { drop: [ALL] }
+            readOnlyRootFilesystem: true
+          volumeMounts:
+            - { name: data, mountPath: /data }
+            - { name: tmp, mountPath: /tmp }
+      volumes:
+        - name: tmp
+          emptyDir: {}
+  volumeClaimTemplates:
+    - metadata:
+        name: data
+      spec:
+        accessModes: [ReadWriteOnce]
+        resources:
+          requests:
+            storage: 1Gi
+---
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata:
+  name: shop
+spec:
+  maxUnavailable: 1
+  selector:
+    matchLabels: { app: shop }
+---
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  name: shop
+spec:
+  podSelector:
+    matchLabels: { app: shop }
+  policyTypes: [Ingress]
+  ingress:
+    - from:
+        - podSelector:
+            matchLabels: { app: shop }
+        - podSelector:
+            matchLabels: { app: shop-worker } # The non-voting members of workers.yaml.
+      ports:
+        - { port: 7101 }
+    - ports:
+        - { port: 8080 }
