@@ -30,7 +30,7 @@ internal abstract class ActVerb : ChangingVerb
     protected override async Task ChangeAsync(Call call, CancellationToken cancellationToken)
     {
         var plan = await PlanAsync(call, cancellationToken);
-        foreach (var line in Outlook.Before(plan.Released))
+        foreach (var line in Outlook.Before(plan.Released, isDrain: this is DrainVerb))
         {
             call.Printer.Remark(line);
         }

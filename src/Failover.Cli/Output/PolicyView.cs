@@ -23,6 +23,7 @@ internal static class PolicyView
                 policy.RequestTimeoutMs is { } timeout
                     ? $"after {DurationText.Format(timeout)} {Words.Of(policy.OnRequestTimeout)}"
                     : "no timeout");
+            parts.AddRange(policy.AutomaticHandover ? ["automatic handover"] : []);
         }
 
         return string.Join(", ", parts);
@@ -45,6 +46,8 @@ internal static class PolicyView
     {
         { IsPolicySetByOperator: true } =>
             $"set by an operator; 'failover policy reset {ShellWords.Quote(election.Name)}' restores the configured policy",
+        { Policy.AutomaticHandover: false, ConfiguredPolicy.AutomaticHandover: true } =>
+            "the policy changes once all members run with the same settings, and with a release that supports the automatic handover",
         _ when Configured(election) is not null => "the policy changes once all members run with the same settings",
         _ => null,
     };
@@ -58,6 +61,7 @@ internal static class PolicyView
         ("--on-timeout", Words.Of(policy.OnRequestTimeout)),
         ("--approve-first-leader", policy.ApproveFirstLeader ? "true" : "false"),
         ("--approve-return", policy.ApproveReturn ? "true" : "false"),
+        ("--automatic-handover", policy.AutomaticHandover ? "true" : "false"),
         ("--most-promotions", policy.MostPromotions is { } most ? Words.Number(most) : "none"),
         ("--window", DurationText.Format(policy.WindowMs)),
         ("--within-label", policy.WithinLabel ?? "none"),

@@ -6,7 +6,7 @@ using Spectre.Console;
 namespace Failover.Cli.Output;
 
 /// <summary>
-/// Writes all output. Text is sanitized by <see cref="SafeText"/> and never parsed as markup, so callers need not escape it.
+/// Writes all output. Text is sanitized by <c>SafeText</c> and never parsed as markup, so callers need not escape it.
 /// </summary>
 internal sealed class Printer
 {

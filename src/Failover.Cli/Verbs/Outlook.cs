@@ -9,9 +9,11 @@ internal static class Outlook
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(200);
 
     /// <summary>Describes whether each election will get a successor, and how to avoid a vacancy.</summary>
-    public static IReadOnlyList<Piece[]> Before(IReadOnlyList<ElectionStatus> released) =>
+    /// <param name="released">The elections that lose their leader.</param>
+    /// <param name="isDrain">Whether the cause is a drain, which a policy may exempt from approval.</param>
+    public static IReadOnlyList<Piece[]> Before(IReadOnlyList<ElectionStatus> released, bool isDrain) =>
     [
-        .. released.Take(Most).SelectMany(Before),
+        .. released.Take(Most).SelectMany(election => Before(election, isDrain)),
         .. released.Count > Most ? [[$"… and {Words.Number(released.Count - Most)} more."]] : Array.Empty<Piece[]>(),
     ];
 
@@ -41,7 +43,7 @@ internal static class Outlook
         }
     }
 
-    private static IEnumerable<Piece[]> Before(ElectionStatus election)
+    private static IEnumerable<Piece[]> Before(ElectionStatus election, bool isDrain)
     {
         var (name, leader) = (election.Name, election.Leader!.Member);
         var handOver = new Piece[] { "  To hand over first: ", Piece.Command($"failover hand-over {ShellWords.Quote(name)}") };
@@ -66,6 +68,9 @@ internal static class Outlook
         return election.Policy switch
         {
             { Name: PromotionPolicy.AutomaticName } => [[$"{leader} leads {name}; a successor is promoted immediately."]],
+            { AutomaticHandover: true }
+                and ({ Name: PromotionPolicy.OperatorApprovedName } or { Name: PromotionPolicy.WithinLimitsName, WithinLabel: null })
+                when isDrain => [[$"{leader} leads {name}; its policy hands over without approval."]],
             { Name: PromotionPolicy.OperatorApprovedName, Approvals: > 1 and var approvals } =>
                 [
                     [

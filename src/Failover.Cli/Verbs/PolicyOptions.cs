@@ -38,6 +38,12 @@ internal sealed class PolicyOptions
         HelpName = "true|false",
     };
 
+    private readonly Option<bool?> _automaticHandover = new("--automatic-handover")
+    {
+        Description = "Whether a graceful shutdown or a drain hands over without approval. Failures still need it.",
+        HelpName = "true|false",
+    };
+
     private readonly Option<int?> _mostPromotions = Parsers.Count(
         "--most-promotions",
         "For automatic-within-limits: the maximum number of automatic promotions per --window; or none.",
@@ -60,7 +66,10 @@ internal sealed class PolicyOptions
     }
 
     private Option[] All =>
-        [_name, _approvals, _requestTimeout, _onTimeout, _approveFirstLeader, _approveReturn, _mostPromotions, _window, _withinLabel];
+    [
+        _name, _approvals, _requestTimeout, _onTimeout, _approveFirstLeader, _approveReturn, _automaticHandover, _mostPromotions, _window,
+        _withinLabel,
+    ];
 
     public void AddTo(Command command)
     {
@@ -89,6 +98,7 @@ internal sealed class PolicyOptions
             : policy.OnRequestTimeout,
         ApproveFirstLeader = call.Get(_approveFirstLeader) ?? policy.ApproveFirstLeader,
         ApproveReturn = call.Get(_approveReturn) ?? policy.ApproveReturn,
+        AutomaticHandover = call.Get(_automaticHandover) ?? policy.AutomaticHandover,
         MostPromotions = call.Get(_mostPromotions) is { } most ? (int?)Positive(most) : policy.MostPromotions,
         WindowMs = (long?)call.Get(_window)?.TotalMilliseconds ?? policy.WindowMs,
         WithinLabel = call.Get(_withinLabel) is { } label ? (label == None ? null : label) : policy.WithinLabel,

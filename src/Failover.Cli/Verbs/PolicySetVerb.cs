@@ -68,6 +68,11 @@ internal sealed class PolicySetVerb : ElectionActVerb
         }
 
         printer.Grid(grid);
+        if (after.AutomaticHandover && !before.AutomaticHandover)
+        {
+            printer.Line(Piece.Warning("The automatic handover needs data format 3, which earlier releases cannot join or open."));
+        }
+
         printer.Line();
     }
 }

@@ -19,6 +19,10 @@ internal static class ApprovalRules
     /// <summary>Whether the policy can require operator approval.</summary>
     public static bool AsksOperators(PromotionPolicy policy) => policy.Name != PromotionPolicy.AutomaticName;
 
+    /// <summary>Whether the last leader stopped in an orderly way, and the policy exempts such a vacancy from approval.</summary>
+    public static bool IsAutomaticHandover(ElectionState election) =>
+        election is { Policy.AutomaticHandover: true, Cause: VacancyCause.HandedOver or VacancyCause.Goodbye };
+
     private static string? WhyNeeded(ElectionState election, SessionState session, int allowedBy)
     {
         var policy = election.Policy;
@@ -42,7 +46,13 @@ internal static class ApprovalRules
             return policy.ApproveFirstLeader ? "the first leader needs approval" : null;
         }
 
-        if (policy.Name == PromotionPolicy.WithinLimitsName && election.RecentTerms.Length >= policy.MostPromotions)
+        if (IsAutomaticHandover(election) && policy.Name == PromotionPolicy.OperatorApprovedName)
+        {
+            return null;
+        }
+
+        if (policy.Name == PromotionPolicy.WithinLimitsName && election.RecentTerms.Length >= policy.MostPromotions
+            && !IsAutomaticHandover(election))
         {
             return $"there were {election.RecentTerms.Length} automatic promotions within " +
                 $"{Describe(TimeSpan.FromMilliseconds(policy.WindowMs))}";

@@ -83,7 +83,8 @@ internal static class ElectionRules
         };
         var kept = election.History.Length < ElectionState.HistoryLength ? election.History : election.History.RemoveAt(0);
         var counts = election.Policy is { Name: PromotionPolicy.WithinLimitsName, MostPromotions: not null }
-            && by is not { IsOperator: true };
+            && by is not { IsOperator: true }
+            && !ApprovalRules.IsAutomaticHandover(election);
         transition.Set(election with
         {
             Leader = session.Id,

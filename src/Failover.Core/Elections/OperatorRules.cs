@@ -183,6 +183,7 @@ internal static class OperatorRules
                 field: "expectedRevision");
         }
 
+        command = command with { Policy = command.Policy.InFormat(transition.State.Format) };
         transition.Set(election with
         {
             Policy = command.Policy,
@@ -246,5 +247,7 @@ internal static class OperatorRules
     }
 
     private static string Describe(PromotionPolicy policy) =>
-        policy.Name == PromotionPolicy.AutomaticName ? policy.Name : $"{policy.Name} ({CountText.Of(policy.Approvals, "approval")})";
+        policy.Name == PromotionPolicy.AutomaticName
+            ? policy.Name
+            : $"{policy.Name} ({CountText.Of(policy.Approvals, "approval")}{(policy.AutomaticHandover ? ", automatic handover" : "")})";
 }

@@ -99,7 +99,12 @@ internal static class SessionRules
         {
             var election = changed.GetValueOrDefault(enrolment.Election)
                 ?? transition.Election(enrolment.Election)
-                ?? new ElectionState { Name = enrolment.Election, Policy = enrolment.Policy, Since = transition.At };
+                ?? new ElectionState
+                {
+                    Name = enrolment.Election,
+                    Policy = enrolment.Policy.InFormat(transition.State.Format),
+                    Since = transition.At,
+                };
 
             // Identically configured elections share one candidate map. Otherwise these maps would dominate a large state.
             if (election.Candidates != before || enrolment.Priority != last?.Priority || enrolment.Policy != last.Policy)

@@ -1,3 +1,6 @@
+using System.Text.Json.Serialization;
+using Failover.Elections;
+
 namespace Failover.Operations;
 
 /// <summary>An election's promotion policy and its settings. Replicated and immutable.</summary>
@@ -43,4 +46,16 @@ public sealed record PromotionPolicy(
 
     /// <summary>The policy that promotes the best candidate immediately.</summary>
     public static readonly PromotionPolicy Automatic = new();
+
+    /// <summary>
+    /// Whether a successor is promoted without approval after a graceful shutdown or a drain. Failures still need approval, and
+    /// <see cref="WithinLabel"/> still applies. Custom policies ignore it. Its first use begins data format 3, which needs all members to
+    /// be upgraded. Default: false.
+    /// </summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
+    public bool AutomaticHandover { get; init; }
+
+    /// <summary>Omits the settings that a data format lacks, because its earlier releases would decide differently.</summary>
+    internal PromotionPolicy InFormat(int format) =>
+        AutomaticHandover && format < DataFormat.Latest ? this with { AutomaticHandover = false } : this;
 }

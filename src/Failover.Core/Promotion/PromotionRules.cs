@@ -45,7 +45,8 @@ internal static class PromotionRules
         IReadOnlyList<RankedCandidate> candidates,
         string? why)
     {
-        RankedCandidate[] open = [.. candidates.Where(other => election.PassedOver.All(passed => passed.Session != other.Session))];
+        RankedCandidate[] open =
+            [.. candidates.Where(candidate => election.PassedOver.All(passed => passed.Session != candidate.Session))];
         if (open is [var best, ..])
         {
             var candidate = FindStillProposed(election.Request, open, best) ?? best;

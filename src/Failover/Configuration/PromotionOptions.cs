@@ -33,6 +33,12 @@ public sealed class PromotionOptions
     public bool ApproveReturn { get; set; }
 
     /// <summary>
+    /// Whether a graceful shutdown or a drain hands over without approval, while failures still need it. Its first use begins data format
+    /// 3, which needs all members to be upgraded. Default: false.
+    /// </summary>
+    public bool AutomaticHandover { get; set; }
+
+    /// <summary>
     /// With <c>automatic-within-limits</c>, the maximum number of automatic promotions in <see cref="Window"/>. Default: no limit. From 1
     /// to 30.
     /// </summary>
@@ -57,6 +63,7 @@ public sealed class PromotionOptions
         OnRequestTimeout = OnRequestTimeout,
         ApproveFirstLeader = ApproveFirstLeader,
         ApproveReturn = ApproveReturn,
+        AutomaticHandover = AutomaticHandover,
         MostPromotions = MostPromotions,
         WindowMs = (long)Window.TotalMilliseconds,
         WithinLabel = WithinLabel,

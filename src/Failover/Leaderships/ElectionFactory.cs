@@ -2,6 +2,7 @@ using Failover.Configuration;
 using Failover.Diagnostics;
 using Failover.Driver;
 using Failover.Leases;
+using Failover.Membership;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
 
@@ -18,6 +19,7 @@ internal sealed class ElectionFactory(
     FailoverMetrics metrics,
     IProcessTerminator terminator,
     FailedHost host,
+    ClusterFeed feed,
     [FromKeyedServices(FailoverClock.Key)] TimeProvider timeProvider,
     ILoggerFactory loggerFactory)
 {
@@ -45,7 +47,7 @@ internal sealed class ElectionFactory(
         foreach (var use in registrations.LeaderServices.Of(partition?.Set ?? election))
         {
             var guard = new StuckServiceGuard(watchdog, terminator, metrics, _serviceLogger);
-            yield return new LeaderServiceRunner(use, options, scopes, driver, guard, host, timeProvider, _serviceLogger)
+            yield return new LeaderServiceRunner(use, options, scopes, driver, guard, host, feed, timeProvider, _serviceLogger)
             {
                 Partition = partition,
             };

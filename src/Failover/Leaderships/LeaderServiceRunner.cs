@@ -1,6 +1,7 @@
 using Failover.Configuration;
 using Failover.Diagnostics;
 using Failover.Driver;
+using Failover.Membership;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging;
 
@@ -17,6 +18,7 @@ internal sealed class LeaderServiceRunner(
     IMemberDriver driver,
     StuckServiceGuard stuckServices,
     FailedHost host,
+    ClusterFeed feed,
     TimeProvider timeProvider,
     ILogger logger)
 {
@@ -100,6 +102,7 @@ internal sealed class LeaderServiceRunner(
     private async Task<bool> HandleFailureAsync(Exception error, int failuresInARow, HeldLeadership leadership)
     {
         logger.ServiceFailed(LogText.Of(error), leadership.Election, use.Job.Name, leadership.Term, options.ServiceFailureAction);
+        var failure = $"{use.Job.Name} failed: {error.GetType().Name}: {error.Message}";
         switch (options.ServiceFailureAction)
         {
             case ServiceFailureAction.Restart:
@@ -108,10 +111,16 @@ internal sealed class LeaderServiceRunner(
                 await Task.Delay(delay, timeProvider, leadership.Token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
                 return true;
             case ServiceFailureAction.StopHost when host.CanStop:
-                host.Stop($"Leader service {use.Job.Name} failed: {error.GetType().Name}: {error.Message}");
+                if (feed.State.Elections.GetValueOrDefault(leadership.Election) is { Policy.AutomaticHandover: true })
+                {
+                    // Otherwise the shutdown would release the leadership as a planned handover, which needs no approval.
+                    Resign(leadership, $"leader service {failure}");
+                }
+
+                host.Stop($"Leader service {failure}");
                 return false;
             default:
-                Resign(leadership, $"leader service {use.Job.Name} failed: {error.GetType().Name}: {error.Message}");
+                Resign(leadership, $"leader service {failure}");
                 return false;
         }
     }

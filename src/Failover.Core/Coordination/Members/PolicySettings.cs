@@ -12,11 +12,19 @@ internal sealed class PolicySettings(TermContext context, MemberReports reports,
     /// </summary>
     private bool _isSettled;
 
+    /// <summary>Whether a configured policy is applied only in part, because a member does not support the latest data format.</summary>
+    private bool _awaitsFormat;
+
     /// <summary>Requests a new check, after a member has announced its settings or a policy has changed.</summary>
     public void Look() => _isSettled = false;
 
     public void Follow(EntryPlan plan)
     {
+        if (_awaitsFormat && FormatGate.Check(context, plan.State) is (false, null))
+        {
+            (_awaitsFormat, _isSettled) = (false, false);
+        }
+
         if (_isSettled || reports.HasWaitingEnrolments || partitions.HasWaiting || !HasEveryMemberEnrolled(plan.State))
         {
             return;
@@ -31,11 +39,28 @@ internal sealed class PolicySettings(TermContext context, MemberReports reports,
 
             if (ConfiguredPolicy.Of(plan.State, election) is { ConfiguredOtherwise: [] } configured && configured.Policy != election.Policy)
             {
-                plan.Add(Change(election, configured.Policy));
+                Apply(plan, election, configured.Policy);
             }
         }
 
         _isSettled = plan.IsEmpty;
+    }
+
+    private void Apply(EntryPlan plan, ElectionState election, PromotionPolicy configured)
+    {
+        if (configured.InFormat(plan.State.Format) != configured)
+        {
+            _awaitsFormat = _awaitsFormat || FormatGate.Check(context, plan.State) is not (false, null);
+            if (!_awaitsFormat)
+            {
+                plan.Add(new Command.RaiseFormat(DataFormat.Latest));
+            }
+        }
+
+        if (configured.InFormat(plan.State.Format) is var supported && supported != election.Policy)
+        {
+            plan.Add(Change(election, supported));
+        }
     }
 
     /// <summary>Waits for every voter, because a disconnected one may return with different settings.</summary>

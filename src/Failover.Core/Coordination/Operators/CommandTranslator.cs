@@ -23,6 +23,7 @@ internal sealed class CommandTranslator(TermContext context, CandidateFacts cand
 
         return command switch
         {
+            OperatorCommand.SetPolicy c when c.Policy.InFormat(state.Format) != c.Policy => SetPolicyInLatestFormat(state, c),
             _ when command.ForLog() is { } known => [known],
             OperatorCommand.Approve c => Approve(state, c) is { } approval ? [approval] : [],
             OperatorCommand.PromoteMember c => Promote(state, c),
@@ -208,6 +209,17 @@ internal sealed class CommandTranslator(TermContext context, CandidateFacts cand
 
         return candidates.IsGathering(state, election) ? null : Refuse(command, OperatorOutcome.Conflict, refusal);
     }
+
+    private Command[] SetPolicyInLatestFormat(ClusterState state, OperatorCommand.SetPolicy command) =>
+        FormatGate.Check(context, state) switch
+        {
+            // A command that will be rejected as stale must not change the format.
+            _ when command.ExpectedRevision is { } expected && expected != state.Elections[command.Election].PolicyRevision =>
+                [command.ForLog()],
+            (true, _) => [],
+            (_, { } rejection) => [Refuse(command, OperatorOutcome.Conflict, rejection)],
+            _ => [new Command.RaiseFormat(DataFormat.Latest), command.ForLog()],
+        };
 
     private string? WhyNoHandOver(ClusterState state, ElectionState election, string? target, OperatorNote by)
     {

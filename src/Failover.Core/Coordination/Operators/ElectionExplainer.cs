@@ -89,6 +89,11 @@ internal sealed class ElectionExplainer(
         yield return election.Policy.Name == PromotionPolicy.AutomaticName
             ? "Its policy promotes the best candidate automatically."
             : $"Its policy is {election.Policy.Name}, with {CountText.Of(election.Policy.Approvals, "approval")}.";
+        if (election.Policy is { AutomaticHandover: true, Name: PromotionPolicy.OperatorApprovedName })
+        {
+            yield return "A graceful shutdown or a drain hands over without approval.";
+        }
+
         if (election.Policy is { Name: PromotionPolicy.WithinLimitsName, MostPromotions: { } most })
         {
             var window = ApprovalRules.Describe(TimeSpan.FromMilliseconds(election.Policy.WindowMs));

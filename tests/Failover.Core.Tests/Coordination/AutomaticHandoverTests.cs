@@ -1,0 +1,134 @@
+using System.Text;
+using Failover.Serialization;
+using static Failover.Core.Tests.Support.StateBuilder;
+
+namespace Failover.Core.Tests.Coordination;
+
+/// <summary>A policy may exempt planned handovers from approval, once no member of an earlier release applies the log.</summary>
+public sealed class AutomaticHandoverTests
+{
+    private static readonly PromotionPolicy Planned = Approved(2) with { AutomaticHandover = true };
+
+    [Theory]
+    [InlineData(VacancyCause.HandedOver, true)]
+    [InlineData(VacancyCause.Goodbye, true)]
+    [InlineData(VacancyCause.CrashConfirmed, false)]
+    [InlineData(VacancyCause.LeaseExpired, false)]
+    [InlineData(VacancyCause.SessionReplaced, false)]
+    [InlineData(VacancyCause.ServiceFailed, false)]
+    [InlineData(VacancyCause.Unhealthy, false)]
+    [InlineData(VacancyCause.Resigned, false)]
+    [InlineData(VacancyCause.Operator, false)]
+    public void Only_a_planned_vacancy_is_filled_without_approval(VacancyCause cause, bool isFilled)
+    {
+        var log = Upgraded(Planned).Apply(new Command.Vacate("e", 1, cause, null, 0), new Command.Promote("e", 1, Id("b")));
+
+        Assert.Equal(isFilled, !log.Election.IsVacant);
+    }
+
+    [Fact]
+    public void A_drain_hands_over_and_a_crash_opens_a_request()
+    {
+        var coordinator = CoordinatorHarness.Settled(Upgraded(Planned));
+
+        Assert.Equal("a is drained", coordinator.Ask(new OperatorCommand.DrainMember("a", Operator("ann", "drain"))).Message);
+        var release = Assert.Single(coordinator.SentTo<SessionMessage.Release>("a"));
+        coordinator.Receive("a", new SessionMessage.Released("e", 1, release.Cause, release.Reason, 0));
+        coordinator.CommitAll();
+        Assert.Equal(Id("b"), coordinator.Log.Election.Leader);
+
+        coordinator.Crash("b");
+        Assert.Equal((null, Id("c")), (coordinator.Log.Election.Leader, coordinator.Log.Request.Candidate));
+    }
+
+    [Fact]
+    public void Within_limits_a_handover_is_neither_counted_nor_limited()
+    {
+        var log = Upgraded(new PromotionPolicy(PromotionPolicy.WithinLimitsName, MostPromotions: 1) { AutomaticHandover = true });
+
+        log.Apply(new Command.Vacate("e", 1, VacancyCause.HandedOver, null, 0)).Lead("b");
+        log.Apply(new Command.Vacate("e", 2, VacancyCause.Resigned, null, 0)).Lead("c");
+        log.Apply(new Command.Vacate("e", 3, VacancyCause.HandedOver, null, 0)).Lead("a");
+
+        Assert.Equal([3], log.Election.RecentTerms);
+    }
+
+    [Fact]
+    public void Within_limits_a_handover_stays_within_the_label()
+    {
+        var log = Upgraded(new PromotionPolicy(PromotionPolicy.WithinLimitsName, WithinLabel: "zone") { AutomaticHandover = true });
+
+        log.Apply(new Command.Vacate("e", 1, VacancyCause.HandedOver, null, 0));
+
+        Assert.Contains("zone", log.RefusalOf(new Command.Promote("e", 1, Id("b"))), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void Before_format_3_the_log_has_the_same_effect_as_on_a_release_that_ignores_the_setting()
+    {
+        var (known, ignored) = (Run(Planned), Run(Approved(2)));
+
+        Assert.Equal((ignored.State.Audit.Head, Approved(2), true), (known.State.Audit.Head, known.Election.Policy, known.Election.IsVacant));
+        Assert.DoesNotContain("automaticHandover", Encoding.UTF8.GetString(CoreCodec.Encode(ignored.State)), StringComparison.Ordinal);
+
+        static StateBuilder Run(PromotionPolicy policy)
+        {
+            var log = new StateBuilder().Apply(new Command.OpenSession(Session("a")), new Command.OpenSession(Session("b")));
+            log.Apply(new Command.Enrol(Id("a"), [new Enrolment("e", 0, policy)]), new Command.Enrol(Id("b"), [new Enrolment("e", 0, policy)]));
+            Assert.Equal(Approved(2), log.Election.Policy);
+            return log.Lead("a").Under(policy)
+                .Apply(new Command.Vacate("e", 1, VacancyCause.HandedOver, null, 0), new Command.Promote("e", 1, Id("b")));
+        }
+    }
+
+    [Fact]
+    public void The_setting_survives_a_snapshot() =>
+        Assert.Equal(Planned, CoreCodec.DecodeState(CoreCodec.Encode(Upgraded(Planned).State)).Elections["e"].Policy);
+
+    [Fact]
+    public void The_configured_setting_waits_for_the_last_upgrade_while_the_rest_of_the_policy_applies()
+    {
+        var coordinator = CoordinatorHarness.Settled(ThreeCandidates().Lead("a"));
+        Connect(coordinator, Planned, older: "b");
+        Assert.Equal((Approved(2), DataFormat.Initial), (coordinator.Log.Election.Policy, coordinator.Log.State.Format));
+
+        Connect(coordinator, Planned, older: null);
+        Assert.Equal((Planned, DataFormat.Latest), (coordinator.Log.Election.Policy, coordinator.Log.State.Format));
+    }
+
+    [Fact]
+    public void An_operators_change_is_rejected_until_all_members_are_upgraded()
+    {
+        var coordinator = CoordinatorHarness.Settled(ThreeCandidates().Lead("a"));
+        Connect(coordinator, PromotionPolicy.Automatic, older: "b");
+        Assert.StartsWith("b runs a release that does not support", Set("early").Message, StringComparison.Ordinal);
+
+        Connect(coordinator, PromotionPolicy.Automatic, older: null);
+        Assert.Equal((OperatorOutcome.Stale, DataFormat.Initial), (Set("stale", revision: 9).Outcome, coordinator.Log.State.Format));
+        Assert.Equal("e is now operator-approved (2 approvals, automatic handover)", Set("late").Message);
+
+        OperatorResult Set(string key, int? revision = null)
+        {
+            coordinator.Receive("a", new SessionMessage.Ask(
+                new OperatorCommand.SetPolicy("e", Planned, Operator("ann", key)) { ExpectedRevision = revision }));
+            coordinator.CommitAll();
+            return coordinator.Log.Answer(key);
+        }
+    }
+
+    private static StateBuilder Upgraded(PromotionPolicy policy) =>
+        ThreeCandidates().Lead("a").Apply(new Command.RaiseFormat(DataFormat.Latest)).Under(policy);
+
+    /// <summary>Reconnects all members, each with its release and its configured policy.</summary>
+    private static void Connect(CoordinatorHarness coordinator, PromotionPolicy configured, string? older)
+    {
+        foreach (var member in new[] { "a", "b", "c" })
+        {
+            coordinator.Coordinator.Disconnected(CoordinatorHarness.ChannelOf(member), coordinator.Now);
+            var hello = new SessionMessage.Hello(Session(member) with { EndPoint = null });
+            coordinator.Receive(member, hello with { MaxFormat = member == older ? 0 : DataFormat.Latest });
+            coordinator.Receive(member, new SessionMessage.Enrolments([new Enrolment("e", 0, configured)]) { IsLast = true });
+            coordinator.CommitAll();
+        }
+    }
+}
