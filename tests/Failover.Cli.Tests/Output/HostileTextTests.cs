@@ -1,4 +1,4 @@
-using Failover.Cli.Output;
+using Failover.Shared;
 
 namespace Failover.Cli.Tests.Output;
 

@@ -46,6 +46,7 @@ public sealed class ServeTests : IDisposable
     [InlineData("serve --members n1=a:1,n2=b:1,n3=c:1 --Failover:LeaseDuration=1", "3 settings cannot be used:")]
     [InlineData("serve --join 127.0.0.1:7101", "A joining member needs a data directory to become a voter.")]
     [InlineData("serve --listen 0.0.0.0:7101", "Other machines can reach this member at 0.0.0.0:7101, but no voters are configured.")]
+    [InlineData("serve --Metrics:AllowAnonymous=perhaps", "Metrics:AllowAnonymous = 'perhaps': must be true or false.")]
     [InlineData("serve --Operators=me", "Unknown option --Operators=me.")]
     [InlineData("serve --Operators:alice=secret", "Operators:alice is not valid: a token needs at least 16 ASCII characters")]
     [InlineData("serve --Operators:alice=0123456789abcdef --Viewers:bob=0123456789abcdef", "Viewers:bob has the same name or token as another user")]
@@ -136,8 +137,38 @@ public sealed class ServeTests : IDisposable
         Assert.Equal(1, await stranger.RunAsync("status", "--server", url));
         Assert.Contains("authentication is required", stranger.Error.Text, StringComparison.Ordinal);
 
+        var mistaken = new Tool();
+        Assert.Equal(1, await mistaken.RunAsync("status", "--server", url, "--token", AliceToken));
+        Assert.Contains("the token was rejected", mistaken.Error.Text, StringComparison.Ordinal);
+
         await stop.CancelAsync();
         await run;
+    }
+
+    [Theory]
+    [InlineData(Silence, MonitorToken, "failover_voters_failure_tolerance{")]
+    [InlineData("--anonymous", null, "failover_voters_failure_tolerance{")]
+    [InlineData("--Metrics:AllowAnonymous=true", null, "failover_voters_failure_tolerance{")]
+    [InlineData(Silence, null, "A token is required.")]
+    [InlineData(Silence, AliceToken, "The token was rejected.")]
+    public async Task Metrics_need_a_viewers_access(string option, string? token, string expected)
+    {
+        using var stop = new CancellationTokenSource();
+        using var port = new ReservedPort();
+        var (voter, url) = (new Tool(), $"http://127.0.0.1:{port.Number}");
+        string[] settings = [$"--Viewers:monitor={MonitorToken}", "--Failover:WarmUp=false", option];
+        var run = voter.RunUntilAsync(stop.Token, ["serve", .. Place, "--http", url, .. settings]);
+        await voter.Out.WaitForAsync("Applications join with");
+        using var prometheus = new HttpClient();
+        prometheus.DefaultRequestHeaders.Authorization = token is null ? null : new AuthenticationHeaderValue("Bearer", token);
+
+        using var response = await prometheus.GetAsync(new Uri($"{url}/metrics"), Cancelled);
+        var text = await response.Content.ReadAsStringAsync(Cancelled);
+        await stop.CancelAsync();
+        await run;
+
+        Assert.Contains(expected, text, StringComparison.Ordinal);
+        Assert.Equal(expected.StartsWith("failover_", StringComparison.Ordinal) ? HttpStatusCode.OK : HttpStatusCode.Unauthorized, response.StatusCode);
     }
 
     [Fact]

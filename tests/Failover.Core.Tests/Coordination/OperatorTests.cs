@@ -275,7 +275,7 @@ public sealed class OperatorTests
         coordinator.Ask(new OperatorCommand.Approve("e", 1, 1, null, false, Operator("ann", "k")));
         var explanation = Explain(coordinator, "e")!;
 
-        Assert.Equal("No leader after term 1 (crash confirmed: its process has ended, and no longer answers): request 1 is waiting for 1 more approval: every change of leader needs approval.", explanation.Summary);
+        Assert.Equal("No leader after term 1 (crash confirmed: its process has exited): request 1 is waiting for 1 more approval: every change of leader needs approval.", explanation.Summary);
         Assert.Contains("Request 1, revision 1, proposes b; approved by ann.", explanation.Details);
         Assert.Contains(explanation.Candidates, candidate => candidate is { Member: "a", Excluded: "it has no session" });
         Assert.Null(Explain(coordinator, "none"));

@@ -34,6 +34,27 @@ public sealed class RequestTests
     }
 
     [Fact]
+    public void An_approval_does_not_revise_the_other_requests_but_a_better_position_does()
+    {
+        var log = LedByA(Approved());
+        foreach (var member in new[] { "a", "b", "c" })
+        {
+            log.Apply(new Command.Enrol(Id(member), [new Enrolment("other", 0, Approved())]));
+        }
+
+        var coordinator = CoordinatorHarness.Settled(log.Lead("a", election: "other"));
+        coordinator.Crash("a");
+        var other = log.State.Elections["other"].Request!;
+        Assert.True(coordinator.Ask(new OperatorCommand.Approve("other", other.Number, 1, null, false, Operator("ann", "k"))).Done);
+        coordinator.Until(900);
+        Assert.Equal((1, other.Candidate), (log.Request.Revision, log.Request.Candidate));
+
+        coordinator.Receive("c", new SessionMessage.Position("e", 7));
+        coordinator.Until(1_900);
+        Assert.Equal((2, Id("c")), (log.Request.Revision, log.Request.Candidate));
+    }
+
+    [Fact]
     public void Nothing_material_changes_nothing()
     {
         var coordinator = Crashed(Approved());
@@ -103,7 +124,7 @@ public sealed class RequestTests
         coordinator.Ask(new OperatorCommand.Reject("e", 2, 1, Operator("ann", "2")));
         coordinator.Until(3_000);
         Assert.Null(coordinator.Log.Election.Request);
-        Assert.Contains("every eligible candidate was passed over", Explain(coordinator).Summary, StringComparison.Ordinal);
+        Assert.Contains("every eligible candidate was rejected or timed out", Explain(coordinator).Summary, StringComparison.Ordinal);
 
         Assert.True(coordinator.Ask(new OperatorCommand.PromoteMember("e", 1, "b", false, Operator("ann", "3"))).Done);
         Assert.Equal(Id("b"), coordinator.Log.Election.Leader);

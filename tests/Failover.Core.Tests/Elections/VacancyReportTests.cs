@@ -9,7 +9,7 @@ public sealed class VacancyReportTests
     public void Somebody_leads() => Assert.Null(VacancyReport.Of(LedByA(Approved()).State, LedByA(Approved()).Election));
 
     [Fact]
-    public void A_request_waits() => AssertReport(Asked(Approved()), "request 1 waits for approval", "approve e");
+    public void A_request_waits() => AssertReport(Asked(Approved()), "request 1 is awaiting approval", "approve e");
 
     [Fact]
     public void It_is_paused() =>
@@ -23,7 +23,7 @@ public sealed class VacancyReportTests
             .Open("c", "c")
             .Apply(new Command.RejectRequest("e", 2, 1, Operator("bob", "r2")));
 
-        AssertReport(state, "every candidate was rejected, or not decided on in time", "promote e b --reason TEXT");
+        AssertReport(state, "every candidate was rejected, or its request timed out", "promote e b --reason TEXT");
     }
 
     [Fact]
@@ -36,8 +36,24 @@ public sealed class VacancyReportTests
 
         state.Lead("b").Apply(new Command.Vacate("e", 2, VacancyCause.ServiceFailed, Reason, 30_000));
 
-        AssertReport(state, "the next one will probably fail, too", "explain e");
+        AssertReport(state, "the next one will probably fail as well", "explain e");
         Assert.Equal(Reason, state.Election.Quarantined["b"].Reason);
+    }
+
+    [Fact]
+    public void An_exception_that_quarantined_every_candidate_is_stated_once()
+    {
+        const string Reason = "leader service Orders failed: IOException: disk full";
+        var log = ThreeCandidates();
+        foreach (var member in new[] { "a", "b", "c" })
+        {
+            log.Lead(member).Apply(new Command.Vacate("e", log.Term(), VacancyCause.ServiceFailed, Reason, 30_000));
+        }
+
+        Assert.StartsWith(
+            $"{Reason}; no candidate is eligible (a, b, c: it is quarantined);",
+            VacancyReport.Of(log.State, log.Election)!.Why,
+            StringComparison.Ordinal);
     }
 
     private static void AssertReport(StateBuilder builder, string why, string nextStep)

@@ -24,7 +24,7 @@ public sealed class MetricsTests : IDisposable
     public MetricsTests()
     {
         var factory = _provider.GetRequiredService<IMeterFactory>();
-        _metrics = new FailoverMetrics(() => _lease.Value?.Remaining, factory, "shop", () => _feed.State);
+        _metrics = new FailoverMetrics(() => _lease.Value?.Remaining, factory, "shop", () => _feed.State, () => new VoterHealth(5, ["n5"]));
         _listener.InstrumentPublished = (instrument, listener) =>
         {
             if (instrument.Meter.Name == FailoverMetrics.MeterName && instrument.Meter.Scope == factory)
@@ -99,6 +99,24 @@ public sealed class MetricsTests : IDisposable
         _listener.RecordObservableInstruments();
 
         Assert.Equal(["failover.lease.remaining s 1.5 "], _measurements);
+    }
+
+    [Fact]
+    public void Voters_are_counted_as_up_only_while_this_member_has_a_valid_lease()
+    {
+        var time = new ManualTime();
+        _metrics.Started([]);
+        _lease.Value = new SessionLease(time, time.GetTimestampIn(TimeSpan.FromSeconds(2)), TimeSpan.FromSeconds(0.5));
+        _listener.RecordObservableInstruments();
+        _lease.Value = null;
+        _listener.RecordObservableInstruments();
+
+        Assert.Equal(
+            [
+                "failover.voters {voter} 5 ", "failover.voters.up {voter} 4 ", "failover.voters.failure_tolerance {voter} 1 ",
+                "failover.voters {voter} 5 ", "failover.voters.up {voter} 0 ", "failover.voters.failure_tolerance {voter} 0 ",
+            ],
+            _measurements.Where(line => line.StartsWith("failover.voters", StringComparison.Ordinal)));
     }
 
     [Fact]
