@@ -206,8 +206,10 @@ public sealed class OpenApiTests : IAsyncLifetime
         }
         else if (value.ValueKind == JsonValueKind.Object && schema.TryGetProperty("properties", out var properties))
         {
-            Assert.Equal(
-                properties.EnumerateObject().Select(property => property.Name).Order(), value.EnumerateObject().Select(property => property.Name).Order());
+            string[] omittedIfUnset = ["automaticHandover", "partition"];
+            var described = properties.EnumerateObject().Select(property => property.Name)
+                .Where(name => !omittedIfUnset.Contains(name) || value.TryGetProperty(name, out _));
+            Assert.Equal(described.Order(), value.EnumerateObject().Select(property => property.Name).Order());
             foreach (var property in value.EnumerateObject())
             {
                 AssertDescribed(property.Value, properties.GetProperty(property.Name), $"{path}.{property.Name}");

@@ -32,6 +32,8 @@ internal sealed class RunOptions
 
     public string? Policy { get; init; }
 
+    public bool? AutomaticHandover { get; init; }
+
     public ServiceFailureAction? OnExit { get; init; }
 
     /// <summary>The exit of the program that stopped this member with <see cref="ServiceFailureAction.StopHost"/>, or null.</summary>
@@ -81,6 +83,7 @@ internal sealed class RunOptions
         options.Elections.Add(Election, election);
         election.RunsOutOfProcess = true;
         election.Promotion.Policy = Policy ?? election.Promotion.Policy;
+        election.Promotion.AutomaticHandover = AutomaticHandover ?? election.Promotion.AutomaticHandover;
         election.ServiceFailureAction = OnExit ?? election.ServiceFailureAction;
         election.StopTimeout = Max(election.StopTimeout, Grace + StopReserve);
 

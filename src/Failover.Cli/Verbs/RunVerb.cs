@@ -26,6 +26,12 @@ internal sealed class RunVerb : MemberVerb
         PromotionPolicy.OperatorApprovedName,
         PromotionPolicy.WithinLimitsName);
 
+    private readonly Option<bool?> _automaticHandover = new("--automatic-handover")
+    {
+        Description = "With a policy that needs approval: a graceful stop or a drain hands over without it. Failures still need it.",
+        HelpName = "true|false",
+    };
+
     private readonly Option<TimeSpan?> _grace = Parsers.Duration(
         "--grace",
         $"The time between SIGTERM and SIGKILL in a planned stop. Default: {DurationText.Format(RunOptions.DefaultGrace)}.",
@@ -55,7 +61,7 @@ internal sealed class RunVerb : MemberVerb
     {
         Arguments.Add(_election);
         Arguments.Add(_program);
-        foreach (var option in new Option[] { _advertise, _policy, _grace, _onExit })
+        foreach (var option in new Option[] { _advertise, _policy, _automaticHandover, _grace, _onExit })
         {
             Options.Add(option);
         }
@@ -78,6 +84,7 @@ internal sealed class RunVerb : MemberVerb
             Command = [ProgramFile.Find(command[0]), .. command[1..]],
             AdvertisedAddress = call.Get(_advertise),
             Policy = call.Get(_policy),
+            AutomaticHandover = call.Get(_automaticHandover),
             Grace = call.Get(_grace) ?? RunOptions.DefaultGrace,
             OnExit = call.Get(_onExit) switch
             {

@@ -33,6 +33,9 @@ public abstract record OperatorCommand(OperatorNote By)
     /// <summary>The command's name as shown to operators.</summary>
     internal virtual string VerbName => "command";
 
+    /// <summary>Whether a coordinator of an earlier release would not understand the command, or would ignore a part of it.</summary>
+    internal bool NeedsLatestFormat => this is RemoveElection or SetPolicy { Policy.AutomaticHandover: true };
+
     /// <summary>
     /// Returns the first validation error with its field's name, or null if the command is well formed. The coordinator checks the command
     /// against the cluster's state.

@@ -49,7 +49,7 @@ internal static class PromotionRules
             [.. candidates.Where(candidate => election.PassedOver.All(passed => passed.Session != candidate.Session))];
         if (open is [var best, ..])
         {
-            var candidate = FindStillProposed(election.Request, open, best) ?? best;
+            var candidate = open.FirstOrDefault(other => RemainsProposed(other, best, election.Request, candidates)) ?? best;
             return new PromotionDecision.Ask(
                 candidate.Session,
                 why ?? ApprovalRules.WhyNotApproved(election, state.Find(candidate.Session)!) ?? "it needs approval");
@@ -61,14 +61,16 @@ internal static class PromotionRules
     }
 
     /// <summary>
-    /// Returns the request's candidate if the best one was already known and wins only a tie-break. Otherwise every approval would change
-    /// the numbers of leaderships, and invalidate the revisions of all other open requests.
+    /// Whether the open request keeps its candidate, because the same candidates are eligible and the best wins only a tie-break. Otherwise
+    /// every approval would change the numbers of leaderships, and so revise all other open requests.
     /// </summary>
-    private static RankedCandidate? FindStillProposed(PromotionRequest? request, RankedCandidate[] open, RankedCandidate best) =>
-        request is not null && request.Evidence.Candidates.Any(known => known.Rank is not null && known.Session == best.Session)
-            ? open.FirstOrDefault(candidate =>
-                candidate.Session == request.Candidate && (candidate.Priority, candidate.Position) == (best.Priority, best.Position))
-            : null;
+    private static bool RemainsProposed(
+        RankedCandidate candidate, RankedCandidate best, PromotionRequest? request, IReadOnlyList<RankedCandidate> eligible) =>
+        request is not null
+        && request.Candidate == candidate.Session
+        && (candidate.Priority, candidate.Position) == (best.Priority, best.Position)
+        && request.Evidence.Candidates.Where(known => known.Rank is not null).Select(known => known.Session!.Value).ToHashSet()
+            .SetEquals(eligible.Select(other => other.Session));
 
     private static bool IsOurs(PromotionPolicy policy) =>
         policy.Name is PromotionPolicy.AutomaticName or PromotionPolicy.OperatorApprovedName or PromotionPolicy.WithinLimitsName;

@@ -48,10 +48,10 @@ internal sealed class PendingRequests(CoordinatorChannel channel)
         }
     }
 
-    /// <summary>A coordinator of an earlier release would close the channel on a removal, so it is sent the rejection to record.</summary>
+    /// <summary>A coordinator of an earlier release cannot execute every command, so it is sent the rejection to record.</summary>
     private void Send(OperatorCommand command)
     {
-        if (command is OperatorCommand.RemoveElection && channel is { IsOpen: true, MaxFormat: < DataFormat.Latest, Coordinator: { } older })
+        if (command.NeedsLatestFormat && channel is { IsOpen: true, MaxFormat: < DataFormat.Latest, Coordinator: { } older })
         {
             var message = DataFormat.DescribeOlder([older]);
             command = new OperatorCommand.NoteRefusal(command.VerbName, command.About, DataFormat.Field, message, command.By)

@@ -3,7 +3,7 @@ using Failover.Sessions;
 
 namespace Failover.Cli.Tests.Verbs;
 
-/// <summary>A cluster of 1,000 elections, a set of 16 partitions and 30 members. Voter n1 is down, and its 50 elections await approval.</summary>
+/// <summary>1,000 elections, 16 partitions and 30 members. Voter n1 is down, and its 50 elections await approval.</summary>
 public sealed class ManyElectionsTests
 {
     private static readonly ClusterStatus Status = new FakeCluster().Status with
@@ -127,7 +127,7 @@ public sealed class ManyElectionsTests
     {
         var name = $"job-{number:0000}";
         var election = number <= 950 ? FakeCluster.Led("n2", 5) : FakeCluster.Vacant(1 + (number % 3), number);
-        return election with { Name = name, Candidates = [], Request = election.Request is { } open ? open with { Election = name } : null };
+        return election with { Name = name, Request = election.Request is { } open ? open with { Election = name } : null };
     }
 
     private static ElectionStatus Partition(Partition partition) =>

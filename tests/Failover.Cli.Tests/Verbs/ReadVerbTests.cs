@@ -79,7 +79,7 @@ public sealed class ReadVerbTests
         Assert.Equal(0, await tool.RunAsync("requests", "dispatcher"));
 
         Assert.All(
-            ["promote n2#3 in dispatcher, in term 6", "its lease has expired", "does not respond", "2345 ms earlier", "no more can fail", "(--force overrides)"],
+            ["promote n2#3 in dispatcher, in term 6", "its lease has expired", "does not respond", "2.3 s earlier", "no more can fail", "(--force overrides)"],
             text => Assert.Contains(text, tool.Out.Text, StringComparison.Ordinal));
     }
 

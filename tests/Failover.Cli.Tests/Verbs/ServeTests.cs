@@ -168,7 +168,8 @@ public sealed class ServeTests : IDisposable
         await run;
 
         Assert.Contains(expected, text, StringComparison.Ordinal);
-        Assert.Equal(expected.StartsWith("failover_", StringComparison.Ordinal) ? HttpStatusCode.OK : HttpStatusCode.Unauthorized, response.StatusCode);
+        var isAdmitted = expected.StartsWith("failover_", StringComparison.Ordinal);
+        Assert.Equal(isAdmitted ? HttpStatusCode.OK : HttpStatusCode.Unauthorized, response.StatusCode);
     }
 
     [Fact]

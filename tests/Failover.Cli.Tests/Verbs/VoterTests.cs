@@ -16,7 +16,7 @@ public sealed class VoterTests
 
         Assert.Equal(code, await tool.RunAsync("members", "add", "n4", "--reason", "a fourth machine"));
 
-        Assert.Contains($"Would be done: {Outlook}.", tool.Error.Text, StringComparison.Ordinal);
+        Assert.Contains("Would be done: the voters are n1, n2, n3, n4, and 1 of 4 may fail;", tool.Error.Text, StringComparison.Ordinal);
         Assert.Contains("Add n4 as a voter? [y/N]", tool.Error.Text, StringComparison.Ordinal);
         Assert.Equal(acts, member.Acts.Count);
         Assert.Equal("""{"reason":"a fourth machine","dryRun":true}""", member.Acts[0].Body);

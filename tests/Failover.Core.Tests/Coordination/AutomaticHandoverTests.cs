@@ -68,13 +68,15 @@ public sealed class AutomaticHandoverTests
     {
         var (known, ignored) = (Run(Planned), Run(Approved(2)));
 
-        Assert.Equal((ignored.State.Audit.Head, Approved(2), true), (known.State.Audit.Head, known.Election.Policy, known.Election.IsVacant));
+        Assert.Equal(ignored.State.Audit.Head, known.State.Audit.Head);
+        Assert.Equal((Approved(2), true), (known.Election.Policy, known.Election.IsVacant));
         Assert.DoesNotContain("automaticHandover", Encoding.UTF8.GetString(CoreCodec.Encode(ignored.State)), StringComparison.Ordinal);
 
         static StateBuilder Run(PromotionPolicy policy)
         {
             var log = new StateBuilder().Apply(new Command.OpenSession(Session("a")), new Command.OpenSession(Session("b")));
-            log.Apply(new Command.Enrol(Id("a"), [new Enrolment("e", 0, policy)]), new Command.Enrol(Id("b"), [new Enrolment("e", 0, policy)]));
+            var enrolment = new Enrolment("e", 0, policy);
+            log.Apply(new Command.Enrol(Id("a"), [enrolment]), new Command.Enrol(Id("b"), [enrolment]));
             Assert.Equal(Approved(2), log.Election.Policy);
             return log.Lead("a").Under(policy)
                 .Apply(new Command.Vacate("e", 1, VacancyCause.HandedOver, null, 0), new Command.Promote("e", 1, Id("b")));

@@ -16,11 +16,13 @@ public sealed class VoterAlertWatchTests
         Assert.Empty(Evaluate(29));
         var alert = Assert.Single(Evaluate(30));
         Assert.Equal((Alert.VoterDown, "n3"), (alert.Event, alert.Voter));
-        Assert.Equal("Voter n3 of cluster shop has been down for 30 s. No more voters may fail: the next failure stops the cluster.", alert.Text);
+        Assert.Equal(
+            "Voter n3 of cluster shop has been down for 30 s. No more voters may fail: the next failure stops the cluster.", alert.Text);
         Assert.Empty(Evaluate(31));
 
         var resolution = Assert.Single(Evaluate(32, isUp: true));
-        Assert.Equal((Alert.VoterUp, "Voter n3 of cluster shop is up again: 3 of 3 voters up, 1 may fail."), (resolution.Event, resolution.Text));
+        Assert.Equal(Alert.VoterUp, resolution.Event);
+        Assert.Equal("Voter n3 of cluster shop is up again: 3 of 3 voters up, 1 may fail.", resolution.Text);
         Assert.Equal([alert.Id], resolution.Ends);
 
         // A receiver that deduplicates must not drop the next outage.

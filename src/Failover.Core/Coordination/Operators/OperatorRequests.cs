@@ -73,7 +73,7 @@ internal sealed class OperatorRequests(TermContext context, CandidateFacts candi
     {
         var command = pending.Command;
         var commands = Translate(state, pending).ToArray();
-        if (commands is [] && command is OperatorCommand.RemoveElection)
+        if (commands is [] && command.NeedsLatestFormat)
         {
             return null;
         }
