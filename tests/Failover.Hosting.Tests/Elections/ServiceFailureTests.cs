@@ -1,5 +1,7 @@
+using Failover.Elections;
 using Failover.Leaderships;
 using Failover.Leases;
+using Failover.Operations;
 
 namespace Failover.Hosting.Tests.Elections;
 
@@ -141,6 +143,19 @@ public sealed class ServiceFailureTests
 
         await harness.Lifetime.StopRequested.Soon();
         Assert.False(harness.Driver.HasCalls);
+    }
+
+    [Fact]
+    public async Task StopHost_is_not_mistaken_for_a_planned_handover()
+    {
+        await using var harness = CreateHarness(options => options.ServiceFailureAction = ServiceFailureAction.StopHost);
+        var election = new ElectionState { Name = "orders", Policy = new PromotionPolicy { AutomaticHandover = true } };
+        harness.Feed.State = new ClusterState { Elections = ElectionTable.Of([election]) };
+        harness.Script.Body = (_, _) => throw new InvalidOperationException("broken");
+        harness.Elect(term: 1);
+
+        await harness.Lifetime.StopRequested.Soon();
+        Assert.StartsWith("resign orders 1 ServiceFailed:", await harness.Driver.NextAsync(), StringComparison.Ordinal);
     }
 
     [Theory]

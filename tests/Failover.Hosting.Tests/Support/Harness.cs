@@ -1,6 +1,7 @@
 using Failover.Driver;
 using Failover.Leaderships;
 using Failover.Leases;
+using Failover.Membership;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
@@ -59,6 +60,8 @@ internal sealed class Harness : IAsyncDisposable
     public HostStart Start { get; }
 
     public ShutdownSequence Shutdown => _services.GetRequiredService<ShutdownSequence>();
+
+    public ClusterFeed Feed => _services.GetRequiredService<ClusterFeed>();
 
     public static Harness Create(Action<IFailoverBuilder>? build = null, Action<ElectionOptions>? configure = null, bool isStarted = true)
     {
