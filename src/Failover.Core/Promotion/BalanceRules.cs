@@ -34,7 +34,9 @@ internal static class BalanceRules
     /// <summary>The other eligible candidates that the policy would promote without approval.</summary>
     private static IEnumerable<Candidate> FindAllowed(ClusterState state, ElectionState election)
     {
-        var released = election with { Leader = null, Cause = VacancyCause.HandedOver };
+        // The automatic handover exempts stops and drains, which cannot wait. Balancing is optional.
+        var policy = election.Policy.AutomaticHandover ? election.Policy with { AutomaticHandover = false } : election.Policy;
+        var released = election with { Leader = null, Cause = VacancyCause.HandedOver, Policy = policy };
         return election.Candidates.Values.Where(candidate =>
             candidate.Member != election.Leader?.Member
             && Eligibility.Check(state, election, candidate.Member) is null

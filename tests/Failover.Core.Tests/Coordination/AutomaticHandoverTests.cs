@@ -1,4 +1,5 @@
 using System.Text;
+using Failover.Promotion;
 using Failover.Serialization;
 using static Failover.Core.Tests.Support.StateBuilder;
 
@@ -81,6 +82,14 @@ public sealed class AutomaticHandoverTests
             return log.Lead("a").Under(policy)
                 .Apply(new Command.Vacate("e", 1, VacancyCause.HandedOver, null, 0), new Command.Promote("e", 1, Id("b")));
         }
+    }
+
+    [Fact]
+    public void Balancing_still_needs_approval()
+    {
+        var log = Upgraded(Planned);
+
+        Assert.Equal("promotions require approval", BalanceRules.WhyLeftOut(log.State, log.Election));
     }
 
     [Fact]
