@@ -104,11 +104,7 @@ internal sealed class CoordinatorRole(
         _watches.Add(process, watching);
         _ = port.WatchAsync(new PeerIdentity(process.Member, process.Process), process.EndPoint, Ended, watching.Token);
 
-        void Ended()
-        {
-            inbox.Post(now => coordinator.WatchEnded(process, now));
-            TieredCompilationPause.Shared.Begin();
-        }
+        void Ended() => inbox.Post(now => coordinator.WatchEnded(process, now));
     }
 
     private void OnMemberMessage(int number, SessionMessage message, TimeSpan now)
@@ -130,7 +126,6 @@ internal sealed class CoordinatorRole(
         if (message is SessionMessage.Goodbye or SessionMessage.Renew { Leaving: true })
         {
             _leaving.Add(number);
-            TieredCompilationPause.Shared.Begin();
         }
 
         coordinator.Received(number, message, now);

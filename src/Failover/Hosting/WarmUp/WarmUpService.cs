@@ -16,7 +16,6 @@ namespace Failover.Hosting;
 /// </summary>
 internal sealed class WarmUpService(
     ClusterSettings settings,
-    FailoverRegistrations registrations,
     IClusterNetwork network,
     CurrentLease lease,
     ClusterFeed feed,
@@ -57,18 +56,8 @@ internal sealed class WarmUpService(
             if (Interlocked.Exchange(ref IsDone, 1) == 0)
             {
                 limit.CancelAfter(Limit);
-                await using (var cluster = new WarmUpCluster())
-                {
-                    await cluster.RunAsync(limit.Token);
-                }
-
-                // Prepare afterwards, or the warm-up cluster would use up the prepared methods.
-                TieredCompilationPause.Shared.Prepare();
-            }
-
-            foreach (var service in registrations.LeaderServices.Select(use => use.Job).Distinct())
-            {
-                LeaderServiceCompiler.Compile(service);
+                await using var cluster = new WarmUpCluster();
+                await cluster.RunAsync(limit.Token);
             }
         }
 #pragma warning disable CA1031 // The only consequence is that the next failover takes a few milliseconds longer.

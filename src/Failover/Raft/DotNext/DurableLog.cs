@@ -373,7 +373,6 @@ internal sealed class DurableLog : WriteAheadLog, IPersistentState
         }
 
         // During a planned stop, the entry that promotes this member is its first sign of the failover.
-        TieredCompilationPause.Shared.Begin();
         var fresh = batch[known..];
         startIndex += known;
         Failpoints.Reach(Failpoint.EntriesReceived);
