@@ -26,7 +26,7 @@ internal sealed class ApprovalSuite(Form form, ToolRun tool)
         (var http, leader) = await MeasureAsync(cluster, leader, runs, ApproveOverHttpAsync);
         (var withTool, leader) = await MeasureAsync(cluster, leader, runs, ApproveWithToolAsync);
         var start = await StartOfToolAsync(await AddressAsync(cluster, leader), runs);
-        Console.WriteLine("| what | form | runs | min | p50 | p99 | max | target |");
+        Console.WriteLine("| what | form | runs | min | p50 | p95 | max | target |");
         Console.WriteLine("| --- | --- | --- | --- | --- | --- | --- | --- |");
         Console.WriteLine(new Figures("approved over HTTP, to the next leader acting (ms)", http, Target) { Form = form.Name }.ToRow());
         Console.WriteLine(new Figures("the tool's process started, to the next leader acting (ms)", withTool, Target) { Form = form.Name }.ToRow());

@@ -30,6 +30,8 @@ internal sealed class ComparedCluster(Form form, TimeSpan patience) : IAsyncDisp
     /// <summary>Sends the leader a signal, waits for the next, and ends what is left of the process.</summary>
     public async Task HarmLeaderAsync(ProcessSignal signal)
     {
+        // With a short lease, the leader may have changed while other members were starting.
+        _leader = _cluster.TakeLast("began") ?? _leader;
         var process = _cluster.Member(_leader);
         var at = Stopwatch.GetTimestamp();
         process.Send(signal);

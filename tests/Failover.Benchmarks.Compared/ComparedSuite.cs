@@ -20,9 +20,9 @@ internal static class ComparedSuite
 
     private static readonly (string What, ProcessSignal Signal)[] Faults =
     [
-        ("killed (SIGKILL)", ProcessSignal.Kill),
-        ("stopped (SIGTERM)", ProcessSignal.Terminate),
-        ("hangs (SIGSTOP)", ProcessSignal.Stop),
+        ("Crash (SIGKILL)", ProcessSignal.Kill),
+        ("Shutdown (SIGTERM)", ProcessSignal.Terminate),
+        ("Hang (SIGSTOP)", ProcessSignal.Stop),
     ];
 
     /// <summary>Measures contenders in turns, and prints the table.</summary>
@@ -46,7 +46,7 @@ internal static class ComparedSuite
     {
         await using var etcd = await EtcdServer.TryStartAsync(Path.Combine(directory, "etcd"));
         await using var postgres = await PostgresServer.TryStartAsync(Path.Combine(directory, "postgres"));
-        List<Contender> contenders = [Contender.Failover, Contender.DotNext];
+        List<Contender> contenders = [Contender.Failover, Contender.ShortLease, Contender.DotNext];
         if (etcd is not null)
         {
             contenders.Add(Contender.Etcd(etcd.Address));
@@ -59,11 +59,11 @@ internal static class ComparedSuite
         }
 
         contenders.Add(Contender.Akka);
-        contenders.RemoveAll(contender => contender != Contender.Failover && wanted.Count > 0 && !wanted.Contains(contender.Arguments[0]));
+        contenders.RemoveAll(contender => wanted.Count > 0 && !wanted.Append(Contender.OfFailover).Contains(contender.Arguments[0]));
         contenders.AddRange(wanted.Where(name => name.Contains('=', StringComparison.Ordinal)).Select(Form.Parse).Select(Contender.Release));
-        Console.WriteLine($"| without a leader (ms): p50 (longest; times as long as Failover) | {string.Join(" | ", Faults.Select(fault => fault.What))} | |");
-        Console.WriteLine($"| --- |{string.Concat(Faults.Select(_ => " --- |"))} --- |");
-        double[] reference = [];
+        Console.WriteLine("Median time without a leader in milliseconds, with the 95th percentile in parentheses:\n");
+        PrintHeader(["System", .. Faults.Select(fault => fault.What), "Configuration"]);
+        Dictionary<Contender, Figures[]> results = [];
 
         // Those whose faults take a minute come alone: their idle processes would disturb the milliseconds of the others.
         var isSlow = contenders.ToLookup(contender => contender.IsSlow);
@@ -71,16 +71,26 @@ internal static class ComparedSuite
         {
             foreach (var (contender, figures) in group.Zip(await MeasureInTurnsAsync(group, group[0].IsSlow ? Math.Min(runs, SlowRuns) : runs)))
             {
-                reference = reference is [] ? [.. figures.Select(times => times.Median)] : reference;
-                var cells = figures.Select((times, index) => times.ToCell(reference[index]));
-                Console.WriteLine($"| {contender.Name} | {string.Join(" | ", cells)} | {contender.Settings} |");
+                results[contender] = figures;
+                PrintRow([contender.Name, .. figures.Select(ToCell), contender.Settings]);
+            }
+        }
+
+        if (results.FirstOrDefault(result => result.Key.Arguments[0] == Contender.OfEtcd).Value is { } reference)
+        {
+            Console.WriteLine();
+            PrintHeader(["Median relative to etcd's", .. Faults.Select(fault => fault.What)]);
+            foreach (var contender in new[] { Contender.Failover, Contender.ShortLease })
+            {
+                var ratios = results[contender].Zip(reference, (own, etcds) => own.Median / etcds.Median);
+                PrintRow([contender.Name, .. ratios.Select(ratio => ratio.ToString("F2", CultureInfo.InvariantCulture))]);
             }
         }
     }
 
     /// <summary>Each contender meets a fault before any meets the next: so a slow minute of the machine is slow for all.</summary>
     /// <returns>For each contender, the times of each kind of fault.</returns>
-    private static async Task<List<Times[]>> MeasureInTurnsAsync(Contender[] contenders, int runs)
+    private static async Task<List<Figures[]>> MeasureInTurnsAsync(Contender[] contenders, int runs)
     {
         var settle = contenders.Max(contender => contender.Settle);
         List<ComparedCluster> clusters = [];
@@ -111,7 +121,7 @@ internal static class ComparedSuite
                 }
             }
 
-            return [.. clusters.Select(cluster => Array.ConvertAll(Faults, fault => new Times(cluster.TimesOf(fault.Signal))))];
+            return [.. clusters.Select(cluster => Array.ConvertAll(Faults, fault => new Figures(fault.What, cluster.TimesOf(fault.Signal))))];
         }
         finally
         {
@@ -122,12 +132,15 @@ internal static class ComparedSuite
         }
     }
 
-    private sealed record Times(IReadOnlyList<double> Milliseconds)
-    {
-        public double Median => Milliseconds.Order().ElementAt(Milliseconds.Count / 2);
+    private static string ToCell(Figures times) => double.IsInfinity(times.Median)
+        ? string.Create(CultureInfo.InvariantCulture, $"none within {Patience.TotalSeconds:F0} s")
+        : string.Create(CultureInfo.InvariantCulture, $"{times.Median:F0} ({times.Percentile(95):F0})");
 
-        public string ToCell(double reference) => double.IsInfinity(Median)
-            ? string.Create(CultureInfo.InvariantCulture, $"none within {Patience.TotalSeconds:F0} s")
-            : string.Create(CultureInfo.InvariantCulture, $"{Median:F0} ({Milliseconds.Max():F0}; {Median / reference:F1})");
+    private static void PrintHeader(string[] columns)
+    {
+        PrintRow(columns);
+        PrintRow([.. columns.Select(_ => "---")]);
     }
+
+    private static void PrintRow(string[] cells) => Console.WriteLine($"| {string.Join(" | ", cells)} |");
 }

@@ -17,15 +17,22 @@ internal sealed record Contender(string Name, string Settings, IReadOnlyList<str
 
     /// <summary>A member goes through a failover by itself some seconds after it has joined, and takes longer until then.</summary>
     public static Contender Failover { get; } =
-        new("Failover", "defaults: lease 2 s", [OfFailover], TimeSpan.FromSeconds(10));
+        new("Failover", "Defaults: 2 s lease", [OfFailover], TimeSpan.FromSeconds(4));
+
+    public static Contender ShortLease { get; } = Failover with
+    {
+        Name = "Failover, 500 ms lease",
+        Settings = "Only `LeaseDuration` is set",
+        Form = Failover.Form with { Lease = TimeSpan.FromMilliseconds(500) },
+    };
 
     /// <summary>The failure detector and the split-brain resolver take most of the time, so a member is back when the others have agreed.</summary>
     public static Contender Akka { get; } =
-        new("Akka.NET, cluster singleton", "defaults: split-brain resolver, stable after 20 s", [OfAkka], TimeSpan.FromSeconds(20), IsSlow: true);
+        new("Akka.NET cluster singleton", "Defaults: split-brain resolver, stable after 20 s", [OfAkka], TimeSpan.FromSeconds(20), IsSlow: true);
 
     /// <summary>The library under Failover, used alone.</summary>
     public static Contender DotNext { get; } =
-        new("DotNext, Raft over TCP", "defaults: election timeout 150 to 300 ms, votes kept in memory", [OfDotNext], TimeSpan.FromSeconds(3));
+        new("DotNext Raft over TCP", "Defaults: 150 to 300 ms election timeout, votes in memory", [OfDotNext], TimeSpan.FromSeconds(3));
 
     /// <summary>What its members run: this program, unless it is another release of Failover.</summary>
     public Form Form { get; private init; } = new(Name, Path.Combine(AppContext.BaseDirectory, "Failover.Benchmarks.Compared.dll"), [.. Arguments]);
@@ -34,11 +41,11 @@ internal sealed record Contender(string Name, string Settings, IReadOnlyList<str
     public static Contender Release(Form form) => Failover with { Name = form.Name, Form = form };
 
     public static Contender Etcd(string server) =>
-        new("etcd, election", $"one server; lease {Members.EtcdElection.LeaseSeconds} s, the shortest that it grants", [OfEtcd, server], TimeSpan.FromSeconds(3));
+        new("etcd election", $"One server; {Members.EtcdElection.LeaseSeconds} s lease, the shortest that it grants", [OfEtcd, server], TimeSpan.FromSeconds(3));
 
     public static Contender Postgres(string server) => new(
-        "PostgreSQL, advisory lock", "one server; a holder never hears that it lost the lock", [OfPostgres, server], TimeSpan.FromSeconds(3));
+        "PostgreSQL advisory lock", "One server. The holder is not notified if it loses the lock", [OfPostgres, server], TimeSpan.FromSeconds(3));
 
     public static Contender WatchedPostgres(string server) => new(
-        "PostgreSQL, advisory lock, watched", "one server; DistributedLock.Postgres watches the connection (`HandleLostToken`)", [OfWatchedPostgres, server], TimeSpan.FromSeconds(3), IsSlow: true);
+        "PostgreSQL advisory lock, monitored", "DistributedLock.Postgres with `HandleLostToken`", [OfWatchedPostgres, server], TimeSpan.FromSeconds(3), IsSlow: true);
 }

@@ -66,12 +66,23 @@ internal sealed class BenchCluster(Form form, string? certificates = null) : IAs
     private void Run(string name, params string[] arguments)
     {
         string[] ports = [.. _ports.Select(port => port.Number.ToString(CultureInfo.InvariantCulture))];
+        Dictionary<string, string> environment = [];
+        if (certificates is not null)
+        {
+            environment[BenchMember.Certificates] = certificates;
+        }
+
+        if (form.Lease is { } lease)
+        {
+            environment["Failover__LeaseDuration"] = lease.ToString();
+        }
+
         _members[name] = MemberProcess.Start(
             name,
             form.Program,
             [.. form.Arguments, .. arguments, .. ports],
             line => Take(name, line),
-            certificates is null ? null : new ProcessSurroundings { Environment = new Dictionary<string, string> { [BenchMember.Certificates] = certificates } });
+            new ProcessSurroundings { Environment = environment });
     }
 
     /// <summary>Waits for the next line of that kind, and forgets those before it.</summary>
@@ -86,6 +97,18 @@ internal sealed class BenchCluster(Form form, string? certificates = null) : IAs
                 return (line.Member, line.Value, line.At);
             }
         }
+    }
+
+    /// <summary>Discards the lines that have arrived, and returns the member that printed the last one of that kind, or null.</summary>
+    public string? TakeLast(string what)
+    {
+        string? member = null;
+        while (_arrived.Wait(0) && _lines.TryDequeue(out var line))
+        {
+            member = line.What == what ? line.Member : member;
+        }
+
+        return member;
     }
 
     public async Task<string> CoordinatorAsync(string askedMember)

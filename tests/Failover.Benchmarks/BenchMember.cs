@@ -21,7 +21,7 @@ internal static class BenchMember
     public static async Task RunAsync(string name, string directory, string[] ports)
     {
         var builder = Host.CreateEmptyApplicationBuilder(null);
-        builder.Configuration.AddInMemoryCollection(Settings(name, directory, ports));
+        builder.Configuration.AddInMemoryCollection(Settings(name, directory, ports)).AddEnvironmentVariables();
         builder.Logging.SetMinimumLevel(Level).AddSimpleConsole(options =>
         {
             options.SingleLine = true;

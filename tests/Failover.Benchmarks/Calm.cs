@@ -2,29 +2,32 @@ using Failover.Testing;
 
 namespace Failover.Benchmarks;
 
-/// <summary>Waits for members that start or warm up. How long they take depends on the machine, and a fault meanwhile would measure that.</summary>
+/// <summary>Waits for members to start and warm up. A fault during that time would measure CPU contention.</summary>
 internal static class Calm
 {
-    /// <summary>How much of a processor all members use together when they are idle, at most.</summary>
-    private const double IdleShare = 0.3;
+    /// <summary>The share of a core that idle members use at most: a base for background JIT compilation, and a part per member.</summary>
+    private const double IdleShare = 0.2, IdleSharePerMember = 0.02;
 
     /// <summary>Longer than any pause within a warm-up.</summary>
-    private static readonly TimeSpan Glance = TimeSpan.FromSeconds(1.5);
+    private static readonly TimeSpan SampleTime = TimeSpan.FromSeconds(1.5);
 
-    /// <summary>Waits for that long, and then until the members leave the processors alone, or for twice as long.</summary>
+    private static readonly TimeSpan MaxWait = TimeSpan.FromSeconds(30);
+
+    /// <summary>Waits for the given time, and then until the members are idle.</summary>
     public static async Task WaitAsync(IEnumerable<MemberProcess> members, TimeSpan time)
     {
         await Task.Delay(time, TimeProvider.System);
-        for (var waited = TimeSpan.Zero; waited < 2 * time; waited += Glance)
+        for (var waited = TimeSpan.Zero; waited < MaxWait; waited += SampleTime)
         {
-            var before = ProcessorTime();
-            await Task.Delay(Glance, TimeProvider.System);
-            if (ProcessorTime() - before < Glance * IdleShare)
+            var before = CpuTimeOf(members);
+            await Task.Delay(SampleTime, TimeProvider.System);
+            if (CpuTimeOf(members) - before < SampleTime * (IdleShare + (IdleSharePerMember * members.Count())))
             {
                 return;
             }
         }
-
-        TimeSpan ProcessorTime() => members.Where(member => !member.HasExited).Aggregate(TimeSpan.Zero, (sum, member) => sum + member.ProcessorTime);
     }
+
+    public static TimeSpan CpuTimeOf(IEnumerable<MemberProcess> members) =>
+        members.Where(member => !member.HasExited).Aggregate(TimeSpan.Zero, (sum, member) => sum + member.ProcessorTime);
 }

@@ -2,17 +2,16 @@ using System.Globalization;
 
 namespace Failover.Benchmarks;
 
-/// <summary>The figures of one measurement, in milliseconds.</summary>
-internal sealed record Figures(string What, IReadOnlyList<double> Values, string Target, string Form = "")
+/// <summary>The samples of one measurement.</summary>
+internal sealed record Figures(string What, IReadOnlyList<double> Values, string Target = "", string Form = "")
 {
-    public string ToRow()
-    {
-        double[] sorted = [.. Values.Order()];
-        return string.Create(
-            CultureInfo.InvariantCulture,
-            $"| {What} | {Form} | {sorted.Length} | {At(sorted, 0):F1} | {At(sorted, 0.5):F1} | {At(sorted, 0.99):F1} | {At(sorted, 1):F1} | {Target} |");
-    }
+    public double Median => Percentile(50);
 
-    private static double At(double[] sorted, double quantile) =>
-        sorted.Length == 0 ? double.NaN : sorted[(int)Math.Ceiling(quantile * (sorted.Length - 1))];
+    /// <summary>The nearest-rank percentile, which is always one of the samples.</summary>
+    public double Percentile(int percent) =>
+        Values.Count == 0 ? double.NaN : Values.Order().ElementAt(Math.Max(0, (int)Math.Ceiling(percent * Values.Count / 100.0) - 1));
+
+    public string ToRow() => string.Create(
+        CultureInfo.InvariantCulture,
+        $"| {What} | {Form} | {Values.Count} | {Percentile(0):F1} | {Median:F1} | {Percentile(95):F1} | {Percentile(100):F1} | {Target} |");
 }

@@ -9,6 +9,9 @@ internal sealed record Form(string Name, string Program, params string[] Argumen
     /// <summary>This program as it was built: compiled while it runs.</summary>
     public static Form Own { get; } = new("JIT", Path.Combine(AppContext.BaseDirectory, "Failover.Benchmarks.dll"));
 
+    /// <summary>The members' <c>LeaseDuration</c>, or null for the default.</summary>
+    public TimeSpan? Lease { get; init; }
+
     /// <summary>Reads <c>NAME=PROGRAM</c>.</summary>
     public static Form Parse(string text) =>
         text.Split('=', 2) is [var name, var program] ? new Form(name, Path.GetFullPath(program)) : throw new FormatException($"'{text}' is not NAME=PROGRAM.");

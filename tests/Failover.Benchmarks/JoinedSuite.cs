@@ -81,7 +81,7 @@ internal static class JoinedSuite
         }
 
         Console.WriteLine();
-        Console.WriteLine("| leader killed, to the next leader acting (ms) | | runs | min | p50 | p99 | max | |");
+        Console.WriteLine("| leader killed, to the next leader acting (ms) | | runs | min | p50 | p95 | max | |");
         Console.WriteLine("| --- | --- | --- | --- | --- | --- | --- | --- |");
         Console.WriteLine(new Figures("it votes", votingTimes, "").ToRow());
         Console.WriteLine(new Figures("it has no vote", joinedTimes, "").ToRow());

@@ -1,3 +1,4 @@
+using System.Globalization;
 using Failover.Benchmarks;
 
 // Measures real member processes on loopback, with default settings, beside what this machine could do at best.
@@ -10,6 +11,12 @@ using Failover.Benchmarks;
 // Starts 3, 5 and 7 members with 1 to 10,000 elections, or as many as are given, three times each; several programs take turns.
 //   dotnet run -c Release --project tests/Failover.Benchmarks -- joined [runs]
 // Watches members that vote while 0, 50 and 200 without a vote have joined them, and kills leaders of both kinds in turns.
+//   dotnet run -c Release --project tests/Failover.Benchmarks -- coordinator [kills]
+// Kills the coordinator 100 times, and reports how long the next takes.
+//   dotnet run -c Release --project tests/Failover.Benchmarks -- idle [seconds [NAME=PROGRAM...]]
+// Measures idle members for 60 s, after waiting as long, alongside other builds.
+//   dotnet run -c Release --project tests/Failover.Benchmarks -- leases [seconds [idle|busy]]
+// Counts needless failovers with leases of 0.5, 1 and 2 s: for 600 s on an idle machine, then as long with every core busy.
 if (args is ["member", var name, var directory, .. var ports])
 {
     await BenchMember.RunAsync(name, directory, ports);
@@ -18,13 +25,13 @@ if (args is ["member", var name, var directory, .. var ports])
 
 if (args is ["scale-member", var scaled, var data, var elections, .. var addresses])
 {
-    await ScaleMember.RunAsync(scaled, data, int.Parse(elections, System.Globalization.CultureInfo.InvariantCulture), addresses);
+    await ScaleMember.RunAsync(scaled, data, Number(elections), addresses);
     return;
 }
 
 if (args is ["joined-members", var prefix, var number, .. var voters])
 {
-    await JoinedMembers.RunAsync(prefix, int.Parse(number, System.Globalization.CultureInfo.InvariantCulture), voters);
+    await JoinedMembers.RunAsync(prefix, Number(number), voters);
     return;
 }
 
@@ -34,23 +41,18 @@ if (OperatingSystem.IsWindows())
     return;
 }
 
-if (args is ["scale", .. var counts])
+await (args switch
 {
-    await ScaleSuite.RunAsync(counts);
-    return;
-}
+    ["scale", .. var counts] => ScaleSuite.RunAsync(counts),
+    ["tls", ..] => TlsSuite.RunAsync(NumberAt(1, 20)),
+    ["joined", ..] => JoinedSuite.RunAsync(NumberAt(1, 20)),
+    ["coordinator", ..] => CoordinatorSuite.RunAsync(NumberAt(1, 100)),
+    ["idle", ..] => IdleSuite.RunAsync(TimeSpan.FromSeconds(NumberAt(1, 60)), [.. args.Skip(2).Select(Form.Parse)]),
+    ["leases", _, "idle" or "busy"] => LeaseSuite.RunAsync(TimeSpan.FromSeconds(Number(args[1])), [args[2] == "busy"]),
+    ["leases"] or ["leases", _] => LeaseSuite.RunAsync(TimeSpan.FromSeconds(NumberAt(1, 600)), [false, true]),
+    _ => Suite.RunAsync(NumberAt(0, 20), args.Length > 1 ? [.. args.Skip(1).Select(Form.Parse)] : [Form.Own]),
+});
 
-if (args is ["tls", .. var count])
-{
-    await TlsSuite.RunAsync(count is [var times] ? int.Parse(times, System.Globalization.CultureInfo.InvariantCulture) : 20);
-    return;
-}
+int NumberAt(int index, int fallback) => index < args.Length ? Number(args[index]) : fallback;
 
-if (args is ["joined", .. var kills])
-{
-    await JoinedSuite.RunAsync(kills is [var often] ? int.Parse(often, System.Globalization.CultureInfo.InvariantCulture) : 20);
-    return;
-}
-
-var runs = args is [var given, ..] ? int.Parse(given, System.Globalization.CultureInfo.InvariantCulture) : 20;
-await Suite.RunAsync(runs, args.Length > 1 ? [.. args.Skip(1).Select(Form.Parse)] : [Form.Own]);
+static int Number(string text) => int.Parse(text, CultureInfo.InvariantCulture);

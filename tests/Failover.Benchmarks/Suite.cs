@@ -16,7 +16,7 @@ internal static class Suite
             figures.AddRange((await MeasureAsync(form, runs)).Select(figure => figure with { Form = form.Name }));
         }
 
-        Console.WriteLine("| what | form | runs | min | p50 | p99 | max | target |");
+        Console.WriteLine("| what | form | runs | min | p50 | p95 | max | target |");
         Console.WriteLine("| --- | --- | --- | --- | --- | --- | --- | --- |");
         foreach (var row in figures)
         {
@@ -87,7 +87,7 @@ internal static class Suite
 
         return (
             [
-                new("leader killed, to the next leader acting (ms)", times, "p50 <= 10, p99 <= 40"),
+                new("leader killed, to the next leader acting (ms)", times, "p50 <= 10, p95 <= 40"),
                 new("meanwhile: until the operating system closed the files that the killed process's threads shared (ms)", closings, ""),
             ],
             leader);

@@ -25,7 +25,7 @@ internal static class TlsSuite
                 encryptedLeader = await KillAsync(encrypted, encryptedLeader, encryptedTimes);
             }
 
-            Console.WriteLine("| leader killed, to the next leader acting (ms) | | runs | min | p50 | p99 | max | |");
+            Console.WriteLine("| leader killed, to the next leader acting (ms) | | runs | min | p50 | p95 | max | |");
             Console.WriteLine("| --- | --- | --- | --- | --- | --- | --- | --- |");
             Console.WriteLine(new Figures("plain", plainTimes, "").ToRow());
             Console.WriteLine(new Figures("with certificates", encryptedTimes, "").ToRow());
