@@ -83,9 +83,10 @@ internal static partial class ConsensusLogMessages
     public static partial void GaveUpOnDisk(this ILogger logger, string directory, TimeSpan busyFor);
 
     [LoggerMessage(4011, LogLevel.Warning,
-        "The round trip between members takes {RoundTrip} ms, which is too long for these settings and delays coordinator failover. On " +
-        "all members, set Failover:RequestTimeout and Failover:ConnectTimeout to at least {Step}, Failover:ElectionTimeoutLower to " +
-        "{Lower}, Failover:ElectionTimeoutUpper to {Upper} and Failover:LeaseDuration to {Lease}")]
+        "The fastest round trip to a majority of the voters took {RoundTrip} ms, which is too long for these settings and delays " +
+        "coordinator failover. If ping is much faster, the members are overloaded or throttled and need more CPU time. Otherwise, on all " +
+        "members, set Failover:RequestTimeout and Failover:ConnectTimeout to {Step}, Failover:ElectionTimeoutLower to {Lower}, " +
+        "Failover:ElectionTimeoutUpper to {Upper} and Failover:LeaseDuration to {Lease}")]
     public static partial void MembersAreFarApart(
         this ILogger logger,
         int roundTrip,

@@ -22,6 +22,9 @@ internal sealed class RaftHealth(
     ILogger logger,
     TimeProvider time)
 {
+    /// <summary>Enough for the round trips to be measured after startup, when the JIT no longer delays them.</summary>
+    private const int ChecksUntilFarApart = 10;
+
     /// <summary>
     /// The check interval while there is a leader. Each check costs a dozen context switches. A long interval is safe, because a failed log
     /// acknowledges nothing.
@@ -84,22 +87,21 @@ internal sealed class RaftHealth(
     }
 
     /// <summary>
-    /// Logs once which settings to raise if the round trip to a majority is so long that a member may campaign against a live leader.
-    /// Requires several samples, because a single one may be due to a busy machine.
+    /// Logs once which settings to raise if a majority is so far away that a member may campaign against a live leader. It judges by the
+    /// fastest round trips over several checks, because slower ones may be due to a busy machine.
     /// </summary>
     private void WarnIfFarApart()
     {
-        var roundTrip = new TimeSpan(-roster.ReachedByQuorum(member => links[member].IsOpen ? -links[member].RoundTrip.Ticks : -TimeSpan.MaxValue.Ticks));
-        _timesTooFar = roster.Quorum > 1 && roundTrip > settings.Timing.LowerElectionTimeout && roundTrip < TimeSpan.MaxValue ? _timesTooFar + 1 : 0;
-        if (_timesTooFar == 3)
+        var roundTrip = new TimeSpan(-roster.ReachedByQuorum(
+            member => -(links[member].IsOpen ? links[member].FastestRoundTrip : TimeSpan.MaxValue).Ticks));
+        var isTooFar = roster.Quorum > 1 && roundTrip > settings.Timing.LowerElectionTimeout && roundTrip < TimeSpan.MaxValue;
+        _timesTooFar = isTooFar ? _timesTooFar + 1 : 0;
+        if (_timesTooFar == ChecksUntilFarApart)
         {
-            var step = RoundedUp(roundTrip / 2, TimeSpan.FromMilliseconds(10));
-            var (lower, upper) = (3 * step, 6 * step);
-            var lease = RoundedUp((4 * upper) + (2 * settings.Timing.RenewalInterval) + settings.Timing.SafetyMargin, TimeSpan.FromSeconds(1));
-            logger.MembersAreFarApart((int)roundTrip.TotalMilliseconds, step, lower, upper, lease);
+            var advice = DistanceAdvice.For(roundTrip, settings.Timing);
+            logger.MembersAreFarApart(
+                (int)roundTrip.TotalMilliseconds, advice.RequestTimeout, advice.LowerElectionTimeout, advice.UpperElectionTimeout, advice.Lease);
         }
-
-        static TimeSpan RoundedUp(TimeSpan time, TimeSpan to) => to * Math.Ceiling(time / to);
     }
 
     private void WarnIfUnreachable()

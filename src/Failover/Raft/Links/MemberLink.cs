@@ -62,6 +62,9 @@ internal sealed class MemberLink : IAsyncDisposable
     /// <summary>The response time of a request that needs no disk access.</summary>
     public TimeSpan RoundTrip => _roundTrip.Value;
 
+    /// <inheritdoc cref="RoundTripEstimate.Fastest" />
+    public TimeSpan FastestRoundTrip => _roundTrip.Fastest;
+
     private TimeSpan Limit => _patience() + (4 * RoundTrip);
 
     /// <summary>Whether a request is pending and the peer has sent nothing for too long.</summary>

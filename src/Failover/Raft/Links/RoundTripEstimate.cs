@@ -8,8 +8,12 @@ internal sealed class RoundTripEstimate
 
     private long _last;
     private long _value;
+    private long _fastest = Max.Ticks;
 
     public TimeSpan Value => new(Volatile.Read(ref _value));
+
+    /// <summary>The shortest sample ever. Load only adds to a round trip, so this is the best estimate of the distance.</summary>
+    public TimeSpan Fastest => new(Volatile.Read(ref _fastest));
 
     /// <summary>Starts over with a guess for a new connection. The first response can only lower it.</summary>
     public void Reset(TimeSpan guess)
@@ -21,6 +25,7 @@ internal sealed class RoundTripEstimate
     public void Add(TimeSpan sample)
     {
         var ticks = Math.Min(sample.Ticks, Max.Ticks);
+        Volatile.Write(ref _fastest, Math.Min(ticks, Volatile.Read(ref _fastest)));
         Volatile.Write(ref _value, Math.Min(ticks, Interlocked.Exchange(ref _last, ticks)));
     }
 }
