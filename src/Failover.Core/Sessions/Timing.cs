@@ -33,6 +33,15 @@ internal sealed record Timing
     /// <summary>The initial connection timeout. It grows for a member with high latency.</summary>
     public TimeSpan ConnectTimeout { get; init; } = TimeSpan.FromMilliseconds(50);
 
+    /// <summary>Whether timings that were not set were derived from a short lease.</summary>
+    public bool IsDerived { get; init; }
+
+    /// <summary>The shortest lease that outlasts the replacement of a stalled coordinator (docs/design/raft.md).</summary>
+    public TimeSpan MinLease => (4 * UpperElectionTimeout) + (2 * RenewalInterval) + SafetyMargin;
+
+    /// <summary>The longest that a renewal normally waits for its confirmation: two heartbeats, each within an eighth of the lease.</summary>
+    public TimeSpan MaxConfirmationTime => Lease / 4;
+
     /// <summary>How often the coordinator sends heartbeats.</summary>
     public TimeSpan HeartbeatInterval => LowerElectionTimeout / 2;
 }

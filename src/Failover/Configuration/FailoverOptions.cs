@@ -1,3 +1,4 @@
+using Failover.Configuration;
 using Failover.Sessions;
 
 namespace Failover;
@@ -22,6 +23,8 @@ namespace Failover;
 /// </example>
 public sealed class FailoverOptions
 {
+    private readonly TimingSettings _timings = new();
+
     /// <summary>
     /// The name of the cluster: 1 to 100 letters, digits, <c>-</c>, <c>_</c> or <c>.</c>. Members with different names reject each other.
     /// Set it before the first start, because data directories and certificates are bound to it. Default: <c>failover</c>.
@@ -89,36 +92,58 @@ public sealed class FailoverOptions
     /// <summary>
     /// How long a member may act without a confirmed renewal. This is the failover time when a crash cannot be confirmed. Default: 2 s.
     /// From 200 ms to 5 min. To outlast a change of coordinator, it must be at least 4 x <see cref="ElectionTimeoutUpper"/> + 2 x
-    /// <see cref="RenewalInterval"/> + <see cref="LeaseSafetyMargin"/>.
+    /// <see cref="RenewalInterval"/> + <see cref="LeaseSafetyMargin"/>. If it is too short for their defaults, the timings that are not
+    /// set are derived from it.
     /// </summary>
+    /// <remarks>The properties of derived timings keep returning their defaults. The member logs the values in use at startup.</remarks>
     public TimeSpan LeaseDuration { get; set; } = Timing.Default.Lease;
 
     /// <summary>How often a member renews its session. Default: 250 ms. From 10 ms to a quarter of <see cref="LeaseDuration"/>.</summary>
-    public TimeSpan RenewalInterval { get; set; } = Timing.Default.RenewalInterval;
+    public TimeSpan RenewalInterval
+    {
+        get => _timings.RenewalInterval.Read();
+        set => _timings.RenewalInterval.Write(value);
+    }
 
     /// <summary>
     /// The minimum Raft election timeout: the time without contact with the coordinator after which a voter tries to replace it. Default:
     /// 150 ms. From 30 ms to 1 min.
     /// </summary>
-    public TimeSpan ElectionTimeoutLower { get; set; } = Timing.Default.LowerElectionTimeout;
+    public TimeSpan ElectionTimeoutLower
+    {
+        get => _timings.LowerElectionTimeout.Read();
+        set => _timings.LowerElectionTimeout.Write(value);
+    }
 
     /// <summary>
     /// The maximum Raft election timeout. Each attempt uses a random value between the two. Default: 300 ms. More than
     /// <see cref="ElectionTimeoutLower"/>, at most 1 min.
     /// </summary>
-    public TimeSpan ElectionTimeoutUpper { get; set; } = Timing.Default.UpperElectionTimeout;
+    public TimeSpan ElectionTimeoutUpper
+    {
+        get => _timings.UpperElectionTimeout.Read();
+        set => _timings.UpperElectionTimeout.Write(value);
+    }
 
     /// <summary>
     /// How long a voter waits for a vote, in addition to the round trip and the disk flush. Default: 50 ms. From 1 ms to a third of
     /// <see cref="ElectionTimeoutLower"/>.
     /// </summary>
-    public TimeSpan RequestTimeout { get; set; } = Timing.Default.RequestTimeout;
+    public TimeSpan RequestTimeout
+    {
+        get => _timings.RequestTimeout.Read();
+        set => _timings.RequestTimeout.Write(value);
+    }
 
     /// <summary>
     /// The initial timeout for connecting to another member. It grows for distant members. Default: 50 ms. From 1 ms to a third of
     /// <see cref="ElectionTimeoutLower"/>.
     /// </summary>
-    public TimeSpan ConnectTimeout { get; set; } = Timing.Default.ConnectTimeout;
+    public TimeSpan ConnectTimeout
+    {
+        get => _timings.ConnectTimeout.Read();
+        set => _timings.ConnectTimeout.Write(value);
+    }
 
     /// <summary>
     /// The fraction by which the rates of two members' monotonic clocks may differ. The coordinator waits that much longer than
@@ -130,7 +155,11 @@ public sealed class FailoverOptions
     /// How long before its lease expires a member stops acting and cancels its leadership tokens. Default: 200 ms. From 1 ms to less than
     /// half of <see cref="LeaseDuration"/>.
     /// </summary>
-    public TimeSpan LeaseSafetyMargin { get; set; } = Timing.Default.SafetyMargin;
+    public TimeSpan LeaseSafetyMargin
+    {
+        get => _timings.SafetyMargin.Read();
+        set => _timings.SafetyMargin.Write(value);
+    }
 
     /// <summary>How a crash is confirmed before the lease expires. Default: <see cref="CrashDetection.ConnectionRefused"/>.</summary>
     public CrashDetection CrashDetection { get; set; }
@@ -172,7 +201,7 @@ public sealed class FailoverOptions
 
     /// <summary>
     /// Whether the process rehearses a failover in memory shortly after startup, so that the first real one does not wait for the JIT. It
-    /// costs two to three seconds of CPU time, and is skipped with Native AOT. Default: true.
+    /// costs two to three seconds of CPU time, and is skipped with Native AOT or a CPU limit below one core. Default: true.
     /// </summary>
     public bool WarmUp { get; set; } = true;
 
@@ -199,4 +228,7 @@ public sealed class FailoverOptions
 
     /// <summary>Whether this member was meant to join a cluster, but has no address of one.</summary>
     internal bool IsJoinEmpty => IsJoinPresent && Join.Count == 0 && Members.Count == 0;
+
+    /// <summary>Returns the timing that results from these options with the given lease.</summary>
+    internal Timing TimingFor(TimeSpan lease) => _timings.For(lease) with { ClockRateTolerance = ClockRateTolerance };
 }

@@ -55,6 +55,7 @@ internal sealed class MemberDriver : IReplicatedLogObserver
     private IReplicatedLog _log = null!;
 
     private DateTimeOffset? _coordinatorLostAt;
+    private volatile string? _lastCoordinator;
     private long _busySince;
     private volatile bool _isStopping;
 
@@ -82,7 +83,7 @@ internal sealed class MemberDriver : IReplicatedLogObserver
         _entrySizer = new EntrySizer(settings.Session.Timing.Lease);
         _coordinator = new Coordinator(settings.Coordinator) { CommandsPerEntry = _entrySizer.Limit };
         Calls = new ApplicationCalls(settings, port, _inbox, _session, feed);
-        _lease = new SessionLeaseKeeper(settings.Session.Timing.SafetyMargin, timeProvider, watchdog, lease, metrics, session =>
+        _lease = new SessionLeaseKeeper(settings.Session.Timing, timeProvider, watchdog, lease, metrics, logger, session =>
             _inbox.Post(now => AbandonLapsed(session, now)));
         _notifier = new ElectionNotifier(settings.Session, _session, feed);
         _reporter = new ClusterEventReporter(settings.Session, settings.Coordinator.Members, metrics, logger);
@@ -108,6 +109,11 @@ internal sealed class MemberDriver : IReplicatedLogObserver
 
     /// <inheritdoc />
     public TimeSpan? BusySince => Volatile.Read(ref _busySince) is not 0 and var since ? new TimeSpan(since) : null;
+
+    /// <inheritdoc />
+    public bool MayHaveSlowerCoordinator => _settings.Session.Timing.IsDerived
+        && _lastCoordinator is var coordinator && coordinator != _settings.Session.Member
+        && !(coordinator is not null && _feed.State.SessionOf(coordinator)?.Lease?.LeaseMs <= _settings.Session.LeaseRules.LeaseMs);
 
     private TimeSpan Now => _timeProvider.GetElapsedTime(0);
 
@@ -183,6 +189,7 @@ internal sealed class MemberDriver : IReplicatedLogObserver
     public void OnCoordinatorChanged(string? member) => _inbox.Post(now =>
     {
         _feed.Coordinator = member;
+        _lastCoordinator = member ?? _lastCoordinator;
         _feed.Signal();
         _metrics.CoordinatorChanged();
         TraceCoordinator(member);

@@ -1,26 +1,30 @@
 using Failover.Diagnostics;
 using Failover.Leases;
 using Failover.Sessions;
+using Microsoft.Extensions.Logging;
 
 namespace Failover.Driver;
 
 /// <summary>
 /// Maintains and publishes the session's lease as the core directs (rules 1 and 5). For the loop thread only.
 /// </summary>
-/// <param name="safetyMargin">How long before the coordinator's deadline this process stops acting.</param>
+/// <param name="timing">The member's timing.</param>
 /// <param name="timeProvider">The clock of the driver and the lease.</param>
 /// <param name="watchdog">Ends a lease that expires while the loop is late.</param>
 /// <param name="current">Publishes the lease to other threads.</param>
 /// <param name="metrics">Counts the renewals.</param>
+/// <param name="logger">Receives the local cause of an expired lease.</param>
 /// <param name="onLapsed">Called on the watchdog's thread when a session's lease has expired; must not block.</param>
 internal sealed class SessionLeaseKeeper(
-    TimeSpan safetyMargin,
+    Timing timing,
     TimeProvider timeProvider,
     LeaseWatchdog watchdog,
     CurrentLease current,
     FailoverMetrics metrics,
+    ILogger logger,
     Action<SessionId> onLapsed)
 {
+    private readonly LeaseDiagnosis _diagnosis = new(timing, timeProvider, watchdog, logger);
     private SessionId _session;
     private DateTimeOffset _since;
     private DateTimeOffset? _renewalSentAt;
@@ -28,8 +32,12 @@ internal sealed class SessionLeaseKeeper(
     /// <summary>The lease of the current session, or null.</summary>
     public SessionLease? Current => current.Value;
 
-    /// <summary>Starts the trace span of a renewal that is about to be sent.</summary>
-    public void OnRenewalSent() => _renewalSentAt = FailoverActivity.IsListenedTo ? timeProvider.GetUtcNow() : null;
+    /// <summary>Records a renewal that is about to be sent.</summary>
+    public void OnRenewalSent()
+    {
+        _renewalSentAt = FailoverActivity.IsListenedTo ? timeProvider.GetUtcNow() : null;
+        _diagnosis.OnRenewalSent();
+    }
 
     /// <summary>Extends the session's lease; a new session gets a new one.</summary>
     /// <param name="session">The session.</param>
@@ -47,15 +55,17 @@ internal sealed class SessionLeaseKeeper(
         if (current.Value is { } lease && _session == session)
         {
             metrics.Renewed(confirmed: lease.TryExtend(timestamp));
+            _diagnosis.OnConfirmed(lease);
             return false;
         }
 
         _session = session;
         _since = timeProvider.GetUtcNow();
-        lease = new SessionLease(timeProvider, timestamp, safetyMargin);
+        lease = new SessionLease(timeProvider, timestamp, timing.SafetyMargin);
         metrics.Renewed(confirmed: lease.IsRunning);
         current.Value = lease;
         watchdog.Watch(lease, () => onLapsed(session));
+        _diagnosis.OnConfirmed(lease);
         return true;
     }
 
@@ -72,6 +82,7 @@ internal sealed class SessionLeaseKeeper(
         FailoverActivity.Record(
             "session", _since, timeProvider.GetUtcNow(), ("failover.session", session.ToString()), ("failover.reason", reason));
         current.Value = null;
+        _diagnosis.OnEnded();
         return true;
     }
 }

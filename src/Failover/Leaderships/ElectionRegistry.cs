@@ -93,6 +93,16 @@ internal sealed class ElectionRegistry : ILeaderElectionFactory
             logger.ConfigurationAdvice(advice);
         }
 
+        if (_settings.Timing is { IsDerived: true } timing)
+        {
+            logger.TimingsDerived(
+                timing.Lease.TotalMilliseconds,
+                timing.RenewalInterval.TotalMilliseconds,
+                timing.SafetyMargin.TotalMilliseconds,
+                timing.LowerElectionTimeout.TotalMilliseconds,
+                timing.UpperElectionTimeout.TotalMilliseconds);
+        }
+
         _metrics.Started(Names);
         _driver.Attach(driver);
 

@@ -26,6 +26,10 @@ internal sealed class LeaseWatchdog : IDisposable
     private readonly TokenCanceller _canceller;
     private readonly Thread _thread;
     private volatile bool _disposed;
+    private TimeSpan _totalDelay;
+
+    /// <summary>When the thread's current wait ends at the latest, or null.</summary>
+    private long? _wakeAt;
 
     /// <summary>Starts the thread.</summary>
     public LeaseWatchdog(TimeProvider timeProvider, ILogger? logger = null)
@@ -35,6 +39,19 @@ internal sealed class LeaseWatchdog : IDisposable
         _canceller = new TokenCanceller(_logger);
         _thread = new Thread(Run) { IsBackground = true, Name = "Failover lease watchdog", Priority = ThreadPriority.AboveNormal };
         _thread.Start();
+    }
+
+    /// <summary>The total time by which the thread has overslept, which shows that the whole process was paused.</summary>
+    public TimeSpan TotalDelay
+    {
+        get
+        {
+            lock (_gate)
+            {
+                var now = _timeProvider.GetTimestamp();
+                return _wakeAt is { } wakeAt && now > wakeAt ? _totalDelay + _timeProvider.GetElapsedTime(wakeAt, now) : _totalDelay;
+            }
+        }
     }
 
     /// <summary>Ends the lease when it expires.</summary>
@@ -153,7 +170,10 @@ internal sealed class LeaseWatchdog : IDisposable
                 return false;
             });
 
-            return due.Count == 0 ? wait : ShortestWait;
+            wait = due.Count == 0 ? wait : ShortestWait;
+            _totalDelay = TotalDelay;
+            _wakeAt = wait == Timeout.InfiniteTimeSpan ? null : now + _timeProvider.ToTimestampTicks(wait);
+            return wait;
         }
     }
 

@@ -1,3 +1,5 @@
+using Failover.Sessions;
+
 namespace Failover.Leases;
 
 /// <summary>
@@ -63,6 +65,10 @@ internal sealed class SessionLease
             return lapsesAt < 0 || remaining < TimeSpan.Zero ? TimeSpan.Zero : remaining;
         }
     }
+
+    /// <summary>Returns the timestamp at which the next renewal counts as late, unless the lease is extended first.</summary>
+    public long LateAt(Timing timing) =>
+        LapsesAt + _margin - TimeProvider.ToTimestampTicks(timing.Lease - timing.RenewalInterval - timing.MaxConfirmationTime);
 
     /// <summary>Extends the lease after a confirmed renewal. Never shortens it.</summary>
     /// <param name="untilTimestamp">

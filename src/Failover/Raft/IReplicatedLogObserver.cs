@@ -10,6 +10,12 @@ internal interface IReplicatedLogObserver
     TimeSpan? BusySince { get; }
 
     /// <summary>
+    /// Whether this member's election timeouts are derived from a short lease, and the coordinator is not known to have one as short. Its
+    /// heartbeats may then be too rare for those timeouts.
+    /// </summary>
+    bool MayHaveSlowerCoordinator => false;
+
+    /// <summary>
     /// This member now leads Raft in that term, and has applied every entry of earlier terms.
     /// </summary>
     void OnBecameCoordinator(long raftTerm);

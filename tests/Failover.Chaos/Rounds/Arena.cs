@@ -44,6 +44,9 @@ internal sealed class Arena : IAsyncDisposable
                 "--TaskDispatch:AssignmentTime=00:00:03",
                 "--Failover:Quarantine:AfterServiceFailure=00:00:02",
                 "--Failover:Quarantine:AfterResignation=00:00:02",
+
+                // The warm-up competes with renewals for the CPU. Its in-process cluster would trigger the failpoints of other groups.
+                $"--Failover:WarmUp={round.Group == FaultGroup.Processors && !round.Also.Contains(FaultGroup.Steps)}",
                 .. Timings(),
                 .. settings,
             ]);

@@ -21,6 +21,20 @@ public sealed class ConfirmationTests
     }
 
     [Fact]
+    public void A_member_with_a_much_shorter_lease_does_not_wait_for_the_next_heartbeat()
+    {
+        var coordinator = new CoordinatorHarness();
+        coordinator.Become();
+        coordinator.Receive("a", new SessionMessage.Hello(StateBuilder.Session("a") with { Lease = new LeaseRules(500, 0.02) }));
+        coordinator.CommitAll();
+        coordinator.PassBarriers();
+
+        coordinator.SendRenewal("a");
+
+        Assert.True(coordinator.Take<CoordinatorOutput.RaftRoundTrip>()!.IsUrgent);
+    }
+
+    [Fact]
     public void Where_somebody_waits_a_round_begins_at_once_and_serves_all()
     {
         var coordinator = CoordinatorHarness.Settled();

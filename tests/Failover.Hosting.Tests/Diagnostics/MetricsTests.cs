@@ -7,6 +7,7 @@ using Failover.Membership;
 using Failover.Operations;
 using Failover.Sessions;
 using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Logging.Abstractions;
 using Microsoft.Extensions.Time.Testing;
 
 namespace Failover.Hosting.Tests.Diagnostics;
@@ -43,7 +44,7 @@ public sealed class MetricsTests : IDisposable
     {
         var time = new FakeTimeProvider();
         using var watchdog = new LeaseWatchdog(time);
-        var keeper = new SessionLeaseKeeper(TimeSpan.Zero, time, watchdog, _lease, _metrics, _ => { });
+        var keeper = new SessionLeaseKeeper(Timing.Default, time, watchdog, _lease, _metrics, NullLogger.Instance, _ => { });
         var (session, lease) = (new SessionId("a", 1), TimeSpan.FromSeconds(2));
 
         keeper.Extend(session, time.GetElapsedTime(0) + lease);

@@ -1,5 +1,6 @@
 using Failover.Leaderships;
 using Failover.Leases;
+using Microsoft.Extensions.Time.Testing;
 
 namespace Failover.Hosting.Tests.Leases;
 
@@ -47,5 +48,24 @@ public sealed class StarvedThreadPoolTests
         {
             release.Set();
         }
+    }
+
+    [Fact]
+    public void A_probe_measures_how_long_the_thread_pool_is_blocked()
+    {
+        var (time, release) = (new FakeTimeProvider(), new ManualResetEventSlim());
+        for (var i = 0; i < Blockers; i++)
+        {
+            ThreadPool.UnsafeQueueUserWorkItem(_ => release.Wait(Waiting.Limit), null);
+        }
+
+        var probe = new ThreadPoolProbe(time);
+        time.Advance(TimeSpan.FromSeconds(1));
+        var whileBlocked = probe.Delay;
+        release.Set();
+        Assert.True(SpinWait.SpinUntil(() => probe.HasRun, Waiting.Limit));
+        time.Advance(TimeSpan.FromSeconds(1));
+
+        Assert.Equal((TimeSpan.FromSeconds(1), TimeSpan.FromSeconds(1)), (whileBlocked, probe.Delay));
     }
 }

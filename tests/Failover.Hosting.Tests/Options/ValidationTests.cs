@@ -149,11 +149,11 @@ public sealed class ValidationTests
     [Fact]
     public void A_lease_shorter_than_the_coordinators_failover() => Assert.Equal(
         [
-            "Failover:LeaseDuration = 1.5 s: must be at least 4 x ElectionTimeoutUpper + 2 x RenewalInterval + LeaseSafetyMargin " +
-            "(4 x 300 ms + 2 x 250 ms + 200 ms = 1.9 s), or leaders are lost whenever the coordinator fails. " +
-            "Raise it to 1.9 s, or lower ElectionTimeoutUpper.",
+            "Failover:LeaseDuration = 2 s: must be at least 4 x ElectionTimeoutUpper + 2 x RenewalInterval + LeaseSafetyMargin " +
+            "(4 x 400 ms + 2 x 250 ms + 200 ms = 2.3 s), or leaders are lost whenever the coordinator fails. " +
+            "Raise it to 2.3 s, or lower ElectionTimeoutUpper.",
         ],
-        OptionsTester.Refuse(("LeaseDuration", "00:00:01.500")));
+        OptionsTester.Refuse(("ElectionTimeoutUpper", "00:00:00.400")));
 
     [Fact]
     public void A_margin_that_eats_the_lease() => Assert.Equal(

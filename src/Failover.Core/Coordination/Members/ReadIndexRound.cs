@@ -46,7 +46,9 @@ internal sealed class ReadIndexRound(TermContext context, SessionAdmission admis
     /// <summary>Queues a renewal for confirmation.</summary>
     public void Enqueue(Link link, SessionMessage.Renew renewal)
     {
-        var isUrgent = MakeRoom(link) is { IsUrgent: true } || renewal.Urgent;
+        // A member with a much shorter lease than this coordinator's cannot wait for its heartbeats.
+        var hasShortLease = link.Session.Lease?.Lease < 8 * context.Settings.Timing.HeartbeatInterval;
+        var isUrgent = MakeRoom(link) is { IsUrgent: true } || renewal.Urgent || hasShortLease;
         _renewals.Add(new WaitingRenewal(link, renewal.Number, context.Now, context.NextId(), isUrgent));
         Prove();
     }

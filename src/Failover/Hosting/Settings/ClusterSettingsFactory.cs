@@ -2,7 +2,6 @@ using System.Collections.Frozen;
 using System.Net;
 using Failover.Configuration;
 using Failover.Membership;
-using Failover.Sessions;
 using Failover.Shared;
 
 namespace Failover.Hosting;
@@ -90,17 +89,7 @@ internal static class ClusterSettingsFactory
             AdvertisedAddress = options.AdvertisedAddress,
             IsWitness = options.Witness,
             WarmUp = options.WarmUp,
-            Timing = new Timing
-            {
-                Lease = options.LeaseDuration,
-                SafetyMargin = options.LeaseSafetyMargin,
-                ClockRateTolerance = options.ClockRateTolerance,
-                RenewalInterval = options.RenewalInterval,
-                LowerElectionTimeout = options.ElectionTimeoutLower,
-                UpperElectionTimeout = options.ElectionTimeoutUpper,
-                RequestTimeout = options.RequestTimeout,
-                ConnectTimeout = options.ConnectTimeout,
-            },
+            Timing = options.TimingFor(options.LeaseDuration),
             CrashDetection = options.CrashDetection,
             NonVoterCommands = options.NonVoterCommands,
             Tls = options.Tls.IsConfigured ? options.Tls : null,

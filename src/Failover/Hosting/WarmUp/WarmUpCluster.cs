@@ -41,6 +41,7 @@ internal sealed class WarmUpCluster : IAsyncDisposable
         FailoverActivity.SilenceHere();
         foreach (var address in Voters.Concat(Candidates))
         {
+            cancellationToken.ThrowIfCancellationRequested();
             await StartAsync(address, cancellationToken);
         }
 

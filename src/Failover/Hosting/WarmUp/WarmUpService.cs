@@ -18,6 +18,7 @@ internal sealed class WarmUpService(
     ClusterSettings settings,
     IClusterNetwork network,
     CurrentLease lease,
+    LeaseWatchdog watchdog,
     ClusterFeed feed,
     ILoggerFactory loggers) : BackgroundService
 {
@@ -46,18 +47,19 @@ internal sealed class WarmUpService(
         try
         {
             long index;
+            SessionLease? session;
             do
             {
                 index = feed.State.Index;
                 await Task.Delay(Patience, TimeProvider.System, stoppingToken);
+                session = lease.Value;
             }
-            while (lease.Value is null || feed.State.Index != index);
+            while (session is null || feed.State.Index != index);
 
             if (Interlocked.Exchange(ref IsDone, 1) == 0)
             {
                 limit.CancelAfter(Limit);
-                await using var cluster = new WarmUpCluster();
-                await cluster.RunAsync(limit.Token);
+                await new WarmUpGuard(CpuQuota.OfProcess, settings.Timing, watchdog, _logger).RunAsync(session, WarmUpAsync, limit.Token);
             }
         }
 #pragma warning disable CA1031 // The only consequence is that the next failover takes a few milliseconds longer.
@@ -69,5 +71,11 @@ internal sealed class WarmUpService(
                 _logger.NotWarmedUp(error);
             }
         }
+    }
+
+    private static async Task WarmUpAsync(CancellationToken cancellationToken)
+    {
+        await using var cluster = new WarmUpCluster();
+        await cluster.RunAsync(cancellationToken);
     }
 }

@@ -214,7 +214,10 @@ internal sealed class RaftLog : IReplicatedLog
         }
 
         var roster = new VoterSet(_settings.Self, [.. _settings.Members.Keys]);
-        var clock = new ElectionTimer(_settings, _pace, () => storage.FlushTime, _time);
+        var clock = new ElectionTimer(_settings, _pace, () => storage.FlushTime, _time)
+        {
+            MayHaveSlowerLeader = () => _observer.MayHaveSlowerCoordinator,
+        };
         var terms = new RaftTermGuard(() => storage.RaftTerm, (member, theirs) =>
         {
             _logger.RaftTermRefused(member, theirs, storage.RaftTerm);

@@ -1,4 +1,5 @@
 using Failover.Configuration;
+using Failover.Sessions;
 
 namespace Failover.Raft;
 
@@ -30,8 +31,15 @@ internal sealed class ElectionTimer(ConsensusSettings settings, ElectionBackoff 
     private long _countsFrom = time.GetTimestamp();
     private TimeSpan _patience = Between(settings.Timing.LowerElectionTimeout, settings.Timing.UpperElectionTimeout);
 
+    /// <summary>While this returns true, the election timeouts are at least as long as the default ones.</summary>
+    public Func<bool> MayHaveSlowerLeader { get; init; } = static () => false;
+
     /// <summary>The timeout of a vote, excluding the round trip.</summary>
-    public TimeSpan VoteLimit => Stretch(settings.Timing.RequestTimeout) + (2 * flushTime());
+    /// <remarks>
+    /// The short timeout avoids waiting for a hung leader. Once the leader is known to be gone, giving up on a slow voter only loses time:
+    /// it still grants its vote, and then postpones its own campaign.
+    /// </remarks>
+    public TimeSpan VoteLimit => IsLeaderGone ? Patience : Stretch(settings.Timing.RequestTimeout) + (2 * flushTime());
 
     /// <summary>How long a peer may be unresponsive, excluding the round trip.</summary>
     public TimeSpan Patience => Stretch(settings.Timing.UpperElectionTimeout) + (2 * flushTime());
@@ -189,5 +197,9 @@ internal sealed class ElectionTimer(ConsensusSettings settings, ElectionBackoff 
         Interlocked.Increment(ref _schedule);
     }
 
-    private TimeSpan Stretch(TimeSpan wait) => wait == TimeSpan.Zero ? wait : (wait * pace.Factor) + (2 * flushTime());
+    private TimeSpan Stretch(TimeSpan wait)
+    {
+        var minFactor = MayHaveSlowerLeader() ? Timing.Default.LowerElectionTimeout / settings.Timing.LowerElectionTimeout : 1;
+        return wait == TimeSpan.Zero ? wait : (wait * Math.Max(pace.Factor, minFactor)) + (2 * flushTime());
+    }
 }

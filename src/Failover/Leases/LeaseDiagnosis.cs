@@ -1,0 +1,72 @@
+using Failover.Sessions;
+using Microsoft.Extensions.Logging;
+
+namespace Failover.Leases;
+
+/// <summary>
+/// Logs a cause within this process if one explains an expired lease, which otherwise looks like a network fault. It compares cumulative
+/// delays with their values when the last confirmed renewal was sent. For the driver's thread only.
+/// </summary>
+/// <param name="timing">The member's timing.</param>
+/// <param name="time">The clock of the lease.</param>
+/// <param name="watchdog">Notices a late renewal, and measures pauses.</param>
+/// <param name="logger">Receives events 2510 to 2513.</param>
+internal sealed class LeaseDiagnosis(Timing timing, TimeProvider time, LeaseWatchdog watchdog, ILogger logger)
+{
+    private readonly Queue<(long At, LocalDelays Delays)> _samples = [];
+    private SessionLease? _lease;
+    private volatile ThreadPoolProbe? _probe;
+
+    /// <summary>Call for each renewal that is sent.</summary>
+    public void OnRenewalSent()
+    {
+        if (_lease is not null)
+        {
+            _samples.Enqueue((time.GetTimestamp(), Measure()));
+        }
+    }
+
+    /// <summary>Call when a lease has begun or has been extended.</summary>
+    public void OnConfirmed(SessionLease lease)
+    {
+        if (_lease != lease)
+        {
+            _lease = lease;
+            _samples.Clear();
+            OnRenewalSent();
+            ProbeWhenLate(lease);
+        }
+        else if (_probe is { HasRun: true } && time.GetTimestamp() < lease.LateAt(timing))
+        {
+            ProbeWhenLate(lease);
+        }
+
+        var sentAt = lease.LapsesAt - time.ToTimestampTicks(timing.Lease - timing.SafetyMargin);
+        while (_samples.Count > 1 && _samples.Peek().At < sentAt)
+        {
+            _samples.Dequeue();
+        }
+    }
+
+    /// <summary>Call when the lease has ended, for any reason.</summary>
+    public void OnEnded()
+    {
+        if (_lease is { } lease && time.GetTimestamp() >= lease.LapsesAt)
+        {
+            var delays = Measure().Since(_samples.Peek().Delays) with { ThreadPool = _probe?.Delay ?? TimeSpan.Zero };
+            delays.Report(logger, threshold: timing.Lease / 4);
+        }
+
+        _lease = null;
+    }
+
+    /// <summary>The thread pool is probed only while a renewal is late, because waking it is most of an idle member's CPU time.</summary>
+    private void ProbeWhenLate(SessionLease lease)
+    {
+        _probe = null;
+        watchdog.Watch(() => lease.IsEndTold ? null : lease.LateAt(timing), () => _probe = new ThreadPoolProbe(time));
+    }
+
+    private LocalDelays Measure() =>
+        new(GC.GetTotalPauseDuration(), CpuQuota.OfProcess?.ReadThrottledTime() ?? TimeSpan.Zero, watchdog.TotalDelay, TimeSpan.Zero);
+}
