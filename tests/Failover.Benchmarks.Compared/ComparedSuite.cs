@@ -121,7 +121,7 @@ internal static class ComparedSuite
                 }
             }
 
-            return [.. clusters.Select(cluster => Array.ConvertAll(Faults, fault => new Figures(fault.What, cluster.TimesOf(fault.Signal))))];
+            return [.. clusters.Select(cluster => Array.ConvertAll(Faults, fault => new Figures("", cluster.TimesOf(fault.Signal))))];
         }
         finally
         {

@@ -40,8 +40,8 @@ internal static class CoordinatorSuite
         var (median, p95) = (figures.Median, figures.Percentile(95));
         Console.WriteLine("| Kills | Median (ms) | 95th percentile (ms) | Maximum (ms) | 95th percentile / median |");
         Console.WriteLine("| --- | --- | --- | --- | --- |");
-        Console.WriteLine(
-            string.Create(CultureInfo.InvariantCulture, $"| {times.Count} | {median:F0} | {p95:F0} | {times.Max():F0} | {p95 / median:F1} |"));
+        Console.WriteLine(string.Create(
+            CultureInfo.InvariantCulture, $"| {times.Count} | {median:F0} | {p95:F0} | {times.Max():F0} | {p95 / median:F1} |"));
     }
 
     private static async Task<double> KillAsync(BenchCluster cluster, string coordinator)

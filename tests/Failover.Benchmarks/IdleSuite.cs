@@ -16,8 +16,9 @@ internal static class IdleSuite
         await Task.Delay(duration, TimeProvider.System);
         var (before, began) = (group.Clusters.Select(cluster => Calm.CpuTimeOf(cluster.Members)).ToArray(), Stopwatch.GetTimestamp());
         await Task.Delay(duration, TimeProvider.System);
+        var elapsed = Stopwatch.GetElapsedTime(began);
         var shares = group.Clusters
-            .Select((cluster, i) => (Calm.CpuTimeOf(cluster.Members) - before[i]) / Stopwatch.GetElapsedTime(began) / cluster.Members.Count())
+            .Select((cluster, i) => (Calm.CpuTimeOf(cluster.Members) - before[i]) / elapsed / cluster.Members.Count())
             .ToArray();
 
         Console.WriteLine($"| Build | CPU per member (% of a core) | Relative to {forms[^1].Name} | Resident memory per member (MB) |");

@@ -39,7 +39,7 @@ internal sealed record Timing
     /// <summary>The shortest lease that outlasts the replacement of a stalled coordinator (docs/design/raft.md).</summary>
     public TimeSpan MinLease => (4 * UpperElectionTimeout) + (2 * RenewalInterval) + SafetyMargin;
 
-    /// <summary>The longest that a renewal normally waits for its confirmation: two heartbeats, each within an eighth of the lease.</summary>
+    /// <summary>The longest normal wait for a confirmation: two heartbeats, each within an eighth of the lease.</summary>
     public TimeSpan MaxConfirmationTime => Lease / 4;
 
     /// <summary>How often the coordinator sends heartbeats.</summary>

@@ -19,7 +19,7 @@ internal sealed class TimingSettings
 
     public TimingSetting ConnectTimeout { get; } = new(Timing.Default.ConnectTimeout);
 
-    /// <summary>Returns the timing for a lease. Options that are not set keep their defaults, unless the lease is too short for those.</summary>
+    /// <summary>Returns the timing for a lease. Options that are not set keep their defaults, unless it is too short for those.</summary>
     public Timing For(TimeSpan lease)
     {
         var timing = new Timing

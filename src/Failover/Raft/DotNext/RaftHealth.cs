@@ -100,7 +100,11 @@ internal sealed class RaftHealth(
         {
             var advice = DistanceAdvice.For(roundTrip, settings.Timing);
             logger.MembersAreFarApart(
-                (int)roundTrip.TotalMilliseconds, advice.RequestTimeout, advice.LowerElectionTimeout, advice.UpperElectionTimeout, advice.Lease);
+                (int)roundTrip.TotalMilliseconds,
+                advice.RequestTimeout,
+                advice.LowerElectionTimeout,
+                advice.UpperElectionTimeout,
+                advice.Lease);
         }
     }
 
