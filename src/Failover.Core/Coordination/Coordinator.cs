@@ -343,6 +343,7 @@ internal sealed class Coordinator
         var state = plan.State;
         var visits = 0;
         term.Candidates.SetLeaderships(state, term.Agenda.CountLeaderships(state));
+        term.Candidates.SetProposals(term.Agenda.CountProposals(state));
         term.Visits.Begin(state);
         foreach (var election in term.Visits.InTurn(term.Agenda.Of(state)))
         {

@@ -10,6 +10,8 @@ internal sealed class ElectionAgenda(Timers timers)
 {
     private readonly Dictionary<string, int> _leaderships = [];
     private readonly Dictionary<string, string> _leaders = [];
+    private readonly Dictionary<string, int> _proposals = [];
+    private readonly Dictionary<string, string> _proposed = [];
     private readonly SortedDictionary<string, ElectionState> _open = new(StringComparer.Ordinal);
 
     /// <summary>Elections that were on the agenda only for a timer that has since been removed.</summary>
@@ -31,6 +33,13 @@ internal sealed class ElectionAgenda(Timers timers)
     {
         LookIfChanged(state);
         return _leaderships;
+    }
+
+    /// <summary>How many open promotion requests propose each member.</summary>
+    public IReadOnlyDictionary<string, int> CountProposals(ClusterState state)
+    {
+        LookIfChanged(state);
+        return _proposals;
     }
 
     /// <summary>Schedules a visited election for removal from the agenda if it needs no more work.</summary>
@@ -63,17 +72,8 @@ internal sealed class ElectionAgenda(Timers timers)
     /// <summary>Updates the agenda for one election. The election is null if it was planned but never committed.</summary>
     private void Look(string name, ElectionState? election)
     {
-        if (_leaders.Remove(name, out var former) && --_leaderships[former] == 0)
-        {
-            _leaderships.Remove(former);
-        }
-
-        if (election?.Leader is { Member: var leader })
-        {
-            _leaders[name] = leader;
-            _leaderships[leader] = _leaderships.GetValueOrDefault(leader) + 1;
-        }
-
+        Recount(_leaders, _leaderships, name, election?.Leader?.Member);
+        Recount(_proposed, _proposals, name, election?.Request?.Candidate?.Member);
         if (election is not null && IsOpen(election))
         {
             _open[name] = election;
@@ -81,6 +81,20 @@ internal sealed class ElectionAgenda(Timers timers)
         else
         {
             _open.Remove(name);
+        }
+    }
+
+    private static void Recount(Dictionary<string, string> members, Dictionary<string, int> counts, string election, string? member)
+    {
+        if (members.Remove(election, out var former) && --counts[former] == 0)
+        {
+            counts.Remove(former);
+        }
+
+        if (member is not null)
+        {
+            members[election] = member;
+            counts[member] = counts.GetValueOrDefault(member) + 1;
         }
     }
 

@@ -17,6 +17,9 @@ internal interface ICandidateFacts
     /// <summary>How many partitions of the set the member leads.</summary>
     int PartitionsOf(string set, string member);
 
+    /// <summary>How many open promotion requests propose the member.</summary>
+    int ProposalsOf(string member);
+
     /// <summary>The name of the coordinator.</summary>
     string Coordinator { get; }
 }

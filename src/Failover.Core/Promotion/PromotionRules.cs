@@ -49,7 +49,8 @@ internal static class PromotionRules
             [.. candidates.Where(candidate => election.PassedOver.All(passed => passed.Session != candidate.Session))];
         if (open is [var best, ..])
         {
-            var candidate = open.FirstOrDefault(other => RemainsProposed(other, best, election.Request, candidates)) ?? best;
+            var candidate = open.FirstOrDefault(other => RemainsProposed(other, best, election.Request, candidates))
+                ?? FindLeastProposed(open, best);
             return new PromotionDecision.Ask(
                 candidate.Session,
                 why ?? ApprovalRules.WhyNotApproved(election, state.Find(candidate.Session)!) ?? "it needs approval");
@@ -71,6 +72,11 @@ internal static class PromotionRules
         && (candidate.Priority, candidate.Position) == (best.Priority, best.Position)
         && request.Evidence.Candidates.Where(known => known.Rank is not null).Select(known => known.Session!.Value).ToHashSet()
             .SetEquals(eligible.Select(other => other.Session));
+
+    /// <summary>Counts open proposals as leaderships, so that requests that open together do not all propose the same member.</summary>
+    private static RankedCandidate FindLeastProposed(RankedCandidate[] open, RankedCandidate best) => open
+        .Where(candidate => (candidate.Priority, candidate.Position) == (best.Priority, best.Position))
+        .MinBy(candidate => candidate.ExpectedLoad)!;
 
     private static bool IsOurs(PromotionPolicy policy) =>
         policy.Name is PromotionPolicy.AutomaticName or PromotionPolicy.OperatorApprovedName or PromotionPolicy.WithinLimitsName;

@@ -3,4 +3,8 @@ using Failover.Sessions;
 namespace Failover.Promotion;
 
 /// <summary>An eligible candidate and the values by which it is ranked.</summary>
-internal sealed record RankedCandidate(SessionId Session, int Priority, long Position, int Leaderships);
+internal sealed record RankedCandidate(SessionId Session, int Priority, long Position, int Leaderships)
+{
+    /// <summary>Its leaderships (for a partition, those in the same set), plus the requests of other elections that propose it.</summary>
+    public int ExpectedLoad { get; init; }
+}

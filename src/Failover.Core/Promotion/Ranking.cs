@@ -12,6 +12,7 @@ internal sealed record Ranking(IReadOnlyList<RankedCandidate> Eligible, IReadOnl
 {
     public static Ranking Of(ClusterState state, ElectionState election, ICandidateFacts facts)
     {
+        var set = state.FindPartition(election.Name)?.Set;
         List<RankedCandidate> eligible = [];
         List<Exclusion> excluded = [];
         foreach (var candidate in election.Candidates.Values)
@@ -26,10 +27,13 @@ internal sealed record Ranking(IReadOnlyList<RankedCandidate> Eligible, IReadOnl
                 state.SessionOf(candidate.Member)!.Id,
                 candidate.Priority,
                 facts.PositionOf(election.Name, candidate.Member),
-                facts.LeadershipsOf(candidate.Member)));
+                facts.LeadershipsOf(candidate.Member))
+            {
+                ExpectedLoad = (set is null ? facts.LeadershipsOf(candidate.Member) : facts.PartitionsOf(set, candidate.Member))
+                    + facts.ProposalsOf(candidate.Member) - (election.Request?.Candidate?.Member == candidate.Member ? 1 : 0),
+            });
         }
 
-        var set = state.FindPartition(election.Name)?.Set;
         eligible.Sort((left, right) => Compare(left, right, set, facts));
         return new Ranking(eligible, excluded);
     }

@@ -20,4 +20,6 @@ internal sealed class Facts : ICandidateFacts
     public int PartitionsOf(string set, string member) => 0;
 
     public int LeadershipsOf(string member) => Leaderships.GetValueOrDefault(member);
+
+    public int ProposalsOf(string member) => 0;
 }

@@ -16,6 +16,9 @@ internal sealed class CandidateFacts(TermContext context, CrashDetector crashes)
     private readonly Dictionary<string, Dictionary<string, int>> _partitions = [];
     private ClusterState _counted = context.State;
 
+    /// <summary>How many requests propose each member, including planned ones.</summary>
+    private readonly Dictionary<string, int> _proposals = [];
+
     /// <inheritdoc/>
     public string Coordinator => context.Settings.Self;
 
@@ -41,6 +44,9 @@ internal sealed class CandidateFacts(TermContext context, CrashDetector crashes)
 
     /// <inheritdoc/>
     public int PartitionsOf(string set, string member) => CountPartitions(set).GetValueOrDefault(member);
+
+    /// <inheritdoc/>
+    public int ProposalsOf(string member) => _proposals.GetValueOrDefault(member);
 
     public void ReportPosition(string election, string member, long position) => _positions[(election, member)] = position;
 
@@ -80,6 +86,30 @@ internal sealed class CandidateFacts(TermContext context, CrashDetector crashes)
         if (partition is not null)
         {
             CountPartitions(partition.Set)[member] = PartitionsOf(partition.Set, member) + 1;
+        }
+    }
+
+    /// <summary>Resets the counts to those in the log. Planned requests are added afterwards.</summary>
+    public void SetProposals(IReadOnlyDictionary<string, int> proposals)
+    {
+        _proposals.Clear();
+        foreach (var (member, count) in proposals)
+        {
+            _proposals[member] = count;
+        }
+    }
+
+    /// <summary>Counts a planned request, or a planned change of its candidate.</summary>
+    public void MoveProposal(SessionId? from, SessionId? to)
+    {
+        if (from is { Member: var former })
+        {
+            _proposals[former] = ProposalsOf(former) - 1;
+        }
+
+        if (to is { Member: var next })
+        {
+            _proposals[next] = ProposalsOf(next) + 1;
         }
     }
 

@@ -260,6 +260,7 @@ internal sealed class VacancyFilling(TermContext context, Timers timers, Candida
         {
             var found = evidence.Collect(plan.State, election, ranking);
             plan.Add(new Command.OpenRequest(election.Name, election.Term, election.PolicyRevision, ask.Session, ask.Why, found));
+            candidates.MoveProposal(null, ask.Session);
         }
     }
 
@@ -308,6 +309,7 @@ internal sealed class VacancyFilling(TermContext context, Timers timers, Candida
         if (timers.HasElapsed(TimerKey.RequestRevision(election, request)))
         {
             plan.Add(new Command.ReviseRequest(election.Name, request.Number, request.Revision, candidate, why, found));
+            candidates.MoveProposal(request.Candidate, candidate);
         }
     }
 }
