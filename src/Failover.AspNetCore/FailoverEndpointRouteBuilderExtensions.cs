@@ -3,6 +3,7 @@ using Failover.AspNetCore.Acting;
 using Failover.AspNetCore.Dashboard;
 using Failover.AspNetCore.Events;
 using Failover.AspNetCore.OpenApi;
+using Failover.AspNetCore.Overviews;
 using Failover.AspNetCore.Reading;
 using Failover.AspNetCore.Routing;
 using Microsoft.AspNetCore.Routing;
@@ -45,6 +46,7 @@ public static class FailoverEndpointRouteBuilderExtensions
         FailoverRoute[] described =
         [
             .. new ReadRoutes(http).All(),
+            .. new OverviewRoutes(http).All(),
             new PermissionRoute(http).Route,
             .. new LeaderRoutes(http).All(),
             .. new CommandRoutes(http).All(),

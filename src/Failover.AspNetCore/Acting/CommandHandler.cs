@@ -10,6 +10,9 @@ namespace Failover.AspNetCore.Acting;
 /// <summary>Reads an operator command, executes it at most once and returns the outcome. Malformed commands are also audited.</summary>
 internal sealed class CommandHandler(OperatorInterface http)
 {
+    /// <summary>Requests the message in the wording for display. By default it is returned as recorded, which scripts may rely on.</summary>
+    private const string WordingHeader = "Failover-Wording";
+
     private readonly RefusalLog _refusals = new(http);
     private readonly SubjectGuard _subjects = new(http);
 
@@ -48,6 +51,11 @@ internal sealed class CommandHandler(OperatorInterface http)
         {
             // The election was removed after the access check, and the coordinator's message lists hidden elections.
             throw await http.See(caller).UnknownAsync(RequestValues.ReadName(context));
+        }
+
+        if (context.Request.Headers[WordingHeader] == "display")
+        {
+            result = result with { Message = DisplayText.Of(result.Message) };
         }
 
         await (result.Done

@@ -26,7 +26,11 @@ internal sealed class EventRoute(OperatorInterface http)
         Answer = typeof(string),
         AnswerContentType = "text/event-stream",
         Problems = [400, 503],
-        Query = [new QueryParameter("after", true, $"The record number to start after, if {Resume} is absent. Default: new records only.")],
+        Query =
+        [
+            new QueryParameter("after", true, $"The record number to start after, if {Resume} is absent. Default: new records only."),
+            new QueryParameter("only", false, "'changes' replaces all events with 'change', whose data is the log index."),
+        ],
         IsStream = true,
         Handle = HandleAsync,
     };
@@ -34,17 +38,25 @@ internal sealed class EventRoute(OperatorInterface http)
     private async Task HandleAsync(HttpContext context, Caller caller)
     {
         var after = ReadPosition(context.Request);
+        var isChangesOnly = ReadChangesOnly(context.Request);
         using var place = _places.Take(caller);
         using var duration = new CancellationTokenSource(http.Options.EventStreamDuration, http.Clock);
         using var ending = CancellationTokenSource.CreateLinkedTokenSource(context.RequestAborted, http.Stopping, duration.Token);
         context.Response.Headers[HeaderNames.ContentType] = "text/event-stream";
-        await using var stream = new EventStream(http, http.See(caller), context.Response, after);
+        await using var stream = new EventStream(http, http.See(caller), context.Response, after) { IsChangesOnly = isChangesOnly };
         await stream.RunAsync(ending);
     }
 
+    private static bool ReadChangesOnly(HttpRequest request) => request.Query["only"].ToString() switch
+    {
+        "" => false,
+        "changes" => true,
+        _ => throw new Refusal(StatusCodes.Status400BadRequest, "'only' must be 'changes'", "only"),
+    };
+
     private static long? ReadPosition(HttpRequest request)
     {
-        RequestValues.CheckQuery(request, "after");
+        RequestValues.CheckQuery(request, "after", "only");
         if (request.Headers.TryGetValue(Resume, out var values) && values is not [""])
         {
             return values is [{ } text] && long.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var number)

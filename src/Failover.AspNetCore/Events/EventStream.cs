@@ -21,6 +21,9 @@ internal sealed class EventStream(OperatorInterface http, Sight sight, HttpRespo
     private Task? _beat;
     private long? _last = after;
 
+    /// <summary>Whether the client is only notified of changes, and then reads what it needs.</summary>
+    public bool IsChangesOnly { get; init; }
+
     /// <summary>Sends events until the stream is cancelled or the client disconnects.</summary>
     /// <param name="ending">Ends the stream. This method also cancels it if a send fails.</param>
     public async Task RunAsync(CancellationTokenSource ending)
@@ -74,6 +77,13 @@ internal sealed class EventStream(OperatorInterface http, Sight sight, HttpRespo
 
     private async Task SendAsync(ClusterStatus status, CancellationToken cancellationToken)
     {
+        if (IsChangesOnly)
+        {
+            _writer.Write("change", status.AuditCount, status.Index, FailoverJson.Default.Int64);
+            await SendAsync(cancellationToken);
+            return;
+        }
+
         _last ??= status.AuditCount;
         while (sight.ReadWithEarlierDecisions(_last.Value, RecordsAtOnce) is { Count: > 0 } records)
         {

@@ -2,6 +2,7 @@ using System.ComponentModel;
 using System.Text.Json.Nodes;
 using System.Text.Json.Schema;
 using Failover.AspNetCore.Answers;
+using Failover.AspNetCore.Overviews;
 using Failover.Audit;
 using Failover.Serialization;
 
@@ -16,7 +17,7 @@ internal sealed class SchemaBook
         typeof(ClusterStatus), typeof(ElectionStatus), typeof(MemberStatus), typeof(PromotionRequest), typeof(AuditRecord),
         typeof(Explanation), typeof(OperatorResult), typeof(PromotionPolicy), typeof(LeaderInfo), typeof(CandidateReport),
         typeof(Evidence), typeof(TermRecord), typeof(OperatorNote), typeof(Approval), typeof(HandOver), typeof(Pause),
-        typeof(Quarantine), typeof(PassedOver), typeof(Sighting), typeof(Problem),
+        typeof(Quarantine), typeof(PassedOver), typeof(Sighting), typeof(Problem), typeof(ElectionTotals),
     ];
 
     private readonly SortedDictionary<string, JsonNode> _schemas = new(StringComparer.Ordinal);
@@ -50,7 +51,9 @@ internal sealed class SchemaBook
 
         // A placeholder stops the recursion if a property refers back to this type.
         _schemas[type.Name] = true;
-        var options = type.Assembly == typeof(SchemaBook).Assembly ? HttpJson.Default.Options : FailoverJson.Default.Options;
+        var options = type.Namespace == typeof(Overview).Namespace ? OverviewJson.Default.Options
+            : type.Assembly == typeof(SchemaBook).Assembly ? HttpJson.Default.Options
+            : FailoverJson.Default.Options;
         _schemas[type.Name] = options.GetTypeInfo(type).GetJsonSchemaAsNode(new JsonSchemaExporterOptions
         {
             TreatNullObliviousAsNonNullable = true,

@@ -12,7 +12,7 @@ public sealed class AccessTests
     private const string View = "/failover/status";
     private const string Act = "/failover/elections/orders/resume";
 
-    public static TheoryData<string> Views => ["status", "elections", "elections/orders", "elections/orders/explain", "members", "requests", "permissions", "audit", "events"];
+    public static TheoryData<string> Views => ["status", "overview", "overview/audit", "elections", "elections/orders", "elections/orders/explain", "members", "requests", "permissions", "audit", "events"];
 
     public static TheoryData<string> Acts =>
     [

@@ -1,0 +1,45 @@
+namespace Failover.AspNetCore.Overviews;
+
+/// <summary>Filters and sorts the elections, and folds each partition set into one row.</summary>
+internal static class ElectionTable
+{
+    /// <summary>Returns the matching entries of all pages, worst first. The partitions of an expanded set follow it.</summary>
+    public static IReadOnlyList<Entry> Of(ClusterStatus status, OverviewQuery query)
+    {
+        var isOutage = status.Outage is not null;
+        var sets = status.Elections.Where(election => election.Partition is not null).ToLookup(election => election.Partition!.Set);
+
+        // A group takes the position of its first, and therefore worst, election.
+        return
+        [
+            .. status.Elections
+                .Select(election => (Election: election, Condition: ElectionRow.ConditionOf(election, isOutage)))
+                .Where(row => query.Matches(row.Election, row.Condition))
+                .OrderBy(row => row.Condition)
+                .ThenBy(row => GroupOf(row.Election), StringComparer.OrdinalIgnoreCase)
+                .ThenBy(row => row.Election.Partition?.Index)
+                .GroupBy(row => GroupOf(row.Election), row => row.Election)
+                .SelectMany(List),
+        ];
+
+        IEnumerable<Entry> List(IGrouping<string, ElectionStatus> group)
+        {
+            var elections = group.Select(election => new Entry(election, null));
+            if (!sets.Contains(group.Key))
+            {
+                return elections;
+            }
+
+            var isExpanded = query.Expand.Contains(group.Key) || query.Narrows(group.Key);
+            return [new Entry(null, SetRow.Of([.. sets[group.Key]], isOutage, isExpanded)), .. isExpanded ? elections : []];
+        }
+    }
+
+    private static string GroupOf(ElectionStatus election) => election.Partition?.Set ?? election.Name;
+
+    /// <summary>An election or a set. Only the entries of the requested page are converted to rows.</summary>
+    public sealed record Entry(ElectionStatus? Election, SetRow? Set)
+    {
+        public OverviewRow ToRow(bool isOutage) => new(Election is null ? null : ElectionRow.Of(Election, isOutage), Set);
+    }
+}

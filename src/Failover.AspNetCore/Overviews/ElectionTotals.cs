@@ -1,0 +1,23 @@
+namespace Failover.AspNetCore.Overviews;
+
+/// <summary>Counts elections by their condition. Each partition counts as an election.</summary>
+/// <param name="Elections">All elections.</param>
+/// <param name="Led">The elections that have a leader.</param>
+/// <param name="Requests">The open promotion requests.</param>
+/// <param name="Paused">The paused elections, with or without a leader.</param>
+/// <param name="LongestVacancy">The election that has been without a leader the longest, or null.</param>
+/// <param name="VacantSince">When that vacancy began, or null.</param>
+internal sealed record ElectionTotals(int Elections, int Led, int Requests, int Paused, string? LongestVacancy, DateTimeOffset? VacantSince)
+{
+    public static ElectionTotals Of(IReadOnlyList<ElectionStatus> elections, bool isOutage)
+    {
+        var longest = elections.Where(election => election.Leader is null).MinBy(election => election.Since);
+        return new ElectionTotals(
+            elections.Count,
+            isOutage ? 0 : elections.Count(election => election.Leader is not null),
+            isOutage ? 0 : elections.Count(election => election.Request is not null),
+            elections.Count(election => election.Pause is not null),
+            longest?.Name,
+            longest?.Since);
+    }
+}

@@ -1,0 +1,89 @@
+using System.Globalization;
+using System.Security.Cryptography;
+using System.Text.Json;
+using Failover.AspNetCore.Access;
+using Failover.AspNetCore.Answers;
+using Failover.AspNetCore.Routing;
+using Microsoft.AspNetCore.Http;
+using Microsoft.Net.Http.Headers;
+
+namespace Failover.AspNetCore.Overviews;
+
+/// <summary>The endpoints from which the dashboard reads one page at a time.</summary>
+internal sealed class OverviewRoutes(OperatorInterface http)
+{
+    /// <summary>The lease changes constantly, so it is sent outside the body, which can then be revalidated.</summary>
+    private const string LeaseHeader = "Failover-Lease-Remaining-Ms";
+
+    private const int DefaultLines = 25;
+
+    /// <summary>The routes.</summary>
+    public IEnumerable<FailoverRoute> All() =>
+    [
+        new()
+        {
+            Method = HttpMethods.Get,
+            Pattern = "/overview",
+            Audience = Audience.View,
+            Id = "getOverview",
+            Summary = "Totals, the members and one page of elections, worst first. Returns 304 if If-None-Match has the current ETag.",
+            Answer = typeof(Overview),
+            Problems = [400],
+            Query = OverviewQuery.Parameters,
+            Handle = SendOverviewAsync,
+        },
+        new()
+        {
+            Method = HttpMethods.Get,
+            Pattern = "/overview/audit",
+            Audience = Audience.View,
+            Id = "getOverviewAudit",
+            Summary = "One page of the retained audit records and decisions, newest first, each with texts for display.",
+            Answer = typeof(IReadOnlyList<AuditLine>),
+            Problems = [400],
+            Query =
+            [
+                new QueryParameter("before", true, "The record number to start below. Default: start with the newest record."),
+                new QueryParameter("limit", true, $"The maximum number of records, from 1 to 1000. Default: {DefaultLines}."),
+                new QueryParameter("election", false, "Returns only the records of this election."),
+            ],
+            Handle = SendAuditAsync,
+        },
+    ];
+
+    private async Task SendOverviewAsync(HttpContext context, Caller caller)
+    {
+        var query = OverviewQuery.Read(context.Request);
+        var status = await http.See(caller).StatusAsync();
+        var body = JsonSerializer.SerializeToUtf8Bytes(Overview.Of(status, query), OverviewJson.Default.Overview);
+        var tag = new EntityTagHeaderValue($"\"{Convert.ToHexStringLower(SHA256.HashData(body), 0, 16)}\"");
+        var response = context.Response;
+        Answer.SetOutage(response, http.Operations.Outage);
+        response.Headers[LeaseHeader] = status.LeaseRemainingMs.ToString("F0", CultureInfo.InvariantCulture);
+        response.Headers.ETag = tag.ToString();
+
+        // A proxy that compresses the response makes the tag weak.
+        if (context.Request.GetTypedHeaders().IfNoneMatch.Any(known => known.Compare(tag, useStrongComparison: false)))
+        {
+            response.StatusCode = StatusCodes.Status304NotModified;
+            return;
+        }
+
+        response.ContentType = "application/json";
+        response.ContentLength = body.Length;
+        await response.Body.WriteAsync(body, context.RequestAborted);
+    }
+
+    private async Task SendAuditAsync(HttpContext context, Caller caller)
+    {
+        var (request, sight) = (context.Request, http.See(caller));
+        RequestValues.CheckQuery(request, "before", "limit", "election");
+        var before = RequestValues.ReadInteger(request, "before", otherwise: long.MaxValue, least: 1);
+        var limit = (int)RequestValues.ReadInteger(request, "limit", DefaultLines, 1, Sight.MostRecords);
+        var records = RequestValues.ReadOptionalName(request, "election") is { } election
+            ? await sight.ReadAuditAsync(0, int.MaxValue, election)
+            : await sight.LimitAsync(sight.ReadWithEarlierDecisions(0, Sight.MostRecords));
+        IReadOnlyList<AuditLine> lines = [.. records.Where(record => record.Number < before).Reverse().Take(limit).Select(AuditLine.Of)];
+        await Answer.JsonAsync(context, lines, OverviewJson.Default.IReadOnlyListAuditLine);
+    }
+}

@@ -1,0 +1,30 @@
+using System.ComponentModel;
+
+namespace Failover.AspNetCore.Overviews;
+
+/// <summary>A partition set as one row.</summary>
+internal sealed record SetRow
+{
+    public required string Name { get; init; }
+
+    [Description("The condition of the worst partition.")]
+    public required ElectionCondition Condition { get; init; }
+
+    [Description("The totals of the partitions that you may see, regardless of the filters.")]
+    public required ElectionTotals Totals { get; init; }
+
+    [Description("The number of partitions that each member leads.")]
+    public required IReadOnlyDictionary<string, int> Leaders { get; init; }
+
+    [Description("Whether the matching partitions follow this row.")]
+    public required bool IsExpanded { get; init; }
+
+    public static SetRow Of(IReadOnlyList<ElectionStatus> partitions, bool isOutage, bool isExpanded) => new()
+    {
+        Name = partitions[0].Partition!.Set,
+        Condition = partitions.Min(partition => ElectionRow.ConditionOf(partition, isOutage)),
+        Totals = ElectionTotals.Of(partitions, isOutage),
+        Leaders = isOutage ? new Dictionary<string, int>() : PartitionSetStatus.Summarize(partitions)[0].Leaders,
+        IsExpanded = isExpanded,
+    };
+}
