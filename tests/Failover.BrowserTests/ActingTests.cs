@@ -30,8 +30,8 @@ public sealed class ActingTests(Chromium chromium, AutomaticCluster shared) : IA
         var page = new OperatorPage(view);
 
         await page.AskAsync("hand-over");
-        await Expect(page.Dialog).ToContainTextAsync($"{leader} stops what it does as leader and releases; then the next one leads in term {term + 1}.");
-        await page.ChooseAsync("To", target);
+        await Expect(page.Dialog).ToContainTextAsync($"{leader} stops its leader services and releases the leadership. Its successor leads in term {term + 1}.");
+        await page.ChooseAsync("Successor", target);
         await page.ReasonAsync("new memory for the old one");
         await page.TryAsync($"Would be done: {leader} releases dispatcher, then {target} leads in term {term + 1}.");
         await Expect(page.Election).ToContainTextAsync($"{leader} leads");
@@ -42,8 +42,8 @@ public sealed class ActingTests(Chromium chromium, AutomaticCluster shared) : IA
         var began = page.Audit("hand-over-began").First;
         await Expect(began).ToContainTextAsync("anonymous · new memory for the old one");
         await Expect(began).ToContainTextAsync($"term {term}");
-        await Expect(page.Audit("promoted").First).ToContainTextAsync($"{target}#");
-        await Expect(page.Audit("promoted").First).ToContainTextAsync("it was handed over");
+        await Expect(page.Audit("promoted").First).ToContainTextAsync(target);
+        await Expect(page.Audit("promoted").First).ToContainTextAsync("handed over");
         view.AssertClean();
     }
 
@@ -57,7 +57,7 @@ public sealed class ActingTests(Chromium chromium, AutomaticCluster shared) : IA
         var page = new OperatorPage(view);
 
         await page.AskAsync("promote");
-        await page.ChooseAsync("Promote", candidate);
+        await page.ChooseAsync("Candidate", candidate);
         await page.ReasonAsync("it shall be this one");
         await page.RefusedAsync(OperatorPage.DoesNotFit, $"{leader} leads dispatcher in term {term}; hand over, or promote by force to depose it when it does not release.");
         await Expect(page.Audit("promote-refused")).ToContainTextAsync("anonymous · it shall be this one");
@@ -92,7 +92,7 @@ public sealed class ActingTests(Chromium chromium, AutomaticCluster shared) : IA
         Assert.NotEqual(leader, next);
 
         await page.AskAsync("hand-over");
-        await page.ChooseAsync("To", leader);
+        await page.ChooseAsync("Successor", leader);
         await page.RefusedAsync(OperatorPage.DoesNotFit, $"{leader} cannot lead dispatcher: it is drained by anonymous.");
         await page.Dialog.Locator("[data-close]").ClickAsync();
 
@@ -101,7 +101,7 @@ public sealed class ActingTests(Chromium chromium, AutomaticCluster shared) : IA
         await Expect(page.Member(leader)).Not.ToContainTextAsync("Drained");
         await Expect(page.Audit("undrained").First).ToContainTextAsync(leader);
         await page.AskAsync("hand-over");
-        await page.ChooseAsync("To", leader);
+        await page.ChooseAsync("Successor", leader);
         await page.DoAsync("Hand over", $"{leader} leads dispatcher in term {term + 2}.");
         Assert.Equal(leader, await _cluster.LeaderAsync());
     }
@@ -118,7 +118,7 @@ public sealed class ActingTests(Chromium chromium, AutomaticCluster shared) : IA
         await late.AskAsync("pause");
 
         await page.AskAsync("pause");
-        await page.ChooseAsync("For", "900000");
+        await page.ChooseAsync("Duration", "900000");
         await page.ReasonAsync("release day");
         await page.DoAsync("Pause", "dispatcher is paused");
         await Expect(page.Election).ToContainTextAsync("Paused by anonymous for 15 min: release day");
@@ -126,7 +126,7 @@ public sealed class ActingTests(Chromium chromium, AutomaticCluster shared) : IA
         await late.RefusedAsync(OperatorPage.DoesNotFit, "dispatcher is paused already, by anonymous: release day.");
 
         await _cluster.KillAsync(leader);
-        await Expect(page.Election).ToContainTextAsync(new Regex(@"vacant \(the leader.+\)"));
+        await Expect(page.Election).ToContainTextAsync(new Regex("No leaderThe leader.+; paused"));
         await Expect(page.Request).ToBeHiddenAsync();
         await page.AskAsync("resume");
         await page.ReasonAsync("the release is out");
@@ -174,9 +174,9 @@ public sealed class ActingTests(Chromium chromium, AutomaticCluster shared) : IA
         var page = new OperatorPage(view);
 
         await page.AskAsync("drill");
-        await Expect(page.Dialog).ToContainTextAsync($"{leader} hands over, and gets it back.");
-        await page.ChooseAsync("With", target);
-        await page.DoAsync("Run the drill", "Without a leader: ");
+        await Expect(page.Dialog).ToContainTextAsync($"{leader} hands the leadership over and takes it back.");
+        await page.ChooseAsync("Successor", target);
+        await page.DoAsync("Run the drill", "Time without a leader: ");
 
         await Expect(page.Election).ToContainTextAsync($"term {term + 2}");
         await Expect(page.Election).ToContainTextAsync($"{leader} leads");
@@ -187,7 +187,7 @@ public sealed class ActingTests(Chromium chromium, AutomaticCluster shared) : IA
 
         // Another, of which the way there is done and the way back refused.
         await page.AskAsync("drill");
-        await page.ChooseAsync("With", target);
+        await page.ChooseAsync("Successor", target);
         await view.Page.RouteAsync("**/drill", route => route.FulfillAsync(new RouteFulfillOptions
         {
             Status = 409,
@@ -205,10 +205,10 @@ public sealed class ActingTests(Chromium chromium, AutomaticCluster shared) : IA
         var page = new OperatorPage(view);
         await page.AskAsync("policy");
         await page.ChooseAsync("Policy", "operator-approved");
-        await page.Dialog.GetByLabel("Operators who must approve").FillAsync("2");
+        await page.Dialog.GetByLabel("Required approvals").FillAsync("2");
         await page.ReasonAsync("four eyes");
         await page.DoAsync("Set policy", "dispatcher is now operator-approved (2 approvals).");
-        await Expect(page.Election).ToContainTextAsync("Policy operator-approved: waits for an operator (2 operators)");
+        await Expect(page.Election).ToContainTextAsync("Policy operator-approved: requires an operator’s approval (2 operators)");
         await Expect(page.Audit("policy-set")).ToContainTextAsync("anonymous · four eyes");
 
         var leader = await _cluster.LeaderAsync();
@@ -217,13 +217,13 @@ public sealed class ActingTests(Chromium chromium, AutomaticCluster shared) : IA
         await page.AskAsync("approve");
         await page.DoAsync("Approve", "1 of 2 approvals; other operators must approve");
         await Expect(page.Request).ToContainTextAsync("1 of 2 approvals");
-        await Expect(page.Election).ToContainTextAsync("vacant");
+        await Expect(page.Election).ToContainTextAsync("Awaiting approval");
 
         await page.AskAsync("approve");
-        await page.RefusedAsync(OperatorPage.DoesNotFit, "already; another operator must.");
+        await page.RefusedAsync(OperatorPage.DoesNotFit, "another operator must approve it.");
         await Expect(page.Audit("approve-refused")).ToContainTextAsync("anonymous");
         await Expect(page.Audit("request-approved")).ToContainTextAsync("anonymous");
-        await Expect(page.Election).ToContainTextAsync("vacant");
+        await Expect(page.Election).ToContainTextAsync("Awaiting approval");
     }
 
     private async Task<WatchedPage> OpenAsync(string member)

@@ -38,16 +38,15 @@ public sealed class DecidingTests(Chromium chromium, ApprovedCluster shared) : I
         await using var view = await OpenAsync(_candidates[0]);
         var page = new OperatorPage(view);
         var first = await ProposedAsync(page);
-        await view.PictureAsync("dashboard-request");
         await page.AskAsync("reject");
         await Expect(page.Dialog).ToContainTextAsync($"{first} is not proposed again during this vacancy.");
         await page.ReasonAsync("its battery is old");
         await page.DoAsync("Reject", $"{first} is not proposed again during this vacancy");
 
         var second = Assert.Single(_candidates, name => name != first);
-        await Expect(page.Request.GetByRole(AriaRole.Button, new LocatorGetByRoleOptions { Name = $"Approve {second} …" })).ToBeVisibleAsync();
+        await Expect(page.Request.GetByRole(AriaRole.Button, new LocatorGetByRoleOptions { Name = $"Approve {second}" })).ToBeVisibleAsync();
         await Expect(page.Election).ToContainTextAsync("is not proposed again: rejected by anonymous: its battery is old.");
-        await Expect(page.Audit("request-rejected", $"request {_request}")).ToContainTextAsync("anonymous · its battery is old");
+        await Expect(page.Audit("request-rejected", $"request {_request}")).ToContainTextAsync(new Regex("anonymous · [^;]+; its battery is old$"));
         await page.AskAsync("approve");
         await page.DoAsync("Approve", $"{second} leads in term {_term}");
         Assert.Equal(second, await _cluster.LeaderAsync());
@@ -68,12 +67,12 @@ public sealed class DecidingTests(Chromium chromium, ApprovedCluster shared) : I
         // Who else could lead is part of the evidence; the proposed one still can.
         await _cluster.ActAsync(first, $"members/{second}/drain", new { reason = "its disk is worn" });
 
-        await Expect(page.Warning).ToContainTextAsync(new Regex(@"^The request has changed: it is revision \d+ now\. Close this, and look at it again\.$"));
+        await Expect(page.Warning).ToContainTextAsync(new Regex(@"^The request has changed: it is now at revision \d+\. Close this dialog and review it\.$"));
         await page.RefusedAsync(
-            "This has changed since you looked. Nothing was done: look at it again, and decide on what is so now.",
-            $" by now, not {revision}: look at its evidence again.");
+            "The state has changed since it was displayed. Nothing was done. Review it, then try again.",
+            $", not {revision}; review its evidence again.");
         await Expect(page.Audit("approve-refused", $"request {_request}")).ToContainTextAsync("anonymous");
-        await Expect(page.Election).ToContainTextAsync("vacant");
+        await Expect(page.Election).ToContainTextAsync("Awaiting approval");
         await page.Dialog.Locator("[data-close]").ClickAsync();
 
         await page.AskAsync("approve");
@@ -97,7 +96,7 @@ public sealed class DecidingTests(Chromium chromium, ApprovedCluster shared) : I
         var leader = _candidates[Array.IndexOf(done, 1)];
         var late = pages[Array.IndexOf(done, 0)];
         Assert.Equal(leader, await _cluster.LeaderAsync());
-        await Expect(late.Answer).ToContainTextAsync("somebody else was first. Nothing was done.");
+        await Expect(late.Answer).ToContainTextAsync(OperatorPage.DoesNotFit);
         await Expect(late.Answer).ToContainTextAsync($"dispatcher is now: {leader} leads in term {_term}.");
         await Expect(late.Audit("request-approved", $"request {_request}")).ToHaveCountAsync(1);
         await Expect(late.Audit("promoted", $"term {_term}")).ToHaveCountAsync(1);
@@ -110,7 +109,7 @@ public sealed class DecidingTests(Chromium chromium, ApprovedCluster shared) : I
         {
             await Expect(pages[i].Request).ToBeVisibleAsync();
             await pages[i].AskAsync("approve");
-            await pages[i].ChooseAsync("Promote", _candidates[i]);
+            await pages[i].ChooseAsync("Candidate", _candidates[i]);
         }
 
         await Task.WhenAll(pages.Select(page => page.SendAsync()));
@@ -124,7 +123,7 @@ public sealed class DecidingTests(Chromium chromium, ApprovedCluster shared) : I
         {
             foreach (var page in pages)
             {
-                await Expect(page.Answer).ToContainTextAsync("This has changed since you looked.");
+                await Expect(page.Answer).ToContainTextAsync("The state has changed since it was displayed.");
                 await page.Dialog.Locator("[data-close]").ClickAsync();
             }
         }

@@ -30,7 +30,7 @@ public sealed class NewClusterTests(Chromium chromium)
         await view.Page.WaitForFunctionAsync("() => { const stay = document.querySelector('[data-stay]'); stay?.click(); return stay !== null; }");
         cluster.StartAll();
 
-        await Expect(view.Page.Locator("#connection")).ToContainTextAsync("Live, seen from n1");
+        await Expect(view.Page.Locator("#connection")).ToContainTextAsync("Live from n1");
         await Expect(trail).Not.ToContainTextAsync("the old cluster");
         await Expect(trail).ToContainTextAsync("promoted");
         view.AssertNoFault();

@@ -1,3 +1,4 @@
+using System.Text.RegularExpressions;
 using Failover.BrowserTests.Support;
 using Failover.Tests.Shared;
 using Microsoft.Playwright;
@@ -9,8 +10,6 @@ namespace Failover.BrowserTests;
 [Collection<ApprovedCluster>]
 public sealed class OperatingTests(Chromium chromium, ApprovedCluster shared) : IAsyncLifetime
 {
-    private const string Election = "Election dispatcher";
-
     private Cluster _cluster = null!;
 
     public async ValueTask InitializeAsync()
@@ -31,20 +30,20 @@ public sealed class OperatingTests(Chromium chromium, ApprovedCluster shared) : 
 
         var request = view.Page.Locator("article.request");
         await Expect(request).ToContainTextAsync("No: its session has ended");
-        await Expect(request).ToContainTextAsync("refuses connections: no process listens there");
-        await Expect(request).ToContainTextAsync("2 of 3 members; none more may fail");
-        await Expect(view.Role(AriaRole.Article, Election)).ToContainTextAsync("vacant");
+        await Expect(request).ToContainTextAsync("refuses connections, so no process is listening");
+        await Expect(request).ToContainTextAsync("2 of 3 connected; no more may fail");
+        await Expect(new OperatorPage(view).Election).ToContainTextAsync("Awaiting approval");
         await Expect(view.Page.Locator("#announcer")).ToContainTextAsync("dispatcher");
         Assert.Empty(await PageCheck.ProblemsAsync(view.Page));
 
         await request.Locator("button[data-act=approve]").ClickAsync();
         Assert.Empty(await PageCheck.ProblemsAsync(view.Page));
-        var candidate = await view.Page.GetByLabel("Promote").InputValueAsync();
+        var candidate = await view.Page.GetByLabel("Candidate", new() { Exact = true }).InputValueAsync();
         await view.Page.GetByLabel("Reason (optional)").FillAsync("seen and approved");
         await view.Page.Locator("dialog button[value=go]").ClickAsync();
 
-        await Expect(view.Role(AriaRole.Article, Election)).ToContainTextAsync($"{candidate} leads");
-        await Expect(view.Page.Locator("#requests")).ToBeHiddenAsync();
+        await Expect(new OperatorPage(view).Election).ToContainTextAsync($"{candidate} leads");
+        await Expect(view.Page.Locator("article.request")).ToBeHiddenAsync();
         await Expect(view.Page.Locator("#audit-list")).ToContainTextAsync("seen and approved");
         Assert.Equal(candidate, await _cluster.LeaderAsync());
         view.AssertClean();
@@ -64,9 +63,9 @@ public sealed class OperatingTests(Chromium chromium, ApprovedCluster shared) : 
 
         await _cluster.ApproveAsync(via);
 
-        await Expect(view.Page.Locator("dialog .warning")).ToContainTextAsync("is closed");
+        await Expect(view.Page.Locator("dialog .warning")).ToContainTextAsync("has been closed");
         await view.Page.Locator("dialog button[value=go]").ClickAsync();
-        await Expect(view.Page.Locator("dialog .answer")).ToContainTextAsync("somebody else was first. Nothing was done.");
+        await Expect(view.Page.Locator("dialog .answer")).ToContainTextAsync(OperatorPage.DoesNotFit);
     }
 
     [Fact]
@@ -76,18 +75,18 @@ public sealed class OperatingTests(Chromium chromium, ApprovedCluster shared) : 
         var (leader, term) = (await _cluster.LeaderAsync(), await _cluster.TermAsync());
         var own = _cluster.Running.First(name => name != leader);
         await view.GoAsync(_cluster.Address(own));
-        await view.Page.GetByLabel("About").SelectOptionAsync("dispatcher");
+        await view.Page.GetByLabel("Filter by election").SelectOptionAsync("dispatcher");
         await _cluster.KillAsync(own);
 
         await Expect(view.Page.Locator("#toasts")).ToContainTextAsync($"Moved here from {own}");
-        await Expect(view.Page.Locator("#connection")).ToContainTextAsync("Live, seen from");
-        await Expect(view.Page.GetByLabel("About")).ToHaveValueAsync("dispatcher");
+        await Expect(view.Page.Locator("#connection")).ToContainTextAsync("Live from");
+        await Expect(view.Page.GetByLabel("Filter by election")).ToHaveValueAsync("dispatcher");
         Assert.DoesNotContain(_cluster.Address(own), view.Page.Url, StringComparison.Ordinal);
 
         // Events and commands go there now.
-        await view.Role(AriaRole.Button, "Hand over …").ClickAsync();
+        await view.Role(AriaRole.Button, "Hand over: dispatcher").ClickAsync();
         await view.Page.Locator("dialog button[value=go]").ClickAsync();
-        await Expect(view.Role(AriaRole.Article, Election)).ToContainTextAsync($"term {term + 1}");
+        await Expect(new OperatorPage(view).Election).ToContainTextAsync($"term {term + 1}");
         view.AssertNoFault();
     }
 
@@ -101,7 +100,7 @@ public sealed class OperatingTests(Chromium chromium, ApprovedCluster shared) : 
         _cluster.Freeze(own);
 
         await Expect(view.Page.Locator("#toasts")).ToContainTextAsync($"Moved here from {own}");
-        await Expect(view.Page.Locator("#connection")).ToContainTextAsync("Live, seen from");
+        await Expect(view.Page.Locator("#connection")).ToContainTextAsync("Live from");
         view.AssertNoFault();
     }
 
@@ -122,10 +121,10 @@ public sealed class OperatingTests(Chromium chromium, ApprovedCluster shared) : 
         }
 
         await view.Page.Context.SetOfflineAsync(false);
-        await Expect(connection).ToContainTextAsync("Live, seen from n1");
+        await Expect(connection).ToContainTextAsync("Live from n1");
 
         var asked = 0;
-        await view.Page.RouteAsync("**/status", async route =>
+        await view.Page.RouteAsync(new Regex(@"/overview\?"), async route =>
         {
             if (Interlocked.Increment(ref asked) > 1)
             {
@@ -133,7 +132,7 @@ public sealed class OperatingTests(Chromium chromium, ApprovedCluster shared) : 
             }
         });
         await view.Page.WaitForFunctionAsync("() => document.getElementById('notice').textContent.includes('is lost')");
-        await Expect(connection).ToContainTextAsync("Live, seen from n1");
+        await Expect(connection).ToContainTextAsync("Live from n1");
         Assert.StartsWith(_cluster.Address("n1"), view.Page.Url, StringComparison.Ordinal);
         view.AssertNoFault();
     }
@@ -158,7 +157,7 @@ public sealed class OperatingTests(Chromium chromium, ApprovedCluster shared) : 
                 await route.ContinueAsync();
             }
         });
-        await view.Role(AriaRole.Button, "Pause …").ClickAsync();
+        await view.Role(AriaRole.Button, "Pause: dispatcher").ClickAsync();
         await view.Page.GetByLabel("Reason").FillAsync("an answer that is lost");
         await view.Page.Locator("dialog button[value=go]").ClickAsync();
 

@@ -1,3 +1,5 @@
+using System.Text.Json;
+using System.Text.RegularExpressions;
 using Failover.BrowserTests.Support;
 using Microsoft.Playwright;
 using static Microsoft.Playwright.Assertions;
@@ -27,8 +29,8 @@ public sealed class ReadingTests(Chromium chromium, ApprovedCluster shared) : IA
         await using var view = await chromium.OpenAsync();
         await view.GoAsync(_cluster.Address("n1"));
         await Expect(view.Role(AriaRole.Article, "Election dispatcher")).ToContainTextAsync($"{leader} leads");
-        await Expect(view.Page.Locator("#picture svg")).ToHaveAttributeAsync("aria-label", new System.Text.RegularExpressions.Regex($"{leader}: .*leads dispatcher"));
-        await Expect(view.Page.Locator("#times-list svg rect.member-0, #times-list svg rect.member-1, #times-list svg rect.member-2")).Not.ToHaveCountAsync(0);
+        await Expect(view.Page.Locator("#picture svg")).ToHaveAttributeAsync("aria-label", new Regex($"{leader}: .*leads dispatcher"));
+        await Expect(view.Page.Locator(".time-line rect[class^=member-]")).Not.ToHaveCountAsync(0);
         await Expect(view.Page.Locator("#audit-list")).ToContainTextAsync("promoted");
         await view.Page.GetByText("Terms and candidates").ClickAsync();
         foreach (var (width, height) in new[] { (1280, 900), (390, 900) })
@@ -53,24 +55,25 @@ public sealed class ReadingTests(Chromium chromium, ApprovedCluster shared) : IA
         await using var view = await chromium.OpenAsync();
 
         // A name can not be hostile; the page does not rely on it.
-        await view.Page.RouteAsync("**/failover/status", async route =>
+        await view.Page.RouteAsync(new Regex(@"/overview\?"), async route =>
         {
-            var status = await _cluster.StatusAsync("n1");
-            status["elections"]![0]!["name"] = Hostile;
-            await route.FulfillAsync(new RouteFulfillOptions { ContentType = "application/json", Body = status.ToJsonString() });
+            var response = await route.FetchAsync(new RouteFetchOptions { Url = $"{_cluster.Address("n1")}/failover/overview" });
+            var body = (await response.TextAsync()).Replace("\"dispatcher\"", JsonSerializer.Serialize(Hostile), StringComparison.Ordinal);
+            await route.FulfillAsync(new RouteFulfillOptions { ContentType = "application/json", Body = body });
         });
         await view.Page.RouteAsync("**/failover/events*", route => route.FulfillAsync(new RouteFulfillOptions { ContentType = "text/event-stream", Body = "retry: 60000\n\n" }));
         await view.GoAsync(_cluster.Address("n1"));
 
-        var member = view.Page.Locator("#members li", new PageLocatorOptions { HasText = "drained" });
+        var member = view.Page.Locator("#members tr", new PageLocatorOptions { HasText = "drained" });
         await Expect(member).ToContainTextAsync($"zone={ApprovedCluster.Label}");
         await Expect(member).ToContainTextAsync($": {Hostile}");
-        await Expect(view.Page.Locator("article.election h3")).ToHaveTextAsync(Hostile);
+        await Expect(view.Page.Locator("tbody.election .disclosure")).ToHaveTextAsync(Hostile);
         await Expect(view.Page.Locator("#audit-list")).ToContainTextAsync(Hostile);
-        await view.Page.Locator("article.election button[data-act=pause]").ClickAsync();
+        await view.Page.Locator("tbody.election button[data-act=pause]").ClickAsync();
         await Expect(view.Page.Locator("#dialog-title")).ToHaveTextAsync($"Pause {Hostile}");
         await Expect(view.Page.Locator("main img, main script, dialog img, dialog script")).ToHaveCountAsync(0);
         Assert.Equal("isolate", await member.Locator("bdi").Last.EvaluateAsync<string>("element => getComputedStyle(element).unicodeBidi"));
+        await view.Page.UnrouteAllAsync(new PageUnrouteAllOptions { Behavior = UnrouteBehavior.Wait });
         view.AssertClean();
     }
 
@@ -80,11 +83,11 @@ public sealed class ReadingTests(Chromium chromium, ApprovedCluster shared) : IA
         await using var view = await chromium.OpenAsync();
         await view.GoAsync(_cluster.Address("n1"));
         await view.Page.Keyboard.PressAsync("Tab");
-        await Expect(view.Role(AriaRole.Link, "Skip to the cluster")).ToBeFocusedAsync();
+        await Expect(view.Role(AriaRole.Link, "Skip to the content")).ToBeFocusedAsync();
         await view.Page.Keyboard.PressAsync("Enter");
 
         // The page is redrawn all the time meanwhile; what has the focus keeps it.
-        var pause = view.Role(AriaRole.Button, "Pause …");
+        var pause = view.Role(AriaRole.Button, "Pause: dispatcher");
         for (var tabs = 0; tabs < 40 && !await pause.EvaluateAsync<bool>("element => element === document.activeElement"); tabs++)
         {
             await view.Page.Keyboard.PressAsync("Tab");

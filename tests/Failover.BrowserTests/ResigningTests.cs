@@ -32,7 +32,7 @@ public sealed class ResigningTests(Chromium chromium) : IAsyncLifetime
 
         await Expect(page.Election).ToContainTextAsync("term 2");
         await Expect(page.Election).Not.ToContainTextAsync($"{leader} leads");
-        await Expect(page.Election).ToContainTextAsync($"{leader} is not a candidate for");
+        await Expect(page.Election).ToContainTextAsync($"{leader} is quarantined for");
         Assert.NotEqual(leader, await _cluster.LeaderAsync());
         await Expect(page.Audit("resignation-began")).ToContainTextAsync("anonymous · it is slow");
         await Expect(page.Audit("promoted")).ToHaveCountAsync(2);

@@ -45,7 +45,11 @@ public sealed class TeamTests(Chromium chromium)
         await using var view = await chromium.OpenAsync();
         await view.GoAsync(app.Urls.Single());
 
-        await Expect(view.Page.Locator("article.election")).ToHaveCountAsync(2);
+        var page = new OperatorPage(view);
+        await Expect(page.Rows).ToHaveCountAsync(2);
+        await Expect(page.Total("elections")).ToContainTextAsync("2 of 2");
+        await page.Row("orders").Locator(".disclosure").ClickAsync();
+        await page.Row("payments").Locator(".disclosure").ClickAsync();
         await Expect(Button("pause", "payments")).ToBeDisabledAsync();
         await Expect(Button("pause", "orders")).ToBeEnabledAsync();
         await Expect(Button("explain", "payments")).ToBeEnabledAsync();
@@ -58,7 +62,7 @@ public sealed class TeamTests(Chromium chromium)
         Assert.Empty(await PageCheck.ProblemsAsync(view.Page));
         view.AssertClean();
 
-        ILocator Button(string act, string election) => view.Page.Locator($"article.election button[data-act={act}][data-election={election}]");
+        ILocator Button(string act, string election) => view.Page.Locator($"article.facts button[data-act={act}][data-election={election}]");
     }
 
     /// <summary>A claim of that type names the election.</summary>

@@ -30,7 +30,7 @@ public sealed class VacancyTests(Chromium chromium, ApprovedCluster shared) : IA
 
         await page.AskAsync("drain", leader);
         var caution = page.Dialog.Locator(".caution");
-        await Expect(caution).ToContainTextAsync($"{leader} leads dispatcher. Its policy asks for approval: nobody will lead until you approve.");
+        await Expect(caution).ToContainTextAsync($"{leader} leads dispatcher. Its policy requires approval: it will have no leader until you approve.");
         await view.PictureAsync("drain-before", isWhole: false);
         await caution.Locator("button[data-act=hand-over]").ClickAsync();
         await Expect(page.Dialog).ToContainTextAsync("Hand over dispatcher");
@@ -39,13 +39,13 @@ public sealed class VacancyTests(Chromium chromium, ApprovedCluster shared) : IA
         await page.AskAsync("drain", leader);
         await page.ReasonAsync("a new\tkernel");
         await page.SendAsync();
-        await Expect(page.Toasts.Locator(".toast.bad")).ToContainTextAsync("Drain: done, and nobody leads dispatcher");
+        await Expect(page.Toasts.Locator(".toast.bad")).ToContainTextAsync("Drain: done, but dispatcher has no leader");
         await Expect(page.Member(leader)).ToContainTextAsync("Drained by anonymous: a new kernel");
         await view.PictureAsync("drain-after", isWhole: false);
         await page.Toasts.Locator("button[data-act=approve]").ClickAsync();
         await Expect(page.Dialog).ToContainTextAsync("Approve a leader for dispatcher");
         await page.DoAsync("Approve", "leads in term");
-        await Expect(page.Page).ToHaveTitleAsync(new Regex("^Failover · "));
+        await Expect(page.Page).ToHaveTitleAsync(new Regex("^Failover"));
         view.AssertClean();
     }
 
@@ -57,8 +57,8 @@ public sealed class VacancyTests(Chromium chromium, ApprovedCluster shared) : IA
         await _cluster.KillAsync(leader);
         await using var view = await OpenAsync(via);
         var page = new OperatorPage(view);
-        await Expect(page.Request.Locator(".vacancy")).ToHaveTextAsync(new Regex(@"^Nobody has led dispatcher for (\d+ min )?\d+ s$"));
-        await Expect(page.Page).ToHaveTitleAsync(new Regex(@"^\(1\) Nobody has led dispatcher for .+ · Failover · "));
+        await Expect(page.Request.Locator(".vacancy")).ToHaveTextAsync(new Regex(@"^dispatcher has had no leader for (\d+ min )?\d+ s$"));
+        await Expect(page.Page).ToHaveTitleAsync(new Regex(@"^\(1\) dispatcher: no leader for .+ · Failover"));
         foreach (var (width, height) in new[] { (1280, 800), (1920, 1080), (390, 844) })
         {
             foreach (var scheme in new[] { ColorScheme.Light, ColorScheme.Dark })
@@ -86,8 +86,8 @@ public sealed class VacancyTests(Chromium chromium, ApprovedCluster shared) : IA
         await using var view = await OpenAsync(via);
         var page = new OperatorPage(view);
 
-        var seat = page.Page.Locator("article.empty-seat");
-        await Expect(seat.Locator(".vacancy")).ToHaveTextAsync(new Regex(@"^Nobody has led dispatcher for (\d+ min )?\d+ s$"));
+        var seat = page.Page.Locator("article.no-request");
+        await Expect(seat.Locator(".vacancy")).ToHaveTextAsync(new Regex(@"^dispatcher has had no leader for (\d+ min )?\d+ s$"));
         await Expect(seat).ToContainTextAsync("it is paused by anonymous (the data centre moves).");
         await view.PictureAsync("vacancy-paused");
         await seat.Locator("button[data-act=resume]").ClickAsync();
@@ -113,8 +113,8 @@ public sealed class VacancyTests(Chromium chromium, ApprovedCluster shared) : IA
         await Expect(page.Page.Locator("#notice")).ToContainTextAsync(
             $"No majority: {dead[0]} and {dead[1]} are not responding. No member can lead or be promoted. Start one of them.",
             new LocatorAssertionsToContainTextOptions { Timeout = 60_000 });
-        await Expect(page.Election).ToContainTextAsync("Nobody can lead");
-        await Expect(page.Page.Locator(".leader, .crown")).ToHaveCountAsync(0);
+        await Expect(page.Election).ToContainTextAsync("No member can lead");
+        await Expect(page.Page.Locator("main .current, .crown")).ToHaveCountAsync(0);
         await Expect(page.Page.Locator("button[data-act]:enabled:not([data-act=explain])")).ToHaveCountAsync(0);
         await Expect(page.Page).ToHaveTitleAsync(new Regex("^No majority · "));
         await view.PictureAsync("no-majority");

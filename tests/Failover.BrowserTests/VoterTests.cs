@@ -1,12 +1,6 @@
-using Failover.AspNetCore;
 using Failover.BrowserTests.Support;
-using Failover.Operations;
 using Failover.Testing;
 using Failover.Tests.Shared;
-using Microsoft.AspNetCore.Builder;
-using Microsoft.AspNetCore.Hosting;
-using Microsoft.Extensions.DependencyInjection;
-using Microsoft.Extensions.Logging;
 using static Microsoft.Playwright.Assertions;
 
 namespace Failover.BrowserTests;
@@ -25,40 +19,40 @@ public sealed class VoterTests(Chromium chromium)
         await members.StartAsync();
         await members.StartAsync("n4");
         await members.WaitForCandidatesAsync(Election);
-        await using var app = Serve(members["n1"]);
+        await using var app = Fleet.Serve(members["n1"]);
         await app.StartAsync(TestContext.Current.CancellationToken);
         await using var view = await chromium.OpenAsync();
         await view.GoAsync(app.Urls.Single());
         var page = new OperatorPage(view);
 
-        await Expect(page.Member("n4")).ToContainTextAsync("no vote");
+        await Expect(page.Member("n4")).ToContainTextAsync("Non-voting");
         await page.AskAsync("add-member", "n4");
         await page.ReasonAsync("a fourth machine");
         await page.TryAsync(
-            "Would be done: n1, n2, n3, n4 vote, and 1 of 4 may fail; now n1, n2, n3 vote, and 1 of 3 may fail; " +
+            "Would be done: the voters are n1, n2, n3, n4, and 1 of 4 may fail; now the voters are n1, n2, n3, and 1 of 3 may fail; " +
             $"n4 is recorded at {members.Network.AddressOf("n4")}.");
-        await page.DoAsync("Give a vote", "n1, n2, n3, n4 vote, and 1 of 4 may fail");
-        await Expect(page.Member("n4")).Not.ToContainTextAsync("no vote");
-        await Expect(page.Audit("members-changed").First).ToContainTextAsync("anonymous · a fourth machine · n4 got a vote");
+        await page.DoAsync("Add voter", "voters are n1, n2, n3, n4, and 1 of 4 may fail");
+        await Expect(page.Member("n4")).Not.ToContainTextAsync("Non-voting");
+        await Expect(page.Audit("members-changed").First).ToContainTextAsync("anonymous · a fourth machine; n4 became a voter");
 
         await page.AskAsync("remove-member", "n4");
         await page.ReasonAsync("three are enough");
-        await page.DoAsync("Take the vote", "n1, n2, n3 vote, and 1 of 3 may fail");
-        await Expect(page.Member("n4")).ToContainTextAsync("no vote");
+        await page.DoAsync("Remove voter", "voters are n1, n2, n3, and 1 of 3 may fail");
+        await Expect(page.Member("n4")).ToContainTextAsync("Non-voting");
 
         await members.CrashAsync("n3");
         await page.AskAsync("move-member", "n3");
         await page.Dialog.GetByLabel("Address", new() { Exact = true }).FillAsync("n3.example:7101");
         await page.ReasonAsync("new network");
-        await page.DoAsync("Move", "n1, n2, n3 vote, and 1 of 3 may fail");
+        await page.DoAsync("Move", "voters are n1, n2, n3, and 1 of 3 may fail");
         await Expect(page.Member("n3")).ToContainTextAsync("n3.example:7101");
 
         await page.AskAsync("replace-member", "n3");
-        await page.ChooseAsync("With", "n4");
+        await page.ChooseAsync("New voter", "n4");
         await page.ReasonAsync("disk failure");
-        await page.DoAsync("Replace", "n1, n2, n4 vote, and 1 of 3 may fail");
+        await page.DoAsync("Replace", "voters are n1, n2, n4, and 1 of 3 may fail");
         await Expect(page.Member("n3")).ToHaveCountAsync(0);
-        await Expect(page.Audit("members-changed").First).ToContainTextAsync("n4 got the vote of n3");
+        await Expect(page.Audit("members-changed").First).ToContainTextAsync("n4 replaced voter n3");
         view.AssertClean();
     }
 
@@ -75,18 +69,5 @@ public sealed class VoterTests(Chromium chromium)
             options.Members.Clear();
             options.ListenAddress = members.Network.AddressOf(options.Member!).ToString();
         }
-    }
-
-    private static WebApplication Serve(TestMember member)
-    {
-        var builder = WebApplication.CreateSlimBuilder();
-        builder.Logging.ClearProviders();
-        builder.WebHost.UseUrls("http://127.0.0.1:0");
-        builder.Services.AddTransient(_ => member.Host.Services.GetRequiredService<IFailoverOperations>());
-        builder.Services.AddTransient(_ => member.Host.Services.GetRequiredService<ILeaderElectionFactory>());
-        builder.Services.Configure<FailoverHttpOptions>(options => options.AllowAnonymousOnLoopback = true);
-        var app = builder.Build();
-        app.MapFailover();
-        return app;
     }
 }

@@ -7,12 +7,14 @@ namespace Failover.BrowserTests.Support;
 /// <summary>The dashboard in the hands of an operator: commands through their dialogs, and what is seen of them afterwards.</summary>
 internal sealed class OperatorPage(WatchedPage view)
 {
-    public const string DoesNotFit = "It does not fit what is so now, or somebody else was first. Nothing was done.";
+    public const string DoesNotFit = "The command conflicts with the current state. Nothing was done.";
 
     public IPage Page => view.Page;
 
-    /// <summary>The card of the sample's election.</summary>
-    public ILocator Election => view.Role(AriaRole.Article, "Election dispatcher");
+    /// <summary>The row of the sample's election, which is expanded because it is the only one.</summary>
+    public ILocator Election => Row("dispatcher");
+
+    public ILocator Rows => Page.Locator("tbody.election");
 
     public ILocator Request => Page.Locator("article.request");
 
@@ -26,13 +28,14 @@ internal sealed class OperatorPage(WatchedPage view)
 
     public ILocator Toasts => Page.Locator("#toasts");
 
-    /// <summary>A member in the list.</summary>
-    public ILocator Member(string name) =>
-        Page.Locator("#members li").Filter(new LocatorFilterOptions { Has = Page.GetByRole(AriaRole.Heading, new PageGetByRoleOptions { Name = name, Exact = true }) });
+    public ILocator Row(string election) => Page.Locator($"tbody.election[data-key='{election}']");
+
+    public ILocator Total(string name) => Page.Locator($"#total-{name}");
+
+    public ILocator Member(string name) => Page.Locator($"#members tr[data-key='{name}']");
 
     /// <summary>The records of the audit trail with a verb, newest first.</summary>
-    public ILocator Audit(string verb) => Page.Locator("#audit-list tbody tr")
-        .Filter(new LocatorFilterOptions { Has = Page.Locator(".verb", new PageLocatorOptions { HasTextRegex = new Regex($"^{verb}$") }) });
+    public ILocator Audit(string verb) => Page.Locator($"#audit-list tr[data-verb={verb}]");
 
     /// <summary>Those of them about one thing, such as <c>term 3</c> or <c>request 2</c>.</summary>
     public ILocator Audit(string verb, string about) => Audit(verb).Filter(new LocatorFilterOptions { HasTextRegex = new Regex($"{about}(?!\\d)") });

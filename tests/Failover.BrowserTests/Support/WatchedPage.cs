@@ -44,7 +44,7 @@ public sealed class WatchedPage : IAsyncDisposable
     public async Task GoAsync(string member)
     {
         await Page.GotoAsync($"{member}/failover/", new PageGotoOptions { WaitUntil = WaitUntilState.Commit });
-        await Assertions.Expect(Page.Locator("#connection")).ToContainTextAsync("Live, seen from");
+        await Assertions.Expect(Page.Locator("#connection")).ToContainTextAsync("Live from");
     }
 
     /// <summary>Changes the screen, and the theme that its owner prefers.</summary>

@@ -1,27 +1,31 @@
 // Tells people who do not see the page what changed.
 
-import { vacancyOf } from './words.js';
+import { count, figure, vacancyOf } from './words.js';
 
-/** Sentences for what differs between two states of the cluster. */
+const MAX_ELECTIONS = 3;
+
+/** Sentences for what differs between two overviews. Many changes, or changes on other pages, are announced as totals. */
 export function changes(before, after) {
-  const said = [];
-  if (before.coordinator !== after.coordinator && after.coordinator) {
-    said.push(`${after.coordinator} coordinates.`);
+  const known = new Map(before.rows.map(({ election }) => [election?.name, election]));
+  const changed = after.rows.map(row => row.election).filter(election => election && known.has(election.name))
+    .map(election => describe(known.get(election.name), election)).filter(Boolean);
+  const { elections, led, requests } = after.totals;
+  const isSummarized = changed.length > MAX_ELECTIONS || (changed.length === 0 && (led !== before.totals.led || requests !== before.totals.requests));
+  return [
+    before.coordinator !== after.coordinator && after.coordinator ? `${after.coordinator} is the coordinator.` : null,
+    ...(isSummarized ? [`${figure(led)} of ${count(elections, 'election')} led. ${count(requests, 'request')} waiting.`] : changed),
+  ].filter(Boolean);
+}
+
+function describe(old, { name, leader, term, cause, request }) {
+  if (leader) {
+    return old.term !== term || !old.leader ? `${leader} leads ${name} in term ${term}.` : '';
   }
-  const known = new Map(before.elections.map(election => [election.name, election]));
-  for (const election of after.elections) {
-    const old = known.get(election.name);
-    if (election.leader && (old?.term !== election.term || !old.leader)) {
-      said.push(`${election.leader.member} leads ${election.name} in term ${election.term}.`);
-    } else if (!election.leader && old?.leader) {
-      said.push(`Nobody leads ${election.name}: ${vacancyOf(election.cause)}.`);
-    }
-    const request = election.request;
-    if (request && (old?.request?.number !== request.number || old.request.revision !== request.revision)) {
-      said.push(`Promotion request ${request.number} for ${election.name}, revision ${request.revision}, waits for an operator.`);
-    }
-  }
-  return said;
+  const isNewRequest = request && (old.request?.number !== request.number || old.request.revision !== request.revision);
+  return [
+    old.leader ? `${name} has no leader: ${vacancyOf(cause)}.` : '',
+    isNewRequest ? `Promotion request ${request.number} for ${name}, revision ${request.revision}, awaits approval.` : '',
+  ].join(' ').trim();
 }
 
 /** Puts them where screen readers hear them. */

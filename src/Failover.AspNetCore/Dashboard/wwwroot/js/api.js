@@ -18,6 +18,20 @@ export async function read(path, patience = READ_PATIENCE_MS) {
   return answerOf(await ask(path, { headers: { Accept: 'application/json' } }, patience));
 }
 
+/** Reads the overview. If it has not changed since `last`, the member sends only the remaining lease. */
+export async function readOverview(query, last = null, timeout = READ_PATIENCE_MS) {
+  const parameters = new URLSearchParams(Object.entries(query).filter(([, value]) => value));
+  const headers = { Accept: 'application/json', ...(last?.tag ? { 'If-None-Match': last.tag } : {}) };
+  const response = await ask(`overview?${parameters}`, { headers }, timeout);
+  const leaseRemainingMs = Number(response.headers.get('Failover-Lease-Remaining-Ms'));
+  if (response.status === 304) {
+    return { ...last, leaseRemainingMs };
+  }
+  const overview = await answerOf(response);
+  const members = overview.members.map(({ status, ...row }) => ({ ...status, ...row }));
+  return { ...overview, members, leaseRemainingMs, tag: response.headers.get('ETag') };
+}
+
 /**
  * Sends a command under a key of its own. Where no answer came, or it says that nobody knows, it is repeated once with the same key, which
  * takes effect at most once.
@@ -25,7 +39,7 @@ export async function read(path, patience = READ_PATIENCE_MS) {
 export async function act(path, body) {
   const request = {
     method: 'POST',
-    headers: { 'Content-Type': 'application/json', 'Accept': 'application/json', 'Idempotency-Key': newKey() },
+    headers: { 'Content-Type': 'application/json', 'Accept': 'application/json', 'Idempotency-Key': newKey(), 'Failover-Wording': 'display' },
     body: JSON.stringify(body),
   };
   try {
@@ -43,7 +57,7 @@ async function ask(path, request, patience) {
   try {
     return await fetch(path, { cache: 'no-store', credentials: 'same-origin', redirect: 'error', signal: AbortSignal.timeout(patience), ...request });
   } catch {
-    throw new ApiError(0, 'The member does not answer.');
+    throw new ApiError(0, 'The member is not responding.');
   }
 }
 
@@ -52,7 +66,7 @@ async function answerOf(response) {
   try {
     body = await response.json();
   } catch {
-    throw new ApiError(response.ok ? 0 : response.status, `The answer (status ${response.status}) is not from this interface, or was cut off.`);
+    throw new ApiError(response.ok ? 0 : response.status, `The response (status ${response.status}) is incomplete or did not come from the management API.`);
   }
   if (!response.ok) {
     throw new ApiError(response.status, body?.detail ?? `status ${response.status}`, body?.outcome ?? null, body?.field ?? null);

@@ -2,112 +2,106 @@
 
 import { h, bdi, update } from './dom.js';
 import { read } from './api.js';
-import { causeOf, duration, timeOf, vacancyOf } from './words.js';
+import { duration, timeOf } from './words.js';
 
-const PAGE = 25;
-const KEPT = 1000;
+const PAGE = 15;
 
-/** What is known of the trail. */
+/** One page of the trail. */
 export class Audit {
-  #records = new Map();
-  #page = 0;
-  #isWhole = false;
+  #elements;
+  #lines = [];
+  #cursors = [];
+  #count = null;
+  #reads = 0;
+  #isFollowing = false;
   election = '';
 
-  /** Takes in records, in any order. */
-  add(records) {
-    for (const record of records) {
-      this.#records.set(record.number, record);
-    }
+  constructor(elements) {
+    this.#elements = elements;
   }
 
-  /** Forgets everything: the records of another cluster do not belong to this one's. */
-  clear() {
-    this.#records.clear();
-    this.#page = 0;
-    this.#isWhole = false;
+  /** Reads the newest page again if the number of records has changed. A cluster that was reinitialized has fewer. */
+  async follow(count) {
+    if (count < this.#count) {
+      this.#cursors = [];
+    }
+    if (count === this.#count || this.#isFollowing || this.#cursors.length > 0) {
+      return;
+    }
+    this.#isFollowing = true;
+    try {
+      await this.#load([]);
+      this.#count = count;
+    } catch {
+      this.#count = null; // The next status retries.
+    } finally {
+      this.#isFollowing = false;
+    }
   }
 
   /** The newer (-1) or older (+1) page. */
-  async turn(step) {
-    this.#page = Math.max(0, this.#page + step);
-    while (this.#shown().length <= (this.#page + 1) * PAGE && await this.#fetchOlder()) {
-      // One more than the page shows tells whether there is another.
-    }
-    this.#page = Math.min(this.#page, Math.max(0, Math.ceil(this.#shown().length / PAGE) - 1));
+  turn(step) {
+    return this.#load(step > 0 ? [...this.#cursors, this.#lines[PAGE - 1].record.number] : this.#cursors.slice(0, -1));
   }
 
   /** Shows the records about one election, or all, from the newest. */
-  async choose(election) {
+  choose(election) {
     this.election = election;
-    this.#page = 0;
-    await this.turn(0);
+    return this.#load([]);
   }
 
-  /** Draws the page into the elements. */
-  draw({ list, place, newer, older }) {
-    const all = this.#shown();
-    const page = all.slice(this.#page * PAGE, (this.#page + 1) * PAGE);
-    update(list, h('table', { class: 'audit' },
-      h('thead', null, h('tr', null, ['No.', 'When', 'What', 'About', 'Who and why'].map(title => h('th', { scope: 'col' }, title)))),
-      h('tbody', null, page.map(row))));
-    place.textContent = page.length === 0 ? 'nothing is recorded' : `${page.at(-1).number} to ${page[0].number}${this.#page === 0 ? ', live' : ''}`;
-    newer.disabled = this.#page === 0;
-    older.disabled = all.length <= (this.#page + 1) * PAGE && (this.#isWhole || this.#first() <= 1);
-  }
+  async #load(cursors) {
+    const number = ++this.#reads;
+    const shown = this.#cursors;
+    this.#cursors = cursors;
 
-  #shown() {
-    const all = [...this.#records.values()];
-    const removed = new Set(all.filter(record => record.election === this.election && record.verb === 'vacated' && record.cause === 'Operator').map(record => record.member));
-    return all
-      .filter(record => !this.election || record.election === this.election || (record.verb === 'deposed' && removed.has(record.member)))
-      .sort((a, b) => b.number - a.number);
-  }
-
-  #first() {
-    return Math.min(...this.#records.keys(), Infinity);
-  }
-
-  /**
-   * Fetches all that the cluster keeps; false if that is known already. Not a part by its numbers: there may be none in it that the one who
-   * looks may see, although there are older ones.
-   */
-  async #fetchOlder() {
-    if (this.#isWhole || this.#first() <= 1) {
-      return false;
+    // One more than the page shows tells whether there is another.
+    const query = { election: this.election, limit: PAGE + 1, ...(cursors.length > 0 ? { before: cursors.at(-1) } : {}) };
+    const lines = await read(`overview/audit?${new URLSearchParams(query)}`).catch(error => {
+      this.#cursors = shown;
+      throw error;
+    });
+    if (number === this.#reads) {
+      this.#lines = lines;
+      this.#draw();
     }
-    this.add(await read(`audit?limit=${KEPT}`));
-    this.add(await read(`audit/decisions?limit=${KEPT}`));
-    this.#isWhole = true;
-    return true;
+  }
+
+  #draw() {
+    const { list, place, newer, older } = this.#elements;
+    const page = this.#lines.slice(0, PAGE);
+    update(list, page.length === 0 ? h('p', { class: 'empty' }, 'There are no records.') : h('table', { class: 'grid audit' },
+      h('thead', null, h('tr', null, ['No.', 'Time', 'Event', 'Subject', 'Details'].map(title => h('th', { scope: 'col' }, title)))),
+      h('tbody', null, page.map(row))));
+    place.textContent = page.length === 0 ? '' : `Records ${page.at(-1).record.number} to ${page[0].record.number}${this.#cursors.length === 0 ? ', live' : ''}`;
+    newer.disabled = this.#cursors.length === 0;
+    older.disabled = this.#lines.length <= PAGE;
   }
 }
 
-const row = record => h('tr', { 'data-key': String(record.number), class: record.refused ? 'refused' : null },
-  h('td', { class: 'figures' }, String(record.number)),
+const row = ({ record, action, explanation }) => h('tr', { 'data-key': String(record.number), 'data-verb': record.verb },
+  h('td', { class: 'figures old' }, String(record.number)),
   h('td', null, h('time', { datetime: record.at, title: record.at }, timeOf(record.at))),
-  h('td', null, h('span', { class: `verb${record.refused ? ' bad' : ''}` }, bdi(record.verb))),
+  h('td', null, h('span', { class: `verb${record.refused ? ' bad' : ''}` }, bdi(action))),
   h('td', null, about(record)),
-  h('td', null, why(record)));
+  h('td', null, joined([
+    record.actor ? h('strong', null, bdi(record.actor)) : null,
+    explanation ? bdi(explanation) : null,
+    record.vacantMs ? `vacant for ${duration(record.vacantMs)}` : null,
+  ])));
+
+// A record names a session as member#number.
+const memberOf = id => id?.split('#')[0];
 
 function about(record) {
-  const parts = [
+  const [from, member] = [memberOf(record.from), memberOf(record.member)];
+  return joined([
     record.election ? bdi(record.election) : null,
-    record.member ? bdi(record.from && record.from !== record.member ? `${record.from} → ${record.member}` : record.member) : null,
+    member ? h('bdi', { title: record.member }, from && from !== member ? `${from} → ${member}` : member) : null,
+    !record.election && record.member?.includes('#') ? `session ${record.member.split('#')[1]}` : null,
     record.term > 0 ? `term ${record.term}` : null,
     record.request > 0 ? `request ${record.request}${record.revision > 0 ? `, revision ${record.revision}` : ''}` : null,
-  ];
-  return parts.filter(Boolean).flatMap((part, index) => (index > 0 ? [' · ', part] : [part]));
+  ]);
 }
 
-function why(record) {
-  const parts = [
-    record.actor ? h('strong', null, bdi(record.actor)) : null,
-    record.reason ? bdi(record.reason) : null,
-    record.detail && record.detail !== record.reason ? bdi(record.detail) : null,
-    // What was released, and vacant for a while, was handed over to nobody.
-    record.cause ? (record.verb === 'promoted' && !record.vacantMs ? causeOf : vacancyOf)(record.cause) : null,
-    record.vacantMs !== null && record.vacantMs !== undefined ? `vacant for ${duration(record.vacantMs)}` : null,
-  ];
-  return parts.filter(Boolean).flatMap((part, index) => (index > 0 ? [' · ', part] : [part]));
-}
+const joined = parts => parts.filter(Boolean).flatMap((part, index) => (index > 0 ? [' · ', part] : [part]));

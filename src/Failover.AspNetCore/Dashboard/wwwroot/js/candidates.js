@@ -1,7 +1,7 @@
 // Candidates as a table, with rank or reason.
 
 import { h, bdi } from './dom.js';
-import { labelsOf, session } from './words.js';
+import { count, labelsOf, session } from './words.js';
 
 /** Whether it cannot be promoted now. One that was rejected has a rank still, and an operator may choose it after all. */
 export const isOut = candidate => Boolean(candidate.excluded) && (candidate.rank ?? null) === null;
@@ -9,7 +9,7 @@ export const isOut = candidate => Boolean(candidate.excluded) && (candidate.rank
 /** The table; `isRanked` where the coordinator has ranked them, `passedOver` with those that were rejected during this vacancy. */
 export const candidateTable = (candidates, isRanked, passedOver = []) => h('div', { class: 'scroller', tabindex: '0', role: 'region', 'aria-label': 'Candidates' },
   h('table', null,
-    h('thead', null, h('tr', null, [isRanked ? 'Rank' : null, 'Candidate', 'For and against', 'Priority', 'Labels'].filter(Boolean).map(title => h('th', { scope: 'col' }, title)))),
+    h('thead', null, h('tr', null, [isRanked ? 'Rank' : null, 'Candidate', 'Notes', 'Priority', 'Labels'].filter(Boolean).map(title => h('th', { scope: 'col' }, title)))),
     h('tbody', null, candidates.map(candidate => h('tr', { class: isOut(candidate) ? 'excluded' : null },
       isRanked ? h('td', { class: 'figures' }, candidate.rank === null ? '–' : String(candidate.rank)) : null,
       h('th', { scope: 'row' }, bdi(candidate.member)),
@@ -20,15 +20,15 @@ export const candidateTable = (candidates, isRanked, passedOver = []) => h('div'
 function against(candidate, isRanked, passedOver) {
   const rejected = passedOver.find(passed => session(passed.session) === session(candidate.session))?.reason;
   if (candidate.excluded ?? rejected) {
-    return [h('span', { class: 'against' }, bdi(candidate.excluded ?? rejected)), candidate.canForce ? ' (force would override this)' : null];
+    return [h('span', { class: 'against' }, bdi(candidate.excluded ?? rejected)), candidate.canForce ? ' (force overrides this)' : null];
   }
   if (!isRanked) {
-    return 'enrolled';
+    return 'eligible';
   }
   const facts = [
     candidate.position !== 0 ? `position ${candidate.position}` : null,
-    `leads ${candidate.leaderships}`,
-    candidate.isCoordinator ? 'coordinates' : null,
+    count(candidate.leaderships, 'leadership'),
+    candidate.isCoordinator ? 'coordinator' : null,
   ];
   return facts.filter(Boolean).join(', ');
 }

@@ -3,9 +3,11 @@
 import { h, bdi, update } from './dom.js';
 import { isDialogOpen } from './dialog.js';
 import { isDirect, otherPages } from './move.js';
+import { sentence } from './words.js';
 
 // After the first failure.
 const PATIENCE_MS = 2000;
+const MAX_LINKS = 5;
 
 /** Shows the connection, and moves the page. */
 export class Connection {
@@ -43,7 +45,7 @@ export class Connection {
 
   /** It has not answered, or with an error. */
   lost(error) {
-    this.#reason = error.status > 0 ? error.message : 'It does not answer.';
+    this.#reason = error.status > 0 ? sentence(error.message) : '';
     const now = performance.now();
     this.#lostAt ??= now;
     this.#show();
@@ -62,21 +64,22 @@ export class Connection {
     const status = this.#status;
     if (this.#lostAt !== null) {
       this.#line.className = 'connection bad';
-      this.#text.textContent = status ? `${status.member} is not there` : 'No answer';
-      this.#warn(status ? `${status.member}, which this page talks to, is lost. What you see is old.` : 'The member does not answer.', true);
+      this.#text.textContent = status ? `Disconnected from ${status.member}` : 'Disconnected';
+      this.#warn(status ? `The connection to ${status.member} is lost. This page is out of date.` : 'The dashboard could not be loaded from this member.', true);
     } else if (status?.outage) {
       this.#line.className = 'connection bad';
       this.#text.textContent = 'No majority';
       this.#warn(status.outage, false);
     } else if (status && !status.hasSession) {
       this.#line.className = 'connection warn';
-      this.#text.textContent = `${status.member} is cut off`;
-      this.#warn(`${status.member} has no running lease: it is cut off from the others, or a coordinator is being elected. What it shows may be old.`, false);
+      this.#text.textContent = `${status.member} is partitioned`;
+      this.#warn(`${status.member} has no valid lease: it is partitioned from the voters, or a coordinator is being elected. This page may be out of date.`, false);
     } else if (status) {
       this.#line.className = 'connection good';
-      this.#text.textContent = `Live, seen from ${status.member}${status.coordinator ? '' : '; nobody coordinates'}`;
-      this.#notice.hidden = true;
-      update(this.#notice);
+      this.#text.textContent = `Live from ${status.member}${status.coordinator ? '' : '; no coordinator'}`;
+      this.#notice.hidden = !status.voterWarning;
+      this.#notice.classList.remove('bad');
+      update(this.#notice, status.voterWarning ? h('p', null, h('strong', null, bdi(status.voterWarning))) : null);
     }
   }
 
@@ -88,10 +91,10 @@ export class Connection {
     this.#notice.classList.toggle('bad', !isLost && Boolean(this.#status?.outage));
     update(this.#notice,
       h('p', null, h('strong', null, bdi(text)), ' ', isLost ? bdi(this.#reason) : null,
-        willMove ? ' In a moment this page goes to the next member.' : null,
-        willMove && isDialogOpen() ? ' It waits for the open dialog.' : null),
-      h('p', { class: 'actions' },
-        pages.map(page => h('a', { class: 'button', href: page.url, 'data-key': page.name }, 'Go to ', bdi(page.name))),
+        willMove ? ' This page will move to another member shortly.' : null,
+        willMove && isDialogOpen() ? ' It stays until the dialog is closed.' : null),
+      pages.length > 0 && h('p', { class: 'actions' },
+        pages.slice(0, MAX_LINKS).map(page => h('a', { class: 'button', href: page.url, 'data-key': page.name }, 'Go to ', bdi(page.name))),
         willMove ? h('button', { type: 'button', class: 'quiet', 'data-stay': true }, 'Stay here') : null));
   }
 }

@@ -6,39 +6,54 @@ import { candidateTable } from './candidates.js';
 import { changedSince, commands, pathOf } from './commands.js';
 import { leftVacant, outlook } from './outlook.js';
 import { toast } from './toasts.js';
-import { drillOutcomeOf, duration, oneLine, outcomeOf, sentence } from './words.js';
+import { count, drillOutcomeOf, duration, oneLine, outcomeOf, sentence } from './words.js';
 
 const dialog = document.getElementById('dialog');
 let open = null;
 let opener = null;
 
 /** Opens the dialog of a command. */
-export function ask(verb, subject, status) {
+export async function ask(verb, subject, status) {
   const command = commands[verb];
-  const released = command.releases?.(subject, status) ?? [];
+  const released = await command.releases?.(subject) ?? [];
   const warning = h('p', { class: 'warning', role: 'status', 'aria-live': 'polite' });
   const answer = h('p', { class: 'answer', role: 'status', 'aria-live': 'polite' });
-  const form = h('form', { autocomplete: 'off' },
-    command.fields(subject, status), warning, answer,
-    h('div', { class: 'actions end' },
-      h('button', { type: 'button', class: 'quiet', 'data-close': true }, 'Cancel'),
-      h('button', { type: 'submit', value: 'try', class: 'quiet' }, 'What would happen?'),
-      h('button', { type: 'submit', value: 'go', class: command.kind ?? 'good' }, command.go)));
+  const preview = command.isPreviewed ? h('p', { class: 'caution', role: 'status' }, 'Checking …') : null;
+  const form = h('form', { autocomplete: 'off' }, command.fields(subject, status), warning, answer, formButtons(command.go, command.kind ?? 'primary'));
   form.addEventListener('submit', event => {
     event.preventDefault();
     send({ verb, subject, released }, form, answer, event.submitter);
   });
-  show([h('h2', { id: 'dialog-title' }, command.title(subject)), h('p', null, command.text(subject)), outlook(released), form]);
-  open = { verb, subject, warning };
+  show([h('h2', { id: 'dialog-title' }, command.title(subject)), h('p', null, command.text(subject)), outlook(released, verb === 'drain'), preview ?? [], form]);
+  open = command.isAboutMember || subject.isSet ? null : { verb, subject, warning };
   form.querySelector('select, input')?.focus();
+  if (preview) {
+    await showPreview(pathOf(verb, subject), preview, form.querySelector('[value=go]'));
+  }
 }
+
+// Only the cluster can tell whether a removal starts a new data format, and that warning must precede the confirmation.
+async function showPreview(path, preview, confirm) {
+  confirm.disabled = true;
+  const { message } = await act(path, { dryRun: true, reason: 'preview' }).catch(error => error);
+  update(preview, bdi(sentence(message)));
+  confirm.disabled = false;
+}
+
+/** The buttons of a command's form. Enter submits with the first submit button, so it performs a dry run. */
+export const formButtons = (go, kind) => h('div', { class: 'actions end' },
+  h('button', { type: 'button', class: 'quiet', 'data-close': true }, 'Cancel'),
+  h('button', { type: 'submit', value: 'try' }, 'Dry run'),
+  h('button', { type: 'submit', value: 'go', class: kind }, go));
+
+/** The election whose details an open dialog depends on, if any. */
+export const watchedElection = () => open?.subject.name;
 
 /** Tells an open dialog what is so now. */
 export function tellDialog(status) {
   if (open !== null) {
-    const list = commands[open.verb].isAboutMember ? null : status.elections;
-    const now = list?.find(election => election.name === open.subject.name);
-    open.warning.textContent = list === null ? '' : changedSince(open.verb, open.subject, now) ?? '';
+    const warning = changedSince(open.verb, open.subject, status.details.find(election => election.name === open.subject.name)) ?? '';
+    update(open.warning, warning);
   }
 }
 
@@ -52,7 +67,7 @@ async function send({ verb, subject, released }, form, answer, button) {
   // The dialog may be closed meanwhile, and another one opened.
   const isShown = () => dialog.open && form.isConnected;
   answer.className = 'answer';
-  answer.textContent = isTrial ? 'Asking …' : 'Sent …';
+  answer.textContent = isTrial ? 'Checking …' : 'Sending …';
   try {
     const result = await act(pathOf(verb, subject), body);
     if (isTrial) {
@@ -81,32 +96,34 @@ async function send({ verb, subject, released }, form, answer, button) {
 /** A command that did what it should, and left a seat empty, is not told in green. */
 async function tell(verb, result, released) {
   const vacant = await leftVacant(released);
-  const names = vacant.map(election => election.name).join(', ');
-  toast(vacant.length > 0 ? 'bad' : 'good', `${commands[verb].go}: done${vacant.length > 0 ? `, and nobody leads ${names}` : ''}`,
-    sentence(result.message.split(', without a leader for ')[0]) + gaps(result),
-    vacant.filter(election => election.request).map(election =>
-      h('button', { type: 'button', class: 'good', 'data-act': 'approve', 'data-election': election.name }, `Approve a leader for ${election.name} …`)));
+  const requested = vacant.filter(row => row.request);
+  const problem = vacant.length === 1 ? `${vacant[0].name} has no leader` : `${count(vacant.length, 'election')} have no leader`;
+  toast(vacant.length > 0 ? 'bad' : 'good', `${commands[verb].go}: done${vacant.length > 0 ? `, but ${problem}` : ''}`,
+    sentence(result.gapsMs ? result.message.split(/, without a leader for /)[0] : result.message) + gaps(result),
+    requested.length > 1
+      ? [h('button', { type: 'button', class: 'good', 'data-do': 'show-requests', 'data-name': '' }, 'Show the requests')]
+      : requested.map(({ name }) => h('button', { type: 'button', class: 'good', 'data-act': 'approve', 'data-election': name }, `Approve a leader for ${name}`)));
 }
 
-const gaps = result => (result.gapsMs ? ` Without a leader: ${result.gapsMs.map(duration).join(' there, ')} back.` : '');
+const gaps = result => (result.gapsMs ? ` Time without a leader: ${result.gapsMs.map(duration).join(', then ')}.` : '');
 
 const headlineOf = status => {
   switch (status) {
-    case 0: return 'No answer. It may have been done: look at the audit trail.';
-    case 400: return 'Something is missing or not well-formed. Nothing was done.';
+    case 0: return 'There was no response. The command may have been executed; check the audit trail.';
+    case 400: return 'The command is invalid. Nothing was done.';
     case 401: return 'You are not signed in. Nothing was done.';
-    case 403: return 'You may not do this. Nothing was done.';
-    default: return 'It failed.';
+    case 403: return 'You are not authorized to do this. Nothing was done.';
+    default: return 'The command failed.';
   }
 };
 
 /** Asks the coordinator why an election is as it is, and shows it. */
 export async function explain(name) {
-  const asking = h('p', { role: 'status' }, 'Asking the coordinator …');
-  show([h('h2', { id: 'dialog-title' }, 'Why is ', bdi(name), ' as it is?'), asking, closeRow()]);
+  const asking = h('p', { role: 'status' }, 'Querying the coordinator …');
+  show([h('h2', { id: 'dialog-title' }, 'Explanation of ', bdi(name)), asking, closeRow()]);
   const body = await explanationOf(name);
   if (dialog.open && asking.isConnected) {
-    update(dialog, h('h2', { id: 'dialog-title' }, 'Why is ', bdi(name), ' as it is?'), body, closeRow());
+    update(dialog, h('h2', { id: 'dialog-title' }, 'Explanation of ', bdi(name)), body, closeRow());
   }
 }
 
@@ -116,9 +133,9 @@ async function explanationOf(name) {
     return [
       h('p', { class: 'lead', role: 'status' }, bdi(sentence(explanation.summary))),
       explanation.details.length > 0 ? h('ul', null, explanation.details.map(detail => h('li', null, bdi(sentence(detail))))) : null,
-      explanation.gapMs !== null && explanation.gapMs !== undefined ? h('p', { class: 'small' }, `Without an acting leader before this one: ${duration(explanation.gapMs)}.`) : null,
+      explanation.gapMs !== null && explanation.gapMs !== undefined ? h('p', { class: 'small' }, `Time without an active leader before this term: ${duration(explanation.gapMs)}.`) : null,
       h('h3', null, 'Candidates'), candidateTable(explanation.candidates, true),
-      h('p', { class: 'small' }, 'Said by ', bdi(explanation.coordinator), ', which coordinates.'),
+      h('p', { class: 'small' }, 'Reported by the coordinator, ', bdi(explanation.coordinator), '.'),
     ];
   } catch (error) {
     return [h('p', { class: 'answer bad', role: 'status' }, bdi(sentence(error.message)))];
@@ -127,9 +144,10 @@ async function explanationOf(name) {
 
 const closeRow = () => h('div', { class: 'actions end' }, h('button', { type: 'button', 'data-close': true }, 'Close'));
 
-function show(content) {
+/** Shows content in the dialog, replacing what it shows. */
+export function show(content) {
   open = null;
-  opener = document.activeElement;
+  opener = dialog.open ? opener : document.activeElement;
   dialog.replaceChildren(...content.flat());
   if (!dialog.open) {
     dialog.showModal();
@@ -138,8 +156,11 @@ function show(content) {
 
 dialog.addEventListener('click', event => event.target.closest('[data-close]') && dialog.close());
 dialog.addEventListener('close', () => {
+  if (dialog.open) {
+    return; // The event is queued, and the next dialog has opened meanwhile.
+  }
   open = null;
-  opener?.isConnected ? opener.focus() : document.getElementById('main').focus();
+  opener?.isConnected ? opener.focus() : document.getElementById('main').focus({ preventScroll: true });
 });
 
 /** Whether somebody is at it. */

@@ -9,7 +9,10 @@ export const h = (tag, attributes, ...children) => fill(document.createElement(t
 export const s = (tag, attributes, ...children) => fill(document.createElementNS(SVG, tag), attributes, children);
 
 /** Text from outside: its direction does not spill over to what stands around it. */
-export const bdi = text => h('bdi', null, String(text ?? ''));
+export const bdi = text => h('bdi', null, printable(String(text ?? '')));
+
+// A control character would be invisible, or an empty box.
+const printable = text => text.replace(/[^\P{Cc}\s]/gu, character => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`);
 
 function fill(element, attributes, children) {
   for (const [name, value] of Object.entries(attributes ?? {})) {
@@ -28,6 +31,8 @@ function fill(element, attributes, children) {
 export function update(parent, ...wanted) {
   const next = wanted.flat(Infinity).filter(Boolean).map(node => (typeof node === 'string' ? document.createTextNode(node) : node));
   const byKey = new Map([...parent.children].filter(child => child.dataset?.key).map(child => [child.dataset.key, child]));
+  const keys = new Set(next.map(node => node.dataset?.key));
+  byKey.forEach((child, key) => keys.has(key) || child.remove());
   let place = parent.firstChild;
   for (const node of next) {
     const keyed = node.dataset?.key ? byKey.get(node.dataset.key) : null;
@@ -68,6 +73,9 @@ function become(old, node) {
     if (old.getAttribute(name) !== value) {
       old.setAttribute(name, value);
     }
+  }
+  if (old.type === 'checkbox') {
+    old.checked = node.checked;
   }
   update(old, [...node.childNodes]);
 }

@@ -1,62 +1,78 @@
-// Elections: who leads, since when, under which policy; history; what operators may do.
+// The details of an election: its request or vacancy, its policy and history, and the commands.
 
 import { h, bdi } from './dom.js';
 import { candidateTable } from './candidates.js';
 import { forElection } from './permissions.js';
-import { ago, causeOf, duration, policyOf, session, timeOf, timeoutActionOf, vacancyOf, vacantBefore } from './words.js';
+import { requestCard, vacancyCard } from './requests.js';
+import { timeline } from './times.js';
+import { causeOf, count, duration, policyOf, session, timeOf, timeoutActionOf, vacantBefore } from './words.js';
 
-/** One election; `isOld` where there is no majority, so that nobody leads, whoever led. */
-export const electionCard = (election, isOld) => h('article', { 'data-key': election.name, class: `election${isOld ? ' old' : ''}`, 'aria-label': `Election ${election.name}` },
-  h('div', { class: 'heading-row' },
-    h('h3', null, bdi(election.name)),
-    h('p', { class: 'badges' },
-      h('span', { class: 'badge' }, `term ${election.term}`),
-      election.request ? h('span', { class: 'badge warn' }, `request ${election.request.number} is open`) : null,
-      election.handOver ? h('span', { class: 'badge calm' }, election.handOver.isResignation ? 'resigning' : 'being handed over') : null,
-      election.pause ? h('span', { class: 'badge warn' }, 'paused') : null)),
-  isOld ? h('p', { class: 'lead' }, h('span', { class: 'vacant' }, 'Nobody can lead'), election.leader ? ['; the last leader was ', bdi(election.leader.member)] : null)
-  : election.leader ? h('p', { class: 'lead' }, h('span', { class: 'leader' }, bdi(election.leader.member)), ' leads, since ', since(election))
-  : h('p', { class: 'lead' }, h('span', { class: 'vacant' }, 'vacant'), ` (${vacancyOf(election.cause)}), since `, since(election)),
-  h('p', { class: 'small' }, 'Policy ', h('strong', null, bdi(election.policy.name)), `: ${policyOf(election.policy.name)}`, settingsOf(election.policy), '.'),
-  election.pause ? h('p', { class: 'small' }, 'Paused by ', bdi(election.pause.by.actor), election.pause.durationMs ? ` for ${duration(election.pause.durationMs)}` : ' until resumed', ': ', bdi(election.pause.by.reason)) : null,
-  election.handOver ? h('p', { class: 'small' }, 'From ', bdi(election.handOver.from), ' to ', election.handOver.target ? bdi(election.handOver.target) : 'the best candidate', ', asked for by ', bdi(election.handOver.by.actor), '.') : null,
-  election.quarantined.map(quarantine => h('p', { class: 'small' }, bdi(quarantine.member), ` is not a candidate for ${duration(quarantine.durationMs)}: ${causeOf(quarantine.cause)}.`)),
-  election.passedOver.map(passed => h('p', { class: 'small' }, bdi(session(passed.session)), ' is not proposed again: ', bdi(passed.reason), '.')),
-  h('div', { class: 'actions', role: 'group', 'aria-label': `Commands for ${election.name}` },
-    election.leader ? [button(isOld, election, 'hand-over', 'Hand over …'), button(isOld, election, 'resign', 'Resign …')] : null,
-    button(isOld, election, 'promote', 'Promote …'),
-    election.pause ? button(isOld, election, 'resume', 'Resume …') : button(isOld, election, 'pause', 'Pause …'),
-    button(isOld, election, 'policy', 'Policy …'),
-    election.leader ? button(isOld, election, 'drill', 'Drill …') : null,
-    h('button', { type: 'button', class: 'quiet', disabled: isOld, 'data-act': 'explain', 'data-election': election.name }, 'Explain')),
-  h('details', null,
-    h('summary', null, 'Terms and candidates'),
-    h('h4', null, 'Terms, newest first'),
-    history(election),
-    h('h4', null, 'Candidates'),
-    candidateTable(election.candidates, false, election.passedOver)));
+/** A button that opens the dialog of a command. */
+export const commandButton = (name, act, text, { kind, isOff } = {}) => h('button',
+  { type: 'button', class: kind, ...forElection(name, isOff), 'aria-label': `${text}: ${name}`, 'data-key': act, 'data-act': act, 'data-election': name }, text);
 
-const since = election => h('time', { datetime: election.since, title: election.since }, `${timeOf(election.since)} (${ago(election.since)})`);
+/** The content of an expanded row. Without a majority there is no leader, whatever the last known state. */
+export const electionDetails = (election, { outage, members }, times) => [
+  outage || election.leader ? null : election.request ? requestCard(election) : vacancyCard(election),
+  h('article', { 'data-key': 'facts', class: 'facts', 'aria-label': `Election ${election.name}` },
+    outage ? h('p', null, h('span', { class: 'vacant' }, 'No member can lead'), ' without a majority.')
+      : election.leader ? h('p', null, h('strong', { class: 'current' }, bdi(election.leader.member)), ` leads in term ${election.term}, since `, time(election.since), '.')
+        : null,
+    notes(election).map(note => h('p', { class: 'small' }, note)),
+    timeline(election, members, times),
+    commandsOf(election, Boolean(outage)),
+    h('details', { 'data-key': 'more' },
+      h('summary', null, 'Terms and candidates'),
+      h('div', { class: 'columns' },
+        h('div', null, h('h3', { class: 'caption' }, 'Terms, newest first'), history(election)),
+        h('div', null, h('h3', { class: 'caption' }, 'Candidates'), candidateTable(election.candidates, false, election.passedOver))))),
+];
 
-const button = (isOff, election, act, text) => h('button', { type: 'button', ...forElection(election.name, isOff), 'data-act': act, 'data-election': election.name }, text);
+const notes = ({ policy, pause, handOver, quarantined, passedOver }) => [
+  ['Policy ', h('strong', null, bdi(policy.name)), `: ${policyOf(policy.name)}`, settingsOf(policy), '.'],
+  pause && ['Paused by ', bdi(pause.by.actor), pause.durationMs ? ` for ${duration(pause.durationMs)}` : ' until resumed', ': ', bdi(pause.by.reason)],
+  handOver && [handOver.isResignation ? 'Resignation of ' : 'Handover from ', bdi(handOver.from),
+    handOver.isResignation ? null : [' to ', handOver.target ? bdi(handOver.target) : 'the best candidate'], ', requested by ', bdi(handOver.by.actor), '.'],
+  ...quarantined.map(quarantine => [bdi(quarantine.member), ` is quarantined for ${duration(quarantine.durationMs)}: ${causeOf(quarantine.cause)}.`]),
+  ...passedOver.map(passed => [bdi(passed.session.member), ' is not proposed again: ', bdi(passed.reason), '.']),
+].filter(Boolean);
+
+// Routine commands come first, then those that only inspect or rehearse, and disruptive ones last.
+function commandsOf({ name, leader, pause, partition }, isOff) {
+  const button = (act, text, kind) => commandButton(name, act, text, { kind, isOff });
+  return h('div', { 'data-key': 'commands', class: 'actions', role: 'group', 'aria-label': `Commands for ${name}` },
+    leader ? button('hand-over', 'Hand over', 'primary') : null,
+    pause ? button('resume', 'Resume') : button('pause', 'Pause'),
+    button('policy', 'Edit policy'),
+    h('button', { type: 'button', class: 'link', disabled: isOff, 'data-key': 'explain', 'data-act': 'explain', 'data-election': name }, 'Explain'),
+    h('button', { type: 'button', class: 'link', 'data-key': 'audit', 'data-do': 'audit', 'data-name': name }, 'Audit trail'),
+    leader ? button('drill', 'Drill', 'link') : null,
+    h('span', { 'data-key': 'disruptive', class: 'disruptive' },
+      button('promote', 'Promote', 'danger'),
+      leader ? button('resign', 'Resign', 'danger') : null,
+      leader || partition ? null : button('remove', 'Remove', 'danger')));
+}
+
+const time = at => h('time', { datetime: at, title: at }, timeOf(at));
 
 function settingsOf(policy) {
   const settings = [
     policy.approvals > 1 ? `${policy.approvals} operators` : null,
+    policy.automaticHandover ? 'planned handovers need no approval' : null,
     policy.requestTimeoutMs ? `after ${duration(policy.requestTimeoutMs)} a request will ${timeoutActionOf(policy.onRequestTimeout)}` : null,
-    policy.mostPromotions ? `at most ${policy.mostPromotions} promotions in ${duration(policy.windowMs)}` : null,
+    policy.mostPromotions ? `at most ${count(policy.mostPromotions, 'promotion')} in ${duration(policy.windowMs)}` : null,
     policy.withinLabel ? `within the same ${policy.withinLabel}` : null,
   ].filter(Boolean);
   return settings.length > 0 ? ` (${settings.join('; ')})` : null;
 }
 
 const history = election => (election.history.length === 0
-  ? h('p', { class: 'small' }, 'Nobody has led yet.')
+  ? h('p', { class: 'small' }, 'This election has not had a leader yet.')
   : h('div', { class: 'scroller', tabindex: '0', role: 'region', 'aria-label': `Terms of ${election.name}` }, h('table', null,
-    h('thead', null, h('tr', null, ['Term', 'Leader', 'Began', 'Vacant before', 'Because'].map(title => h('th', { scope: 'col' }, title)))),
+    h('thead', null, h('tr', null, ['Term', 'Leader', 'Started', 'Vacancy', 'Cause'].map(title => h('th', { scope: 'col' }, title)))),
     h('tbody', null, election.history.toReversed().map(record => h('tr', null,
       h('td', { class: 'figures' }, String(record.term)),
-      h('th', { scope: 'row' }, bdi(session(record.leader))),
-      h('td', null, h('time', { datetime: record.at }, timeOf(record.at))),
+      h('th', { scope: 'row', title: session(record.leader) }, bdi(record.leader.member)),
+      h('td', null, time(record.at)),
       h('td', { class: 'figures' }, vacantBefore(record)),
       h('td', null, causeOf(record.cause))))))));

@@ -22,4 +22,4 @@ export const choice = (name, options, chosen) => h('select', { name }, options.m
 export const number = (name, value, least, most) => h('input', { type: 'number', name, min: least, max: most, step: 1, value: value ?? '', inputmode: 'numeric' });
 
 export const reason = isRequired => field(isRequired ? 'Reason' : 'Reason (optional)',
-  h('input', { type: 'text', name: 'reason', maxlength: 1024, required: isRequired, autocomplete: 'off' }), 'For the audit trail.');
+  h('input', { type: 'text', name: 'reason', maxlength: 1024, required: isRequired, autocomplete: 'off' }), 'Recorded in the audit trail.');

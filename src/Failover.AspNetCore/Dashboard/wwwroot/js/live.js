@@ -1,96 +1,79 @@
-// Keeps what the page knows up to date: server-sent events for changes, and a question each second for the lease, which also notices a
-// member that hangs (an event stream of a frozen process stays open, and silent). A hidden tab lets go of its stream, since a browser has
-// six connections to a host for all its tabs; it asks now and then, so that its title stays true.
+// Keeps the page current. An event stream reports that something has changed, and the page then reads the rows that it shows. It also
+// revalidates them every second, which returns the lease and detects a frozen member, whose stream stays open but silent. A hidden tab
+// closes its stream, because a browser has six connections per host for all its tabs, and polls slowly to keep its title current.
 
-import { read } from './api.js';
+import { readOverview } from './api.js';
 
 const POLL_MS = 1000;
 const HIDDEN_POLL_MS = 5000;
-const POLL_PATIENCE_MS = 2500;
-const KEPT_AT_START = 200;
+const TIMEOUT_MS = 2500;
+const MIN_INTERVAL_MS = 200;
 
-/** Calls `on.status(status)`, `on.audit(records)`, `on.anew()`, `on.alive()`, `on.lost(error)` until the page goes. */
+const delay = ms => new Promise(resolve => setTimeout(resolve, ms));
+
+/** Calls `on.status(overview)`, `on.alive()` and `on.lost(error)`. `on.query()` returns the parameters of the rows to read. */
 export class Live {
   #on;
   #source = null;
   #last = null;
-  #opening = false;
-  #behind = 0;
+  #isReading = false;
+  #isDue = false;
 
   constructor(on) {
     this.#on = on;
   }
 
-  start() {
-    this.#poll();
-    document.addEventListener('visibilitychange', () => (document.hidden ? this.#source?.close() : this.#ask()));
-  }
-
-  async #poll() {
+  async start() {
+    document.addEventListener('visibilitychange', () => (document.hidden ? this.#source?.close() : this.refresh()));
     for (;;) {
-      await this.#ask();
-      await new Promise(resolve => setTimeout(resolve, document.hidden ? HIDDEN_POLL_MS : POLL_MS));
+      if (!this.#isReading) {
+        this.refresh();
+      }
+      await delay(document.hidden ? HIDDEN_POLL_MS : POLL_MS);
     }
   }
 
-  async #ask() {
+  /** Reads the overview now, or after the read in progress. One read at a time keeps the responses in order. */
+  async refresh() {
+    this.#isDue = true;
+    if (this.#isReading) {
+      return;
+    }
+    this.#isReading = true;
     try {
-      const status = await read('status', POLL_PATIENCE_MS);
-      this.#on.alive();
-      this.#on.status(status);
-      await this.#open(status);
+      while (this.#isDue) {
+        this.#isDue = false;
+        await Promise.all([this.#read(), delay(MIN_INTERVAL_MS)]);
+      }
+    } finally {
+      this.#isReading = false;
+    }
+  }
+
+  async #read() {
+    const query = this.#on.query();
+    try {
+      this.#last = await readOverview(query, this.#last, TIMEOUT_MS);
     } catch (error) {
-      // Nobody looks: a page that nobody sees goes to no other member.
+      // A hidden page does not move to another member.
       if (!document.hidden) {
         this.#on.lost(error);
       }
-    }
-  }
-
-  async #open(status) {
-    this.#noticeNewCluster(status);
-    if (this.#opening || (this.#source && this.#source.readyState !== EventSource.CLOSED)) {
       return;
     }
-    this.#opening = true;
-    try {
-      if (this.#last === null) {
-        const from = Math.max(0, status.auditCount - KEPT_AT_START);
-        const records = await read(`audit?after=${from}&limit=${KEPT_AT_START}`);
-        this.#last = records.at(-1)?.number ?? status.auditCount;
-        this.#on.audit(records);
-      }
-      this.#listen();
-    } finally {
-      this.#opening = false;
-    }
-  }
-
-  /** A cluster that was set up anew counts from 1 again; the event stream would reconnect, and wait for the next number. */
-  #noticeNewCluster(status) {
-    this.#behind = status.hasSession && this.#last > status.auditCount ? this.#behind + 1 : 0;
-    if (this.#behind >= 2) {
-      this.#behind = 0;
-      this.#last = null;
-      this.#source?.close();
-      this.#on.anew();
+    this.#on.alive();
+    this.#listen();
+    if (JSON.stringify(query) === JSON.stringify(this.#on.query())) {
+      this.#on.status(this.#last);
+    } else {
+      this.#isDue = true;
     }
   }
 
   #listen() {
-    if (document.hidden) {
-      return;
+    if (!document.hidden && (this.#source === null || this.#source.readyState === EventSource.CLOSED)) {
+      this.#source = new EventSource('events?only=changes');
+      this.#source.addEventListener('change', () => this.refresh());
     }
-    const source = new EventSource(`events?after=${this.#last}`);
-    source.addEventListener('status', event => {
-      this.#on.alive();
-      this.#on.status(JSON.parse(event.data));
-    });
-    source.addEventListener('audit', event => {
-      const record = JSON.parse(event.data);
-      this.#last = record.number;
-      this.#on.audit([record]);
-    });
-    this.#source = source;
   }
 }

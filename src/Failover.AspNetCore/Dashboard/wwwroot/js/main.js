@@ -1,46 +1,70 @@
 // The page: takes in what happens, and draws it.
 
 import { announce, changes } from './announce.js';
+import { readOverview } from './api.js';
 import { Audit } from './audit.js';
+import { askForAll, Selection, selectionBar } from './bulk.js';
 import { Connection } from './connection.js';
-import { ask, explain, tellDialog } from './dialog.js';
-import { h, bdi, update } from './dom.js';
-import { electionCard } from './elections.js';
+import { ask, explain, tellDialog, watchedElection } from './dialog.js';
+import { h, update } from './dom.js';
 import { Live } from './live.js';
-import { memberItem } from './members.js';
-import { learn, seesAll } from './permissions.js';
+import { findMembers, memberTable } from './members.js';
+import { learn, mayOperateAny } from './permissions.js';
 import { drawPicture } from './picture.js';
-import { requestCard, vacancyCard } from './requests.js';
-import { drawTimes } from './times.js';
+import { electionTable, pageButtons, stateFilters } from './table.js';
+import { Times } from './times.js';
 import { toast } from './toasts.js';
-import { readView, writeView } from './view.js';
-import { keepNames, lasting } from './words.js';
+import { clusterName, titleOf, totalTiles } from './totals.js';
+import { readView, shareable, writeView } from './view.js';
+import { keepNames, sentence } from './words.js';
 
 const TICK_MS = 200;
-const MOST_ELECTIONS = 30;
-const MOST_VACANT = 20;
-const MOST_TIME_LINES = 8;
-const STALE_MS = 2000;
-const VACANT_MS = 900;
+const MEMBERS_PER_PAGE = 10;
+const MAX_UNFILTERED = 5;
+const MAX_OPEN = 20;
+const PADDING = 32;
 
 const at = id => document.getElementById(id);
 const view = readView();
-const audit = new Audit();
-const connection = new Connection(() => ({ audit: view.audit, find: view.find, window: view.window }));
-const vacant = new Map();
+const audit = new Audit({ list: at('audit-list'), place: at('audit-place'), newer: at('audit-newer'), older: at('audit-older') });
+const connection = new Connection(() => shareable(view));
+const selection = new Selection();
+const times = new Times();
+const openElections = new Set();
+const openSets = new Set();
+let closedOnlyMatch = null;
+let memberPage = 1;
 let status = null;
 let seenAt = 0;
 
+const live = new Live({
+  query: () => ({
+    find: view.find,
+    state: view.state,
+    member: view.member,
+    offset: (view.page - 1) * view.size,
+    limit: view.size,
+    expand: [...openSets].join(),
+    details: [...openElections, watchedElection() ?? ''].join(),
+  }),
+  status: take,
+  alive: () => connection.alive(),
+  lost: error => connection.lost(error),
+});
+
 function take(next) {
-  // A question may be answered after a newer event.
-  if (status && next.member === status.member && next.index < status.index && performance.now() - seenAt < STALE_MS) {
-    return;
-  }
   const before = status;
   status = next;
   seenAt = performance.now();
+  const page = String(Math.floor(status.offset / view.size) + 1);
+  if (page !== view.page) {
+    view.page = page;
+    writeView(view);
+  }
   keepNames(status);
   connection.status(status);
+  times.observe(status);
+  selection.prune(status);
   if (before) {
     announce(changes(before, status));
   } else {
@@ -48,156 +72,194 @@ function take(next) {
   }
   tellDialog(status);
   draw();
+  audit.follow(status.auditCount);
   learn(status).then(isNews => isNews && draw());
 }
 
 function welcome() {
   if (view.from && view.from !== status.member) {
-    toast('good', `Moved here from ${view.from}`, `${view.from} stopped answering, or you asked for it. This page talks to ${status.member} now.`);
+    toast('good', `Moved here from ${view.from}`, `This page is now connected to ${status.member}.`);
   }
   writeView(view);
 }
 
 function draw() {
-  at('cluster-id').textContent = status.clusterId;
+  const focused = document.activeElement;
+  at('cluster-id').textContent = clusterName(status);
   document.title = titleOf(status);
-  // Without a majority what is known of them is old, and the notice above says what to do.
-  const open = status.outage ? [] : status.elections.filter(election => election.request || isVacantForLong(election));
-  at('requests').hidden = open.length === 0;
-  update(at('requests-list'),
-    open.slice(0, MOST_VACANT).map(election => (election.request ? requestCard(election) : vacancyCard(election))),
-    open.length > MOST_VACANT ? h('p', { class: 'vacancy' }, `Nobody leads ${open.length - MOST_VACANT} more elections`) : null);
+  update(at('totals'), totalTiles(status));
   drawElections();
-  drawClock();
-  drawAuditChoice();
-  drawAudit();
+  drawMembers();
+  fillChoice(at('audit-election'), 'All records', status.rows.map(row => row.election?.name), view.audit);
+
+  // A row that changes its position loses the focus.
+  if (focused?.isConnected && focused !== document.activeElement) {
+    focused.focus({ preventScroll: true });
+  }
 }
 
-// A seat that is filled again within milliseconds is no news.
-function isVacantForLong({ name, term, leader }) {
-  if (leader) {
-    return false;
-  }
-  const known = vacant.get(name);
-  if (known?.term !== term) {
-    vacant.set(name, { term, since: performance.now() });
-    return false;
-  }
-  return performance.now() - known.since > VACANT_MS;
-}
-
-// A tab among many says what is wrong, and where to go first.
-function titleOf({ elections, clusterId, outage }) {
-  if (outage) {
-    return `No majority · Failover · ${clusterId}`;
-  }
-  const empty = elections.filter(election => !election.leader);
-  const open = elections.filter(election => election.request).length;
-  return [
-    open > 0 ? `(${open}) ` : '',
-    empty.length > 0 ? `Nobody has led ${empty[0].name} for ${lasting(empty[0].since)}${empty.length > 1 ? ` and ${empty.length - 1} more` : ''} · ` : '',
-    `Failover · ${clusterId}`,
-  ].join('');
-}
-
-function found() {
-  const wanted = view.find.toLowerCase();
-  return status.elections.filter(election => election.name.toLowerCase().includes(wanted));
-}
+// The only match is expanded without a click.
+const isOpen = name => openElections.has(name) || (status.matches === 1 && name !== closedOnlyMatch);
 
 function drawElections() {
-  at('election-filter-label').hidden = status.elections.length < 6 && !view.find;
-  const list = found();
-  update(at('elections-list'),
-    list.slice(0, MOST_ELECTIONS).map(election => electionCard(election, Boolean(status.outage))),
-    list.length === 0 ? h('p', null, view.find ? 'No election has that in its name.' : `There is no election${seesAll() ? '' : ' that you may see'}.`) : null,
-    list.length > MOST_ELECTIONS ? h('p', { class: 'small' }, `${list.length - MOST_ELECTIONS} more: narrow them down with “Find”.`) : null);
+  const { totals } = status;
+  at('election-filters').hidden = totals.elections <= MAX_UNFILTERED && !view.find && !view.state && !view.member;
+  update(at('election-states'), stateFilters(totals, view.state));
+  fillChoice(at('election-member'), 'All members', status.members.filter(member => member.isCandidate).map(member => member.name), view.member);
+  at('selection').hidden = !mayOperateAny() || (totals.requests < 2 && selection.size === 0);
+  update(at('selection'), selectionBar(selection, totals.requests, Boolean(view.find || view.member)));
+  times.windowSeconds = Number(view.window);
+  times.width = at('elections-list').clientWidth - 2 * PADDING;
+  update(at('elections-list'), electionTable(status, { isOpen, selection, times }));
+  at('election-size-label').hidden = status.matches <= Number(at('election-size').options[0].value);
+  update(at('election-pages'), pageButtons('page', 'elections', status.offset, Number(view.size), status.matches));
 }
 
-// What changes with time alone.
-function drawClock() {
+function drawMembers() {
   const left = Math.max(0, status.leaseRemainingMs - (performance.now() - seenAt));
-  drawPicture(at('picture'), status, status.leaseMs > 0 ? Math.min(1, left / status.leaseMs) : 0);
-  update(at('members'), status.members.map((member, index) => memberItem(member, status, index, left)));
-  drawTimes(at('times-list'), found().slice(0, MOST_TIME_LINES), status.members, Number(view.window));
+  const found = findMembers(status.members, at('member-filter').value);
+  const offset = (Math.min(memberPage, Math.ceil(found.length / MEMBERS_PER_PAGE)) - 1) * MEMBERS_PER_PAGE;
+  at('member-filters').hidden = status.members.length <= MEMBERS_PER_PAGE && !at('member-filter').value;
+  at('member-pager').hidden = found.length <= MEMBERS_PER_PAGE;
+  update(at('members'), memberTable(found.slice(offset, offset + MEMBERS_PER_PAGE), status, left));
+  update(at('member-pages'), pageButtons('member-page', 'members', offset, MEMBERS_PER_PAGE, found.length));
+  drawPicture(at('picture'), at('cluster').clientWidth - PADDING, status, status.leaseMs > 0 ? Math.min(1, left / status.leaseMs) : 0);
 }
 
-function drawAuditChoice() {
-  const names = [...new Set([...status.elections.slice(0, 500).map(election => election.name), ...(view.audit ? [view.audit] : [])])];
-  update(at('audit-election'), h('option', { value: '' }, 'everything'), names.map(name => h('option', { value: name, 'data-key': name }, bdi(name).textContent)));
-  at('audit-election').value = view.audit;
-}
-
-function drawAudit() {
-  audit.draw({ list: at('audit-list'), place: at('audit-place'), newer: at('audit-newer'), older: at('audit-older') });
-}
-
-async function turnAudit(change) {
-  try {
-    await change();
-  } catch (error) {
-    toast('bad', 'The audit trail could not be read.', error.message);
+function fillChoice(select, all, names, chosen) {
+  update(select, h('option', { value: '' }, all), [...new Set([...names, chosen])].filter(Boolean).sort().map(name => h('option', { value: name, 'data-key': name }, name)));
+  if (select.value !== chosen) {
+    select.value = chosen;
   }
-  drawAudit();
 }
 
-// The part behind '#' holds the view, so links within the page are followed by hand.
-document.addEventListener('click', event => {
-  const link = event.target.closest('a[href^="#"]');
-  if (link) {
-    event.preventDefault();
-    const goal = at(link.getAttribute('href').slice(1));
-    goal.scrollIntoView();
-    goal.tabIndex = -1;
-    goal.focus({ preventScroll: true });
+function changeView(values) {
+  Object.assign(view, values);
+  writeView(view);
+  showView();
+  live.refresh();
+}
+
+const filter = values => changeView({ ...values, page: '1' });
+
+function showView() {
+  if (at('election-filter').value !== view.find) {
+    at('election-filter').value = view.find;
   }
-});
+  at('election-size').value = view.size;
+  at('times-window').value = view.window;
+}
 
-document.addEventListener('click', event => {
-  const button = event.target.closest('button[data-act]');
-  const { act, election, member } = button?.dataset ?? {};
-  if (act === 'explain') {
-    explain(election);
-  } else if (act) {
-    const subject = member ? status.members.find(found => found.name === member) : status.elections.find(found => found.name === election);
-    if (subject) {
-      ask(act, subject, status);
-    }
+function setOpen(names, name, isOn) {
+  names.delete(name);
+  if (isOn) {
+    names.add(name);
   }
-});
+  if (names.size > MAX_OPEN) {
+    names.delete([...names][0]);
+  }
+  live.refresh();
+}
 
-at('election-filter').addEventListener('input', event => {
-  view.find = event.target.value.replace(/[^A-Za-z0-9._-]/g, '');
-  writeView(view);
-  draw();
-});
-at('times-window').addEventListener('change', event => {
-  view.window = event.target.value;
-  writeView(view);
-  drawClock();
-});
-at('audit-election').addEventListener('change', event => {
-  view.audit = event.target.value;
-  writeView(view);
-  turnAudit(() => audit.choose(view.audit));
-});
-at('audit-newer').addEventListener('click', () => turnAudit(() => audit.turn(-1)));
-at('audit-older').addEventListener('click', () => turnAudit(() => audit.turn(1)));
+function goTo(id) {
+  at(id).scrollIntoView();
+  at(id).tabIndex = -1;
+  at(id).focus({ preventScroll: true });
+}
 
-at('election-filter').value = view.find;
-at('times-window').value = view.window;
-audit.election = view.audit;
-setInterval(() => status && !document.hidden && drawClock(), TICK_MS);
+function showElections(values) {
+  filter({ find: '', state: '', member: '', ...values });
+  goTo('elections-heading');
+}
 
-new Live({
-  status: take,
-  audit: records => {
-    audit.add(records);
-    if (status) {
-      drawAudit();
-    }
+function chooseAudit(election) {
+  changeView({ audit: election });
+  return audit.choose(election);
+}
+
+const shownElections = () => status.rows.map(row => row.election).filter(Boolean);
+
+// What an element with `data-do` does; the argument is its `data-name`.
+const ACTIONS = {
+  'toggle': name => {
+    const isOn = !isOpen(name);
+    closedOnlyMatch = isOn || status.matches > 1 ? null : name;
+    setOpen(openElections, name, isOn);
   },
-  anew: () => audit.clear(),
-  alive: () => connection.alive(),
-  lost: error => connection.lost(error),
-}).start();
+  'expand': name => setOpen(openSets, name, !openSets.has(name)),
+  'state': state => filter({ state }),
+  'clear-filters': () => showElections({}),
+  'show-requests': find => showElections({ find, state: 'request' }),
+  'led-by': member => showElections({ member, state: 'led' }),
+  'page': page => changeView({ page }),
+  'member-page': page => { memberPage = Number(page); },
+  'select': (name, box) => selection.choose(shownElections().filter(row => row.name === name), box.checked),
+  'select-page': (_, box) => selection.choose(shownElections(), box.checked),
+  'select-all': () => selection.chooseAll(view),
+  'select-none': () => selection.clear(),
+  'approve-selected': () => askForAll(selection),
+  'audit': name => { goTo('audit-heading'); return chooseAudit(name); },
+};
+
+async function openCommand({ act, election, member, set }) {
+  if (act === 'explain') {
+    return explain(election);
+  }
+  if (!election) {
+    return ask(act, set ? { name: set, isSet: true } : status.members.find(found => found.name === member), status);
+  }
+  const isNamed = found => found.name === election;
+  const shown = shownElections().find(isNamed);
+  const subject = status.details.find(isNamed) ?? (await readOverview({ details: election, limit: 1 })).details.find(isNamed);
+  const isDecision = act === 'approve' || act === 'reject';
+  if (!subject || (isDecision && (!subject.request || (shown?.request && !isSameRevision(shown.request, subject.request))))) {
+    live.refresh();
+    return toast('bad', `${election} has changed`, 'Review its current state, then try again.');
+  }
+  return ask(act, subject, status);
+}
+
+const isSameRevision = (one, other) => one.number === other.number && one.revision === other.revision;
+
+async function attempt(action) {
+  try {
+    await action();
+  } catch (error) {
+    toast('bad', 'The data could not be read.', sentence(error.message));
+  }
+  if (status) {
+    draw();
+  }
+}
+
+document.addEventListener('click', event => {
+  const target = event.target.closest('a[href^="#"], [data-act], [data-do], label');
+  if (target?.matches('a')) {
+    // The part behind '#' holds the view, so links within the page are followed by hand.
+    event.preventDefault();
+    goTo(target.getAttribute('href').slice(1));
+  } else if (target?.dataset.act) {
+    attempt(() => openCommand(target.dataset));
+  } else if (target?.dataset.do) {
+    attempt(() => ACTIONS[target.dataset.do](target.dataset.name, target));
+  }
+});
+
+at('election-filter').addEventListener('input', event => filter({ find: event.target.value }));
+at('election-member').addEventListener('change', event => filter({ member: event.target.value }));
+at('election-size').addEventListener('change', event => filter({ size: event.target.value }));
+at('times-window').addEventListener('change', event => changeView({ window: event.target.value }));
+at('member-filter').addEventListener('input', () => { memberPage = 1; });
+at('audit-election').addEventListener('change', event => attempt(() => chooseAudit(event.target.value)));
+at('audit-newer').addEventListener('click', () => attempt(() => audit.turn(-1)));
+at('audit-older').addEventListener('click', () => attempt(() => audit.turn(1)));
+window.addEventListener('hashchange', () => {
+  changeView(readView());
+  attempt(() => audit.choose(view.audit));
+});
+window.addEventListener('resize', () => status && draw());
+
+showView();
+audit.election = view.audit;
+setInterval(() => status && !document.hidden && drawMembers(), TICK_MS);
+live.start();

@@ -1,45 +1,68 @@
-// The members as a list: the same as in the drawing, and more, in words.
+// The table of members, worst first.
 
 import { h, bdi } from './dom.js';
 import { successors } from './commands.js';
 import { forMember, forVoters } from './permissions.js';
-import { labelsOf } from './words.js';
+import { figure, labelsOf } from './words.js';
 
-/** One item. */
-export const memberItem = (member, status, index, leaseMs) => h('li', { 'data-key': member.name, class: member.session ? null : 'gone' },
-  h('div', { class: 'member-head' },
-    h('span', { class: `swatch member-${index % 7}`, 'aria-hidden': 'true' }),
-    h('h3', null, bdi(member.name)),
-    member.name === status.coordinator ? h('span', { class: 'badge calm' }, 'coordinator') : null,
-    member.name === status.member ? h('span', { class: 'badge' }, 'this page') : null,
-    member.isJoined ? h('span', { class: 'badge' }, 'no vote') : null,
-    member.leads.length > 0 && !status.outage ? h('span', { class: 'badge good' }, `leads ${member.leads.length}`) : null,
-    member.unfit ? h('span', { class: 'badge bad' }, 'unfit') : null,
-    member.drained ? h('span', { class: 'badge warn' }, 'drained') : null),
-  h('p', { class: 'small' },
-    member.session ? `session ${member.session.incarnation}` : 'no session',
-    member.name === status.member && member.session ? [', lease runs ', h('span', { class: 'figures' }, `${(leaseMs / 1000).toFixed(1)} s`), ' more unless renewed'] : null,
-    labelsOf(member.labels) ? [' · ', bdi(labelsOf(member.labels))] : null,
-    member.clusterAddress ? [' · ', bdi(member.clusterAddress)] : null),
-  member.unfit ? h('p', { class: 'small' }, 'Unfit: ', bdi(member.unfit)) : null,
-  member.drained ? h('p', { class: 'small' }, 'Drained by ', bdi(member.drained.actor), ': ', bdi(member.drained.reason)) : null,
-  h('div', { class: 'actions' },
-    member.drained
-      ? button('undrain', member, 'Undrain', forMember(member.name, Boolean(status.outage)))
-      : button('drain', member, 'Drain', forMember(member.name, Boolean(status.outage))),
-    voting(member, status).map(([act, words]) => button(act, member, words, forVoters(Boolean(status.outage))))));
+/** The members whose name, address or labels contain every word, worst first. */
+export function findMembers(members, text) {
+  const words = text.toLowerCase().split(/\s+/);
+  const severity = member => [member.isUp === false && !member.isJoined, member.unfit, member.drained, member.isUp === false, !member.isJoined, true].findIndex(Boolean);
+  return members
+    .filter(member => words.every(word => `${member.name} ${member.clusterAddress} ${labelsOf(member.labels)}`.toLowerCase().includes(word)))
+    .sort((a, b) => severity(a) - severity(b));
+}
+
+/** The table. `leaseMs` is the time left on the lease of the member that serves the page. */
+export const memberTable = (members, status, leaseMs) => (members.length === 0
+  ? h('p', { class: 'empty' }, 'No member matches the search.')
+  : h('table', { class: 'grid members' },
+    h('thead', null, h('tr', null, ['Member', 'State', 'Role', 'Leads', 'Address'].map(title => h('th', { scope: 'col' }, title)),
+      h('th', { scope: 'col' }, h('span', { class: 'hidden-text' }, 'Actions')))),
+    h('tbody', null, members.map(member => row(member, status, leaseMs)))));
+
+const row = (member, status, leaseMs) => h('tr', { 'data-key': member.name, class: member.isUp === false ? 'down' : null },
+  h('th', { scope: 'row', class: 'name' },
+    h('span', { class: `swatch member-${status.members.indexOf(member) % 7}`, 'aria-hidden': 'true' }), bdi(member.name),
+    member.isUp && member.session ? h('p', { class: 'aside' }, `session ${member.session.incarnation}`,
+      member.name === status.member ? [', lease ', h('span', { class: 'figures' }, `${(leaseMs / 1000).toFixed(1)} s`)] : null) : null),
+  h('td', { class: 'state' },
+    stateBadge(member),
+    member.unfit ? h('p', { class: 'aside' }, bdi(member.unfit)) : null,
+    member.drained ? h('p', { class: 'aside' }, 'Drained by ', bdi(member.drained.actor), ': ', bdi(member.drained.reason)) : null),
+  h('td', { class: 'role' }, member.isJoined ? 'Non-voting' : 'Voter',
+    member.name === status.coordinator && status.hasSession ? [' ', h('span', { class: 'badge calm' }, 'coordinator')] : null),
+  h('td', { class: 'leads' }, member.leaderships > 0
+    ? h('button', { type: 'button', class: 'link', 'aria-label': `Show the ${figure(member.leaderships)} led by ${member.name}`, 'data-do': 'led-by', 'data-name': member.name }, figure(member.leaderships))
+    : member.isCandidate ? '0' : h('span', { class: 'old', title: 'Not a candidate' }, '–')),
+  h('td', { class: 'address' }, bdi(member.clusterAddress || '–'), labelsOf(member.labels) ? h('p', { class: 'aside' }, bdi(labelsOf(member.labels))) : null),
+  h('td', { class: 'action' },
+    draining(member).map(([act, words]) => button(act, member, words, forMember(member.name, Boolean(status.outage)))),
+    voting(member, status).map(([act, words]) => button(act, member, words, { class: 'link', ...forVoters(Boolean(status.outage)) }))));
+
+function stateBadge(member) {
+  const [kind, text] = member.isUp === null ? ['plain', 'Unknown']
+    : !member.isUp ? [member.isJoined ? 'plain' : 'bad', 'Down']
+      : member.unfit ? ['bad', 'Unhealthy']
+        : member.drained ? ['warn', 'Drained'] : ['good', 'Up'];
+  return h('span', { class: `state-badge ${kind}` }, text);
+}
 
 const button = (act, { name }, words, attributes) =>
-  h('button', { type: 'button', ...attributes, 'data-act': act, 'data-member': name, 'aria-label': `${words}: ${name}` }, `${words} …`);
+  h('button', { type: 'button', ...attributes, 'data-key': act, 'data-act': act, 'data-member': name, 'aria-label': `${words}: ${name}` }, words);
+
+// A witness never leads, so draining it has no effect. A stopped non-voting member may return as a candidate.
+const draining = member => (member.drained ? [['undrain', 'Undrain']] : member.isCandidate || (member.isJoined && !member.session) ? [['drain', 'Drain']] : []);
 
 /** What can be done about its vote: nothing that would be refused in any case. */
 function voting(member, status) {
   if (member.isJoined) {
-    return member.canGetVote ? [['add-member', 'Give a vote']] : [];
+    return member.canGetVote ? [['add-member', 'Add as voter']] : [];
   }
   return [
     !member.session && successors(status).length > 0 ? ['replace-member', 'Replace'] : null,
     !member.session ? ['move-member', 'Move'] : null,
-    status.members.filter(other => !other.isJoined).length > 1 ? ['remove-member', 'Take the vote'] : null,
+    status.members.filter(other => !other.isJoined).length > 1 ? ['remove-member', 'Remove voter'] : null,
   ].filter(Boolean);
 }

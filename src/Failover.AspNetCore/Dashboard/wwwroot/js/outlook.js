@@ -1,59 +1,58 @@
 // What comes of it when a leader is taken away: said before it is done, and looked up afterwards.
 
 import { h, bdi } from './dom.js';
-import { read } from './api.js';
+import { readOverview } from './api.js';
+import { count } from './words.js';
 
-const PATIENCE_MS = 5000;
-const PAUSE_MS = 250;
-const MOST = 10;
+const TIMEOUT_MS = 5000;
+const POLL_MS = 250;
+const MAX_SHOWN = 4;
+const MAX_ROWS = 1000;
 
-/** For each election that is released: that nobody will lead, and the way to avoid it; or who follows. */
-export const outlook = released => released.slice(0, MOST).map(election => {
-  const needsApproval = election.policy.name !== 'automatic';
-  const others = election.candidates.filter(candidate => candidate.member !== election.leader.member && !candidate.excluded);
-  const approvals = election.policy.approvals;
-  const name = bdi(election.name);
-  const leads = [bdi(election.leader.member), ' leads ', name];
-  if (election.pause) {
-    return warning(leads, ', which is paused: nobody will lead until it is resumed.');
-  }
-  if (others.length === 0) {
-    return warning(leads, ', and no other candidate can lead now: nobody will lead until one can.');
-  }
-  if (!needsApproval) {
-    return h('p', { class: 'small' }, leads, '; another candidate follows at once.');
-  }
-  return warning(leads, '. ', election.policy.name === 'operator-approved'
-    ? `Its policy asks for approval: nobody will lead until ${approvals > 1 ? `${approvals} operators approve` : 'you approve'}.`
-    : 'Its policy may ask for approval: then nobody will lead until you approve.',
-  approvals > 1 ? null : [' ', h('button', { type: 'button', 'data-act': 'hand-over', 'data-election': election.name }, 'Hand over ', bdi(election.name), ' first …')]);
-});
+/** The rows of the elections that a member leads or led last, optionally only one. */
+export async function rowsOf(member, name = '') {
+  const { rows } = await readOverview({ member, find: name, limit: MAX_ROWS });
+  return rows.map(row => row.election).filter(row => row && (!name || row.name === name));
+}
 
-const warning = (...content) => h('p', { class: 'caution' }, content);
+/** For the elections that are released: which will have no leader, and how to avoid that. Warnings come first. */
+export function outlook(released, isDrain) {
+  const problems = released.map(row => [row, problemOf(row, isDrain)]).filter(([, problem]) => problem);
+  const others = released.filter(row => !problemOf(row, isDrain));
+  return [
+    problems.slice(0, MAX_SHOWN).map(([row, problem]) => h('p', { class: 'caution' }, bdi(row.leader), ' leads ', bdi(row.name), problem)),
+    problems.length > MAX_SHOWN ? h('p', { class: 'caution' }, `${count(problems.length - MAX_SHOWN, 'more election')} may be left without a leader.`) : null,
+    others.length > 0 ? h('p', { class: 'small' }, 'Another candidate takes over ', others.length === 1 ? bdi(others[0].name) : count(others.length, 'election'), ' immediately.') : null,
+  ].flat().filter(Boolean);
+}
+
+function problemOf({ name, policy, isPaused, standbys }, isDrain) {
+  if (isPaused) {
+    return ', which is paused: it will have no leader until it is resumed.';
+  }
+  if (standbys === 0) {
+    return ', and no other candidate is eligible: it will have no leader until one is.';
+  }
+  if (policy.name === 'automatic' || (isDrain && policy.automaticHandover)) {
+    return null;
+  }
+  return [
+    policy.name === 'operator-approved'
+      ? `. Its policy requires approval: it will have no leader until ${policy.approvals > 1 ? `${policy.approvals} operators approve` : 'you approve'}.`
+      : '. Its policy may require approval, in which case it will have no leader until you approve.',
+    policy.approvals > 1 ? null : [' ', h('button', { type: 'button', 'data-act': 'hand-over', 'data-election': name }, 'Hand over ', bdi(name), ' first')],
+  ];
+}
 
 /** Waits a little until it is known what became of them; gives those that nobody leads. */
 export async function leftVacant(released) {
-  const until = performance.now() + PATIENCE_MS;
-  const vacant = [];
-  for (const before of released.slice(0, MOST)) {
-    let now = await look(before);
-    while (!isSettled(before, now) && performance.now() < until) {
-      await new Promise(resolve => setTimeout(resolve, PAUSE_MS));
-      now = await look(before);
-    }
-    if (now && !now.leader) {
-      vacant.push(now);
-    }
+  const until = performance.now() + TIMEOUT_MS;
+  const terms = new Map(released.map(row => [row.name, row.term]));
+  let left = released;
+  while (left.some(row => !row.request) && performance.now() < until) {
+    await new Promise(resolve => setTimeout(resolve, POLL_MS));
+    const rows = await rowsOf(released[0].leader, released.length === 1 ? released[0].name : '').catch(() => left);
+    left = rows.filter(row => terms.get(row.name) === row.term);
   }
-  return vacant;
-}
-
-const isSettled = (before, now) => now !== null && (now.leader ? now.term > before.term : Boolean(now.request));
-
-async function look({ name }) {
-  try {
-    return await read(`elections/${encodeURIComponent(name)}`);
-  } catch {
-    return null;
-  }
+  return left.filter(row => !row.leader);
 }

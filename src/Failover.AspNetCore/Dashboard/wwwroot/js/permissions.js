@@ -9,8 +9,8 @@ let askedFor = null;
 let askedAt = 0;
 
 /** Asks again where elections have come, and after a while; gives whether there was an answer. */
-export async function learn({ elections, members }) {
-  const subject = `${elections.length} ${members.length}`;
+export async function learn({ totals, members }) {
+  const subject = `${totals.elections} ${members.length}`;
   if (subject === askedFor && performance.now() - askedAt < LONGEST_MS) {
     return false;
   }
@@ -28,13 +28,23 @@ export async function learn({ elections, members }) {
 /** Whether every election is shown. */
 export const seesAll = () => known.seesAll;
 
+/** Whether any command is allowed. */
+export const mayOperateAny = () => known.operates;
+
+/** Whether commands for an election are allowed. */
+export const mayOperate = name => known.operates && !known.exceptElections.includes(name);
+
+/** The attributes of a button that operates a partition set. */
+export const forSet = (name, isOff) =>
+  attributes(isOff, known.operates && !known.exceptElections.some(election => election.replace(/\.\d+$/, '') === name), 'You may not operate every partition.');
+
 /** The attributes of a button that operates an election, or is off because of something else. */
-export const forElection = (name, isOff = false) => attributes(isOff, known.operates && !known.exceptElections.includes(name), 'You may not operate this election.');
+export const forElection = (name, isOff = false) => attributes(isOff, mayOperate(name), 'You may not operate this election.');
 
 /** Those of one that drains or undrains a member. */
 export const forMember = (name, isOff = false) => attributes(isOff, known.operates && !known.exceptMembers.includes(name), 'It may lead elections that you may not operate.');
 
 /** Those of one that changes who votes. */
-export const forVoters = (isOff = false) => attributes(isOff, known.changesVoters, 'This is for those who may operate every election.');
+export const forVoters = (isOff = false) => attributes(isOff, known.changesVoters, 'This requires permission to operate every election.');
 
-const attributes = (isOff, mayOperate, why) => ({ disabled: isOff || !mayOperate, title: mayOperate ? null : why });
+const attributes = (isOff, isAllowed, why) => ({ disabled: isOff || !isAllowed, title: isAllowed ? null : why });

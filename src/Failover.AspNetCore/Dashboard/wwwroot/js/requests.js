@@ -3,71 +3,82 @@
 import { h, bdi } from './dom.js';
 import { candidateTable } from './candidates.js';
 import { forElection } from './permissions.js';
-import { ago, causeOf, duration, lasting, reachabilityOf, sentence, session, timeOf, vacancyOf } from './words.js';
+import { ago, causeOf, count, duration, lasting, reachabilityOf, sentence, session, timeOf, vacancyOf } from './words.js';
 
-/** An empty seat that nothing is proposed for: for how long, why, and what an operator can do. */
-export const vacancyCard = election => h('article', { 'data-key': `vacancy-${election.name}`, class: 'empty-seat', 'aria-label': `Nobody leads ${election.name}` },
-  h('p', { class: 'vacancy' }, 'Nobody has led ', bdi(election.name), ` for ${lasting(election.since)}`),
-  h('p', { class: 'lead' }, bdi(sentence(election.whyVacant ?? vacancyOf(election.cause)))),
-  election.nextStep ? h('div', { class: 'actions' }, wayOut(election), h('button', { type: 'button', class: 'quiet', 'data-act': 'explain', 'data-election': election.name }, 'Explain')) : null);
+/** A vacancy without a request: its duration and cause, and the command that ends it. */
+export const vacancyCard = election => h('article', { 'data-key': 'vacancy', class: 'no-request', 'aria-label': `${election.name} has no leader` },
+  headline(election),
+  h('p', null, bdi(sentence(election.whyVacant ?? vacancyOf(election.cause)))),
+  h('div', { class: 'actions' }, nextStepButton(election)));
 
-// The server says it as a line for the tool; its first word is the command.
-function wayOut({ name, nextStep }) {
-  const act = nextStep.split(' ', 1)[0];
-  const texts = { resume: 'Resume …', promote: 'Promote …' };
-  return texts[act] ? h('button', { type: 'button', class: 'good', ...forElection(name), 'data-act': act, 'data-election': name }, texts[act]) : null;
+/** The next step is a CLI command line, whose first word is the command. */
+export function nextStepButton({ name, nextStep }) {
+  const act = nextStep?.split(' ', 1)[0];
+  const text = { resume: 'Resume', promote: 'Promote', explain: 'Explain' }[act];
+  return text ? h('button', { type: 'button', ...(act === 'explain' ? {} : forElection(name)), 'aria-label': `${text}: ${name}`, 'data-key': act, 'data-act': act, 'data-election': name }, text) : null;
 }
+
+const headline = election => h('p', { class: 'vacancy' }, bdi(election.name), ` has had no leader for ${lasting(election.since)}`);
 
 /** The open request of an election. What an operator has to know first stands first: that nobody leads, and for how long. */
 export function requestCard(election) {
   const request = election.request;
   const evidence = request.evidence;
   const margin = evidence.connected - evidence.quorum;
-  return h('article', { 'data-key': `request-${request.number}`, class: 'request', 'aria-label': `Promotion request ${request.number} for ${request.election}` },
-    h('p', { class: 'vacancy' }, 'Nobody has led ', bdi(request.election), ` for ${lasting(election.since)}`),
-    h('div', { class: 'heading-row' },
-      h('h3', null, request.candidate ? ['Promote ', bdi(request.candidate.member), '?'] : 'There is nobody to promote'),
-      h('p', { class: 'badges' },
-        h('span', { class: 'badge' }, `request ${request.number}`),
-        h('span', { class: 'badge' }, `revision ${request.revision}`),
-        h('span', { class: 'badge' }, `${request.approvals.length} of ${request.approvalsNeeded} approvals`),
-        request.isEscalated ? h('span', { class: 'badge bad' }, 'nobody decided in time') : null)),
-    h('p', { class: 'lead' }, bdi(sentence(request.why))),
-    h('div', { class: 'actions' },
-      h('button', { type: 'button', class: 'good', ...forElection(request.election), 'data-act': 'approve', 'data-election': request.election }, request.candidate ? `Approve ${request.candidate.member} …` : 'Approve …'),
-      h('button', { type: 'button', class: 'bad', ...forElection(request.election), 'data-act': 'reject', 'data-election': request.election }, 'Reject …'),
-      h('button', { type: 'button', class: 'quiet', 'data-act': 'explain', 'data-election': request.election }, 'Explain')),
+  const button = (act, kind, text) => h('button', { type: 'button', class: kind, ...forElection(election.name), 'data-act': act, 'data-election': election.name }, text);
+  return h('article', { 'data-key': `request-${request.number}`, class: 'request', 'aria-label': `Promotion request ${request.number} for ${election.name}` },
+    h('div', { class: 'request-head' },
+      h('div', null,
+        headline(election),
+        h('p', null, h('strong', null, request.candidate ? ['Promote ', bdi(request.candidate.member), '?'] : 'No candidate is eligible.'), ' ', bdi(sentence(request.why)))),
+      h('div', { class: 'actions' },
+        button('approve', 'primary', request.candidate ? `Approve ${request.candidate.member}` : 'Approve'),
+        button('reject', 'danger', 'Reject'))),
     h('div', { class: 'columns' },
       h('div', null,
-        h('h4', null, 'What happened'),
+        h('h3', { class: 'caption' }, 'Evidence'),
         h('dl', null,
-          pair('Why it is vacant', bdi(sentence(election.whyVacant ?? vacancyOf(evidence.cause)))),
-          pair('Old leader', bdi(session(evidence.oldLeader))),
-          pair('Can it still act?', evidence.leaseHasRunOut ? 'No: its session has ended' : 'Yes: its lease may still run', evidence.leaseHasRunOut ? 'good' : 'bad'),
-          evidence.isOldLeaderReplaced
-            ? pair('Its process', ['is gone; a new one answers at its address, and ', bdi(evidence.oldLeader.member), ' will join again'], 'warn')
-            : pair('Its address', reachabilityOf(evidence.oldLeaderAddress)),
-          pair('Opened', [h('time', { datetime: request.openedAt }, timeOf(request.openedAt)), `, ${ago(request.openedAt)}`]),
-          pair('Connected', `${evidence.connected} of ${evidence.members} members; ${margin <= 0 ? 'none' : margin} more may fail`, margin <= 0 ? 'warn' : null))),
+          pair('Cause', bdi(sentence(election.whyVacant ?? vacancyOf(evidence.cause)))),
+          evidence.oldLeader ? oldLeader(evidence) : null,
+          pair('Voters', `${evidence.connected} of ${evidence.members} connected; ${margin <= 0 ? 'no' : margin} more may fail`, margin <= 0 ? 'warn' : null),
+          pair('Opened', [h('time', { datetime: request.openedAt }, timeOf(request.openedAt)), `, ${ago(request.openedAt)}`])),
+        list('Approvals', request.approvals.map(approval))),
       h('div', null,
-        h('h4', null, 'Who saw what of the old leader'),
-        evidence.sightings.length > 0 ? h('ul', { class: 'plain' }, evidence.sightings.map(seen => sighting(seen, evidence))) : h('p', { class: 'small' }, 'Nobody was asked.'),
-        request.approvals.length > 0 ? [h('h4', null, 'Approved so far'), h('ul', { class: 'plain' }, request.approvals.map(approval))] : null)),
-    h('h4', null, 'Candidates'),
-    candidateTable(evidence.candidates, true, election.passedOver),
-    evidence.recentPromotions.length > 0 ? [h('h4', null, 'Recent promotions'), h('ul', { class: 'plain' }, evidence.recentPromotions.toReversed().map(promotion))] : null,
-    h('p', { class: 'small digest' }, 'Evidence, SHA-256: ', h('code', null, request.evidenceDigest)));
+        h('h3', { class: 'caption' }, 'Candidates'),
+        candidateTable(evidence.candidates, true, election.passedOver)),
+      h('div', null, list('Probes of the old leader’s address', sightings(evidence))),
+      h('div', null, list('Recent promotions', evidence.recentPromotions.toReversed().map(promotion)))),
+    h('p', { class: 'badges' },
+      h('span', { class: 'badge' }, `request ${request.number}`),
+      h('span', { class: 'badge' }, `revision ${request.revision}`),
+      h('span', { class: 'badge' }, `${request.approvals.length} of ${count(request.approvalsNeeded, 'approval')}`),
+      request.isEscalated ? h('span', { class: 'badge bad' }, 'timed out and escalated') : null,
+      h('span', { class: 'digest' }, 'Evidence SHA-256: ', h('code', null, request.evidenceDigest))));
 }
+
+const oldLeader = evidence => [
+  pair('Old leader', bdi(session(evidence.oldLeader))),
+  pair('Can it still act?', evidence.leaseHasRunOut ? 'No: its session has ended' : 'Yes: its lease may still be valid', evidence.leaseHasRunOut ? 'good' : 'bad'),
+  evidence.isOldLeaderReplaced
+    ? pair('Its process', ['has exited; a new one responds at its address, so ', bdi(evidence.oldLeader.member), ' will rejoin'], 'warn')
+    : pair('Its address', reachabilityOf(evidence.oldLeaderAddress)),
+];
 
 const pair = (term, value, kind) => [h('dt', null, term), h('dd', { class: kind }, value)];
 
-// Leaders speak to the coordinator only: when another member last heard of one says nothing.
-function sighting(seen, { candidates }) {
-  const coordinator = candidates.find(candidate => candidate.isCoordinator)?.member ?? seen.by;
-  return h('li', null, h('strong', null, bdi(seen.by)), ': its address ', reachabilityOf(seen.address),
-    (seen.heardMsAgo ?? null) !== null && seen.by === coordinator ? `; heard from it ${duration(seen.heardMsAgo)} before` : null);
+const list = (title, items) => (items.length > 0 ? [h('h3', { class: 'caption' }, title), h('ul', { class: 'plain' }, items)] : null);
+
+// One line per result, because every member probes. Only the coordinator has a time of last contact that means anything.
+function sightings(evidence) {
+  const coordinator = evidence.candidates.find(candidate => candidate.isCoordinator)?.member;
+  const contact = evidence.sightings.find(seen => (seen.heardMsAgo ?? null) !== null && seen.by === (coordinator ?? seen.by));
+  return [
+    ...[...new Set(evidence.sightings.map(seen => seen.address))].map(address => h('li', null,
+      h('strong', null, bdi(evidence.sightings.filter(seen => seen.address === address).map(seen => seen.by).join(', '))), `: it ${reachabilityOf(address)}`)),
+    ...(contact ? [h('li', null, h('strong', null, bdi(contact.by)), `: last contact ${duration(contact.heardMsAgo)} before this revision`)] : []),
+  ];
 }
 
-const approval = given => h('li', null, h('strong', null, bdi(given.by.actor)), ' for ', bdi(given.candidate), given.force ? ', with force' : '', given.by.reason ? [': ', bdi(given.by.reason)] : null);
+const approval = given => h('li', null, h('strong', null, bdi(given.by.actor)), ' for ', bdi(given.candidate), given.force ? ', forced' : '', given.by.reason ? [': ', bdi(given.by.reason)] : null);
 
-const promotion = record => h('li', null, `term ${record.term}: `, bdi(session(record.leader)), ', ', h('time', { datetime: record.at }, timeOf(record.at)), `: ${causeOf(record.cause)}`);
+const promotion = record => h('li', null, `Term ${record.term}: `, h('strong', null, bdi(record.leader.member)), ' at ', h('time', { datetime: record.at }, timeOf(record.at)), ` (${causeOf(record.cause)})`);

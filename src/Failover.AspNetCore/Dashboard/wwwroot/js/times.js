@@ -1,67 +1,109 @@
-// A line of time for each election: who led when, and when nobody did.
+// Timelines of leaderships and vacancies: a small one in each row, and a labelled one in an election's details.
 
-import { h, s, bdi, update } from './dom.js';
-import { causeOf, duration, timeOf } from './words.js';
+import { h, s } from './dom.js';
+import { causeOf, count, duration, timeOf } from './words.js';
 
-const HEIGHT = 30;
-const LEAST_WIDTH = 2.5;
-const LABEL_WIDTH = 34;
+const MIN_SPAN = 0.4;
+const MIN_WINDOW_MS = 10_000;
+const MAX_OUTAGES = 32;
+const CHARACTER_WIDTH = 7.2;
 
-/** Draws the lines of some elections into an element. */
-export function drawTimes(host, elections, members, windowSeconds) {
-  const width = Math.max(240, Math.floor(host.clientWidth));
-  const lines = elections.map(election => ({ election, spans: spansOf(election) }));
-  const now = Math.max(Date.now(), ...lines.flatMap(line => line.spans.map(span => span.from)));
-  const oldest = Math.min(now - 10_000, ...lines.flatMap(line => line.spans.map(span => span.from)));
-  const start = windowSeconds > 0 ? now - windowSeconds * 1000 : oldest;
-  const x = at => ((Math.max(start, at) - start) / (now - start)) * width;
-  update(host,
-    lines.map(({ election, spans }) => h('div', { 'data-key': election.name, class: 'time-line' },
-      h('h3', null, bdi(election.name)),
-      line(election, spans.filter(span => (span.to ?? now) >= start), x, now, width, members))),
-    h('p', { class: 'axis', 'aria-hidden': 'true', 'data-key': 'axis' },
-      [0, 0.5, 1].map(part => h('span', null, timeOf(start + part * (now - start))))));
-}
+/** The time window of the timelines, and the outages that this page has observed. The log cannot record an outage while it lasts. */
+export class Times {
+  windowSeconds = 600;
+  width = 0;
+  outages = [];
+  earliest = 0;
+  #connectedAt = null;
 
-/** Leaderships and vacancies in order; the last one is open (`to` null). */
-export function spansOf(election) {
-  const spans = [];
-  election.history.forEach((record, index) => {
-    const from = Date.parse(record.at);
-    const next = election.history[index + 1];
-    const last = next ? Date.parse(next.at) - next.vacantMs : election.leader ? null : Date.parse(election.since);
-    spans.push({ from, to: last === null ? null : Math.max(from, last), term: record.term, leader: record.leader.member });
-    if (next) {
-      spans.push({ from: Math.max(from, last), to: Date.parse(next.at), cause: next.cause, leader: null });
+  observe({ hasSession, outage, rows, details }) {
+    const now = Date.now();
+    const elections = [...rows.map(row => row.election).filter(Boolean), ...details];
+    this.earliest = Math.min(now - MIN_WINDOW_MS, ...elections.map(({ history, since }) => Date.parse(history[0]?.at ?? since)));
+    const current = this.outages.find(known => known.to === null);
+    if (hasSession) {
+      this.#connectedAt = now;
+      if (current) {
+        current.to = now;
+      }
+    } else if (outage && !current) {
+      this.outages = [...this.outages.slice(1 - MAX_OUTAGES), { connectedAt: this.#connectedAt, from: now, to: null }];
     }
-  });
-  if (!election.leader) {
-    spans.push({ from: Date.parse(election.since), to: null, cause: election.cause, leader: null });
   }
-  return spans;
 }
 
-function line(election, spans, x, now, width, members) {
-  const pattern = `vacant-${election.name.replace(/[^A-Za-z0-9_-]/g, '_')}`;
-  const leaders = spans.filter(span => span.leader).length;
-  const label = `${election.name}: ${leaders} leaderships and ${spans.length - leaders} vacancies shown; `
-    + (election.leader ? `${election.leader.member} leads now` : 'vacant now');
-  return s('svg', { viewBox: `0 0 ${width} ${HEIGHT}`, width, height: HEIGHT, role: 'img', 'aria-label': label },
-    s('defs', null, s('pattern', { id: pattern, width: 7, height: 7, patternUnits: 'userSpaceOnUse', patternTransform: 'rotate(45)' },
-      s('rect', { class: 'hatch-back', width: 7, height: 7 }), s('rect', { class: 'hatch', width: 3, height: 7 }))),
-    s('rect', { class: 'time-back', width, height: HEIGHT, rx: 5 }),
-    spans.toSorted((a, b) => Number(a.leader === null) - Number(b.leader === null)).map(span => {
-      const left = x(span.from);
-      const length = Math.max(LEAST_WIDTH, x(span.to ?? now) - left);
-      const index = members.findIndex(member => member.name === span.leader);
-      const title = span.leader
-        ? `${span.leader}, term ${span.term}: ${timeOf(span.from)}, ${duration((span.to ?? now) - span.from)}`
-        : `vacant for ${duration((span.to ?? now) - span.from)}: ${causeOf(span.cause)}`;
-      return [
-        s('rect', { class: span.leader ? `member-${Math.max(0, index) % 7}` : null, fill: span.leader ? null : `url(#${pattern})`, x: Math.min(left, width - LEAST_WIDTH), width: length, height: HEIGHT }, s('title', null, title)),
-        span.leader && length > LABEL_WIDTH ? s('text', { class: 'on-member', x: left + 8, y: HEIGHT / 2 + 4.5 }, fit(`${span.leader} · ${span.term}`, length)) : null,
-      ];
-    }));
+/** The small timeline of a row. */
+export function sparkline(row, times) {
+  const { spans, x } = layOut(row, times);
+  return chart('sparkline', row, spans, spans.map(span => bar(span, x, 'led')));
 }
 
-const fit = (text, width) => (text.length * 7.2 + 14 <= width ? text : text.split(' · ').at(-1));
+/** The labelled timeline of an election, with its axis. */
+export function timeline(election, members, times) {
+  const { spans, x, start, now } = layOut(election, times);
+  const colour = name => `member-${Math.max(0, members.findIndex(member => member.name === name)) % 7}`;
+  return h('div', { 'data-key': 'timeline', class: 'time-line' },
+    chart(null, election, spans, spans.map(span => [bar(span, x, colour(span.leader)), span.leader ? label(span, x, times.width) : null])),
+    h('p', { class: 'axis', 'aria-hidden': 'true' }, [0, 0.5, 1].map(part => h('span', null, timeOf(start + part * (now - start))))));
+}
+
+function layOut(election, times) {
+  const all = times.outages.reduce(withOutage, spansOf(election));
+  const now = Math.max(Date.now(), ...all.map(span => span.from));
+
+  // All timelines share one axis, which is shorter than the window if nothing shown is that old.
+  const start = Math.max(times.earliest, times.windowSeconds > 0 ? now - times.windowSeconds * 1000 : 0);
+
+  // Vacancies are drawn last, so that a short one stays visible.
+  const spans = all.map(span => ({ ...span, isCurrent: span.to === Infinity, to: Math.min(span.to, now) })).filter(span => span.to >= start)
+    .sort((a, b) => Number(!a.leader) - Number(!b.leader));
+  return { spans, start, now, x: at => ((Math.max(start, at) - start) / (now - start)) * 100 };
+}
+
+/** Leaderships and vacancies in order; the last one has no end. */
+function spansOf({ history, leader, since, cause }) {
+  const spans = history.flatMap((record, index) => {
+    const from = Date.parse(record.at);
+    const next = history[index + 1];
+    const to = Math.max(from, next ? Date.parse(next.at) - next.vacantMs : leader ? Infinity : Date.parse(since));
+    return [{ from, to, term: record.term, leader: record.leader.member }, ...(next ? [{ from: to, to: Date.parse(next.at), why: causeOf(next.cause) }] : [])];
+  });
+  return leader ? spans : [...spans, { from: Date.parse(since), to: Infinity, why: causeOf(cause) }];
+}
+
+// The majority was lost at some time between the last contact and the first report, so that interval is unknown.
+const withOutage = (spans, outage) => spans.flatMap(span => {
+  const end = outage.to ?? Infinity;
+  if (!span.leader || span.from >= end || span.to <= outage.from) {
+    return [span];
+  }
+  const [unknown, lost] = [Math.max(span.from, outage.connectedAt ?? 0), Math.max(span.from, outage.from)];
+  return [
+    { ...span, to: unknown },
+    { from: unknown, to: lost, isUnknown: true },
+    { from: lost, to: Math.min(end, span.to), why: 'no majority' },
+    { ...span, from: end },
+  ].filter(part => part.from < part.to);
+});
+
+function chart(kind, { name }, spans, content) {
+  const current = spans.find(span => span.isCurrent);
+  const description = `Timeline of ${name}: ${count(spans.filter(span => span.leader).length, 'leadership')}, `
+    + `${count(spans.filter(span => span.why).length, 'vacancy', 'vacancies')}; ${current?.leader ? `${current.leader} leads now` : 'no leader now'}`;
+  return s('svg', { class: kind, role: 'img', 'aria-label': description }, s('rect', { class: 'time-back', width: '100%', height: '100%' }), content);
+}
+
+function bar(span, x, leaderClass) {
+  const width = Math.max(MIN_SPAN, x(span.to) - x(span.from));
+  const length = duration(span.to - span.from);
+  const title = span.leader ? `${span.leader}, term ${span.term}: from ${timeOf(span.from)} for ${length}`
+    : span.isUnknown ? 'Unknown: the majority was lost during this time' : `No leader for ${length}: ${span.why}`;
+  return s('rect', { class: span.leader ? leaderClass : span.isUnknown ? 'unknown' : 'gap', x: `${Math.min(x(span.from), 100 - width)}%`, width: `${width}%`, height: '100%' },
+    s('title', null, title));
+}
+
+function label(span, x, width) {
+  const room = ((x(span.to) - x(span.from)) / 100) * width - 16;
+  const text = [`${span.leader}, term ${span.term}`, span.leader, String(span.term)].find(choice => choice.length * CHARACTER_WIDTH <= room);
+  return text ? s('text', { class: 'on-member', x: `${x(span.from)}%`, dx: 10, y: '50%' }, text) : null;
+}

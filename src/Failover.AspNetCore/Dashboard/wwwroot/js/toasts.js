@@ -10,7 +10,7 @@ export function toast(kind, headline, detail, actions = []) {
   const close = h('button', { type: 'button', class: 'quiet', 'aria-label': 'Dismiss' }, '×');
   const box = h('div', { class: `toast ${kind}` }, h('div', null, h('strong', null, headline), detail ? h('p', null, bdi(detail)) : null, actions.length > 0 ? h('div', { class: 'actions' }, actions) : null), close);
   close.addEventListener('click', () => box.remove());
-  box.addEventListener('click', event => event.target.closest('[data-act]') && box.remove());
+  box.addEventListener('click', event => event.target.closest('[data-act], [data-do]') && box.remove());
   const host = document.getElementById('toasts');
   host.append(box);
   while (host.children.length > MOST) {

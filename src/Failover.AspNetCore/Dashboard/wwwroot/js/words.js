@@ -1,33 +1,33 @@
 // The cluster's words for people.
 
 const causes = {
-  FirstElection: 'nobody has led yet',
-  CrashConfirmed: 'the leader’s process is gone',
-  LeaseExpired: 'the leader was not heard from for longer than its lease',
+  FirstElection: 'first election',
+  CrashConfirmed: 'the leader crashed',
+  LeaseExpired: 'the leader’s lease expired',
   Resigned: 'the leader resigned',
-  HandedOver: 'it was handed over',
-  Unhealthy: 'the leader reported itself unfit',
+  HandedOver: 'handover',
+  Unhealthy: 'the leader became unhealthy',
   ServiceFailed: 'a leader service failed',
-  SessionReplaced: 'the leader’s process came back as a new session',
-  Goodbye: 'the leader’s process said goodbye',
-  Operator: 'an operator removed the leader',
+  SessionReplaced: 'the leader rejoined',
+  Goodbye: 'the leader shut down',
+  Operator: 'an operator deposed the leader',
 };
 
 const reachability = {
-  Unknown: 'has not been dialled',
-  Answers: 'answers: its process may be alive',
-  Refuses: 'refuses connections: no process listens there',
-  Silent: 'gives no answer',
+  Unknown: 'has not been probed',
+  Answers: 'responds, so its process may be running',
+  Refuses: 'refuses connections, so no process is listening',
+  Silent: 'does not respond',
 };
 
 const outcomes = {
-  Invalid: 'Something is missing or not well-formed. Nothing was done.',
+  Invalid: 'The command is invalid. Nothing was done.',
   NotFound: 'It no longer exists. Nothing was done.',
-  Conflict: 'It does not fit what is so now, or somebody else was first. Nothing was done.',
+  Conflict: 'The command conflicts with the current state. Nothing was done.',
   NotEligible: 'That member cannot be promoted. Nothing was done.',
-  Stale: 'This has changed since you looked. Nothing was done: look at it again, and decide on what is so now.',
-  Unavailable: 'No coordinator with a quorum could be reached. Nothing was done.',
-  Unknown: 'No answer came in time. It may have been done: look at the audit trail before you repeat it.',
+  Stale: 'The state has changed since it was displayed. Nothing was done. Review it, then try again.',
+  Unavailable: 'No coordinator with a majority could be reached. Nothing was done.',
+  Unknown: 'The command timed out and may have been executed. Check the audit trail before you retry.',
 };
 
 // The way there may be done when the way back is refused.
@@ -37,16 +37,16 @@ const drillOutcomes = {
 };
 
 const policies = {
-  'automatic': 'promotes the best candidate at once',
-  'operator-approved': 'waits for an operator',
-  'automatic-within-limits': 'automatic within limits, beyond them an operator decides',
+  'automatic': 'promotes the best candidate immediately',
+  'operator-approved': 'requires an operator’s approval',
+  'automatic-within-limits': 'requires approval only beyond its limits',
 };
 
 /** Why a seat was vacant before somebody else led. */
 export const causeOf = cause => causes[cause] ?? String(cause);
 
 /** Why a seat is vacant now: what was released has not been handed over to anybody yet. */
-export const vacancyOf = cause => (cause === 'HandedOver' ? 'the leader released it' : causeOf(cause));
+export const vacancyOf = cause => ({ HandedOver: 'the leader released it', FirstElection: 'no leader yet' }[cause] ?? causeOf(cause));
 
 const sayings = { Escalate: 'be escalated', Withdraw: 'be withdrawn', Promote: 'promote its candidate' };
 
@@ -55,7 +55,13 @@ export const timeoutActionOf = action => sayings[action] ?? String(action).toLow
 export const reachabilityOf = word => reachability[word] ?? String(word);
 export const drillOutcomeOf = outcome => drillOutcomes[outcome] ?? null;
 export const outcomeOf = word => outcomes[word];
-export const policyOf = name => policies[name] ?? 'a policy of the application';
+export const policyOf = name => policies[name] ?? 'a custom policy';
+
+/** A number with thousands separators. */
+export const figure = number => number.toLocaleString('en-US');
+
+/** A number with its noun: 1 request, 2 requests. */
+export const count = (number, one, many = `${one}s`) => `${figure(number)} ${number === 1 ? one : many}`;
 
 /** A length of time in few signs: 240 ms, 4.2 s, 3 min, 2 h, 5 d. */
 export function duration(ms) {
@@ -98,7 +104,9 @@ export const ago = text => `${duration(Date.now() - Date.parse(text))} ago`;
 let names = new Set();
 
 /** Names of members and elections stay as they are, also where a sentence begins with one. */
-export const keepNames = ({ members, elections }) => { names = new Set([...members, ...elections].map(named => named.name)); };
+export const keepNames = ({ members, rows, details }) => {
+  names = new Set([...members, ...details, ...rows.map(row => row.election ?? row.set)].map(named => named.name));
+};
 
 /** The cluster's messages come without a capital letter and a full stop. */
 export function sentence(text) {
@@ -109,4 +117,4 @@ export function sentence(text) {
 
 export const labelsOf = labels => Object.entries(labels ?? {}).map(([name, value]) => `${name}=${value}`).join(', ');
 
-export const session = id => (id ? `${id.member}#${id.incarnation}` : 'none');
+export const session = id => (id ? `${id.member} (session ${id.incarnation})` : 'none');

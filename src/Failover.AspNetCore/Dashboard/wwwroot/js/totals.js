@@ -1,0 +1,64 @@
+// The totals at the top of the page, and the tab's title.
+
+import { h, s, bdi } from './dom.js';
+import { count, figure, lasting } from './words.js';
+
+const DEFAULT_CLUSTER = 'failover';
+
+/** The cluster's name, unless it is the default, which would only repeat the product's. */
+export const clusterName = ({ clusterId }) => (clusterId.toLowerCase() === DEFAULT_CLUSTER ? '' : clusterId);
+
+/** The tab's title, which reports the worst problem first. */
+export function titleOf(status) {
+  const { elections, led, requests, longestVacancy, vacantSince } = status.totals;
+  const others = elections - led > 1 ? ` (and ${figure(elections - led - 1)} more)` : '';
+  const problem = status.outage ? 'No majority'
+    : longestVacancy ? `${requests > 0 ? `(${requests}) ` : ''}${longestVacancy}: no leader for ${lasting(vacantSince)}${others}`
+      : status.voterWarning ? `${count(status.voters.down.length, 'voter')} down` : '';
+  return [problem, 'Failover', clusterName(status)].filter(Boolean).join(' · ');
+}
+
+/** The four tiles. */
+export const totalTiles = status => [electionsTile(status), requestsTile(status), votersTile(status), membersTile(status)];
+
+function electionsTile({ totals: { elections, led, paused } }) {
+  const vacant = elections - led;
+  const note = vacant > 0 ? `${figure(vacant)} without a leader` : elections > 0 ? 'No vacancies' : 'No elections yet';
+  return tile('elections', 'Elections led', vacant > 0 ? 'bad' : 'good', ratio(led, elections),
+    paused > 0 ? `${note}, ${figure(paused)} paused` : note, meter(led, elections));
+}
+
+function requestsTile({ totals: { requests, vacantSince }, outage }) {
+  const note = outage ? 'Requires a majority' : requests > 0 ? `Longest vacancy ${lasting(vacantSince)}` : 'Nothing to approve';
+  return tile('requests', 'Requests waiting', requests > 0 ? 'warn' : 'plain', outage ? '–' : figure(requests), note);
+}
+
+function votersTile({ voters, members, outage }) {
+  const all = members.filter(member => !member.isJoined);
+  const up = all.filter(member => member.isUp).length;
+  const kind = outage ? 'bad' : !voters ? 'warn' : up === all.length ? 'good' : voters.failureTolerance > 0 ? 'warn' : 'bad';
+  const note = outage ? 'No majority'
+    : !voters ? 'This member is disconnected'
+      : voters.failureTolerance > 0 ? `${voters.failureTolerance} ${up < all.length ? 'more ' : ''}may fail`
+        : up < all.length ? 'No more may fail' : 'None may fail';
+  return tile('voters', 'Voters up', kind, ratio(all.some(member => member.isUp === null) ? null : up, all.length), note,
+    h('span', { class: 'pips', 'aria-hidden': 'true' }, all.map(member => h('span', { class: { true: 'up', false: 'down' }[member.isUp] }))));
+}
+
+function membersTile({ members, coordinator, hasSession }) {
+  const problems = [['unhealthy', member => member.unfit], ['drained', member => member.drained]]
+    .map(([word, test]) => [members.filter(test).length, word]).filter(([number]) => number > 0).map(problem => problem.join(' '));
+  const note = problems.length > 0 ? problems.join(', ') : coordinator && hasSession ? ['Coordinator: ', bdi(coordinator)] : 'No coordinator';
+  const up = members.some(member => member.isUp === null) ? null : members.filter(member => member.isUp).length;
+  return tile('members', 'Members up', problems.length > 0 ? 'warn' : 'plain', ratio(up, members.length), note);
+}
+
+const ratio = (part, whole) => [part === null ? '?' : figure(part), h('span', { class: 'of' }, ` of ${figure(whole)}`)];
+
+const tile = (key, label, kind, value, note, graphic) => h('li', { id: `total-${key}`, class: `tile ${kind}` },
+  h('span', { class: 'label' }, label), ' ', h('strong', { class: 'value' }, value), ' ', h('span', { class: 'note' }, note), graphic);
+
+/** A bar for the share of elections that have a leader. */
+export const meter = (led, all) => s('svg', { class: 'meter', 'aria-hidden': 'true' },
+  s('rect', { class: led < all ? 'missing' : 'time-back', width: '100%', height: '100%' }),
+  s('rect', { class: 'led', width: `${all > 0 ? (100 * led) / all : 0}%`, height: '100%' }));

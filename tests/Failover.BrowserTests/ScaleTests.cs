@@ -1,0 +1,261 @@
+using System.Net;
+using System.Text.RegularExpressions;
+using Failover.BrowserTests.Support;
+using Failover.Operations;
+using Failover.Testing;
+using Failover.Tests.Shared;
+using Microsoft.Playwright;
+using static Microsoft.Playwright.Assertions;
+
+namespace Failover.BrowserTests;
+
+/// <summary>The same tasks with one election on three members, and with 1,000 on 30.</summary>
+public sealed class ScaleTests(Chromium chromium)
+{
+    private const int MaxIdleBytesPerSecond = 3_000;
+
+    [MoreFact]
+    public async Task One_election_on_three_members()
+    {
+        chromium.Require();
+        await using var members = new TestCluster(
+            3,
+            failover => failover.AddElection("orders", options => options.Promotion.Policy = PromotionPolicy.OperatorApprovedName),
+            TolerantTimings.Apply);
+        await members.StartAsync();
+        await members.WaitForCandidatesAsync("orders");
+        var leader = (await members.WaitForLeaderAsync("orders")).Name;
+        var others = members.Names.Where(name => name != leader).ToArray();
+        await using var app = Fleet.Serve(members[others[0]]);
+        await app.StartAsync(TestContext.Current.CancellationToken);
+        await MeasureIdleTabAsync(app.Urls.Single());
+        await using var view = await chromium.OpenAsync();
+        await view.GoAsync(app.Urls.Single());
+        var page = new OperatorPage(view);
+
+        await Expect(page.Row("orders")).ToContainTextAsync($"{leader} leads in term 1");
+        await Expect(page.Total("voters")).ToHaveTextAsync("Voters up 3 of 3 1 may fail");
+        await Expect(view.Page.Locator("h1")).ToHaveTextAsync("Failover");
+        await Expect(view.Page.Locator("#picture .card")).ToHaveCountAsync(3);
+        await CheckScreensAsync(view, "small");
+
+        await LoseVoterAsync(page, members, leader);
+        await Expect(view.Page.Locator("#picture .card.down")).ToHaveCountAsync(1);
+        await Expect(page.Request).ToBeVisibleAsync();
+        await CheckScreensAsync(view, "small-request");
+        await ApproveInRowAsync(page, "orders");
+        await Expect(page.Total("elections")).ToContainTextAsync("1 of 1");
+
+        await LoseMajorityAsync(page, members, others[1], "0 of 1");
+        await CheckScreensAsync(view, "small-no-majority");
+        view.AssertNoFault();
+    }
+
+    [MoreFact]
+    public async Task A_thousand_elections_on_thirty_members()
+    {
+        chromium.Require();
+        await using var fleet = new Fleet(applications: 27, elections: 1_000, billing: 51);
+        await fleet.StartAsync();
+        await MeasureIdleTabAsync(fleet.Address);
+        await using var view = await chromium.OpenAsync();
+        await view.GoAsync(fleet.Address);
+        var page = new OperatorPage(view);
+
+        await Expect(page.Total("elections")).ToContainTextAsync("1,000 of 1,000");
+        await Expect(page.Total("members")).ToContainTextAsync("30 of 30");
+        await Expect(page.Rows).ToHaveCountAsync(25);
+        await Expect(view.Page.Locator("#picture")).ToBeHiddenAsync();
+        await view.Page.GetByLabel("Search elections").FillAsync(" Scheduler 1000");
+        await Expect(page.Rows).ToHaveCountAsync(1);
+        await Expect(page.Row("scheduler-1000")).ToContainTextAsync("leads in term");
+        await view.Page.GetByLabel("Search elections").ClearAsync();
+
+        await fleet.OpenRequestsAsync();
+        await Expect(page.Total("elections")).ToContainTextAsync("949 of 1,000");
+        await Expect(page.Total("requests").Locator(".value")).ToHaveTextAsync("51");
+        await Expect(page.Rows.First).ToContainTextAsync("billing-01");
+        await CheckScreensAsync(view, "large");
+        await view.Role(AriaRole.Button, "Requests 51").ClickAsync();
+        await Expect(view.Page.Locator("#election-pages")).ToContainTextAsync("1–25 of 51");
+        await view.Role(AriaRole.Button, "Last page of elections").ClickAsync();
+        await Expect(page.Rows).ToHaveCountAsync(1);
+        await ApproveInRowAsync(page, "billing-51");
+
+        await Expect(page.Total("requests").Locator(".value")).ToHaveTextAsync("50");
+        await SelectAllAsync(view, 50);
+        await view.PictureAsync("large-bulk", isWhole: false);
+        await page.SendAsync();
+        await Expect(page.Toasts).ToContainTextAsync("50 of 50 requests approved");
+        await Expect(page.Total("elections")).ToContainTextAsync("1,000 of 1,000");
+        await view.Role(AriaRole.Button, "Clear the filters").ClickAsync();
+
+        await LoseVoterAsync(page, fleet.Members, "n3");
+        await LoseMajorityAsync(page, fleet.Members, "n2", "0 of 1,000");
+        await CheckScreensAsync(view, "large-no-majority");
+        view.AssertNoFault();
+    }
+
+    [MoreFact]
+    public async Task A_bulk_approval_skips_a_request_that_was_revised_after_it_was_listed()
+    {
+        chromium.Require();
+        await using var fleet = new Fleet(applications: 3, elections: 30, billing: 27);
+        await fleet.StartAsync();
+        await fleet.OpenRequestsAsync();
+        await using var view = await chromium.OpenAsync();
+        await view.GoAsync(fleet.Address);
+        var page = new OperatorPage(view);
+        await Expect(page.Member("n1")).ToContainTextAsync("Voter");
+        await Expect(page.Member("n1").Locator("[data-act=drain]")).ToHaveCountAsync(0);
+        await page.Row("billing-02").Locator(".disclosure").ClickAsync();
+        await Expect(page.Request).ToContainTextAsync("No: its session has ended");
+        await SelectAllAsync(view, 27);
+
+        var twoApprovals = new PromotionPolicy(PromotionPolicy.OperatorApprovedName, Approvals: 2);
+        await fleet.Operations.ExecuteAsync(
+            new OperatorCommand.SetPolicy("billing-27", twoApprovals, new OperatorNote("ann", "four eyes", "policy")),
+            TestContext.Current.CancellationToken);
+        await fleet.WaitUntilAsync(status => status.Elections.Any(election => election.Request?.ApprovalsNeeded == 2));
+        await page.SendAsync();
+
+        // A stall can revise other requests as well, so only the outcome of this one is certain.
+        await Expect(page.Answer).ToContainTextAsync(new Regex(@"^\d+ of 27 requests approved\. \d+ failed\.$"));
+        await Expect(page.Dialog.Locator("tr", new() { HasText = "billing-27" })).ToContainTextAsync("Not approved: the request has changed.");
+        Assert.Empty(fleet.Operations.Status.Elections.Single(election => election.Name == "billing-27").Request!.Approvals);
+        var approved = await page.Dialog.Locator(".result .current").CountAsync();
+        await Expect(page.Total("elections")).ToContainTextAsync($"{3 + approved} of 30");
+        view.AssertNoFault();
+    }
+
+    [MoreFact]
+    public async Task An_abandoned_election_is_removed_after_a_warning()
+    {
+        chromium.Require();
+        await using var fleet = new Fleet(applications: 3, elections: 1, billing: 1);
+        await fleet.StartAsync();
+        await fleet.OpenRequestsAsync();
+        await using var view = await chromium.OpenAsync();
+        await view.GoAsync(fleet.Address);
+        var page = new OperatorPage(view);
+        await page.AskAsync("remove");
+        await Expect(page.Dialog.Locator(".caution")).ToContainTextAsync("billing-01 is in use by app-02");
+        await page.Dialog.Locator("[data-close]").ClickAsync();
+
+        await fleet.Members.StopAsync("app-02");
+        await fleet.Members.StopAsync("app-03");
+        await fleet.WaitUntilAsync(status => status.Members.All(member => !member.IsJoined || member.Session is null));
+        await page.AskAsync("remove");
+        await Expect(page.Dialog.Locator(".caution")).ToContainTextAsync("format 3");
+        await page.ReasonAsync("renamed");
+        await page.DoAsync("Remove", "billing-01 is removed");
+
+        await Expect(view.Page.Locator("#elections-list")).ToHaveTextAsync("There are no elections yet.");
+        await Expect(page.Audit("election-removed")).ToContainTextAsync("anonymous · renamed");
+        await Expect(page.Audit("remove-election-refused")).ToHaveCountAsync(0);
+        view.AssertNoFault();
+    }
+
+    [MoreFact]
+    public async Task A_partition_set_is_one_row_that_can_be_expanded_and_removed()
+    {
+        chromium.Require();
+        await using var fleet = new Fleet(applications: 3, elections: 1, billing: 1) { Partitions = 16 };
+        await fleet.StartAsync();
+        await using var view = await chromium.OpenAsync();
+        await view.GoAsync(fleet.Address);
+        var page = new OperatorPage(view);
+        var set = view.Page.Locator("tbody.set");
+
+        await Expect(set).ToContainTextAsync(new Regex(@"16 of 16 led; app-0\d \d+"));
+        await Expect(page.Rows).ToHaveCountAsync(1);
+        await set.Locator(".disclosure").ClickAsync();
+        await Expect(page.Rows).ToHaveCountAsync(17);
+        await Expect(page.Rows.Last).ToContainTextAsync("catalog.15");
+        await CheckScreensAsync(view, "set");
+
+        foreach (var member in fleet.Members.Running.Select(member => member.Name).Except(fleet.Members.Names).ToArray())
+        {
+            await fleet.Members.StopAsync(member);
+        }
+
+        await Expect(set).ToContainTextAsync("0 of 16 led");
+        await set.Locator("[data-act=remove]").ClickAsync();
+        await page.ReasonAsync("another count");
+        await page.DoAsync("Remove", "is removed with all its partitions");
+        await Expect(set).ToHaveCountAsync(0);
+        view.AssertNoFault();
+    }
+
+    private static async Task SelectAllAsync(WatchedPage view, int count)
+    {
+        await view.Role(AriaRole.Button, "Select all").ClickAsync();
+        await Expect(view.Page.Locator("#selection")).ToContainTextAsync($"{count} requests selected");
+        await view.Role(AriaRole.Button, "Approve selected").ClickAsync();
+        await Expect(view.Page.Locator("#dialog tbody tr")).ToHaveCountAsync(count);
+        Assert.Empty(await PageCheck.ProblemsAsync(view.Page));
+    }
+
+    private static async Task ApproveInRowAsync(OperatorPage page, string election)
+    {
+        await page.Row(election).Locator(".summary [data-act=approve]").ClickAsync();
+        await Expect(page.Dialog).ToContainTextAsync($"Approve a leader for {election}");
+        await page.DoAsync("Approve", "leads in term 2");
+    }
+
+    private static async Task LoseVoterAsync(OperatorPage page, TestCluster members, string voter)
+    {
+        await members.CrashAsync(voter);
+        await Expect(page.Total("voters")).ToHaveTextAsync("Voters up 2 of 3 No more may fail");
+        await Expect(page.Page.Locator("#notice")).ToContainTextAsync($"Voter {voter} is down.");
+        await Expect(page.Page.Locator("#members tbody tr").First).ToContainTextAsync($"{voter}Down");
+    }
+
+    private static async Task LoseMajorityAsync(OperatorPage page, TestCluster members, string voter, string led)
+    {
+        await members.CrashAsync(voter);
+        await Expect(page.Total("voters")).ToHaveTextAsync("Voters up 1 of 3 No majority");
+        await Expect(page.Total("elections")).ToContainTextAsync(led);
+        await Expect(page.Member(voter)).ToContainTextAsync("Down");
+        await Expect(page.Rows.First.Locator(".sparkline")).ToHaveAttributeAsync("aria-label", new Regex("no leader now$"));
+        await Expect(page.Page.Locator("main .current, .crown, button[data-act]:enabled")).ToHaveCountAsync(0);
+    }
+
+    private static async Task CheckScreensAsync(WatchedPage view, string name)
+    {
+        foreach (var (width, height) in new[] { (390, 844), (1920, 1080), (1280, 800) })
+        {
+            foreach (var scheme in new[] { ColorScheme.Dark, ColorScheme.Light })
+            {
+                await view.ShowOnAsync(width, height, scheme);
+                await view.Page.EvaluateAsync("() => new Promise(done => { scrollTo({ top: 0, behavior: 'instant' }); requestAnimationFrame(done); })");
+                await view.PictureAsync($"{name}-{width}-{scheme}", isWhole: false);
+                Assert.Empty(await PageCheck.ProblemsAsync(view.Page));
+            }
+        }
+    }
+
+    /// <summary>Counts every byte in both directions, including headers, over five polls.</summary>
+    private async Task MeasureIdleTabAsync(string address)
+    {
+        await using var wire = new RecordingForwarder(new Uri(address).Port);
+        await using var view = await chromium.OpenAsync();
+        await view.GoAsync($"http://{wire.Address}");
+        await Expect(view.Page.Locator("#audit-list table")).ToBeVisibleAsync();
+        await NextPollAsync();
+        var (before, started) = (Transferred(), TimeProvider.System.GetTimestamp());
+        for (var polls = 0; polls < 5; polls++)
+        {
+            await NextPollAsync();
+        }
+
+        var rate = (Transferred() - before) / TimeProvider.System.GetElapsedTime(started).TotalSeconds;
+        TestContext.Current.TestOutputHelper?.WriteLine($"Loading the page transfers {before} bytes, and an idle tab {rate:F0} bytes a second.");
+        Assert.InRange(rate, 1, MaxIdleBytesPerSecond);
+
+        Task NextPollAsync() => view.Page.WaitForResponseAsync(response =>
+            response.Status == (int)HttpStatusCode.NotModified && response.Url.Contains("/overview?", StringComparison.Ordinal));
+
+        int Transferred() => wire.Connections.Sum(connection => connection.Requests.ToArray().Length + connection.Answers.ToArray().Length);
+    }
+}
