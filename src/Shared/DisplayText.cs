@@ -45,7 +45,7 @@ internal static class DisplayText
             { } cause when record.Verb == "promoted" => [VacancyText.Before(cause, record.VacantMs), reason],
             { } cause => [VacancyText.WhileVacant(cause), reason],
         };
-        return string.Join("; ", why.Append(Of(record.Detail)).OfType<string>());
+        return string.Join("; ", why.Append(record.Detail == record.Reason ? null : Of(record.Detail)).OfType<string>());
     }
 
     /// <summary>Describes an ongoing vacancy by its cause and the reason that was recorded when it began.</summary>

@@ -88,6 +88,7 @@ internal static class RecordedTexts
         new("@ is at @; ~", "{0} moved to {1}; {2}"),
         new("the list is the same; ~", "the voter set is unchanged; {0}"),
         new("~; now ~", "{0}; now {1}"),
+        new("~; @ is recorded at *", "{0}; {1} is recorded at {2}"),
         new("@ alone votes, and must not fail", "{0} is the only voter, and must not fail"),
         new("@, @ vote, and neither may fail", "the voters are {0}, {1}, and neither may fail"),
         new("* vote, and @ of @ may fail", "the voters are {0}, and {1} of {2} may fail"),

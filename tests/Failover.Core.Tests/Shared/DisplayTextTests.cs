@@ -16,6 +16,9 @@ public sealed class DisplayTextTests
     [InlineData(
         "no other candidate of e is eligible: b: it has no session; c: it does not hear the coordinator",
         "no other candidate of e is eligible: b: it has no session; c: it receives no messages from the coordinator")]
+    [InlineData(
+        "a, b vote, and neither may fail; now a alone votes, and must not fail; b is recorded at b:1",
+        "the voters are a, b, and neither may fail; now a is the only voter, and must not fail; b is recorded at b:1")]
     public void A_recorded_text_is_reworded(string recorded, string shown) => Assert.Equal(shown, DisplayText.Of(recorded));
 
     [Theory]
@@ -36,6 +39,14 @@ public sealed class DisplayTextTests
         var log = ThreeCandidates().Apply(new Command.SetPause("e", Operator("ann", "k", "PR#12 opened"), null));
 
         Assert.Equal("PR#12 opened", DisplayText.Explanation(log.State.Audit.Newest));
+    }
+
+    [Fact]
+    public void A_reason_that_is_also_the_detail_is_shown_once()
+    {
+        var log = ThreeCandidates().Apply(new Command.SetPause("e", Operator("ann", "k", "worn disk"), null));
+
+        Assert.Equal("worn disk", DisplayText.Explanation(log.State.Audit.Newest with { Detail = "worn disk" }));
     }
 
     [Fact]
