@@ -113,7 +113,7 @@ internal sealed class Guardian(ProcessGroup group, string[] command, TextWriter 
             return ProgramExit.NotStarted(error.Message);
         }
 
-        var isOverdue = WaitForEnd();
+        var isOverdue = term != GuardianRequest.TrialTerm && WaitForEnd();
         group.Kill();
         while (_exit is null)
         {
@@ -123,7 +123,7 @@ internal sealed class Guardian(ProcessGroup group, string[] command, TextWriter 
         return isOverdue ? _exit with { Description = "did not stop in time, and was killed" } : _exit;
     }
 
-    /// <summary>Waits until the group must be killed, and sends SIGTERM when it is due. Returns true if the time has run out.</summary>
+    /// <summary>Waits until the group must be killed, and sends SIGTERM when it is due. Returns true if the deadline expired.</summary>
     private bool WaitForEnd()
     {
         var isStopping = false;

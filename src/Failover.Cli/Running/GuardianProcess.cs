@@ -11,6 +11,7 @@ namespace Failover.Cli.Running;
 internal sealed class GuardianProcess : IDisposable
 {
     private static readonly TimeProvider Clock = BootTimeProvider.Instance;
+    private static readonly TimeSpan StartTimeout = TimeSpan.FromMinutes(1);
 
     private readonly RunOptions _options;
     private readonly ClusterSettings _settings;
@@ -48,14 +49,18 @@ internal sealed class GuardianProcess : IDisposable
     /// <exception cref="IOException">The guardian does not work.</exception>
     public async Task PrepareAsync(CancellationToken cancellationToken)
     {
-        if (await Task.WhenAny(_ready.Task, Exited).WaitAsync(cancellationToken) == Exited)
+        if (await Task.WhenAny(_ready.Task, Exited, Task.Delay(StartTimeout, Clock, cancellationToken)) != _ready.Task)
         {
-            throw new IOException($"It exited with code {_process.ExitCode}.");
+            var problem = Exited.IsCompleted ? $"It exited with code {_process.ExitCode}." : "It did not start in time.";
+            _process.Kill();
+            cancellationToken.ThrowIfCancellationRequested();
+            throw new IOException(problem);
         }
 
         _group = OperatingSystem.IsWindows() ? WindowsJob.Create(_process) : new UnixSession(_process.Id);
-        var end = Clock.GetTimestamp() + Clock.ToTimestampTicks(TimeSpan.FromMinutes(1));
-        if (await RunAsync(GuardianRequest.TrialTerm, () => new Deadlines(end, end), cancellationToken) is { Code: not 0 } exit)
+        var end = Clock.GetTimestamp() + Clock.ToTimestampTicks(StartTimeout);
+        var exit = await RunAsync(GuardianRequest.TrialTerm, () => new Deadlines(end, end), cancellationToken);
+        if (exit.Code == ProgramExit.NotStartedCode || Exited.IsCompleted)
         {
             throw new IOException($"Its trial process {exit.Description}.");
         }

@@ -2,10 +2,10 @@ using System.Globalization;
 
 namespace Failover.Cli.Running;
 
-/// <summary>The wrapper's only message to its guardian. A new run number starts the program, and a repeated one moves its deadlines.</summary>
+/// <summary>The wrapper's message to its guardian. A new run number starts the program; a repeated one moves its deadlines.</summary>
 internal sealed record GuardianRequest(long Run, long Term, Deadlines Deadlines)
 {
-    /// <summary>The term of a trial run, in which the guardian starts a process that does nothing instead of the program.</summary>
+    /// <summary>The term of a trial run, in which the guardian starts and kills an idle process instead of the program.</summary>
     public const long TrialTerm = 0;
 
     public static GuardianRequest Parse(string line)

@@ -5,9 +5,11 @@ namespace Failover.Cli.Running;
 /// <param name="Description">A phrase that completes "The program".</param>
 internal sealed record ProgramExit(int Code, string Description)
 {
+    public const int NotStartedCode = 127;
+
     public static ProgramExit WithCode(int code) => new(code, $"exited with code {code}");
 
     public static ProgramExit BySignal(int signal) => new(128 + signal, $"was ended by signal {signal}");
 
-    public static ProgramExit NotStarted(string reason) => new(127, $"could not be started: {reason}");
+    public static ProgramExit NotStarted(string reason) => new(NotStartedCode, $"could not be started: {reason}");
 }

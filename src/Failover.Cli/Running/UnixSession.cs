@@ -58,7 +58,7 @@ internal sealed partial class UnixSession(int guardian, SafeHandle? hidden = nul
         return all.Where(id => id > 0 && id != guardian && GetSid(id) == guardian && !(OperatingSystem.IsLinux() && HasEnded(id)));
     }
 
-    /// <summary>Whether a process is gone or a zombie. Zombies stay indefinitely in a container whose first process does not reap them.</summary>
+    /// <summary>Whether a process is gone or a zombie. Zombies stay indefinitely in a container without an init process.</summary>
     private static bool HasEnded(int id)
     {
         try

@@ -93,7 +93,7 @@ internal sealed partial class WindowsJob(SafeHandle job, int guardian) : Process
 
     [LibraryImport("kernel32", SetLastError = true)]
     [return: MarshalAs(UnmanagedType.Bool)]
-    private static partial bool QueryInformationJobObject(SafeHandle job, int kind, [Out] nint[] information, int length, nint returnLength);
+    private static partial bool QueryInformationJobObject(SafeHandle job, int kind, [Out] nint[] result, int length, nint returnLength);
 
     [LibraryImport("kernel32", SetLastError = true)]
     [return: MarshalAs(UnmanagedType.Bool)]

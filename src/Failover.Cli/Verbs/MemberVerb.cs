@@ -13,7 +13,8 @@ internal abstract class MemberVerb : Verb
 {
     private const int LongestPath = 4_096;
 
-    private readonly Option<string?> _member = Parsers.NameOption("--member", "The name of this member: one of --members. [Failover:Member]", "name");
+    private readonly Option<string?> _member =
+        Parsers.NameOption("--member", "The name of this member: one of --members. [Failover:Member]", "name");
 
     private readonly Option<string[]> _members = List(
         "--members", "name=host:port", "All voters, including this one, separated by commas. [Failover:Members]");
@@ -45,12 +46,13 @@ internal abstract class MemberVerb : Verb
         _http = List("--http", "url", $"The address of the dashboard and the management API. Default: {defaultUrl}");
         _members.Validators.Add(result =>
         {
-            foreach (var token in result.Tokens.SelectMany(token => Split(token.Value)).Where(member => !member.Contains('=', StringComparison.Ordinal)))
+            var members = result.Tokens.SelectMany(token => Split(token.Value)).ToArray();
+            foreach (var token in members.Where(member => !member.Contains('=', StringComparison.Ordinal)))
             {
                 result.AddError($"--members: '{token}' is not a member; use name=host:port, for example n1=shop1.example:7101.");
             }
 
-            var names = result.Tokens.SelectMany(token => Split(token.Value)).Select(member => member.Split('=')[0].Trim());
+            var names = members.Select(member => member.Split('=')[0].Trim());
             foreach (var repeated in names.CountBy(name => name, StringComparer.OrdinalIgnoreCase).Where(name => name.Value > 1))
             {
                 result.AddError($"--members: '{repeated.Key}' is listed more than once.");

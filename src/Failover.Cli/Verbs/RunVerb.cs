@@ -69,7 +69,8 @@ internal sealed class RunVerb : MemberVerb
 
     public override async Task RunAsync(Call call, CancellationToken cancellationToken)
     {
-        string[] command = [.. call.Parse.Tokens.SkipWhile(token => token.Type != TokenType.DoubleDash).Skip(1).Select(token => token.Value)];
+        var afterDashes = call.Parse.Tokens.SkipWhile(token => token.Type != TokenType.DoubleDash).Skip(1);
+        string[] command = [.. afterDashes.Select(token => token.Value)];
         string? election = null;
         var settings = SettingArguments.Read(
             call.Parse,

@@ -177,8 +177,8 @@ public sealed class RunChaosTests : IAsyncDisposable
         foreach (var member in new[] { "alpha", "bravo", "charlie" })
         {
             string[] http = member == "alpha" ? ["--http", _cluster.Url, "--anonymous"] : [];
-            _cluster.Start(
-                member, [members, "--data", member, "--policy=operator-approved", $"--advertise=http://{member}", RunCluster.LongLease, .. http]);
+            string[] options = [members, "--data", member, "--policy=operator-approved", $"--advertise=http://{member}"];
+            _cluster.Start(member, [.. options, RunCluster.LongLease, .. http]);
         }
 
         var run = await _cluster.NextRunAsync();
@@ -192,7 +192,8 @@ public sealed class RunChaosTests : IAsyncDisposable
         await _cluster.OperateAsync("wait", RunCluster.Election);
         using var client = new HttpClient(new SocketsHttpHandler { UseProxy = false });
         var leader = await client.GetFromJsonAsync<JsonElement>($"{_cluster.Url}/failover/elections/dispatcher/leader", Cancelled);
-        Assert.Equal(($"http://{next.Member}", next.Term), (leader.GetProperty("address").GetString(), leader.GetProperty("term").GetInt64()));
+        Assert.Equal($"http://{next.Member}", leader.GetProperty("address").GetString());
+        Assert.Equal(next.Term, leader.GetProperty("term").GetInt64());
     }
 
     [MoreFact]
@@ -218,7 +219,7 @@ public sealed class RunChaosTests : IAsyncDisposable
             .. Enumerable.Range(0, members.Length).Select(index => _cluster.StartDotNet(
                 "Failover.HostChild.dll",
                 [$"--Failover:Join={_cluster.Proxy.Address}", "--Failover:LeaseDuration=00:00:10"],
-                line => _ = line.Contains("[1200]", StringComparison.Ordinal) && promoted.Writer.TryWrite((index, Stopwatch.GetTimestamp())))),
+                line => OnLog(index, line))),
         ];
         var leader = await promoted.Reader.ReadAsync(Cancelled);
         await _cluster.WaitUntilQuietAsync();
@@ -241,6 +242,14 @@ public sealed class RunChaosTests : IAsyncDisposable
         TestContext.Current.SendDiagnosticMessage(figures);
         Assert.True(Median(failovers) < TimeSpan.FromSeconds(1), $"The crashes were not detected. {figures}");
         Assert.True(Median(gaps) <= Median(starts) + (2 * Median(failovers)), figures);
+
+        void OnLog(int index, string line)
+        {
+            if (line.Contains("[1200]", StringComparison.Ordinal))
+            {
+                promoted.Writer.TryWrite((index, Stopwatch.GetTimestamp()));
+            }
+        }
 
         static TimeSpan Median(List<TimeSpan> times) => times.Order().ElementAt(times.Count / 2);
         static string Show(List<TimeSpan> times) => $"{string.Join(", ", times.Select(time => (int)time.TotalMilliseconds))} ms";

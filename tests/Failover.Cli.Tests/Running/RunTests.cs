@@ -1,3 +1,4 @@
+using System.Runtime.Versioning;
 using Failover.Cli.Running;
 using Failover.Testing;
 
@@ -38,15 +39,20 @@ public sealed class RunTests : IDisposable
         Assert.Contains(message, tool.Error.Text, StringComparison.Ordinal);
     }
 
-    [Fact]
-    public async Task A_file_without_execute_permission_is_rejected_at_startup()
+    [Theory]
+    [UnsupportedOSPlatform("windows")]
+    [InlineData("#!/bin/sh\n", UnixFileMode.UserRead, "chmod +x")]
+    [InlineData("#!/bin/sh\r\n", UnixFileMode.UserRead | UnixFileMode.UserExecute, "Windows line endings")]
+    [InlineData("#!/usr/bin/env python0\n", UnixFileMode.UserRead | UnixFileMode.UserExecute, "its interpreter 'python0' is not in PATH")]
+    public async Task A_script_that_cannot_be_executed_is_rejected_at_startup(string content, UnixFileMode mode, string message)
     {
         var (tool, file) = (new Tool(), Path.Combine(_folder, "server"));
-        await File.WriteAllTextAsync(file, "#!/bin/sh\n", TestContext.Current.CancellationToken);
+        await File.WriteAllTextAsync(file, content, TestContext.Current.CancellationToken);
+        File.SetUnixFileMode(file, mode);
 
         Assert.Equal(2, await tool.RunAsync("run", "jobs", "--", file));
 
-        Assert.Contains("chmod +x", tool.Error.Text, StringComparison.Ordinal);
+        Assert.Contains(message, tool.Error.Text, StringComparison.Ordinal);
     }
 
     [Theory]

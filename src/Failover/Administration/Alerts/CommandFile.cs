@@ -104,7 +104,13 @@ internal static partial class CommandFile
             return $"it has Windows line endings, so its interpreter cannot be found. Run: sed -i 's/\\r$//' {path}";
         }
 
-        var interpreter = line[2..].TrimStart().Split(' ', '\t')[0];
+        var words = line[2..].Split([' ', '\t'], StringSplitOptions.RemoveEmptyEntries);
+        if (words is ["/usr/bin/env", [not '-', ..] name] && Find(name) is null)
+        {
+            return $"its interpreter '{name}' is not in PATH";
+        }
+
+        var interpreter = words.FirstOrDefault("");
         return File.Exists(interpreter) ? null : $"its interpreter '{interpreter}' does not exist";
     }
 
