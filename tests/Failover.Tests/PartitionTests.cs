@@ -15,10 +15,15 @@ public sealed class PartitionTests
 
     private readonly Owners _owners = new();
 
-    [Fact]
-    public async Task No_key_has_two_owners_while_members_go_from_3_to_5_to_2_to_4()
+    [Theory]
+    [InlineData(64)]
+    [MoreData(PartitionSet.MaxCount)]
+    public async Task No_key_has_two_owners_while_members_go_from_3_to_5_to_2_to_4(int count)
     {
-        await using var cluster = new TestCluster(3, failover => AddOrders(failover, 64), TolerantTimings.Apply);
+        await using var cluster = new TestCluster(3, failover => AddOrders(failover, count), TolerantTimings.Apply)
+        {
+            Patience = TimeSpan.FromMinutes(3),
+        };
         await cluster.StartAsync();
         await cluster.WaitForPartitionsAsync(Orders);
 
@@ -34,9 +39,9 @@ public sealed class PartitionTests
 
         var operations = cluster["w3"].Host.Services.GetRequiredService<IFailoverOperations>();
         await cluster.WaitUntilAsync(
-            () => operations.Status.PartitionSets is [var set] && set.Describe() == "64 of 64 led; n1 16, n2 16, n3 16, w3 16",
+            () => operations.Status.PartitionSets is [var set] && set.Led == count && set.Leaders.Values.All(share => share == count / 4),
             () => "the status does not show an even set");
-        await cluster.WaitUntilAsync(() => _owners.Latest.Count == 64, () => "not every partition's service has run");
+        await cluster.WaitUntilAsync(() => _owners.Latest.Count == count, () => "not every partition's service has run");
         Assert.Empty(_owners.Violations);
     }
 

@@ -81,6 +81,24 @@ public sealed class PartitionAdmissionTests
         Assert.Equal(DataFormat.Latest, _cluster.Log.State.Format);
     }
 
+    [Fact]
+    public void A_coordinator_of_an_earlier_release_receives_no_partition()
+    {
+        var timing = new Timing { Lease = TimeSpan.FromSeconds(2), RenewalInterval = TimeSpan.FromMilliseconds(250) };
+        var session = new MemberSession(new() { Member = "a", Process = ProcessOf("a"), Timing = timing, PartitionSets = [Orders(4)] });
+        session.CoordinatorIs("old", TimeSpan.Zero);
+        session.Dialled("old", 1, TimeSpan.Zero);
+
+        session.Received(1, new SessionMessage.Welcome(session.Id), TimeSpan.Zero);
+
+        var outputs = session.TakeOutputs();
+        var sent = Assert.Single(outputs.OfType<SessionOutput.Send>().Select(send => send.Message).OfType<SessionMessage.Enrolments>());
+        Assert.Empty(sent.Items);
+        Assert.Null(sent.PartitionSets);
+        var rejection = Assert.Single(outputs.OfType<SessionOutput.EnrolmentRejected>());
+        Assert.StartsWith("old runs a release", rejection.Reason, StringComparison.Ordinal);
+    }
+
     [Theory]
     [InlineData("orders")]
     [InlineData("orders.3")]
