@@ -9,7 +9,7 @@ builder.Services.AddHostedService<MemberReporter>();
 await builder.Build().RunAsync();
 
 /// <summary>Runs once for each partition, on the member that leads it.</summary>
-internal sealed class OrderProcessor(Partition partition) : LeaderService
+internal sealed class OrderProcessor(PartitionInfo partition) : LeaderService
 {
     private static readonly string[] Customers = [.. Enumerable.Range(1, 24).Select(number => $"customer-{number}")];
 

@@ -140,7 +140,7 @@ public sealed class PartitionTests
 
         public ConcurrentQueue<string> Violations { get; } = [];
 
-        public void Add(Partition partition, Leadership leadership)
+        public void Add(PartitionInfo partition, Leadership leadership)
         {
             lock (Latest)
             {
@@ -157,7 +157,7 @@ public sealed class PartitionTests
         }
     }
 
-    private sealed class Processor(Partition partition, Owners owners) : LeaderService
+    private sealed class Processor(PartitionInfo partition, Owners owners) : LeaderService
     {
         protected override async Task ExecuteAsync(Leadership leadership, CancellationToken lost)
         {

@@ -34,13 +34,13 @@ public sealed record PartitionSet
 
     /// <summary>The partitions, ordered by index.</summary>
     [JsonIgnore]
-    public IEnumerable<Partition> Partitions => Enumerable.Range(0, Count).Select(index => this[index]);
+    public IEnumerable<PartitionInfo> Partitions => Enumerable.Range(0, Count).Select(index => this[index]);
 
     /// <summary>Returns the partition with the specified index.</summary>
     /// <param name="index">From 0 to <see cref="Count"/> - 1.</param>
     /// <exception cref="ArgumentOutOfRangeException">The set has no such partition.</exception>
-    public Partition this[int index] => index >= 0 && index < Count
-        ? new Partition(Name, index, Count)
+    public PartitionInfo this[int index] => index >= 0 && index < Count
+        ? new PartitionInfo(Name, index, Count)
         : throw new ArgumentOutOfRangeException(nameof(index), index, $"The partitions of '{Name}' are numbered from 0 to {Count - 1}.");
 
     /// <summary>Returns the partition to which a key belongs.</summary>
@@ -49,7 +49,7 @@ public sealed record PartitionSet
     /// The index is the first 8 bytes of the SHA-256 hash of the key's UTF-8 encoding, read as an unsigned big-endian integer, modulo
     /// <see cref="Count"/>. It is the same in every process and every release.
     /// </remarks>
-    public Partition GetPartition(string key) => this[IndexOf(key, Count)];
+    public PartitionInfo GetPartition(string key) => this[IndexOf(key, Count)];
 
     internal static int IndexOf(string key, int count)
     {
@@ -66,7 +66,7 @@ public sealed record PartitionSet
         : null;
 
     /// <summary>Returns the partition of one of the sets that has the specified election, or null.</summary>
-    internal static Partition? Find(IReadOnlyDictionary<string, PartitionSet> sets, string election) =>
+    internal static PartitionInfo? Find(IReadOnlyDictionary<string, PartitionSet> sets, string election) =>
         sets.Count > 0
         && election.LastIndexOf('.') is > 0 and var dot
         && sets.TryGetValue(election[..dot], out var set)

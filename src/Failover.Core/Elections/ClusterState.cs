@@ -82,7 +82,7 @@ internal sealed record ClusterState
     public IReadOnlyCollection<string> VotersOr(IReadOnlyCollection<string> configured) => Voters?.Names ?? configured;
 
     /// <summary>Returns the partition that has this election, or null for any other name.</summary>
-    public Partition? FindPartition(string election) => PartitionSet.Find(PartitionSets, election);
+    public PartitionInfo? FindPartition(string election) => PartitionSet.Find(PartitionSets, election);
 
     /// <summary>Returns the health of the voters.</summary>
     /// <param name="configured">The configured voters, which apply until the first membership change.</param>

@@ -10,7 +10,7 @@ public sealed record ElectionStatus
 
     /// <summary>The partition that this election assigns, or null for an ordinary election.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
-    public Partition? Partition { get; init; }
+    public PartitionInfo? Partition { get; init; }
 
     /// <summary>The term of the current leader, or of the last leader during a vacancy; 0 before the first leader.</summary>
     public required long Term { get; init; }

@@ -175,12 +175,12 @@ public sealed class TestCluster : IAsyncDisposable
     /// <exception cref="TimeoutException">The set is not balanced within <see cref="Patience"/>.</exception>
     public async Task<IReadOnlyList<TestMember>> WaitForPartitionsAsync(string set)
     {
-        (TestMember Member, IReadOnlyList<Partition> Partitions)[] shares = [];
+        (TestMember Member, IReadOnlyList<PartitionInfo> Partitions)[] shares = [];
         await WaitUntilAsync(
             () =>
             {
                 shares = [.. Running.Select(member => (member, member.GetPartitions(set)))];
-                Partition[] led = [.. shares.SelectMany(share => share.Partitions)];
+                PartitionInfo[] led = [.. shares.SelectMany(share => share.Partitions)];
                 return led is [{ Count: var count }, ..]
                     && led.Length == count
                     && led.Distinct().Count() == count

@@ -35,7 +35,7 @@ public sealed class TestMember
     /// <summary>Returns the partitions of a set that this member leads at this instant, ordered by index.</summary>
     /// <param name="set">The name of the partition set.</param>
     /// <exception cref="ArgumentException">The member has not registered the set.</exception>
-    public IReadOnlyList<Partition> GetPartitions(string set) =>
+    public IReadOnlyList<PartitionInfo> GetPartitions(string set) =>
         Host.Services.GetRequiredService<ClusterSettings>().PartitionSets.TryGetValue(set, out var registered)
             ? [.. registered.Partitions.Where(partition => Election(partition.Election).IsLeader)]
             : throw new ArgumentException($"{Name} has no partition set '{set}'. Call AddPartitionedLeaderService.", nameof(set));

@@ -30,7 +30,7 @@ internal sealed class LeaderServiceRunner(
     private readonly RestartDelay _restartDelay = new(options.RestartDelay, options.MaxRestartDelay);
 
     /// <summary>The partition that the service receives, or null in an ordinary election.</summary>
-    public Partition? Partition { get; init; }
+    public PartitionInfo? Partition { get; init; }
 
     /// <summary>Completes when no run is active or pending. Never faults.</summary>
     public Task Idle { get; private set; } = Task.CompletedTask;

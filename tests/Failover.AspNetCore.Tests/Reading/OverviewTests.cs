@@ -21,9 +21,9 @@ public sealed class OverviewTests : IAsyncLifetime
             Led with { Name = "billing", Pause = Requested.Pause },
             Led with { Name = "mail", Leader = null },
             Requested,
-            Led with { Name = "shards.0", Partition = new Partition("shards", 0, 3) },
-            Led with { Name = "shards.1", Partition = new Partition("shards", 1, 3) },
-            Led with { Name = "shards.2", Partition = new Partition("shards", 2, 3), Leader = null });
+            Led with { Name = "shards.0", Partition = new PartitionInfo("shards", 0, 3) },
+            Led with { Name = "shards.1", Partition = new PartitionInfo("shards", 1, 3) },
+            Led with { Name = "shards.2", Partition = new PartitionInfo("shards", 2, 3), Leader = null });
     }
 
     public ValueTask DisposeAsync() => _host.DisposeAsync();

@@ -130,6 +130,6 @@ public sealed class ManyElectionsTests
         return election with { Name = name, Request = election.Request is { } open ? open with { Election = name } : null };
     }
 
-    private static ElectionStatus Partition(Partition partition) =>
+    private static ElectionStatus Partition(PartitionInfo partition) =>
         FakeCluster.Led(partition.Index % 2 == 0 ? "n2" : "n3", 1) with { Name = partition.Election, Partition = partition };
 }

@@ -80,7 +80,7 @@ internal sealed class CandidateFacts(TermContext context, CrashDetector crashes)
         }
     }
 
-    public void AddLeadership(string member, Partition? partition)
+    public void AddLeadership(string member, PartitionInfo? partition)
     {
         _leaderships[member] = LeadershipsOf(member) + 1;
         if (partition is not null)

@@ -47,7 +47,7 @@ public static class FailoverBuilderExtensions
 
     /// <summary>
     /// Runs one instance of a leader service for each partition of a set, and spreads the partitions evenly over the members. The service
-    /// receives its <see cref="Partition"/> through constructor injection.
+    /// receives its <see cref="PartitionInfo"/> through constructor injection.
     /// </summary>
     /// <remarks>
     /// Each partition has its own election, such as <c>orders.3</c>. The first member commits the count to the log, and a member with

@@ -4,7 +4,7 @@ namespace Failover;
 /// <param name="Set">The name of the partition set.</param>
 /// <param name="Index">The zero-based index of the partition.</param>
 /// <param name="Count">The number of partitions in the set.</param>
-public sealed record Partition(string Set, int Index, int Count)
+public sealed record PartitionInfo(string Set, int Index, int Count)
 {
     /// <summary>The name of the election that decides who owns this partition, for example <c>orders.3</c>.</summary>
     public string Election => $"{Set}.{Index}";
