@@ -103,6 +103,20 @@ public sealed class PartitionTests
         }
     }
 
+    [Fact]
+    public async Task A_restarted_member_lists_no_members_from_its_stored_log()
+    {
+        await using var cluster = new TestCluster(2, failover => failover.AddElection("jobs"), TolerantTimings.Apply);
+        await cluster.StartAsync();
+        await cluster.WaitForCandidatesAsync("jobs");
+        await cluster.CrashAsync("n2");
+        await cluster.CrashAsync("n1");
+
+        await cluster.StartAsync("n1");
+
+        Assert.Empty(cluster["n1"].Host.Services.GetRequiredService<IFailoverCluster>().Members);
+    }
+
     [Theory]
     [InlineData("orders.3", "Elections:orders.3", "is the name of a partition of 'orders'")]
     [InlineData("ORDERS", "Elections:ORDERS", "is a partition set, but AddLeaderService<Processor>")]

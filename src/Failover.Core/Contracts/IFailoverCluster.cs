@@ -12,7 +12,7 @@ public interface IFailoverCluster
     /// </remarks>
     string? Coordinator { get; }
 
-    /// <summary>The voters and non-voting members that have an open session, sorted by name.</summary>
+    /// <summary>The voters and non-voting members that have an open session, sorted by name. Empty until this member has joined.</summary>
     /// <remarks>
     /// The list reflects the log entries that this member has applied, so it stops changing while this member cannot reach a majority. A
     /// member that is missing from it may still be running.

@@ -2,6 +2,7 @@ using Failover.Configuration;
 using Failover.Diagnostics;
 using Failover.Driver;
 using Failover.Leaderships;
+using Failover.Leases;
 using Failover.Membership;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
@@ -18,6 +19,7 @@ internal sealed class FailoverHostedService(
     RegistrationCheck registrations,
     HostStart start,
     ClusterFeed feed,
+    CurrentLease lease,
     ElectionRegistry elections,
     ShutdownSequence shutdown,
     FailedHost failed,
@@ -29,7 +31,7 @@ internal sealed class FailoverHostedService(
 
     private readonly ILogger _logger = loggers.CreateLogger(LogCategories.FailoverHostedService);
     private readonly Lock _gate = new();
-    private readonly LiveMembers _members = new(feed, settings);
+    private readonly LiveMembers _members = new(feed, settings, lease);
 
     /// <summary>Completes when this member has left, or has given up trying.</summary>
     private readonly TaskCompletionSource _left = new(TaskCreationOptions.RunContinuationsAsynchronously);

@@ -1,15 +1,22 @@
 using System.Runtime.CompilerServices;
 using Failover.Configuration;
+using Failover.Leases;
 
 namespace Failover.Membership;
 
 /// <summary>Lists the members that have an open session, for application code. Thread-safe.</summary>
-internal sealed class LiveMembers(ClusterFeed feed, ClusterSettings settings)
+internal sealed class LiveMembers(ClusterFeed feed, ClusterSettings settings, CurrentLease lease)
 {
     public IReadOnlyList<LiveMember> Current
     {
         get
         {
+            if (!lease.HasBeenGranted)
+            {
+                // A starting member replays its log, which would list members that left long ago.
+                return [];
+            }
+
             var state = feed.State;
             var voters = state.VotersOr([.. settings.Members.Keys]);
             return
