@@ -37,7 +37,11 @@ public sealed class HAProxyTests : IAsyncDisposable
     public async ValueTask DisposeAsync()
     {
         _client.Dispose();
-        await (_haproxy?.DisposeAsync() ?? ValueTask.CompletedTask);
+        if (_haproxy is not null)
+        {
+            await _haproxy.DisposeAsync();
+        }
+
         _directory.Delete(recursive: true);
     }
 

@@ -138,7 +138,7 @@ public sealed class RouteToLeaderTests : IAsyncDisposable
     {
         _election.ElectOther("n2", await ServeAsync(async context =>
         {
-            await context.Response.Body.FlushAsync();
+            await context.Response.Body.FlushAsync(context.RequestAborted);
             await FreezeAsync(context);
         }));
         using var response = await CreateClient().GetAsync("/a", HttpCompletionOption.ResponseHeadersRead, Cancel);
@@ -161,7 +161,7 @@ public sealed class RouteToLeaderTests : IAsyncDisposable
         {
             _received.SetResult();
             await finish.Task.WaitAsync(context.RequestAborted);
-            await context.Response.WriteAsync("finished");
+            await context.Response.WriteAsync("finished", context.RequestAborted);
         }));
         var client = CreateClient();
         var response = PostAsync(client);
