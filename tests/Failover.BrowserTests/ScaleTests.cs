@@ -121,7 +121,8 @@ public sealed class ScaleTests(Chromium chromium)
 
         // A stall can revise other requests as well, so only the outcome of this one is certain.
         await Expect(page.Answer).ToContainTextAsync(new Regex(@"^\d+ of 27 requests approved\. \d+ failed\.$"));
-        await Expect(page.Dialog.Locator("tr", new() { HasText = "billing-27" })).ToContainTextAsync("Not approved: the request has changed.");
+        await Expect(page.Dialog.Locator("tr", new() { HasText = "billing-27" }))
+            .ToContainTextAsync("Not approved: the request has changed.");
         Assert.Empty(fleet.Operations.Status.Elections.Single(election => election.Name == "billing-27").Request!.Approvals);
         var approved = await page.Dialog.Locator(".result .current").CountAsync();
         await Expect(page.Total("elections")).ToContainTextAsync($"{3 + approved} of 30");
@@ -228,7 +229,8 @@ public sealed class ScaleTests(Chromium chromium)
             foreach (var scheme in new[] { ColorScheme.Dark, ColorScheme.Light })
             {
                 await view.ShowOnAsync(width, height, scheme);
-                await view.Page.EvaluateAsync("() => new Promise(done => { scrollTo({ top: 0, behavior: 'instant' }); requestAnimationFrame(done); })");
+                await view.Page.EvaluateAsync(
+                    "() => new Promise(done => { scrollTo({ top: 0, behavior: 'instant' }); requestAnimationFrame(done); })");
                 await view.PictureAsync($"{name}-{width}-{scheme}", isWhole: false);
                 Assert.Empty(await PageCheck.ProblemsAsync(view.Page));
             }
@@ -250,7 +252,7 @@ public sealed class ScaleTests(Chromium chromium)
         }
 
         var rate = (Transferred() - before) / TimeProvider.System.GetElapsedTime(started).TotalSeconds;
-        TestContext.Current.TestOutputHelper?.WriteLine($"Loading the page transfers {before} bytes, and an idle tab {rate:F0} bytes a second.");
+        TestContext.Current.TestOutputHelper?.WriteLine($"Page load: {before} bytes. Idle tab: {rate:F0} bytes a second.");
         Assert.InRange(rate, 1, MaxIdleBytesPerSecond);
 
         Task NextPollAsync() => view.Page.WaitForResponseAsync(response =>

@@ -62,7 +62,8 @@ public sealed class TeamTests(Chromium chromium)
         Assert.Empty(await PageCheck.ProblemsAsync(view.Page));
         view.AssertClean();
 
-        ILocator Button(string act, string election) => view.Page.Locator($"article.facts button[data-act={act}][data-election={election}]");
+        ILocator Button(string act, string election) =>
+            view.Page.Locator($"article.facts button[data-act={act}][data-election={election}]");
     }
 
     /// <summary>A claim of that type names the election.</summary>

@@ -10,7 +10,7 @@ namespace Failover.AspNetCore.Acting;
 /// <summary>Reads an operator command, executes it at most once and returns the outcome. Malformed commands are also audited.</summary>
 internal sealed class CommandHandler(OperatorInterface http)
 {
-    /// <summary>Requests the message in the wording for display. By default it is returned as recorded, which scripts may rely on.</summary>
+    /// <summary>Requests the message reworded for display. By default it is returned as recorded, because scripts rely on it.</summary>
     private const string WordingHeader = "Failover-Wording";
 
     private readonly RefusalLog _refusals = new(http);

@@ -20,7 +20,8 @@ internal sealed partial record MemberRow
 
     public static IReadOnlyList<MemberRow> All(ClusterStatus status)
     {
-        var led = status.Elections.Where(_ => status.Outage is null).ToLookup(election => election.Leader?.Member, election => election.Name);
+        var led = status.Elections.Where(_ => status.Outage is null)
+            .ToLookup(election => election.Leader?.Member, election => election.Name);
         var candidates = status.Elections.SelectMany(election => election.Candidates).Select(candidate => candidate.Member).ToHashSet();
         var silent = NotResponding().Match(status.Outage ?? "").Groups["voter"].Captures.Select(voter => voter.Value).ToHashSet();
         return

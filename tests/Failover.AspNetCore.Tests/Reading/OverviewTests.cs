@@ -163,7 +163,8 @@ public sealed class OverviewTests : IAsyncLifetime
     {
         _host.Operations.Answer = command => new OperatorResult(command.By.Key, OperatorOutcome.Done, "only an operator approves");
 
-        var result = await OperatorHost.ReadAsync(await _host.PostAsync("/failover/elections/orders/resume", "{}", ("Failover-Wording", wording)));
+        var result = await OperatorHost.ReadAsync(
+            await _host.PostAsync("/failover/elections/orders/resume", "{}", ("Failover-Wording", wording)));
 
         Assert.Equal(message, result.GetProperty("message").GetString());
     }
@@ -192,6 +193,8 @@ public sealed class OverviewTests : IAsyncLifetime
     private static (int Elections, int Led, int Requests) TotalsOf(JsonElement owner)
     {
         var totals = owner.GetProperty("totals");
-        return (totals.GetProperty("elections").GetInt32(), totals.GetProperty("led").GetInt32(), totals.GetProperty("requests").GetInt32());
+        return (Read("elections"), Read("led"), Read("requests"));
+
+        int Read(string name) => totals.GetProperty(name).GetInt32();
     }
 }

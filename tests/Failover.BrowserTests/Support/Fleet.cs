@@ -66,12 +66,14 @@ internal sealed class Fleet : IAsyncDisposable
             await Members.JoinAsync($"app-{_starting + 1:00}");
             if (_starting == 0)
             {
-                await WaitUntilAsync(status => status.Elections.Where(IsBilling).Count(election => election.Leader is not null) == _billing);
+                await WaitUntilAsync(status =>
+                    status.Elections.Where(IsBilling).Count(election => election.Leader is not null) == _billing);
             }
         }
 
         await WaitUntilAsync(status => status.Members.Count(member => member.Session is not null) == 3 + _applications
-            && status.Elections.Count(election => election is { Leader: not null, Candidates.Count: Candidates }) == _elections + Partitions);
+            && status.Elections.Count(election => election is { Leader: not null, Candidates.Count: Candidates })
+                == _elections + Partitions);
         _app = Serve(Members["n1"]);
         await _app.StartAsync(TestContext.Current.CancellationToken);
     }
@@ -116,7 +118,8 @@ internal sealed class Fleet : IAsyncDisposable
         {
             if (number < _billing && _starting < Candidates)
             {
-                failover.AddElection($"billing-{number + 1:00}", options => options.Promotion.Policy = PromotionPolicy.OperatorApprovedName);
+                failover.AddElection(
+                    $"billing-{number + 1:00}", options => options.Promotion.Policy = PromotionPolicy.OperatorApprovedName);
             }
             else if (number >= _billing && (number + _starting) % _applications < Candidates)
             {

@@ -12,7 +12,8 @@ public sealed class ManyRequestsTests
     {
         var coordinator = Crashed();
 
-        var shares = coordinator.Log.State.Elections.Values.CountBy(election => (election.Leader ?? election.Request!.Candidate)!.Value.Member);
+        var shares = coordinator.Log.State.Elections.Values
+            .CountBy(election => (election.Leader ?? election.Request!.Candidate)!.Value.Member);
 
         Assert.Equal([3, 4], shares.Select(share => share.Value).Order());
     }
