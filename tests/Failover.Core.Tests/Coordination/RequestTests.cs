@@ -45,9 +45,9 @@ public sealed class RequestTests
         var coordinator = CoordinatorHarness.Settled(log.Lead("a", election: "other"));
         coordinator.Crash("a");
         var other = log.State.Elections["other"].Request!;
-        Assert.True(coordinator.Ask(new OperatorCommand.Approve("other", other.Number, 1, null, false, Operator("ann", "k"))).Done);
+        Assert.True(coordinator.Ask(new OperatorCommand.Approve("other", other.Number, 1, "b", false, Operator("ann", "k"))).Done);
         coordinator.Until(900);
-        Assert.Equal((1, other.Candidate), (log.Request.Revision, log.Request.Candidate));
+        Assert.Equal((1, Id("b")), (log.Request.Revision, log.Request.Candidate));
 
         coordinator.Receive("c", new SessionMessage.Position("e", 7));
         coordinator.Until(1_900);
