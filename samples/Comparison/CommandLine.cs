@@ -8,18 +8,18 @@ internal sealed record CommandLine
     public const string Usage = """
         Usage: dotnet run -c Release --project samples/Comparison [-- options]
 
-          (none)                 two clusters and a page that shows them side by side
-          --three                a third cluster, automatic within limits
-          --port N               where the page is; 0 for any free port (default 5090)
-          --phones [PORT]        let the class decide on its phones: listens on the network (default port 5091)
-          --end-with-input       end when standard input ends: for whatever starts this program
+          (none)                 run two clusters and serve a page that compares them
+          --three                add a third cluster with the automatic-within-limits policy
+          --port N               port of the page, or 0 for any free port (default 5090)
+          --phones [PORT]        let students vote on their phones; listens on the network (default port 5091)
+          --end-with-input       exit when standard input closes, for use by a parent process
 
-          --script [FILE]        run the scenarios of FILE unattended, and write a report (default: scenarios.json)
-          --out DIR              where the report goes (default comparison-report)
-          --seed N               for the simulated operator (default 1)
-          --operator SECONDS     the median of its reaction time, instead of the file's
-          --spread X             the spread of its reaction time, instead of the file's
-          --only NAME            that scenario alone; may be given several times
+          --script [FILE]        run the scenarios in FILE unattended and write a report (default scenarios.json)
+          --out DIR              directory for the report (default comparison-report)
+          --seed N               random seed of the simulated operator (default 1)
+          --operator SECONDS     override the operator's median reaction time
+          --spread X             override the spread of the reaction time
+          --only NAME            run only this scenario; can be repeated
         """;
 
     private const int PhonePort = 5091;
@@ -89,7 +89,7 @@ internal sealed record CommandLine
                 "--operator" => parsed with { OperatorSeconds = Number(option, Next(), 0, 600) },
                 "--spread" => parsed with { Spread = Number(option, Next(), 0, 3) },
                 "--only" => parsed with { Only = [.. parsed.Only, Next()] },
-                _ => throw new FormatException($"'{option}' is not known."),
+                _ => throw new FormatException($"Unknown option '{option}'."),
             };
 
             string Next() => ++i < arguments.Count ? arguments[i] : throw new FormatException($"{option} needs a value.");

@@ -22,16 +22,45 @@ public sealed class ClassroomTests
         Assert.True(Vote(phones[0], true));
         Assert.True(Vote(phones[1], true));
         Assert.False(Vote(phones[1], true));
-        Assert.Null(_classroom.Decision(Question));
+        Assert.Null(_classroom.Count(Question).Decision);
         Assert.True(Vote(phones[2], true));
-        Assert.True(_classroom.Decision(Question));
-        Assert.Null(_classroom.Decision(Question with { Revision = 2 }));
+        Assert.True(_classroom.Count(Question).Decision);
+        Assert.Null(_classroom.Count(Question with { Revision = 2 }).Decision);
         Assert.True(_classroom.TryBeginToCarryOut(Question));
         Assert.False(_classroom.TryBeginToCarryOut(Question));
         Assert.Equal(3, _classroom.Reactions.Count);
 
         Array.ForEach(visits, visit => visit.Dispose());
         Assert.Equal(0, _classroom.Present);
+    }
+
+    [Fact]
+    public void Equal_votes_are_a_tie_once_every_phone_has_voted()
+    {
+        var phones = Enumerable.Range(0, 3).Select(_ => Join()).ToArray();
+        var visits = phones.Select(phone => _classroom.Enter(phone)!).ToArray();
+        Assert.False(_classroom.Count(Question).IsTie);
+
+        Vote(phones[0], true);
+        Vote(phones[1], false);
+        Assert.Equal((false, 2), (_classroom.Count(Question).IsTie, _classroom.Count(Question).Needed));
+
+        visits[2].Dispose();
+        Assert.Equal((true, null), (_classroom.Count(Question).IsTie, _classroom.Count(Question).Decision));
+    }
+
+    [Fact]
+    public void A_phone_that_leaves_counts_only_if_it_has_voted()
+    {
+        var phones = Enumerable.Range(0, 2).Select(_ => Join()).ToArray();
+        var visits = phones.Select(phone => _classroom.Enter(phone)!).ToArray();
+        Vote(phones[0], true);
+
+        visits[0].Dispose();
+        Assert.Null(_classroom.Count(Question).Decision);
+
+        visits[1].Dispose();
+        Assert.True(_classroom.Count(Question).Decision);
     }
 
     [Fact]

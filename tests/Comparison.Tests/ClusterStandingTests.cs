@@ -34,10 +34,10 @@ public sealed class ClusterStandingTests
 
     [Theory]
     [InlineData("", Whole, Whole, Whole)]
-    [InlineData("2 of 3 members answer", Whole, Whole)]
+    [InlineData("2 of 3 members respond", Whole, Whole)]
     [InlineData("2 of 3 members have joined", Whole, Whole, """{ "hasSession": false, "elections": [] }""")]
-    [InlineData("a leader is not elected yet", Whole, Whole, """{ "hasSession": true, "coordinator": "n2", "elections": [{ "term": 3 }] }""")]
-    [InlineData("the members do not agree yet on who leads and who coordinates", Whole, Whole, """{ "hasSession": true, "coordinator": "n3", "elections": [{ "term": 3, "leader": { "member": "n1" } }] }""")]
+    [InlineData("no leader has been elected yet", Whole, Whole, """{ "hasSession": true, "coordinator": "n2", "elections": [{ "term": 3 }] }""")]
+    [InlineData("the members do not agree on the leader and the coordinator yet", Whole, Whole, """{ "hasSession": true, "coordinator": "n3", "elections": [{ "term": 3, "leader": { "member": "n1" } }] }""")]
     public void What_is_missing_is_said(string lacks, params string[] answers) =>
         Assert.Equal(lacks, ClusterStanding.Lacks(Parse(answers), members: 3));
 

@@ -69,6 +69,16 @@ public sealed partial class ReportTests
     }
 
     [Fact]
+    public void A_vacancy_after_a_coordinator_crash_is_reported_as_disturbed()
+    {
+        var report = Report with { Outcomes = [Report.Outcomes[0] with { Fault = "kill-coordinator" }] };
+
+        Assert.Empty(Report.Warnings);
+        Assert.Contains("“Crash” was disturbed", MarkdownReport.Write(report), StringComparison.Ordinal);
+        Assert.Contains("“Crash” was disturbed", HtmlReport.Write(report), StringComparison.Ordinal);
+    }
+
+    [Fact]
     public void Lines_leave_the_picture_at_its_top_and_its_axis_has_round_numbers()
     {
         var plot = HtmlReport.Write(Report).Split("<svg")[1];

@@ -30,22 +30,22 @@ public sealed class ScenarioFileTests
     }
 
     [Theory]
-    [InlineData("""{ "name": "A", "fault": "explode", "perYear": 1 }""", "f.json: scenario 'A': fault: 'explode' is not known; there are kill-leader, hang-leader, cut-leader, ")]
+    [InlineData("""{ "name": "A", "fault": "explode", "perYear": 1 }""", "f.json: scenario 'A': fault: unknown value 'explode'; expected one of kill-leader, hang-leader, cut-leader, ")]
     [InlineData("""{ "name": "A", "fault": "kill-leader", "perYear": "often" }""", "f.json: scenario 'A': perYear: \"often\" must be a number from 0 to 1000000.")]
     [InlineData("""{ "name": "A", "fault": "kill-leader", "perYear": 1, "seconds": -1 }""", "f.json: scenario 'A': seconds: -1 must be a number from 0 to 600.")]
-    [InlineData("""{ "name": "A", "fault": "kill-leader", "perYear": 1, "secconds": 1 }""", "f.json: scenario 'A': secconds: is not known; there are fault, name, night, observeSeconds, perYear, says, seconds.")]
+    [InlineData("""{ "name": "A", "fault": "kill-leader", "perYear": 1, "secconds": 1 }""", "f.json: scenario 'A': secconds: unknown key; expected one of fault, name, night, observeSeconds, perYear, says, seconds.")]
     [InlineData("""{ "name": "A", "fault": "kill-leader", "perYear": 1, "night": "yes" }""", "f.json: scenario 'A': night: \"yes\" must be true or false.")]
     [InlineData("""{ "name": "A", "fault": "kill-leader" }""", "f.json: scenario 'A': perYear: is missing.")]
     [InlineData("""{ "fault": "kill-leader", "perYear": 1 }""", "f.json: scenario number 1: name: is missing.")]
-    [InlineData("""7""", "f.json: scenario number 1: must be an object, { … }.")]
-    [InlineData("""{ "name": "A", "fault": "kill-leader", "perYear": 1 }, { "name": "A", "fault": "stop-leader", "perYear": 1 }""", "f.json: scenario 'A': name: is there twice.")]
-    [InlineData("", "f.json: scenarios: [] must be a list, [ … ], of at least one.")]
+    [InlineData("""7""", "f.json: scenario number 1: must be an object.")]
+    [InlineData("""{ "name": "A", "fault": "kill-leader", "perYear": 1 }, { "name": "A", "fault": "stop-leader", "perYear": 1 }""", "f.json: scenario 'A': name: must be unique.")]
+    [InlineData("", "f.json: scenarios: [] must be a non-empty array.")]
     public void A_mistake(string scenarios, string message) =>
         Assert.StartsWith(message, Assert.Throws<ScenarioException>(() => Parse(scenarios)).Message, StringComparison.Ordinal);
 
     [Fact]
     public void No_json() =>
-        Assert.StartsWith("f.json: line 2: this is not JSON: ", Assert.Throws<ScenarioException>(() => ScenarioReader.Parse("f.json", "{\n oops }")).Message, StringComparison.Ordinal);
+        Assert.StartsWith("f.json: line 2: invalid JSON: ", Assert.Throws<ScenarioException>(() => ScenarioReader.Parse("f.json", "{\n oops }")).Message, StringComparison.Ordinal);
 
     [Fact]
     public void A_mistake_in_a_section() => Assert.Equal(

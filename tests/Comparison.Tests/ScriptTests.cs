@@ -41,7 +41,7 @@ public sealed class ScriptTests : IDisposable
         using var report = JsonDocument.Parse(await File.ReadAllTextAsync(Path.Combine(output, "report.json"), TestContext.Current.CancellationToken));
         Assert.True(exit == 0, report.RootElement.GetProperty("violations").GetRawText());
         CheckFigures(report.RootElement);
-        Assert.Contains("3 of 3 has a leader after", said.ToString(), StringComparison.Ordinal);
+        Assert.Contains("3 of 3 clusters ready after", said.ToString(), StringComparison.Ordinal);
         await CheckPagesAsync(output);
     }
 
@@ -56,15 +56,15 @@ public sealed class ScriptTests : IDisposable
         var exit = await new ScriptedComparison(command, console, MeasureAsync).RunAsync(TestContext.Current.CancellationToken);
 
         Assert.Equal(2, exit);
-        Assert.Contains("“Crash” was not measured: 2 of 3 members answer", said.ToString(), StringComparison.Ordinal);
+        Assert.Contains("“Crash” was not measured: 2 of 3 members respond", said.ToString(), StringComparison.Ordinal);
         var markdown = await File.ReadAllTextAsync(Path.Combine(output, "report.md"), TestContext.Current.CancellationToken);
-        Assert.Contains("“Crash” was not measured: 2 of 3 members answer", markdown, StringComparison.Ordinal);
+        Assert.Contains("“Crash” was not measured: 2 of 3 members respond", markdown, StringComparison.Ordinal);
         Assert.Contains("| Freeze of 5 s | Automatic |", markdown, StringComparison.Ordinal);
         Assert.Contains("--project samples/Comparison -- --script --out", markdown, StringComparison.Ordinal);
 
         static Task<ScenarioOutcome> MeasureAsync(Scenario scenario, CancellationToken cancellationToken) =>
             scenario.Name == "Crash"
-                ? throw new DispatchClusterException($"2 of 3 members answer{Environment.NewLine}n1:{Environment.NewLine}  a line of its log")
+                ? throw new DispatchClusterException($"2 of 3 members respond{Environment.NewLine}n1:{Environment.NewLine}  a line of its log")
                 : Task.FromResult(Outcomes.Of(scenario.Name, scenario.PerYear, new VacancyFigure(VacancyEnd.Automatic, 1), new VacancyFigure(VacancyEnd.Returned, 2)));
     }
 

@@ -1,3 +1,4 @@
+using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
 using Failover.BrowserTests.Support;
 using Failover.Tests.Shared;
@@ -6,43 +7,35 @@ using static Microsoft.Playwright.Assertions;
 
 namespace Failover.BrowserTests;
 
-/// <summary>What a class does in a lesson: it rejects everything, decides on a surprise, and takes the fence away. With three phones.</summary>
+/// <summary>Lessons in real time, with two clusters and two phones.</summary>
 [Collection<ComparisonProgram>]
 public sealed class LessonTests(Chromium chromium, ComparisonProgram comparison) : IAsyncLifetime
 {
-    private const int Phones = 3;
+    private const int Phones = 2;
     private const int Members = 3;
-    private const int MostFreezes = 20;
-
-    /// <summary>With as many rows as there are experiments, each with a verdict. At once: the page soon writes its own rows again.</summary>
-    private const string SixRowsFit = """
-        () => {
-          const body = document.querySelector('#results tbody'), box = body.closest('.scroll');
-          while (body.rows.length < 6) body.append(body.rows[0].cloneNode(true));
-          while (body.rows.length > 6) body.deleteRow(0);
-          return box.scrollHeight <= box.clientHeight;
-        }
-        """;
-
-    private static readonly TimeSpan VotePatience = TimeSpan.FromMinutes(5);
+    private const int MaxFreezes = 20;
 
     private readonly List<WatchedPage> _phones = [];
+    private readonly JsonObject _snapshots = [];
+    private readonly List<string> _problems = [];
     private WatchedPage _projector = null!;
     private ComparisonView _page = null!;
+
+    private ILocator HasLeader => _page.Approval.Locator(".leader:not(.nobody)");
 
     public async ValueTask InitializeAsync()
     {
         chromium.Require();
+        var address = await comparison.AddressAsync();
         _projector = await chromium.OpenAsync(1280, height: 800);
         _page = new ComparisonView(_projector);
-        await _page.GoAsync(await comparison.AddressAsync());
+        await _page.GoAsync(address);
         await _page.SettleAsync();
-        var found = Regex.Match(comparison.Output, @"Phones find theirs at \S+?:(\d+), code (\d{4})");
         for (var i = 0; i < Phones; i++)
         {
-            // As the QR code has it.
+            // This is the URL in the QR code.
             var phone = await chromium.OpenAsync(390, height: 844);
-            await phone.Page.GotoAsync($"http://127.0.0.1:{found.Groups[1].Value}/#{found.Groups[2].Value}");
+            await phone.Page.GotoAsync($"{comparison.Phones.Address}#{comparison.Phones.Code}");
             _phones.Add(phone);
         }
 
@@ -57,122 +50,213 @@ public sealed class LessonTests(Chromium chromium, ComparisonProgram comparison)
         }
     }
 
+    /// <summary>Also records the snapshots that <see cref="LessonPageTests"/> replays: see <see cref="RecordedLesson"/>.</summary>
     [MoreFact]
-    public async Task A_class_that_rejects_everybody_promotes_one_or_starts_over()
+    public async Task In_a_lesson_of_twelve_experiments_no_text_overlaps_or_is_cut_off()
     {
-        var (seat, undecided) = (_page.Page.Locator(".request.seat"), _page.Page.Locator("#lesson").GetByText("First decide: Operator-approved has no leader."));
-        await RejectAllAsync(seat);
-        await Expect(undecided).ToBeVisibleAsync();
-        await Expect(_page.Page.Locator("#faults button:enabled")).ToHaveCountAsync(0);
-        await _page.ExpectInViewAsync("lesson-rejected", width => width > 800 ? [".seat button", "#lesson", "#faults button"] : [".seat button"]);
-        await _projector.ShowOnAsync(1280, 800, ColorScheme.Light);
-        await seat.Locator("button").First.ClickAsync();
-        await Expect(_page.Approval.Locator(".leader:not(.nobody)")).ToBeVisibleAsync();
-        await Expect(seat).ToHaveCountAsync(0);
+        await StartOverAsync();
+        await InspectAsync("ready");
 
-        await _page.SettleAsync();
-        await RejectAllAsync(seat);
-        await _page.Button("Start over").ClickAsync();
-        await Expect(_page.Approval.Locator(".leader:not(.nobody)")).ToBeVisibleAsync();
-        await Expect(_page.Page.Locator("#results tbody th")).ToHaveCountAsync(0);
+        // The operator needs a few seconds to react, as in a classroom.
+        await _page.RunAsync("kill-leader");
+        await Expect(_page.Approval.Locator(".figure")).ToHaveTextAsync(new Regex(@"^([5-9]\.\d|\d\d+) s$"));
+        await InspectAsync("crash request");
+        await _page.ApproveUntilAsync(HasLeader);
+        await FinishAsync("crash", waitsForAftermath: true);
+
+        await _page.RunAsync("hang-leader", 60);
+        await TieAsync();
+        await _page.ApproveUntilAsync(HasLeader);
+        await _page.EndFaultAsync();
+        await FinishAsync("freeze");
+
+        await _page.RunAsync("cut-leader", 5);
+        await FinishAsync("partition");
+        await _page.RunAsync("flap-leader");
+        await FinishAsync("flapping");
+        await _page.RunAsync("kill-coordinator");
+        await FinishAsync("coordinator", waitsForAftermath: true);
+
+        await _page.RunAsync("stop-leader");
+        await ComparisonView.WhichAsync(_page.Request, _page.Idle);
+        await InspectAsync("shutdown request");
+        await _page.ApproveUntilAsync(HasLeader);
+        await _page.EndFaultAsync();
+        await FinishAsync("shutdown", waitsForAftermath: true);
+
+        await _page.RunAsync("surprise", 60);
+        await Expect(_page.Request).ToBeVisibleAsync();
+        await InspectAsync("surprise request");
+        await ComparisonView.VoteUntilAsync(_phones, "approve", HasLeader);
+        await _page.EndFaultAsync();
+        await FinishAsync("surprise", waitsForAftermath: true);
+
+        foreach (var hasFence in new[] { false, true })
+        {
+            await SetFenceAsync(hasFence);
+            await _page.RunAsync("hang-leader", 5);
+            await FinishAsync(hasFence ? "fence on" : "fence off", waitsForAftermath: true);
+        }
+
+        await _page.RunAsync("hang-writing", 5);
+        await FinishAsync("locked");
+        foreach (var fault in new[] { "lossy-links", "slow-links" })
+        {
+            await _page.RunAsync(fault);
+            await _page.EndFaultAsync();
+            await FinishAsync(fault);
+        }
+
+        foreach (var tab in new[] { "Results", "Event log", "QR code" })
+        {
+            await _page.Button(tab).ClickAsync();
+            _problems.AddRange(await _page.LayoutProblemsAsync());
+        }
+
+        Assert.Equal("6–12 of 12", await _page.Page.Locator("#range").TextContentAsync());
+        Assert.Empty(_problems);
         _projector.AssertClean();
     }
 
-    [OptInTheory(OptIn.MoreCases)]
-    [InlineData("kill-leader", "Kill the leader", "right: it was dead")]
-    [InlineData("hang-leader", "Freeze the leader", "wrong: it was alive")]
-    [InlineData("cut-leader", "Cut it off", "wrong: it was alive")]
-    public async Task A_surprise_is_named_nowhere_until_the_class_has_decided(string fault, string title, string verdict)
+    [MoreFact]
+    public async Task A_class_that_rejects_every_candidate_promotes_one_or_starts_over()
     {
-        var status = await _page.Page.EvaluateAsync<int>(
-            "async path => (await fetch(path, { method: 'POST', headers: { 'Content-Type': 'application/json' }, body: '{ \"seconds\": 120, \"isSecret\": true }' })).status",
-            $"faults/{fault}");
-        Assert.Equal(202, status);
-        var row = _page.Page.Locator("#results tbody tr").Last;
-        await Expect(row.Locator("th")).ToHaveTextAsync("Surprise 120 s");
-        await Expect(_page.Approval.Locator(".members .hurt")).ToContainTextAsync("gives no answer");
-        await Expect(_phones[0].Page.Locator("section:not([hidden]) .approve")).ToBeVisibleAsync();
-        var shown = await _page.Page.Locator("body").InnerTextAsync();
-        Assert.DoesNotMatch(@"SIG(KILL|STOP)|\bfrozen \(|is cut off from", shown);
-        Assert.Equal("Surprise 120 s", await row.Locator("th").InnerTextAsync());
-        await _projector.PictureAsync($"lesson-surprise-{fault}", isWhole: false);
+        var choice = _page.Page.Locator(".request.seat");
+        await RejectAllAsync(choice);
+        await Expect(_page.Page.Locator("#run")).ToBeDisabledAsync();
+        Assert.Empty(await _page.LayoutProblemsAsync());
+        await choice.Locator("button").First.ClickAsync();
+        await Expect(HasLeader).ToBeVisibleAsync();
+        await Expect(choice).ToHaveCountAsync(0);
 
-        await VoteUntilAsync("approve", _page.Approval.Locator(".leader:not(.nobody)"));
+        await _page.SettleAsync();
+        await RejectAllAsync(choice);
+        await StartOverAsync();
+        await Expect(HasLeader).ToBeVisibleAsync();
+        _projector.AssertClean();
+    }
 
-        await Expect(row.Locator("th")).ToHaveTextAsync($"Surprise: {title} 120 s");
-        await Expect(row.Locator("td.approval")).ToContainTextAsync(verdict);
-        await Expect(_phones[0].Page.Locator("#state")).ToContainTextAsync(new Regex(@"Operator-approved: n\d was promoted after .+ You: approve, "));
-        await _phones[0].PictureAsync($"lesson-phone-{fault}");
+    [MoreFact]
+    public async Task The_votes_already_cast_decide_when_the_other_phones_leave()
+    {
+        await _page.RunAsync("hang-leader", 60);
+        await ComparisonView.VoteUntilAsync([_phones[0]], "approve", _page.Request.GetByText("1 approve, 0 reject; 2 of 2 needed"));
+
+        await _phones[1].Page.CloseAsync();
+
+        await Expect(HasLeader).ToBeVisibleAsync();
+        await Expect(_page.Active).ToBeVisibleAsync();
+        await _page.EndFaultAsync();
+        await _page.SettleAsync();
+    }
+
+    [OptInTheory(OptIn.MoreCases)]
+    [InlineData("kill-leader", "The leader had crashed", "Right: it had crashed")]
+    [InlineData("hang-leader", "The leader was frozen", "Wrong: it was alive")]
+    [InlineData("cut-leader", "The leader was partitioned", "Wrong: it was alive")]
+    public async Task A_surprise_is_hidden_until_the_class_has_decided(string fault, string revealed, string verdict)
+    {
+        const string Post = """
+            async path => (await fetch(path, {
+              method: 'POST', headers: { 'Content-Type': 'application/json' }, body: '{ "seconds": 120, "isSecret": true }' })).status
+            """;
+        Assert.Equal(202, await _page.Page.EvaluateAsync<int>(Post, $"faults/{fault}"));
+        await Expect(_page.Automatic.Locator(".cover")).ToBeVisibleAsync();
+        await Expect(_page.Approval.Locator(".members .hurt")).ToContainTextAsync("unresponsive");
+        foreach (var card in new[] { _page.Request, _phones[0].Page.Locator("section:not([hidden])") })
+        {
+            await Expect(card.Locator(".verdict")).ToContainTextAsync("The cluster has lost contact with");
+        }
+
+        await ComparisonView.VoteUntilAsync(_phones, "approve", HasLeader);
+
+        await Expect(_page.Page.Locator("#question")).ToHaveTextAsync(revealed);
+        await Expect(_page.Approval.Locator(".verdict")).ToHaveTextAsync(verdict);
+        await Expect(_phones[0].Page.Locator("#outcomes")).ToContainTextAsync(new Regex(@"n\d was promoted after .+You voted to approve"));
         await _page.EndFaultAsync();
         await _page.SettleAsync();
 
-        // The row has the time that it did last.
-        await Expect(row.Locator("th")).ToHaveTextAsync(new Regex($@"^Surprise: {title} (?!120 )\d+ s$"));
-        await _projector.PictureAsync($"lesson-surprise-{fault}-over", isWhole: false);
-
-        // The report opens with the class against the machine. Two of three decide, so the third may have been too late.
+        // The result shows the actual duration.
+        await Expect(_page.Page.Locator("#about")).ToContainTextAsync(new Regex(@"Surprise: .+, (?!120)\d+\ss"));
         await _page.Page.GotoAsync($"{await comparison.AddressAsync()}/report");
-        await Expect(_page.Page.Locator("#today tbody tr").Last).ToContainTextAsync(new Regex(@"\D[23] approve, 0 reject"));
-        await _projector.PictureAsync("lesson-report", isWhole: false);
+        await Expect(_page.Page.Locator("#today tbody tr").Last).ToContainTextAsync(new Regex($"{verdict}.*2 approve, 0 reject"));
     }
 
-    /// <summary>With the fence nothing is: Comparison.Tests freezes leaders with it.</summary>
     [MoreFact]
     public async Task Without_the_fence_the_same_freeze_does_work_twice()
     {
-        var twice = _page.Automatic.Locator(".members .twice");
-        await Expect(twice).ToHaveCountAsync(0);
-        await _page.Page.Locator("#fence").UncheckAsync();
+        await SetFenceAsync(isOn: false);
+        await FreezeUntilAsync(_page.Automatic.Locator(".writes .bad"));
+        await Expect(_page.Automatic.Locator(".writes .bad")).ToHaveTextAsync(new Regex(@"^\d+ done twice$"));
+        await Expect(_page.Page.Locator("#about")).ToContainTextAsync("No fence");
 
-        // A machine that is too busy for the lesson is the more urgent news.
-        await Expect(_page.Page.Locator("#state")).ToContainTextAsync(new Regex("No fence|busy with something else"));
-        await FreezeUntilAsync(twice);
-        await Expect(twice).ToHaveTextAsync(new Regex(@"^\d+ done twice$"));
-        await _projector.PictureAsync("lesson-fence-off", isWhole: false);
-        Assert.True(await _page.Page.EvaluateAsync<bool>(SixRowsFit), "The discussion needs all six experiments in view.");
-
-        await _page.Page.Locator("#fence").CheckAsync();
-        await Expect(_page.Page.Locator("#state")).Not.ToContainTextAsync("No fence");
-        await _page.Button("Start over").ClickAsync();
-        await Expect(twice).ToHaveCountAsync(0);
+        await SetFenceAsync(isOn: true);
+        await FreezeUntilAsync(_page.Automatic.Locator(".writes .good"));
+        await Expect(_page.Automatic.Locator(".writes")).ToHaveTextAsync(new Regex(@"late writes? rejected\s*0 done twice$"));
+        await Expect(_page.Page.Locator("#about")).Not.ToContainTextAsync("No fence");
     }
 
-    /// <summary>On a busy machine the next leader may be late, or nothing waits to be written: then the same is done again.</summary>
+    /// <summary>Checks the layout, and records the current snapshot.</summary>
+    private async Task InspectAsync(string name)
+    {
+        _problems.AddRange((await _page.LayoutProblemsAsync()).Select(problem => $"{name}: {problem}"));
+        _snapshots[name] = await comparison.SnapshotAsync();
+        RecordedLesson.Save(_snapshots);
+    }
+
+    /// <summary>Waits for the result, and optionally until a restarted member has rejoined and a late write has arrived.</summary>
+    private async Task FinishAsync(string name, bool waitsForAftermath = false)
+    {
+        await _page.SettleAsync();
+        var seconds = waitsForAftermath ? 5.9 : 0.7;
+        while ((await comparison.SnapshotAsync())["window"] is { } window
+            && (double)window["elapsed"]! < (double)window["faultUntil"]! + seconds)
+        {
+            await Task.Delay(TimeSpan.FromMilliseconds(200), TimeProvider.System, TestContext.Current.CancellationToken);
+        }
+
+        await InspectAsync(name);
+    }
+
+    private async Task TieAsync()
+    {
+        const string Tie = "The vote is tied, 1 to 1. The teacher decides.";
+        await ComparisonView.VoteUntilAsync([_phones[0]], "approve", _page.Request.GetByText("1 approve"));
+        await ComparisonView.VoteUntilAsync([_phones[1]], "reject", _page.Request.GetByText(Tie));
+        await Expect(_phones[0].Page.GetByText(Tie)).ToBeVisibleAsync();
+        await InspectAsync("tie");
+    }
+
+    private async Task SetFenceAsync(bool isOn)
+    {
+        await _page.Page.Locator("#fence").SetCheckedAsync(isOn);
+        await Expect(_page.Page.Locator("#state", new PageLocatorOptions { HasText = "No fence" })).ToHaveCountAsync(isOn ? 0 : 1);
+    }
+
+    private async Task StartOverAsync()
+    {
+        await _page.Button("Start over").ClickAsync();
+        await Expect(_page.Page.Locator("#hint")).ToContainTextAsync("were reset");
+        await Expect(_page.Page.Locator("#results tbody th")).ToHaveCountAsync(0);
+    }
+
+    /// <summary>Repeats the freeze, because on a busy machine the successor can be late, or no write may be pending.</summary>
     private async Task FreezeUntilAsync(ILocator seen)
     {
         for (var tries = 0; await seen.CountAsync() == 0; tries++)
         {
-            Assert.True(tries < MostFreezes, "No freeze had that effect.");
-            await _page.SettleAsync();
-            await _page.Page.Locator("#seconds").GetByText("5 s", new LocatorGetByTextOptions { Exact = true }).ClickAsync();
-            await _page.Button("Freeze the leader").ClickAsync();
-            await Expect(_page.Button("Freeze the leader")).ToHaveAttributeAsync("aria-pressed", "true");
+            Assert.True(tries < MaxFreezes, "No freeze caused a late write.");
+            await _page.RunAsync("hang-leader", 5);
             await _page.SettleAsync();
             await Task.Delay(TimeSpan.FromSeconds(1), TimeProvider.System, TestContext.Current.CancellationToken);
         }
     }
 
-    /// <summary>Stops the leader, and lets the phones reject each candidate, also the old leader when it is back.</summary>
-    private async Task RejectAllAsync(ILocator seat)
+    /// <summary>Stops the leader, and lets the phones reject each candidate, including the old leader after its restart.</summary>
+    private async Task RejectAllAsync(ILocator choice)
     {
-        await _page.Button("Stop it gracefully").ClickAsync();
-        await VoteUntilAsync("reject", seat.Locator("button").Nth(Members - 1));
-        await Expect(_page.Page.Locator("button[aria-pressed=true]")).ToHaveCountAsync(0);
-    }
-
-    /// <summary>All phones that are asked say the same, again when the question has changed; the last ones may be too late.</summary>
-    private async Task VoteUntilAsync(string verb, ILocator seen)
-    {
-        var began = TimeProvider.System.GetTimestamp();
-        while (!await seen.IsVisibleAsync())
-        {
-            Assert.True(TimeProvider.System.GetElapsedTime(began) < VotePatience, "The votes lead to nothing.");
-            foreach (var phone in _phones)
-            {
-                await phone.Page.Locator($"section:not([hidden]) .buttons:not([hidden]) .{verb}").EvaluateAllAsync<object?>("buttons => buttons.forEach(button => button.click())");
-            }
-
-            await Task.Delay(TimeSpan.FromMilliseconds(300), TimeProvider.System, TestContext.Current.CancellationToken);
-        }
+        await _page.RunAsync("stop-leader");
+        await ComparisonView.VoteUntilAsync(_phones, "reject", choice.Locator("button").Nth(Members - 1));
+        await Expect(_page.Active).ToHaveCountAsync(0);
     }
 }

@@ -37,9 +37,9 @@ internal sealed class CalmStart(IReadOnlyList<Column> columns, Action<string> sa
     public bool IsOver { get; private set; }
 
     /// <summary>Describes what startup is still waiting for.</summary>
-    public string WaitsFor => columns.FirstOrDefault(column => column.Lacks.Length > 0) is { } column
-        ? $"{column.Mode.Title}: {column.Lacks}"
-        : "All lead. Their processes still compile what they run";
+    public string WaitsFor => columns.FirstOrDefault(column => column.State.Lacks.Length > 0) is { } column
+        ? $"{column.Mode.Title}: {column.State.Lacks}"
+        : "All clusters have a leader and are warming up";
 
     /// <summary>Completes when the counters have started.</summary>
     /// <exception cref="TaskDispatch.Cluster.DispatchClusterException">
@@ -54,7 +54,7 @@ internal sealed class CalmStart(IReadOnlyList<Column> columns, Action<string> sa
             await column.StartAsync(StartPatience, cancellationToken);
             column.StartWork();
             say(
-                $"{Interlocked.Increment(ref led)} of {columns.Count} has a leader after {_sinceStart.Elapsed.TotalSeconds:F0} s: " +
+                $"{Interlocked.Increment(ref led)} of {columns.Count} clusters ready after {_sinceStart.Elapsed.TotalSeconds:F0} s: " +
                 $"{column.Mode.Title.ToLowerInvariant()}");
         }));
 
@@ -81,8 +81,8 @@ internal sealed class CalmStart(IReadOnlyList<Column> columns, Action<string> sa
     {
         IsCalm = await WaitForProcessorsAsync(cancellationToken) && await WaitForCalmAsync(cancellationToken);
         say(IsCalm
-            ? $"All lead and are calm after {_sinceStart.Elapsed.TotalSeconds:F0} s: the counters begin"
-            : "This machine is too busy to keep them calm: what follows is not exact");
+            ? $"All clusters are stable after {_sinceStart.Elapsed.TotalSeconds:F0} s; measurement starts"
+            : "The clusters did not stabilize because this machine is busy, so the measurements may be inaccurate");
         foreach (var column in columns)
         {
             column.StartCounters();
@@ -97,7 +97,7 @@ internal sealed class CalmStart(IReadOnlyList<Column> columns, Action<string> sa
         var waiting = Stopwatch.StartNew();
         using var timer = new PeriodicTimer(Glance);
         while (columns.Any(column =>
-            column.CalmFor < Calm || (IsForMeasuring && column.IsLedByCoordinator && waiting.Elapsed < StepDownPatience)))
+            column.State.CalmFor < Calm || (IsForMeasuring && column.State.IsLedByCoordinator && waiting.Elapsed < StepDownPatience)))
         {
             if (waiting.Elapsed > CalmPatience)
             {

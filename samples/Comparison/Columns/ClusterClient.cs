@@ -56,7 +56,7 @@ internal sealed class ClusterClient(DispatchCluster cluster, Func<string, bool> 
     {
         // Send the same idempotency key to every member, so that the command takes effect once.
         var key = Guid.NewGuid().ToString("N");
-        var last = new Decision(false, "no member answers");
+        var last = new Decision(false, "no member responds");
         foreach (var name in cluster.Running.Where(mayAnswer))
         {
             try

@@ -19,14 +19,14 @@ internal sealed record ClusterStanding(string Leader, long Term, string Coordina
     {
         if (answers.Count < members)
         {
-            return $"{answers.Count} of {members} members answer";
+            return $"{answers.Count} of {members} members respond";
         }
 
         var sessions = answers.Count(answer => answer.GetProperty("hasSession").GetBoolean());
         var standings = answers.Select(Of).ToArray();
         return sessions < members ? $"{sessions} of {members} members have joined"
-            : standings.Contains(null) ? "a leader is not elected yet"
-            : standings.Distinct().Count() > 1 ? "the members do not agree yet on who leads and who coordinates"
+            : standings.Contains(null) ? "no leader has been elected yet"
+            : standings.Distinct().Count() > 1 ? "the members do not agree on the leader and the coordinator yet"
             : "";
     }
 

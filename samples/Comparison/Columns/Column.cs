@@ -1,7 +1,6 @@
 using System.Collections.Concurrent;
 using System.Diagnostics;
 using System.Runtime.Versioning;
-using System.Text.Json;
 using Comparison.Faults;
 using Comparison.Measuring;
 using Comparison.Modes;
@@ -15,7 +14,6 @@ namespace Comparison.Columns;
 internal sealed class Column : IAsyncDisposable
 {
     private const int Members = 3;
-    private const int MaxHappenings = 60;
 
     /// <summary>
     /// Longer timeouts than the defaults, for up to nine processes and a browser on one small machine. All columns use the same values.
@@ -35,20 +33,16 @@ internal sealed class Column : IAsyncDisposable
     private readonly CancellationTokenSource _stop = new();
     private readonly ConcurrentDictionary<string, string> _notes = new();
     private readonly ConcurrentDictionary<string, ProcessLife> _lives = new();
-    private readonly ConcurrentQueue<Happening> _happenings = new();
     private readonly RecordFollower _records;
     private readonly ClusterClient _client;
     private readonly FenceSwitch _fence;
     private readonly Workload _workload;
-    private readonly long _began = BootClock.NowNanoseconds;
     private TaskFeed? _feed;
     private TaskVerdict? _finished;
     private Task _watching = Task.CompletedTask;
-    private LedSpan? _lastTold;
-    private GoodOrder? _order;
+    private LedSpan? _lastLogged;
     private long _doneBefore;
-    private int _replacedBefore;
-    private long _refusedBefore;
+    private LateWrites _lateWritesBefore;
 
     public Column(PromotionMode mode, Workload workload)
     {
@@ -57,7 +51,8 @@ internal sealed class Column : IAsyncDisposable
         Cluster = new DispatchCluster(Members, Links, [$"--Failover:ClusterId={mode.Key}", .. Timings, .. mode.Settings]);
         _fence = new FenceSwitch(Cluster.ConnectionString);
         _records = new RecordFollower(Cluster.RecordDirectory);
-        _client = new ClusterClient(Cluster, name => Note(name) is not ("frozen" or "cut off" or "down"));
+        _client = new ClusterClient(Cluster, name => Note(name) is not ("frozen" or "partitioned" or "down"));
+        State = new ReportedState(Members, Log);
         Faults = new FaultInjector(this);
     }
 
@@ -73,17 +68,10 @@ internal sealed class Column : IAsyncDisposable
 
     public FaultInjector Faults { get; }
 
-    /// <summary>The latest cluster status, or null before the first response.</summary>
-    public JsonElement? Status { get; private set; }
+    public EventLog Log { get; } = new();
 
-    /// <summary>The open promotion request as of the last poll, or null.</summary>
-    public OpenRequest? Request { get; private set; }
-
-    /// <summary>The most recently closed request, or null.</summary>
-    public OpenRequest? LastRequest { get; private set; }
-
-    /// <summary>The members that can be promoted manually after all candidates were rejected, or null in any other state.</summary>
-    public IReadOnlyList<string>? Seat { get; private set; }
+    /// <summary>The cluster's state as of the last poll.</summary>
+    public ReportedState State { get; }
 
     /// <summary>The latest task counts, or null before the first sample.</summary>
     public WorkCount? Counted { get; private set; }
@@ -91,38 +79,20 @@ internal sealed class Column : IAsyncDisposable
     /// <summary>How many tasks were done since the counters began, as of the last sample.</summary>
     public long Done => (Counted?.Counts.Done ?? 0) - _doneBefore;
 
-    /// <summary>The number of results recorded by replaced leaders since the counters started. With fencing, this is 0.</summary>
-    public int RecordedByReplaced => _fence.RecordedByReplaced - _replacedBefore;
+    /// <summary>The late writes since the cluster started, as of the last sample.</summary>
+    public LateWrites TotalLateWrites { get; set; }
 
-    /// <summary>The number of writes from replaced leaders that the database has rejected since the counters started.</summary>
-    public long RefusedWrites => (Counted?.Counts.RefusedWrites ?? 0) - _refusedBefore;
+    /// <summary>The late writes since the counters started.</summary>
+    public LateWrites LateWrites => TotalLateWrites.Since(_lateWritesBefore);
 
     /// <summary>Measures how overloaded the machine is.</summary>
     public Lateness Lateness { get; } = new(WatchInterval);
-
-    /// <summary>The event log, oldest first.</summary>
-    public IEnumerable<Happening> Happenings => _happenings;
-
-    /// <summary>How long the cluster has been healthy and unchanged, or zero if it is not healthy.</summary>
-    public TimeSpan CalmFor =>
-        _order is { } order ? TimeSpan.FromMicroseconds((BootClock.NowNanoseconds - order.Since) / 1e3) : TimeSpan.Zero;
-
-    /// <summary>
-    /// Whether the leader is also the coordinator. One crash would affect both roles, so the coordinator steps down after ten seconds.
-    /// </summary>
-    public bool IsLedByCoordinator => _order is { Standing: var standing } && standing.Leader == standing.Coordinator;
-
-    /// <summary>Describes why the cluster is not healthy, or is empty if it is.</summary>
-    public string Lacks { get; private set; } = "its members start";
 
     /// <summary>The total CPU time of the running members.</summary>
     public TimeSpan ProcessorTime => TimeSpan.FromTicks(Cluster.Running.Sum(name => ProcessorTimeOf(Cluster.Member(name).Id).Ticks));
 
     /// <summary>The time at which the counters started.</summary>
     public long CountedFrom { get; private set; }
-
-    /// <summary>The current term as reported by the cluster. During a vacancy, this is the last leader's term.</summary>
-    public long Term => Status is { } status && Find(status, "elections", 0) is { } election ? election.GetProperty("term").GetInt64() : 0;
 
     /// <summary>The current leadership, or null.</summary>
     public LedSpan? Leader => Ledger.Spans() is [.., { Ended: null } last] ? last : null;
@@ -138,11 +108,11 @@ internal sealed class Column : IAsyncDisposable
             Start(name);
         }
 
-        Say("three members are started");
+        Log.Add("Three members are starting");
         _watching = Task.WhenAll(
             RepeatAsync(WatchInterval, WatchAsync),
             RepeatAsync(SampleInterval, SampleAsync),
-            RepeatAsync(SampleInterval, AskAsync));
+            RepeatAsync(SampleInterval, PollAsync));
         await WaitForOrderAsync(patience, cancellationToken);
     }
 
@@ -152,14 +122,15 @@ internal sealed class Column : IAsyncDisposable
     {
         using var timer = new PeriodicTimer(WatchInterval);
         var deadline = BootClock.NowNanoseconds + patience.TotalNanoseconds;
-        while (_order is null)
+        while (!State.IsHealthy)
         {
             await timer.WaitForNextTickAsync(cancellationToken);
             Cluster.EnsureNobodyEnded();
             if (BootClock.NowNanoseconds > deadline)
             {
                 throw new DispatchClusterException(
-                    $"The cluster '{Mode.Title}' is not ready after {patience.TotalSeconds} s: {Lacks}.{Cluster.DescribeLastLines()}");
+                    $"The cluster '{Mode.Title}' is not ready after {patience.TotalSeconds} s: {State.Lacks}." +
+                    Cluster.DescribeLastLines());
             }
         }
     }
@@ -177,22 +148,21 @@ internal sealed class Column : IAsyncDisposable
         CountedFrom = BootClock.NowNanoseconds;
         Work.Forget(CountedFrom);
         _doneBefore += Done;
-        _replacedBefore += RecordedByReplaced;
-        _refusedBefore += RefusedWrites;
-        Say("the counters begin");
+        _lateWritesBefore = TotalLateWrites;
+        Log.Add("Measurement started");
     }
 
     /// <summary>Fills any vacancy, then resets the counters and the cluster's count of automatic promotions.</summary>
     public async Task StartOverAsync(CancellationToken cancellationToken)
     {
-        await FillSeatAsync(cancellationToken);
-        if (Status is { } status && Find(status, "elections", 0) is { } election && election.TryGetProperty("policy", out var policy))
+        await FillVacancyAsync(cancellationToken);
+        if (State.Policy is { } policy)
         {
             await _client.SetPolicyAsync(policy, "the comparison starts over", cancellationToken);
         }
 
-        _happenings.Clear();
-        LastRequest = null;
+        Log.Clear();
+        State.ForgetLastRequest();
         StartCounters();
     }
 
@@ -240,47 +210,32 @@ internal sealed class Column : IAsyncDisposable
         }
     }
 
-    /// <summary>Adds an entry to the event log.</summary>
-    /// <param name="text">What happened.</param>
-    /// <param name="isOfFault">Whether the entry reveals the current fault.</param>
-    public void Say(string text, bool isOfFault = false)
-    {
-        _happenings.Enqueue(new Happening((BootClock.NowNanoseconds - _began) / 1e9, text, isOfFault));
-        while (_happenings.Count > MaxHappenings)
-        {
-            _happenings.TryDequeue(out _);
-        }
-    }
-
     /// <summary>Sends an operator's decision to the cluster.</summary>
     public async Task<Decision> DecideAsync(string verb, long request, int revision, string reason, CancellationToken cancellationToken)
     {
         var decision = await _client.DecideAsync(verb, request, revision, reason, cancellationToken);
-        Say($"{(decision.Done ? verb == "approve" ? "approved" : "rejected" : $"{verb} did nothing")}: {decision.Message}");
-        return decision;
+        return Logged(decision, $"Request {request} was {(verb == "approve" ? "approved" : "rejected")}", $"Could not {verb} the request");
     }
 
     /// <summary>Turns the database's fencing on or off.</summary>
     public async Task SetFenceAsync(bool isOn, CancellationToken cancellationToken)
     {
         await _fence.SetAsync(isOn, cancellationToken);
-        Say(isOn ? "the database compares terms again" : "the database accepts writes in any term");
+        Log.Add(isOn ? "Fence on: the database rejects stale terms" : "Fence off: the database accepts writes in any term");
     }
 
     /// <summary>Promotes a member manually to fill a vacancy.</summary>
     public async Task<Decision> PromoteAsync(string member, CancellationToken cancellationToken)
     {
-        var decision = await _client.PromoteAsync(member, Term, "chosen on the comparison's page", cancellationToken);
-        Say($"{(decision.Done ? "promoted" : "promote did nothing")}: {decision.Message}");
-        return decision;
+        var decision = await _client.PromoteAsync(member, State.Term, "chosen on the comparison's page", cancellationToken);
+        return Logged(decision, $"An operator promoted {member}", $"Could not promote {member}");
     }
 
     /// <summary>Hands the leadership over to another member, as before a planned stop.</summary>
     public async Task<Decision> HandOverAsync(CancellationToken cancellationToken)
     {
         var decision = await _client.HandOverAsync(Leader?.Term ?? 0, "a planned stop follows", cancellationToken);
-        Say($"{(decision.Done ? "handed over" : "hand-over did nothing")}: {decision.Message}");
-        return decision;
+        return Logged(decision, "The handover is complete", "The handover failed");
     }
 
     public async ValueTask DisposeAsync()
@@ -297,7 +252,13 @@ internal sealed class Column : IAsyncDisposable
         _stop.Dispose();
     }
 
-    private async Task FillSeatAsync(CancellationToken cancellationToken)
+    private Decision Logged(Decision decision, string success, string failure)
+    {
+        Log.Add(decision.Done ? success : $"{failure}: {decision.Message}");
+        return decision;
+    }
+
+    private async Task FillVacancyAsync(CancellationToken cancellationToken)
     {
         foreach (var name in Cluster.Names)
         {
@@ -327,10 +288,10 @@ internal sealed class Column : IAsyncDisposable
         Lateness.Woke(BootClock.NowNanoseconds);
         Ledger.Add(_records.ReadNew());
         var leader = Leader;
-        if (leader?.Term != _lastTold?.Term || leader?.Life != _lastTold?.Life)
+        if (leader?.Term != _lastLogged?.Term || leader?.Life != _lastLogged?.Life)
         {
-            Say(leader is null ? "nobody leads" : $"{leader.Life.Member} leads in term {leader.Term}");
-            _lastTold = leader;
+            Log.Add(leader is null ? "No leader" : $"{leader.Life.Member} is the leader in term {leader.Term}");
+            _lastLogged = leader;
         }
 
         return Task.CompletedTask;
@@ -345,6 +306,7 @@ internal sealed class Column : IAsyncDisposable
             var counts = await Cluster.Store.CountAsync(cancellationToken);
             Counted = new WorkCount(counts, acknowledged);
             await _fence.CountAsync(cancellationToken);
+            TotalLateWrites = new LateWrites(_fence.RecordedByReplaced, counts.RefusedWrites);
             Work.Add(new WorkSample(BootClock.NowNanoseconds, _feed?.Brought ?? 0, counts.Done));
         }
         catch (System.Data.Common.DbException)
@@ -353,50 +315,8 @@ internal sealed class Column : IAsyncDisposable
         }
     }
 
-    private async Task AskAsync(CancellationToken cancellationToken)
-    {
-        var answers = await _client.StatusAsync(cancellationToken);
-        var standing = ClusterStanding.Of(answers, Members);
-        Lacks = ClusterStanding.Lacks(answers, Members);
-        _order = standing is null ? null : standing == _order?.Standing ? _order : new GoodOrder(standing, BootClock.NowNanoseconds);
-        if (answers is not [var status, ..])
-        {
-            return;
-        }
-
-        Status = status;
-        var election = Find(status, "elections", 0);
-        Seat = EmptySeat.Of(status);
-        var request =
-            election is { } asking && asking.TryGetProperty("request", out var found) && found.ValueKind == JsonValueKind.Object
-            ? (JsonElement?)found
-            : null;
-        var before = Request;
-        Request = request is { } body ? ToRequest(body, before) : null;
-        if (before is not null && Request?.Number != before.Number)
-        {
-            LastRequest = before;
-        }
-
-        if (Request is { } opened && opened.Number != before?.Number)
-        {
-            Say($"promotion request {opened.Number} waits for an operator");
-        }
-    }
-
-    private static OpenRequest ToRequest(JsonElement body, OpenRequest? before)
-    {
-        var number = body.GetProperty("number").GetInt64();
-        return new OpenRequest(
-            number,
-            body.GetProperty("revision").GetInt32(),
-            body.TryGetProperty("candidate", out var candidate) && candidate.ValueKind == JsonValueKind.Object,
-            before?.Number == number ? before.SeenAt : BootClock.NowNanoseconds,
-            body);
-    }
-
-    private static JsonElement? Find(JsonElement element, string list, int index) =>
-        element.TryGetProperty(list, out var items) && items.GetArrayLength() > index ? items[index] : null;
+    private async Task PollAsync(CancellationToken cancellationToken) =>
+        State.Update(await _client.StatusAsync(cancellationToken), BootClock.NowNanoseconds);
 
     private async Task RepeatAsync(TimeSpan interval, Func<CancellationToken, Task> act)
     {
@@ -412,6 +332,4 @@ internal sealed class Column : IAsyncDisposable
         {
         }
     }
-
-    private sealed record GoodOrder(ClusterStanding Standing, long Since);
 }

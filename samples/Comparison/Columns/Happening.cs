@@ -3,5 +3,4 @@ namespace Comparison.Columns;
 /// <summary>One entry in a column's event log.</summary>
 /// <param name="At">Seconds since the comparison began.</param>
 /// <param name="Text">What happened.</param>
-/// <param name="IsOfFault">Whether the entry reveals the current fault, and must be hidden during a surprise.</param>
-internal sealed record Happening(double At, string Text, bool IsOfFault = false);
+internal sealed record Happening(double At, string Text);

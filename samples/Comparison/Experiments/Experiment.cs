@@ -1,4 +1,5 @@
 using Comparison.Faults;
+using Comparison.Measuring;
 
 namespace Comparison.Experiments;
 
@@ -10,12 +11,22 @@ namespace Comparison.Experiments;
 /// <param name="Began">The start, in nanoseconds.</param>
 internal sealed record Experiment(int Number, FaultInfo Fault, double Seconds, IReadOnlyDictionary<string, double> Predictions, long Began)
 {
+    /// <summary>A vacancy that starts more than this long after a fault has ended is not attributed to it.</summary>
+    private static readonly long Aftermath = (long)TimeSpan.FromSeconds(15).TotalNanoseconds;
+
     /// <summary>Whether the class has to find out which fault it was.</summary>
     public bool IsSurprise { get; init; }
+
+    /// <summary>Whether the fence was on for the whole duration of the fault.</summary>
+    public bool HasFence { get; init; } = true;
 
     /// <summary>The end of the fault, or null while it is active.</summary>
     public long? Ended { get; init; }
 
     /// <summary>The start of the next experiment, or null if there is none yet.</summary>
     public long? Next { get; init; }
+
+    /// <summary>Whether a vacancy is a consequence of this experiment.</summary>
+    public bool Caused(Vacancy vacancy) =>
+        vacancy.Began >= Began && vacancy.Began <= Math.Min(Ended + Aftermath ?? long.MaxValue, Next ?? long.MaxValue);
 }

@@ -7,43 +7,65 @@ namespace Comparison.Experiments;
 /// <summary>The result of an experiment in one cluster.</summary>
 /// <param name="Mode">The mode's key.</param>
 /// <param name="Predicted">The class's prediction of the seconds without a leader, or null.</param>
-/// <param name="WithoutLeaderSeconds">The measured time without a leader.</param>
-/// <param name="IsVacant">Whether there is still no leader.</param>
-/// <param name="Waited">The number of tasks that waited longer than a second, or null if the machine was too busy to measure it.</param>
-/// <param name="Promotions">The number of new terms.</param>
-/// <param name="Replacements">How many of them replaced a leader that was not stopped gracefully.</param>
-/// <param name="FalsePromotions">How many of those replaced a leader that returned soon afterwards.</param>
-internal sealed record ExperimentFigures(
-    string Mode, double? Predicted, double WithoutLeaderSeconds, bool IsVacant, int? Waited, int Promotions, int Replacements, int FalsePromotions)
+internal sealed record ExperimentFigures(string Mode, double? Predicted)
 {
     /// <summary>A promotion is false if the old leader returns within this time.</summary>
     public const double FalseWithinSeconds = 30;
-
-    /// <summary>A vacancy that starts more than this long after a fault has ended is not attributed to it.</summary>
-    private static readonly long Aftermath = (long)TimeSpan.FromSeconds(15).TotalNanoseconds;
 
     private static readonly long Before = (long)TimeSpan.FromSeconds(5).TotalNanoseconds;
 
     private static readonly TimeSpan WaitLimit = TimeSpan.FromSeconds(1);
 
-    /// <summary>Whether a vacancy is a consequence of an experiment.</summary>
-    public static bool Belongs(Experiment experiment, Vacancy vacancy) =>
-        vacancy.Began >= experiment.Began
-        && vacancy.Began <= Math.Min(experiment.Ended + Aftermath ?? long.MaxValue, experiment.Next ?? long.MaxValue);
+    /// <summary>The measured time without a leader.</summary>
+    public double WithoutLeaderSeconds { get; init; }
+
+    /// <summary>Whether there is still no leader.</summary>
+    public bool IsVacant { get; init; }
+
+    /// <summary>The number of tasks that waited longer than a second, or null if the machine was too busy to measure it.</summary>
+    public int? Waited { get; init; }
+
+    /// <summary>The number of new terms.</summary>
+    public int Promotions { get; init; }
+
+    /// <summary>How many of them replaced a leader that was not stopped gracefully.</summary>
+    public int Replacements { get; init; }
+
+    /// <summary>How many of those replaced a leader that returned soon afterwards.</summary>
+    public int FalsePromotions { get; init; }
+
+    /// <summary>The writes from replaced leaders during this experiment.</summary>
+    public LateWrites LateWrites { get; init; }
+
+    /// <summary>Whether the cluster was without a leader for longer than the fault explains.</summary>
+    public bool IsDisturbed { get; init; }
+
+    /// <summary>The verdict on a surprise that has been decided, or null.</summary>
+    public Verdict? Verdict { get; init; }
+
+    /// <summary>Returns only the prediction, because any measurement would reveal a surprise.</summary>
+    public static ExperimentFigures Hidden(Experiment experiment, string mode) =>
+        new(mode, experiment.Predictions.TryGetValue(mode, out var predicted) ? predicted : null);
 
     [UnsupportedOSPlatform("windows")]
-    public static ExperimentFigures Of(Experiment experiment, Column column, IReadOnlyList<Vacancy> vacancies)
+    public static ExperimentFigures Of(Experiment experiment, Column column, LateWrites lateWrites, long now)
     {
-        var own = vacancies.Where(vacancy => Belongs(experiment, vacancy)).ToArray();
-        return new ExperimentFigures(
-            column.Mode.Key,
-            experiment.Predictions.TryGetValue(column.Mode.Key, out var predicted) ? predicted : null,
-            own.Sum(vacancy => vacancy.Seconds),
-            own is [.., { After: null }],
-            IsBusy(experiment, column) ? null : CountWaited(column.Work.Since(experiment.Began), experiment.Next),
-            own.Count(vacancy => vacancy.IsPromotion),
-            own.Count(vacancy => vacancy is { ByAnother: true, WasPlanned: false }),
-            own.Count(vacancy => vacancy.IsFalse(FalseWithinSeconds)));
+        var own = column.Ledger.Vacancies(experiment.Began, now).Where(experiment.Caused).ToArray();
+        var seconds = own.Sum(vacancy => vacancy.Seconds);
+        var isVacant = own is [.., { After: null }];
+        var replacements = own.Count(vacancy => vacancy is { ByAnother: true, WasPlanned: false });
+        return Hidden(experiment, column.Mode.Key) with
+        {
+            WithoutLeaderSeconds = seconds,
+            IsVacant = isVacant,
+            Waited = IsBusy(experiment, column) ? null : CountWaited(column.Work.Since(experiment.Began), experiment.Next),
+            Promotions = own.Count(vacancy => vacancy.IsPromotion),
+            Replacements = replacements,
+            FalsePromotions = own.Count(vacancy => vacancy.IsFalse(FalseWithinSeconds)),
+            LateWrites = lateWrites,
+            IsDisturbed = experiment.Fault.IsDisturbed(column.Mode.Key, seconds),
+            Verdict = experiment.IsSurprise && own.Length > 0 && !isVacant ? Verdict.Of(experiment.Fault.Kind, replacements > 0) : null,
+        };
     }
 
     /// <summary>Whether the machine was overloaded: this process woke up late, or tasks were already delayed before the fault.</summary>

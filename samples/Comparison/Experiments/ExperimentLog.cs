@@ -1,19 +1,24 @@
 using System.Runtime.Versioning;
 using Comparison.Columns;
 using Comparison.Faults;
-using TaskDispatch.Records;
+using Comparison.Modes;
 
 namespace Comparison.Experiments;
 
-/// <summary>The experiments since the last reset, with their results. Thread-safe.</summary>
+/// <summary>The experiments since the last reset, with their results. All times are in nanoseconds. Thread-safe.</summary>
 [UnsupportedOSPlatform("windows")]
 internal sealed class ExperimentLog(IReadOnlyList<Column> columns)
 {
     private readonly Lock _lock = new();
     private readonly List<Experiment> _experiments = [];
 
+    /// <summary>For each experiment, the late writes of each column at its start.</summary>
+    private readonly List<LateWrites[]> _lateWritesAtStart = [];
+
     /// <summary>Results that can no longer change, by number.</summary>
     private readonly Dictionary<int, ExperimentResult> _final = [];
+
+    private bool _hasFence = true;
 
     public IReadOnlyList<Experiment> All
     {
@@ -26,21 +31,11 @@ internal sealed class ExperimentLog(IReadOnlyList<Column> columns)
         }
     }
 
-    /// <summary>Whether a surprise is active and still undecided in some cluster, so that its fault must stay hidden.</summary>
-    public bool IsSecret
-    {
-        get
-        {
-            lock (_lock)
-            {
-                return _experiments is [.., var last] && IsSecretNow(last);
-            }
-        }
-    }
+    /// <summary>Returns the surprise on which the class has yet to decide, or null.</summary>
+    public Experiment? FindSecret(long now) => All is [.., var last] && IsSecret(last, now) ? last : null;
 
-    public void Begin(FaultInfo fault, bool isSurprise, double seconds, IReadOnlyDictionary<string, double> predictions)
+    public void Begin(FaultInfo fault, bool isSurprise, double seconds, IReadOnlyDictionary<string, double> predictions, long now)
     {
-        var now = BootClock.NowNanoseconds;
         lock (_lock)
         {
             if (_experiments is [.., var last])
@@ -48,19 +43,34 @@ internal sealed class ExperimentLog(IReadOnlyList<Column> columns)
                 _experiments[^1] = last with { Next = now };
             }
 
-            _experiments.Add(new Experiment(_experiments.Count + 1, fault, seconds, predictions, now) { IsSurprise = isSurprise });
+            _experiments.Add(
+                new Experiment(_experiments.Count + 1, fault, seconds, predictions, now) { IsSurprise = isSurprise, HasFence = _hasFence });
+            _lateWritesAtStart.Add(CountLateWrites());
         }
     }
 
     /// <summary>Records the end of the last experiment's fault.</summary>
     /// <param name="isEarly">Whether it was ended early, in which case the result shows the actual duration.</param>
-    public void End(bool isEarly)
+    /// <param name="now">The current time.</param>
+    public void End(bool isEarly, long now)
     {
-        var now = BootClock.NowNanoseconds;
         lock (_lock)
         {
             var last = _experiments[^1];
             _experiments[^1] = last with { Ended = now, Seconds = isEarly ? Math.Ceiling((now - last.Began) / 1e9) : last.Seconds };
+        }
+    }
+
+    /// <summary>Records that the fence was switched. Experiments whose fault has ended are not affected.</summary>
+    public void SetFence(bool isOn)
+    {
+        lock (_lock)
+        {
+            _hasFence = isOn;
+            if (!isOn && _experiments is [.., { Ended: null } active])
+            {
+                _experiments[^1] = active with { HasFence = false };
+            }
         }
     }
 
@@ -69,13 +79,15 @@ internal sealed class ExperimentLog(IReadOnlyList<Column> columns)
         lock (_lock)
         {
             _experiments.Clear();
+            _lateWritesAtStart.Clear();
             _final.Clear();
         }
     }
 
     /// <summary>Returns the results with the votes cast during each experiment.</summary>
-    /// <param name="votes">The time of each vote in nanoseconds, and whether it was an approval.</param>
-    public IReadOnlyList<ClassResult> Results(IReadOnlyList<(long At, bool Approves)> votes)
+    /// <param name="votes">The time of each vote, and whether it was an approval.</param>
+    /// <param name="now">The current time.</param>
+    public IReadOnlyList<ClassResult> Results(IReadOnlyList<(long At, bool Approves)> votes, long now)
     {
         lock (_lock)
         {
@@ -84,53 +96,69 @@ internal sealed class ExperimentLog(IReadOnlyList<Column> columns)
                 .. _experiments.Select(experiment =>
                 {
                     var own = votes.Where(vote => vote.At >= experiment.Began && vote.At < (experiment.Next ?? long.MaxValue)).ToArray();
-                    return new ClassResult(Result(experiment), own.Count(vote => vote.Approves), own.Count(vote => !vote.Approves));
+                    return new ClassResult(Result(experiment, now), own.Count(vote => vote.Approves), own.Count(vote => !vote.Approves));
                 }),
             ];
         }
     }
 
-    public IReadOnlyList<ExperimentResult> Results()
+    public IReadOnlyList<ExperimentResult> Results(long now)
     {
         lock (_lock)
         {
-            return [.. _experiments.Select(Result)];
+            return [.. _experiments.Select(experiment => Result(experiment, now))];
         }
     }
 
     /// <summary>Counts the vacancies that no fault explains, which indicate an overloaded machine.</summary>
-    public int CountUnasked()
+    public int CountUnasked(long now)
     {
-        var (now, experiments) = (BootClock.NowNanoseconds, All);
+        var experiments = All;
         return columns.Sum(column => column.Ledger.Vacancies(column.CountedFrom, now).Count(vacancy =>
-            vacancy.Began >= column.CountedFrom && !experiments.Any(experiment => ExperimentFigures.Belongs(experiment, vacancy))));
+            vacancy.Began >= column.CountedFrom && !experiments.Any(experiment => experiment.Caused(vacancy))));
     }
 
-    /// <summary>A surprise is revealed when every cluster has a leader again or the fault ends.</summary>
-    private bool IsSecretNow(Experiment experiment) =>
-        experiment is { IsSurprise: true, Ended: null }
-        && columns.Any(column => !column.Ledger.Vacancies(experiment.Began, BootClock.NowNanoseconds)
-            .Any(vacancy => vacancy.Began >= experiment.Began && vacancy.After is not null));
+    /// <summary>A surprise is revealed when the class's cluster has a leader again, or if the fault ends without a vacancy.</summary>
+    private bool IsSecret(Experiment experiment, long now)
+    {
+        if (experiment is not { IsSurprise: true, Next: null })
+        {
+            return false;
+        }
 
-    private ExperimentResult Result(Experiment experiment)
+        var ledger = columns.Single(column => column.Mode == PromotionMode.Approval).Ledger;
+        return ledger.Vacancies(experiment.Began, now).FirstOrDefault(experiment.Caused) is { } vacancy
+            ? vacancy.After is null
+            : experiment.Ended is null;
+    }
+
+    private LateWrites[] CountLateWrites() => [.. columns.Select(column => column.TotalLateWrites)];
+
+    private ExperimentResult Result(Experiment experiment, long now)
     {
         if (_final.TryGetValue(experiment.Number, out var final))
         {
             return final;
         }
 
-        var now = BootClock.NowNanoseconds;
-        var isSecret = IsSecretNow(experiment);
-        var result = new ExperimentResult(
-            experiment.Number,
-            isSecret ? Surprise.Info.Key : experiment.Fault.Key,
-            isSecret ? Surprise.Info.Title : experiment.Fault.Title,
-            experiment.IsSurprise,
-            experiment.Fault.HasChoice || experiment.IsSurprise ? experiment.Seconds : null,
-            [.. columns.Select(column => ExperimentFigures.Of(experiment, column, column.Ledger.Vacancies(column.CountedFrom, now)))]);
-        if (experiment.Next is not null && !result.Modes.Any(mode => mode.IsVacant))
+        var (number, fault) = (experiment.Number, experiment.Fault);
+        var seconds = fault.HasChoice || experiment.IsSurprise ? experiment.Seconds : (double?)null;
+        if (IsSecret(experiment, now))
         {
-            _final[experiment.Number] = result;
+            ExperimentFigures[] hidden = [.. columns.Select(column => ExperimentFigures.Hidden(experiment, column.Mode.Key))];
+            var (_, key, title, _) = Surprise.Info;
+            return new ExperimentResult(number, key, title, IsSurprise: true, seconds, experiment.HasFence, hidden) { IsSecret = true };
+        }
+
+        var (before, after) = (_lateWritesAtStart[number - 1], _lateWritesAtStart.ElementAtOrDefault(number) ?? CountLateWrites());
+        ExperimentFigures[] figures =
+            [.. columns.Select((column, index) => ExperimentFigures.Of(experiment, column, after[index].Since(before[index]), now))];
+        var result = new ExperimentResult(number, fault.Key, fault.Title, experiment.IsSurprise, seconds, experiment.HasFence, figures);
+
+        // A promotion can still turn out to be false after the next experiment has started.
+        if (now - experiment.Next > ExperimentFigures.FalseWithinSeconds * 1e9 && !figures.Any(mode => mode.IsVacant))
+        {
+            _final[number] = result;
         }
 
         return result;

@@ -6,6 +6,14 @@ namespace Comparison.Experiments;
 /// <param name="Title">The fault's title.</param>
 /// <param name="IsSurprise">Whether the class had to identify the fault.</param>
 /// <param name="Seconds">The fault's duration, or null if it is not selectable.</param>
+/// <param name="HasFence">Whether the fence was on for the whole duration of the fault.</param>
 /// <param name="Modes">The results, in the order of the clusters.</param>
 internal sealed record ExperimentResult(
-    int Number, string Key, string Title, bool IsSurprise, double? Seconds, IReadOnlyList<ExperimentFigures> Modes);
+    int Number, string Key, string Title, bool IsSurprise, double? Seconds, bool HasFence, IReadOnlyList<ExperimentFigures> Modes)
+{
+    /// <summary>Whether the fault is a surprise that has not been revealed, so that there are no measurements.</summary>
+    public bool IsSecret { get; init; }
+
+    /// <summary>Whether something other than the fault, usually load on the machine, affected the result.</summary>
+    public bool IsDisturbed => Modes.Any(mode => mode.IsDisturbed);
+}

@@ -5,52 +5,113 @@ internal static class FaultCatalogue
 {
     public static IReadOnlyList<FaultInfo> All { get; } =
     [
-        new(FaultKind.KillLeader, "kill-leader", "Kill the leader", 12,
-            "Its process is gone, and the cluster can prove it. Who has a leader again at once, and who waits for you? After 12 s the " +
-            "process is started again.",
-            Asks: "For how long will nobody lead?",
-            Showed: "A dead process is a proof. What did the person add to it?"),
-        new(FaultKind.HangLeader, "hang-leader", "Freeze the leader", 5,
-            "Nobody can tell a frozen process from a dead one. Automatic waits until the lease of 3 s has run out, then promotes. " +
-            "The old leader will be back. Do you approve?",
-            Asks: "What can the others know of a frozen process?",
-            Showed: "Who did not wait has replaced a leader that was soon back. Who waited has lost time.",
-            HasChoice: true),
-        new(FaultKind.CutLeader, "cut-leader", "Cut it off", 5,
-            "The leader lives, and works until its lease runs out. Then it stops by itself, because it cannot know whether it was " +
-            "replaced. There are never two leaders.",
-            Asks: "The leader is well, and so are the others. Will there be two leaders?",
-            Showed: "One leader stopped before the next began: look at the terms.",
-            HasChoice: true),
-        new(FaultKind.FlapLeader, "flap-leader", "Let it flap", 18,
-            "The leader of the moment is cut off for 4 s, three times. Automatic follows each time. Within limits it stops and asks. " +
-            "With approval nothing moves, if you wait.",
-            Asks: "Which cluster ends up where it began?",
-            Showed: "Something was wrong that one more promotion does not cure."),
-        new(FaultKind.KillCoordinator, "kill-coordinator", "Kill the coordinator", 6,
-            "The member that watches the others dies. It does not lead, so nobody's leadership changes, in any mode.",
-            Asks: "Does that interrupt the work?",
-            Showed: "The coordinator is Raft's leader, and not yours."),
-        new(FaultKind.StopLeader, "stop-leader", "Stop it gracefully", 6,
-            "The old leader finishes its work and releases. Automatic loses hardly any time. Approval asks all the same: " +
-            "who stops a process has not said who should lead.",
-            Asks: "The process ends in good order. Who is asked all the same?",
-            Showed: "An operator who hands over first has said who should lead, and is not asked."),
-        new(FaultKind.HangWriting, "hang-writing", "Freeze it while it writes", 15,
-            "It is frozen with the database's lock in its hand. The next leader is there, and can do nothing: " +
-            "a lock waits for its holder. That is why fencing compares terms, and holds no lock.",
-            HasChoice: true),
-        new(FaultKind.HandOverAndStop, "hand-over-and-stop", "Hand over, then stop", 6,
-            "An operator hands over before the process is stopped. Nobody is asked, in any mode."),
-        new(FaultKind.LossyLinks, "lossy-links", "Make its link lossy", 8,
-            "One piece in seven is lost, and sent again 200 ms later. The lease is long enough for some of that. " +
-            "Does anybody change the leader without need?"),
-        new(FaultKind.SlowLinks, "slow-links", "Make its link slow", 8,
-            "Everything takes 15 ms more. Nothing should happen: slow is not dead."),
-        new(FaultKind.OverloadLeader, "overload-leader", "Overload it", 6,
-            "It gets a tenth of its processor time. Work slows down while the leadership holds: being slow is no reason to be replaced."),
-        new(FaultKind.RestartAll, "restart-all", "Restart everything", 1,
-            "All are killed at once, as by a power failure. The log on disk knows the term, and the work goes on where it stopped."),
+        new(FaultKind.KillLeader, "kill-leader", "Kill the leader", 12)
+        {
+            Label = "Crash",
+            Asks = "How long will each cluster have no leader?",
+            Setup = "The leader's process is killed in every cluster at the same time, and restarts after 12 s.",
+            Watch = "The process has exited, and the other members can confirm it. Which cluster has a new leader at once, and which " +
+                "one waits for you?",
+            Showed = "A refused connection proves that the process has exited. What did the operator add to that evidence?",
+            MaxVacancySeconds = 2.5,
+        },
+        new(FaultKind.HangLeader, "hang-leader", "Freeze the leader", 5)
+        {
+            Label = "Freeze",
+            Asks = "Should a frozen leader be replaced?",
+            Setup = "The leader's process is suspended, as in a long GC pause, and then resumes. What can the other members know about it?",
+            Watch = "A frozen process looks like a dead host. The automatic cluster waits for the 3 s lease to expire, then promotes. " +
+                "The old leader will return. Do you approve?",
+            Showed = "Promoting can replace a leader that is about to return, and waiting costs downtime. How long must a freeze last " +
+                "to justify a promotion?",
+            HasChoice = true,
+            MaxVacancySeconds = 5,
+        },
+        new(FaultKind.CutLeader, "cut-leader", "Partition the leader", 5)
+        {
+            Label = "Partition",
+            Asks = "Will there be two leaders?",
+            Setup = "The leader loses its connections to the other members. It is healthy, and can still reach the database.",
+            Watch = "The leader works until its lease expires. Then it stops, because it cannot know whether it has been replaced.",
+            Showed = "No. The old leader stopped before the next one started: the terms in the timeline never overlap.",
+            HasChoice = true,
+            MaxVacancySeconds = 3,
+        },
+        new(FaultKind.FlapLeader, "flap-leader", "Cause flapping", 18)
+        {
+            Label = "Flapping",
+            Asks = "Which cluster keeps its original leader?",
+            Setup = "An unstable network partitions the current leader for 4 s, three times in a row.",
+            Watch = "Automatic promotion fails over every time, unless a limit stops it. With approval, the leader stays the same if " +
+                "you wait.",
+            Showed = "Repeated failovers indicate a problem that another promotion will not fix. A limit hands that case to an operator.",
+        },
+        new(FaultKind.KillCoordinator, "kill-coordinator", "Kill the coordinator", 6)
+        {
+            Label = "Coordinator",
+            Asks = "Does losing the coordinator interrupt the work?",
+            Setup = "The coordinator is the member that monitors the others and promotes leaders. Its process is killed for 6 s.",
+            Watch = "The other two members elect a new coordinator before the leader's lease expires, so no leadership should change.",
+            Showed = "No. The coordinator is Raft's leader, not the application's, and it is replaced before the lease expires.",
+            MaxVacancySeconds = 0,
+        },
+        new(FaultKind.StopLeader, "stop-leader", "Stop the leader gracefully", 6)
+        {
+            Label = "Shutdown",
+            Asks = "Does a graceful shutdown need approval?",
+            Setup = "The leader receives SIGTERM, as in a deployment, and restarts 6 s after it has exited.",
+            Watch = "The leader finishes its work and releases the leadership. The automatic cluster loses almost no time. The other " +
+                "still needs approval.",
+            Showed = "Yes, because stopping a process does not choose its successor. An operator avoids the request by handing over first.",
+            MaxVacancySeconds = 2,
+        },
+        new(FaultKind.HangWriting, "hang-writing", "Freeze the leader in a write", 15)
+        {
+            Asks = "Can a lock replace the fence?",
+            Setup = "The leader is suspended while it holds the database's write lock.",
+            Watch = "The successor cannot write, because the frozen process still holds the database lock. Watch the throughput.",
+            Showed = "No. A lock blocks the successor for as long as its holder is frozen. That is why fencing compares terms instead.",
+            HasChoice = true,
+            MaxVacancySeconds = 5,
+        },
+        new(FaultKind.HandOverAndStop, "hand-over-and-stop", "Hand over, then stop", 6)
+        {
+            Asks = "Does a handover need approval?",
+            Setup = "An operator hands the leadership over to another member. Then the old leader receives SIGTERM.",
+            Watch = "The handover names the successor before the process stops, so no cluster opens a request.",
+            Showed = "No. An operator's handover counts as the approval, so planned maintenance causes almost no downtime.",
+            MaxVacancySeconds = 2,
+        },
+        new(FaultKind.LossyLinks, "lossy-links", "Add packet loss", 8)
+        {
+            Asks = "Does packet loss cause a failover?",
+            Setup = "For 8 s, the leader's links lose about one packet in seven.",
+            Watch = "A lost packet is retransmitted after 200 ms. The lease is long enough for several retransmissions.",
+            Showed = "The leader stays as long as one renewal succeeds within each lease. A shorter lease would tolerate less loss.",
+        },
+        new(FaultKind.SlowLinks, "slow-links", "Add latency", 8)
+        {
+            Asks = "Does a slow network cause a failover?",
+            Setup = "For 8 s, every message on the leader's links is delayed by 15 ms.",
+            Watch = "Lease renewals arrive 15 ms later, but still in time, so no leadership should change.",
+            Showed = "No. The added latency is far below the lease of 3 s.",
+            MaxVacancySeconds = 0,
+        },
+        new(FaultKind.OverloadLeader, "overload-leader", "Overload the leader", 6)
+        {
+            Asks = "Is a slow leader replaced?",
+            Setup = "For 6 s, the leader gets only a tenth of its CPU time.",
+            Watch = "The work slows down, but the leader still renews its lease in time.",
+            Showed = "No. A lease detects a leader that has stopped, not one that is slow.",
+            MaxVacancySeconds = 0,
+        },
+        new(FaultKind.RestartAll, "restart-all", "Restart all members", 1)
+        {
+            Asks = "What survives a power failure?",
+            Setup = "All members are killed at the same time, and restart after 1 s.",
+            Watch = "The members restart, read their Raft logs from disk and elect a coordinator.",
+            Showed = "The term and all acknowledged tasks are on disk, so the work continues where it stopped.",
+        },
     ];
 
     public static FaultInfo Of(FaultKind kind) => All.Single(fault => fault.Kind == kind);

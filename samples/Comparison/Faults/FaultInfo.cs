@@ -1,24 +1,42 @@
+using Comparison.Modes;
+
 namespace Comparison.Faults;
 
 /// <summary>The description of a fault.</summary>
 /// <param name="Kind">The kind of fault.</param>
 /// <param name="Key">Its name in files and requests.</param>
-/// <param name="Title">The button's label.</param>
+/// <param name="Title">The name of the experiment.</param>
 /// <param name="Seconds">The default duration.</param>
-/// <param name="Watch">What to watch for.</param>
-/// <param name="Asks">The question for the class beforehand. Empty if the fault is not part of the lesson.</param>
-/// <param name="Showed">The conclusion shown afterwards. Empty if the fault is not part of the lesson.</param>
-/// <param name="HasChoice">Whether the duration matters, so that the page offers a choice.</param>
-internal sealed record FaultInfo(
-    FaultKind Kind,
-    string Key,
-    string Title,
-    double Seconds,
-    string Watch,
-    string Asks = "",
-    string Showed = "",
-    bool HasChoice = false)
+internal sealed record FaultInfo(FaultKind Kind, string Key, string Title, double Seconds)
 {
+    /// <summary>The label of its button, or null if the experiment is not part of the lesson and is listed under "More".</summary>
+    public string? Label { get; init; }
+
+    /// <summary>The question for the class. It must fit on one line of the projector.</summary>
+    public required string Asks { get; init; }
+
+    /// <summary>What the fault does, shown while the class predicts the result.</summary>
+    public required string Setup { get; init; }
+
+    /// <summary>What to watch for while the fault is active.</summary>
+    public required string Watch { get; init; }
+
+    /// <summary>The conclusion shown afterwards.</summary>
+    public required string Showed { get; init; }
+
+    /// <summary>Whether the duration matters, so that the page offers a choice.</summary>
+    public bool HasChoice { get; init; }
+
+    /// <summary>The longest vacancy that the fault explains under automatic promotion, or null if it varies too much.</summary>
+    public double? MaxVacancySeconds { get; init; }
+
     /// <summary>Whether it is one of the experiments of the lesson.</summary>
-    public bool IsInLesson => Asks.Length > 0;
+    public bool IsInLesson => Label is not null;
+
+    /// <summary>
+    /// Whether a cluster was without a leader for longer than this fault explains. The other modes can wait for an operator for any
+    /// length of time, so they are checked only if the fault should cause no vacancy at all.
+    /// </summary>
+    public bool IsDisturbed(string mode, double withoutLeaderSeconds) =>
+        withoutLeaderSeconds > MaxVacancySeconds && (MaxVacancySeconds == 0 || mode == PromotionMode.Automatic.Key);
 }

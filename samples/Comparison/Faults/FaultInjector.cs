@@ -50,13 +50,13 @@ internal sealed class FaultInjector(Column column)
                 FaultKind.LossyLinks => ShapeAsync(
                     target,
                     new LinkShape(TimeSpan.Zero, Loss),
-                    $"loses {Loss:P0} of what it sends and gets",
+                    $"loses {Loss:P0} of its packets",
                     duration,
                     cancellationToken),
                 FaultKind.SlowLinks => ShapeAsync(
                     target,
                     new LinkShape(Delay, 0),
-                    $"has {Delay.TotalMilliseconds} ms more on its links",
+                    $"has {Delay.TotalMilliseconds} ms of added latency",
                     duration,
                     cancellationToken),
                 FaultKind.FlapLeader => FlapAsync(target, duration, cancellationToken),
@@ -73,12 +73,9 @@ internal sealed class FaultInjector(Column column)
         }
     }
 
-    /// <summary>Logs an event that is hidden during a surprise.</summary>
-    private void Tell(string text) => column.Say(text, isOfFault: true);
-
     private async Task KillAsync(string target, TimeSpan duration, CancellationToken cancellationToken)
     {
-        Tell($"{target} is killed (SIGKILL)");
+        column.Log.Add($"{target} was killed (SIGKILL)");
         Kill(target);
         await DelayAsync(duration, cancellationToken);
     }
@@ -90,7 +87,7 @@ internal sealed class FaultInjector(Column column)
             : await _freezer.FreezeBeforeWriteAsync(target, cancellationToken);
         column.Ledger.Frozen(column.Life(target), freeze.AtNanoseconds);
         column.Note(target, "frozen");
-        Tell($"{target} is frozen (SIGSTOP){(freeze.HasLock ? ", with the database's lock" : "")}");
+        column.Log.Add($"{target} was frozen (SIGSTOP){(freeze.HasLock ? " while holding the database lock" : "")}");
         try
         {
             await DelayAsync(duration, cancellationToken);
@@ -99,14 +96,14 @@ internal sealed class FaultInjector(Column column)
         {
             column.Ledger.Thawed(column.Life(target), BootClock.NowNanoseconds);
             Cluster.Member(target).Send(ProcessSignal.Continue);
-            Tell($"{target} goes on (SIGCONT)");
+            column.Log.Add($"{target} resumed (SIGCONT)");
         }
     }
 
     private async Task CutAsync(string target, TimeSpan duration, CancellationToken cancellationToken)
     {
-        Tell($"{target} is cut off from the other members");
-        column.Note(target, "cut off");
+        column.Log.Add($"{target} was partitioned from the other members");
+        column.Note(target, "partitioned");
         foreach (var link in LinksOf(target))
         {
             link.Cut();
@@ -114,12 +111,12 @@ internal sealed class FaultInjector(Column column)
 
         await DelayAsync(duration, cancellationToken);
         Repair();
-        Tell($"{target} is connected again");
+        column.Log.Add($"{target} was reconnected");
     }
 
     private async Task ShapeAsync(string target, LinkShape shape, string what, TimeSpan duration, CancellationToken cancellationToken)
     {
-        Tell($"{target} {what}");
+        column.Log.Add($"{target} {what}");
         column.Note(target, shape.Loss > 0 ? "lossy" : "slow");
         foreach (var link in LinksOf(target))
         {
@@ -127,7 +124,7 @@ internal sealed class FaultInjector(Column column)
         }
 
         await DelayAsync(duration, cancellationToken);
-        Tell($"{target}'s links are sound again");
+        column.Log.Add($"The links of {target} were restored");
     }
 
     private async Task FlapAsync(string target, TimeSpan duration, CancellationToken cancellationToken)
@@ -143,7 +140,7 @@ internal sealed class FaultInjector(Column column)
 
     private async Task OverloadAsync(string target, TimeSpan duration, CancellationToken cancellationToken)
     {
-        Tell($"{target} gets {Share / Slice:P0} of its processor time");
+        column.Log.Add($"{target} is limited to {Share / Slice:P0} of its CPU time");
         column.Note(target, "overloaded");
         var member = Cluster.Member(target);
         var end = BootClock.NowNanoseconds + duration.TotalNanoseconds;
@@ -155,12 +152,12 @@ internal sealed class FaultInjector(Column column)
             await DelayAsync(Share, cancellationToken);
         }
 
-        Tell($"{target} has all its processor time again");
+        column.Log.Add($"{target} has its full CPU time again");
     }
 
     private async Task StopAsync(string target, TimeSpan duration, CancellationToken cancellationToken)
     {
-        Tell($"{target} is asked to stop (SIGTERM)");
+        column.Log.Add($"{target} is shutting down (SIGTERM)");
         column.Ledger.AskedToStop(column.Life(target));
         Cluster.Member(target).Send(ProcessSignal.Terminate);
         column.Note(target, "stopping");
@@ -170,14 +167,14 @@ internal sealed class FaultInjector(Column column)
 
     private async Task HandOverAndStopAsync(string target, TimeSpan duration, CancellationToken cancellationToken)
     {
-        Tell($"an operator hands over from {target}, which is stopped after that");
+        column.Log.Add($"An operator started a handover from {target}");
         await column.HandOverAsync(cancellationToken);
         await StopAsync(target, duration, cancellationToken);
     }
 
     private async Task RestartAllAsync(TimeSpan duration, CancellationToken cancellationToken)
     {
-        Tell("all members are killed (SIGKILL)");
+        column.Log.Add("All members were killed (SIGKILL)");
         foreach (var name in Cluster.Names)
         {
             Kill(name);
@@ -207,7 +204,7 @@ internal sealed class FaultInjector(Column column)
             if (!Cluster.Running.Contains(name))
             {
                 column.Start(name);
-                Tell($"{name} is started again");
+                column.Log.Add($"{name} was restarted");
             }
 
             column.Note(name, null);

@@ -5,13 +5,16 @@ internal static class Surprise
 {
     private static readonly FaultKind[] Kinds = [FaultKind.KillLeader, FaultKind.HangLeader, FaultKind.CutLeader];
 
-    /// <summary>The description shown until all clusters have decided and the actual fault is revealed.</summary>
-    public static FaultInfo Info { get; } = new(
-        FaultKind.KillLeader, "surprise", "Surprise", 15,
-        "Killed, frozen or cut off? Nothing here tells. Decide on the evidence, as an operator does. Then you see what it was.",
-        Asks: "Would you decide rightly if nobody told you what happened?",
-        Showed: "How sure were you?",
-        HasChoice: true);
+    /// <summary>The description shown until the class has decided and the actual fault is revealed.</summary>
+    public static FaultInfo Info { get; } = new(FaultKind.KillLeader, "surprise", "Surprise", 15)
+    {
+        Label = "Surprise",
+        Asks = "Can you decide from the evidence alone?",
+        Setup = "The leader is killed, frozen or partitioned at random. The fault stays hidden until you have decided.",
+        Watch = "Is the leader dead, frozen or partitioned? Read the evidence, then approve a successor or wait for the leader to return.",
+        Showed = "A refused connection identifies a crash, but a freeze and a partition produce the same evidence. How sure were you?",
+        HasChoice = true,
+    };
 
     public static bool CanBe(FaultInfo fault) => fault == Info || Kinds.Contains(fault.Kind);
 

@@ -13,15 +13,15 @@ internal sealed record PromotionMode(string Key, string Title, string Says, para
     public const int MostPromotions = 2;
 
     public static PromotionMode Automatic { get; } = new(
-        "automatic", "Automatic", "The best candidate is promoted at once.", $"{Prefix}:Policy=automatic");
+        "automatic", "Automatic", "The best candidate is promoted immediately.", $"{Prefix}:Policy=automatic");
 
     public static PromotionMode Approval { get; } = new(
-        "approval", "Operator-approved", "The cluster waits until a person approves.", $"{Prefix}:Policy=operator-approved");
+        "approval", "Operator-approved", "The cluster waits until an operator approves.", $"{Prefix}:Policy=operator-approved");
 
     public static PromotionMode Limits { get; } = new(
         "limits",
         "Automatic within limits",
-        $"Automatic, but at most {MostPromotions} promotions in 5 minutes; then a person is asked.",
+        $"Automatic for up to {MostPromotions} promotions in 5 minutes. Further promotions need approval.",
         $"{Prefix}:Policy=automatic-within-limits",
         $"{Prefix}:MostPromotions={MostPromotions}",
         $"{Prefix}:Window=00:05:00");

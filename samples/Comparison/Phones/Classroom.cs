@@ -194,12 +194,15 @@ internal sealed class Classroom
         }
     }
 
-    /// <summary>Returns the decision of a majority of the connected phones, or null if there is no majority yet.</summary>
-    public bool? Decision(Ballot ballot)
+    /// <summary>Counts the votes on a ballot.</summary>
+    public Tally Count(Ballot ballot)
     {
-        var votes = Votes(ballot);
-        var half = Math.Max(Present, votes.Count) / 2;
-        return votes.Count(vote => vote.Approves) > half ? true : votes.Count(vote => !vote.Approves) > half ? false : null;
+        lock (_lock)
+        {
+            var votes = _votes.GetValueOrDefault(ballot) ?? [];
+            var approve = votes.Values.Count(vote => vote.Approves);
+            return new Tally(approve, votes.Count - approve, _present.Keys.Union(votes.Keys).Count());
+        }
     }
 
     /// <summary>Returns true for only one caller, which must execute the decision and report a failure.</summary>

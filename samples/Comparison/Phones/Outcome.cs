@@ -18,7 +18,7 @@ internal sealed record Outcome(string? Member, double AfterSeconds, string OldLe
     [UnsupportedOSPlatform("windows")]
     public static Outcome? Of(Column column, Classroom classroom, string phone)
     {
-        if (column.LastRequest is not { } last
+        if (column.State.LastRequest is not { } last
             || column.Ledger.Vacancies(0, BootClock.NowNanoseconds).LastOrDefault(vacancy => vacancy.Began <= last.SeenAt) is not { } vacancy)
         {
             return null;

@@ -3,7 +3,9 @@ using System.Net.NetworkInformation;
 using System.Net.Sockets;
 using System.Runtime.Versioning;
 using System.Text.Json;
+using Comparison.Columns;
 using Comparison.Serving;
+using TaskDispatch.Records;
 
 namespace Comparison.Phones;
 
@@ -35,16 +37,23 @@ internal static class PhoneServer
         app.Use(PageFiles.GuardAsync);
         app.MapPageFile("/", "phone.html", "text/html; charset=utf-8");
         app.MapPageFile("/phone.css", "phone.css", "text/css; charset=utf-8");
-        app.MapPageFile("/phone.js", "phone.js", "text/javascript; charset=utf-8");
-        app.MapPageFile("/words.js", "words.js", "text/javascript; charset=utf-8");
+        app.MapScripts("phone", "words", "evidence");
         app.MapPost("/join", (JoinCall call, HttpContext context) =>
         {
             var (phone, refusal) = classroom.Join(call.Code ?? "", context.Connection.RemoteIpAddress ?? IPAddress.None);
             return phone is null ? Results.Problem(refusal, statusCode: StatusCodes.Status403Forbidden) : Results.Ok(new { phone });
         });
         app.MapPost("/vote", async (VoteCall call) => Results.StatusCode(await VoteAsync(stage, classroom, call)));
-        app.MapGet("/events", (HttpContext context, string phone) =>
-            StreamAsync(context, stage, classroom, phone, app.Lifetime.ApplicationStopping));
+        app.MapGet("/events", async (HttpContext context, string phone) =>
+        {
+            var stopping = app.Lifetime.ApplicationStopping;
+            await StreamAsync(context, stage, classroom, phone, stopping);
+            if (!stopping.IsCancellationRequested)
+            {
+                // Without the phone that has left, the votes already cast can be a majority.
+                await Task.WhenAll(stage.Columns.Select(column => ExecuteMajorityAsync(column, classroom)));
+            }
+        });
         return app;
     }
 
@@ -68,7 +77,7 @@ internal static class PhoneServer
     private static async Task<int> VoteAsync(Stage stage, Classroom classroom, VoteCall call)
     {
         var column = stage.Columns.FirstOrDefault(column => column.Mode.Key == call.Mode);
-        if (column?.Request is not { } request || request.Number != call.Request || request.Revision != call.Revision)
+        if (column?.State.Request is not { } request || request.Number != call.Request || request.Revision != call.Revision)
         {
             // The request was decided or revised just before the vote arrived.
             return StatusCodes.Status409Conflict;
@@ -80,17 +89,28 @@ internal static class PhoneServer
             return StatusCodes.Status403Forbidden;
         }
 
-        if (classroom.Decision(ballot) is { } approves && (request.HasCandidate || !approves) && classroom.TryBeginToCarryOut(ballot))
+        await ExecuteMajorityAsync(column, classroom);
+        return StatusCodes.Status204NoContent;
+    }
+
+    /// <summary>Sends the majority's decision on the open request to the cluster, if there is a majority.</summary>
+    private static async Task ExecuteMajorityAsync(Column column, Classroom classroom)
+    {
+        if (column.State.Request is not { } request)
+        {
+            return;
+        }
+
+        var ballot = new Ballot(column.Mode.Key, request.Number, request.Revision);
+        if (classroom.Count(ballot).Decision is { } approves && (request.HasCandidate || !approves) && classroom.TryBeginToCarryOut(ballot))
         {
             var decision = await column.DecideAsync(
-                approves ? "approve" : "reject", call.Request, call.Revision, "the class decided", CancellationToken.None);
+                approves ? "approve" : "reject", request.Number, request.Revision, "the class decided", CancellationToken.None);
             if (!decision.Done)
             {
                 classroom.CarryingOutFailed(ballot);
             }
         }
-
-        return StatusCodes.Status204NoContent;
     }
 
     private static async Task StreamAsync(HttpContext context, Stage stage, Classroom classroom, string phone, CancellationToken stopping)
@@ -130,19 +150,17 @@ internal static class PhoneServer
     private static object Describe(Stage stage, Classroom classroom, string phone) => new
     {
         classroom.Present,
+        IsSecret = stage.Experiments.FindSecret(BootClock.NowNanoseconds) is not null,
         Columns = stage.Columns.Select(column =>
         {
-            var request = column.Request;
+            var request = column.State.Request;
             var ballot = request is null ? null : new Ballot(column.Mode.Key, request.Number, request.Revision);
-            var votes = ballot is null ? [] : classroom.Votes(ballot);
             return new
             {
                 Mode = column.Mode.Key,
                 column.Mode.Title,
-                Leader = column.Leader?.Life.Member,
                 Request = request?.Body,
-                Approve = votes.Count(vote => vote.Approves),
-                Reject = votes.Count(vote => !vote.Approves),
+                Tally = ballot is null ? null : classroom.Count(ballot),
                 Own = ballot is null ? null : classroom.Own(ballot, phone),
                 Last = request is null ? Outcome.Of(column, classroom, phone) : null,
             };

@@ -12,15 +12,7 @@ internal static class HtmlReport
     {
         var body = new StringBuilder();
         body.Append("<h1>Automatic or operator-approved?</h1>");
-        body.Append(
-            "<p>When the leader fails, should a successor be promoted automatically, or only after an operator approves? The same " +
-            "faults are injected at the same time into clusters of three real processes under the same load.</p>");
         body.Append("<p class=\"verdict\">").Append(Encode(report.Verdict())).Append("</p>");
-        foreach (var warning in report.NotMeasured.Prepend(report.Busy()).OfType<string>())
-        {
-            body.Append("<p class=\"bad\">").Append(Encode(warning)).Append("</p>");
-        }
-
         body.Append(
             "<h2>Yearly loss by operator reaction time <small>computed from the measurements below and the cost you choose</small></h2>");
         body.Append("<div class=\"choose\"><div>")
@@ -28,15 +20,22 @@ internal static class HtmlReport
             .Append(Legend(report))
             .Append("</div><div id=\"year\">")
             .Append(YearPlot(report))
-            .Append("</div></div>");
+            .Append("</div></div><p id=\"pays\" role=\"status\"></p>");
+        foreach (var warning in report.Warnings)
+        {
+            body.Append("<p class=\"bad\">").Append(Encode(warning)).Append("</p>");
+        }
+
         body.Append("<p>").Append(Encode(report.WhatIsLost())).Append("</p>");
-        body.Append("<h2>Measured in this run</h2>").Append(Table(ReportTables.Measured(report)));
+        body.Append("<h2>Measured in this run</h2>");
+        body.Append("<p>The same faults are injected at the same time into clusters of three real processes under the same load.</p>");
+        body.Append(Table(ReportTables.Measured(report)));
         body.Append(report.Violations.Any()
             ? $"<ul class=\"bad\">{string.Concat(report.Violations.Select(violation => $"<li>{Encode(violation)}</li>"))}</ul>"
             : "<p class=\"good\">All checks passed (one leader at a time, increasing terms, no lost or duplicate results) " +
                 "in every scenario and mode.</p>");
         body.Append("<h2>Tasks completed per second in each scenario</h2>")
-            .Append(Legend(report, "<span class=\"key fault\"></span>fault active"));
+            .Append(Legend(report, "<span><span class=\"key fault\"></span>Fault active</span>"));
         foreach (var outcome in report.Outcomes)
         {
             body.Append("<figure><figcaption><b>")
@@ -133,7 +132,7 @@ internal static class HtmlReport
 
     private static string Legend(Report report, string more = "")
     {
-        var keys = report.Modes.Select(mode => $"<span class=\"key {mode.Key}\"></span>{Encode(mode.Title)} ");
+        var keys = report.Modes.Select(mode => $"<span><span class=\"key {mode.Key}\"></span>{Encode(mode.Title)}</span>");
         return $"<p class=\"legend\">{string.Concat(keys)}{more}</p>";
     }
 
@@ -152,20 +151,22 @@ internal static class HtmlReport
     private static string Encode(string text) => WebUtility.HtmlEncode(text);
 
     private const string Style = """
-        :root{color-scheme:light dark;--ink:#1a2230;--soft:#5b6678;--line:#d9dee6;--paper:#fff;
+        :root{font-size:clamp(16px,min(1.25vw,2vh),40px);color-scheme:light dark;
+          --ink:#1a2230;--soft:#5b6678;--line:#d9dee6;--paper:#fff;
           --automatic:#2563eb;--approval:#c2410c;--limits:#0f766e;--bad:#b91c1c}
         @media(prefers-color-scheme:dark){:root{--ink:#e6e9ef;--soft:#9aa5b5;--line:#333c4a;--paper:#12161d;
           --automatic:#7aa2ff;--approval:#ff9d66;--limits:#4fd1c0;--bad:#ff8f8f}}
-        body{font:16px/1.5 system-ui,sans-serif;color:var(--ink);background:var(--paper);max-width:62rem;margin:2rem auto;padding:0 1rem}
-        h1{font-size:1.6rem;margin:0 0 .5rem}h2{font-size:1.15rem;margin:2rem 0 .5rem}
+        body{font:1rem/1.5 system-ui,sans-serif;color:var(--ink);background:var(--paper);max-width:70rem;margin:1.5rem auto;padding:0 1rem}
+        h1{font-size:1.9rem;line-height:1.2;margin:0 0 1rem}h2{font-size:1.15rem;margin:1.5rem 0 .5rem}
         small{color:var(--soft);font-weight:400;font-size:.8em}
         .verdict{font-size:1.1rem;border-left:4px solid var(--automatic);padding:.2rem 0 .2rem .8rem}
         .price{display:grid;grid-template-columns:max-content minmax(8rem,1fr) 5rem;gap:.4rem .8rem;align-items:center;font-size:1.05rem}
         @media(min-width:56rem){.choose{display:grid;grid-template-columns:17rem minmax(0,1fr);gap:0 1.5rem;align-items:center}
-          .choose .price{grid-template-columns:1fr 4rem}.choose label{grid-column:1/-1}.choose .legend span{display:inline-block}}
-        .price output{font-weight:600}.price+p{font-size:1.3rem;font-weight:600}
+          .choose .price{grid-template-columns:1fr 4rem}.choose label{grid-column:1/-1}.choose .legend>span{display:block}}
+        input{accent-color:var(--automatic)}
+        .price output{font-weight:600}#pays{font-size:1.15rem;font-weight:600;margin:.5rem 0}
         .good{color:var(--limits)}.bad{color:var(--bad)}
-        .scroll{overflow-x:auto}table{border-collapse:collapse;font-size:.85rem;font-variant-numeric:tabular-nums}
+        .scroll{overflow-x:auto}table{width:100%;border-collapse:collapse;font-size:.9rem;font-variant-numeric:tabular-nums}
         th,td{text-align:left;padding:.25rem .5rem;border-bottom:1px solid var(--line);white-space:nowrap}
         th{color:var(--soft);font-weight:500;white-space:normal;vertical-align:bottom;line-height:1.25}
         svg{width:100%;height:auto;display:block}.line{fill:none;stroke-width:2.2;stroke-linejoin:round}
@@ -176,7 +177,7 @@ internal static class HtmlReport
         .marktext{fill:var(--ink);font-size:12px;paint-order:stroke;stroke:var(--paper);stroke-width:4px}
         .band.fault{fill:#dc2626;opacity:.1}.key.fault{height:.9rem;background:#dc262633;vertical-align:-.25rem}
         .key{display:inline-block;width:1.4rem;height:.25rem;background:var(--c);margin:0 .4rem .2rem 0}
-        .legend span:not(:first-child){margin-left:1rem}
+        .legend>span{display:inline-block;margin-right:1rem}
         @media(max-width:30rem){.label,.marktext{font-size:17px}.price{display:block}.price label{display:block}
           .price input{width:calc(100% - 5rem);vertical-align:middle}}
         figure{margin:1rem 0}figcaption{font-size:.9rem;color:var(--soft)}figcaption b{color:var(--ink)}

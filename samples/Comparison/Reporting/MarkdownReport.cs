@@ -10,7 +10,7 @@ internal static class MarkdownReport
         var text = new StringBuilder();
         text.AppendLine("# Automatic or operator-approved?").AppendLine();
         text.AppendLine(report.Verdict()).AppendLine();
-        foreach (var warning in report.NotMeasured.Prepend(report.Busy()).OfType<string>())
+        foreach (var warning in report.Warnings)
         {
             text.AppendLine(warning).AppendLine();
         }

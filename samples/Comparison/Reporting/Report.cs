@@ -1,3 +1,4 @@
+using Comparison.Faults;
 using Comparison.Modes;
 using Comparison.Scripting;
 
@@ -31,6 +32,13 @@ internal sealed record Report(
 
     /// <summary>The violated invariants, or empty if there are none.</summary>
     public IEnumerable<string> Violations => Outcomes.SelectMany(outcome => outcome.Modes.SelectMany(mode => Problems(outcome, mode)));
+
+    /// <summary>The reasons to distrust the figures, or empty if there are none.</summary>
+    public IEnumerable<string> Warnings => Outcomes.Where(IsDisturbed)
+        .Select(outcome => $"“{outcome.Name}” was disturbed: a cluster had no leader for longer than the fault explains.")
+        .Prepend(Busy())
+        .Concat(NotMeasured)
+        .OfType<string>();
 
     public string Title(string mode) => Modes.Single(found => found.Key == mode).Title;
 
@@ -84,6 +92,10 @@ internal sealed record Report(
         $"and back within {Words.Time(Script.Year.FalseWithinSeconds)}. This program cannot measure that cost, which includes " +
         "cold caches, repeated work and investigation. Use your own estimate; " +
         $"{Words.Time(Script.Year.MinutesPerFalsePromotion * 60)} is an assumption.";
+
+    private static bool IsDisturbed(ScenarioOutcome outcome) =>
+        FaultCatalogue.All.FirstOrDefault(fault => fault.Key == outcome.Fault) is { } fault
+        && outcome.Modes.Any(mode => fault.IsDisturbed(mode.Mode, mode.WithoutLeaderSeconds));
 
     private static IEnumerable<string> Problems(ScenarioOutcome outcome, ModeOutcome mode)
     {

@@ -11,7 +11,7 @@ internal static class YearControls
 
     private static readonly string Code = PageFiles.Read("report/year.js");
 
-    /// <summary>Returns the sliders and the placeholder for the resulting conclusion.</summary>
+    /// <summary>Returns the sliders.</summary>
     public static string Write(Report report) => $"""
         <div class="price">
         <label for="price">Cost of a false promotion</label>
@@ -21,7 +21,7 @@ internal static class YearControls
         <input type="range" id="reaction" min="0" max="100" step="1">
         <output id="reaction-words">{Words.Time(report.Script.Operator.MedianSeconds)}</output>
         {FreezeSlider(report)}
-        </div><p id="pays" role="status"></p>
+        </div>
         """;
 
     /// <summary>

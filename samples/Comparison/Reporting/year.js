@@ -61,7 +61,7 @@ function draw(price, reaction) {
   for (const answer of answers) element('line', { class: 'answer', x1: xOf(answer), x2: xOf(answer), y1: BOTTOM - 16, y2: BOTTOM });
   element('line', { class: 'mark', x1: xOf(reaction), x2: xOf(reaction), y1: TOP, y2: BOTTOM });
   const isRight = xOf(reaction) < (LEFT + RIGHT) / 2;
-  element('text', { class: 'marktext', x: xOf(reaction) + (isRight ? 5 : -5), y: TOP + 12, 'text-anchor': isRight ? 'start' : 'end' }, reaction === median ? `your class: half within ${words(reaction)}` : `your operators: ${words(reaction)}`);
+  element('text', { class: 'marktext', x: xOf(reaction) + (isRight ? 5 : -5), y: TOP + 12, 'text-anchor': isRight ? 'start' : 'end' }, reaction === median ? `class median: ${words(reaction)}` : `reaction time: ${words(reaction)}`);
 }
 
 function show(price, reaction) {
@@ -70,9 +70,9 @@ function show(price, reaction) {
   const breakEven = longer * 60 / avoided;
   $('price-words').textContent = words(price);
   $('reaction-words').textContent = words(reaction);
-  $('pays').textContent = avoided < 1e-9 ? 'Approval avoids no false promotion here: automatic loses less at any price.'
-    : breakEven <= 0 ? 'Approval pays at any price.'
-    : `Approval pays if a false promotion costs more than ${words(breakEven)}${price > breakEven ? ': it does, at your price.' : ': it does not, at your price.'}`;
+  $('pays').textContent = avoided < 1e-9 ? 'At this reaction time, approval prevents no false promotions, so automatic is better at any cost.'
+    : breakEven <= 0 ? 'At this reaction time, approval pays off at any cost.'
+    : `With these settings, ${price > breakEven ? 'approval' : 'automatic promotion'} loses less. Approval pays off above ${words(breakEven)} per false promotion.`;
   draw(price, reaction);
 }
 

@@ -15,7 +15,7 @@ internal sealed class JsonSection
     {
         _place = place;
         _element =
-            element.ValueKind == JsonValueKind.Object ? element : throw new ScenarioException($"{place}: must be an object, {{ … }}.");
+            element.ValueKind == JsonValueKind.Object ? element : throw new ScenarioException($"{place}: must be an object.");
     }
 
     public double Number(string key, double least, double most, double? otherwise = null)
@@ -46,7 +46,7 @@ internal sealed class JsonSection
 
         return value.ValueKind == JsonValueKind.String && value.GetString() is { Length: > 0 } text
             ? text
-            : throw Wrong(key, value, "must be a text.");
+            : throw Wrong(key, value, "must be a non-empty string.");
     }
 
     public T OneOf<T>(string key, IReadOnlyDictionary<string, T> known)
@@ -54,7 +54,7 @@ internal sealed class JsonSection
         var text = Text(key);
         return known.TryGetValue(text, out var found)
             ? found
-            : throw new ScenarioException($"{_place}: {key}: '{text}' is not known; there are {string.Join(", ", known.Keys)}.");
+            : throw new ScenarioException($"{_place}: {key}: unknown value '{text}'; expected one of {string.Join(", ", known.Keys)}.");
     }
 
     public JsonSection Section(string key) => new($"{_place}: {key}", Find(key) ?? throw Missing(key));
@@ -64,7 +64,7 @@ internal sealed class JsonSection
         var value = Find(key) ?? throw Missing(key);
         return value.ValueKind == JsonValueKind.Array && value.GetArrayLength() > 0
             ? [.. value.EnumerateArray()]
-            : throw Wrong(key, value, "must be a list, [ … ], of at least one.");
+            : throw Wrong(key, value, "must be a non-empty array.");
     }
 
     public IReadOnlyList<double> Numbers(string key, double least, double most) =>
@@ -82,8 +82,8 @@ internal sealed class JsonSection
         foreach (var property in _element.EnumerateObject().Where(property => !_known.Contains(property.Name)))
         {
             throw new ScenarioException(
-                $"{_place}: {property.Name}: is not known; " +
-                $"there are {string.Join(", ", _known.Where(key => key != "//").Order(StringComparer.Ordinal))}.");
+                $"{_place}: {property.Name}: unknown key; " +
+                $"expected one of {string.Join(", ", _known.Where(key => key != "//").Order(StringComparer.Ordinal))}.");
         }
     }
 

@@ -37,7 +37,7 @@ internal static class ScenarioReader
         }
         catch (JsonException error)
         {
-            throw new ScenarioException($"{file}: line {error.LineNumber + 1}: this is not JSON: {error.Message}", error);
+            throw new ScenarioException($"{file}: line {error.LineNumber + 1}: invalid JSON: {error.Message}", error);
         }
     }
 
@@ -50,7 +50,7 @@ internal static class ScenarioReader
             [.. root.List("scenarios").Select((element, index) => ReadScenario(file, element, index))]);
         root.Finish();
         var twins = script.Scenarios.GroupBy(scenario => scenario.Name).FirstOrDefault(group => group.Count() > 1);
-        return twins is null ? script : throw new ScenarioException($"{file}: scenario '{twins.Key}': name: is there twice.");
+        return twins is null ? script : throw new ScenarioException($"{file}: scenario '{twins.Key}': name: must be unique.");
     }
 
     private static Workload ReadWorkload(JsonSection section)

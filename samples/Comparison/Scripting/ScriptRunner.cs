@@ -46,8 +46,8 @@ internal sealed class ScriptRunner(ScenarioFile script, IReadOnlyList<PromotionM
             {
                 say(
                     $"  {outcome.Mode,-10} {outcome.WithoutLeaderSeconds,6:F2} s without a leader, " +
-                    $"{outcome.LeaderChanges} leader changes, {outcome.FalsePromotions} false, {outcome.OperatorActions} approvals, " +
-                    $"{outcome.TasksLost} lost");
+                    $"{outcome.LeaderChanges} leader changes, {outcome.FalsePromotions} false promotions, " +
+                    $"{outcome.OperatorActions} approvals, {outcome.TasksLost} tasks lost");
             }
 
             return new ScenarioOutcome(
@@ -90,7 +90,7 @@ internal sealed class ScriptRunner(ScenarioFile script, IReadOnlyList<PromotionM
             }
             catch (DispatchClusterException error)
             {
-                Say($"New clusters: {error.Message.Split('\n')[0].Trim()}");
+                Say($"Restarting the clusters: {error.Message.Split('\n')[0].Trim()}");
                 await DisposeAsync();
             }
         }

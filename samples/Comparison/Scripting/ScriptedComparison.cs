@@ -79,8 +79,8 @@ internal sealed class ScriptedComparison(
         var unknown = command.Only.FirstOrDefault(name => script.Scenarios.All(scenario => scenario.Name != name));
         return unknown is not null
             ? throw new ScenarioException(
-                $"{command.Script}: there is no scenario '{unknown}'; " +
-                $"there are {string.Join(", ", script.Scenarios.Select(scenario => scenario.Name))}.")
+                $"{command.Script}: unknown scenario '{unknown}'; " +
+                $"expected one of {string.Join(", ", script.Scenarios.Select(scenario => scenario.Name))}.")
             : script with
             {
                 Scenarios =
@@ -109,9 +109,9 @@ internal sealed class ScriptedComparison(
             console.MarkupLineInterpolated($"[bold red]Violation:[/] {violation}");
         }
 
-        foreach (var missing in report.NotMeasured)
+        foreach (var warning in report.Warnings)
         {
-            console.WriteLine(missing);
+            console.WriteLine(warning);
         }
     }
 }

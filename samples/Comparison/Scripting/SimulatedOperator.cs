@@ -33,7 +33,7 @@ internal sealed class SimulatedOperator(Column column, OperatorSettings settings
 
     private async Task LookAsync(CancellationToken cancellationToken)
     {
-        if (column.Request is not { } request)
+        if (column.State.Request is not { } request)
         {
             return;
         }

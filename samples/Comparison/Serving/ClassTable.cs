@@ -1,50 +1,83 @@
 using System.Globalization;
 using System.Net;
-using System.Text;
 using Comparison.Experiments;
 using Comparison.Modes;
-using Comparison.Reporting;
 
 namespace Comparison.Serving;
 
-/// <summary>Compares today's results of the class and the automatic policy, for the top of the report.</summary>
+/// <summary>Compares the class, which decides in the operator-approved cluster, with the automatic policy, for the report.</summary>
 internal static class ClassTable
 {
-    /// <param name="rows">
-    /// Today's experiments. The class decides in the operator-approved cluster, and the automatic cluster is "the machine".
-    /// </param>
-    /// <param name="below">A note on the origin of the rest of the report.</param>
-    public static string Write(IReadOnlyList<ClassResult> rows, string below)
+    private const string Style = """
+        <style>
+        #totals{display:grid;grid-template-columns:repeat(auto-fit,minmax(18rem,1fr));gap:1rem}
+        #totals div{border:1px solid var(--line);border-top:.25rem solid var(--c);border-radius:.5rem;padding:.5rem 1rem}
+        #totals p{margin:0}#totals p:first-child{color:var(--c);font-weight:700}#totals b{font-size:2rem;line-height:1.15}
+        #today td{white-space:normal;vertical-align:top}#today small{display:block;font-size:.9em}
+        </style>
+        """;
+
+    /// <summary>Returns the totals of both, without the disturbed experiments.</summary>
+    public static string WriteTotals(IReadOnlyList<ClassResult> rows)
     {
-        if (rows.Count == 0)
-        {
-            return $"<p><small>{below}</small></p>";
-        }
-
-        var (you, machine) = (Of(rows, PromotionMode.Approval), Of(rows, PromotionMode.Automatic));
-        var text = new StringBuilder("<section id=\"today\"><h1>The class against the machine</h1><p class=\"verdict\">")
-            .Append(CultureInfo.InvariantCulture, $"You: {Sum(you)}. The machine: {Sum(machine)}.</p>")
-            .Append("<div class=\"scroll\"><table><thead><tr><th>today</th><th>you: without a leader</th><th>the machine</th>")
-            .Append("<th>your verdicts</th></tr></thead><tbody>");
-        foreach (var ((result, approve, reject), index) in rows.Select((row, index) => (row, index)))
-        {
-            var seconds = result.Seconds is { } length ? string.Create(CultureInfo.InvariantCulture, $" {length} s") : "";
-            text.Append(CultureInfo.InvariantCulture, $"<tr><td>{WebUtility.HtmlEncode(result.Title)}{seconds}</td>")
-                .Append(CultureInfo.InvariantCulture, $"<td>{Cell(you[index])}</td><td>{Cell(machine[index])}</td>")
-                .Append(approve + reject == 0 ? "<td></td></tr>" : $"<td>{approve} approve, {reject} reject</td></tr>");
-        }
-
-        return text.Append("</tbody></table></div><p><small>").Append(below).Append("</small></p></section>").ToString();
+        ExperimentResult[] results = [.. rows.Select(row => row.Result).Where(result => result is { IsDisturbed: false, IsSecret: false })];
+        return results.Length == 0
+            ? Style
+            : $"{Style}<section id=\"totals\" aria-label=\"Today's totals\">{Totals("The class today", PromotionMode.Approval, results)}" +
+                $"{Totals("Automatic promotion today", PromotionMode.Automatic, results)}</section>";
     }
 
-    private static ExperimentFigures[] Of(IReadOnlyList<ClassResult> rows, PromotionMode mode) =>
-        [.. rows.Select(row => row.Result.Modes.Single(figures => figures.Mode == mode.Key))];
+    /// <summary>Returns a table with a row for each experiment.</summary>
+    public static string Write(IReadOnlyList<ClassResult> rows) => rows.Count == 0
+        ? ""
+        : "<section id=\"today\"><h2>Today's experiments <small>time without a leader</small></h2><div class=\"scroll\"><table>" +
+            "<thead><tr><th>Experiment</th><th>The class</th><th>Automatic promotion</th><th>Votes</th></tr></thead>" +
+            $"<tbody>{string.Concat(rows.Where(row => !row.Result.IsSecret).Select(Row))}</tbody></table></div></section>";
 
-    private static string Sum(ExperimentFigures[] all) =>
-        $"{Words.Time(all.Sum(figures => figures.WithoutLeaderSeconds))} without a leader, {Mistakes(all.Sum(figures => figures.FalsePromotions))}";
+    private static string Totals(string title, PromotionMode mode, ExperimentResult[] results)
+    {
+        ExperimentFigures[] all = [.. results.Select(result => Of(result, mode))];
+        Verdict[] verdicts = [.. all.Select(figures => figures.Verdict).OfType<Verdict>()];
+        var surprises = verdicts.Length == 0
+            ? ""
+            : $", right in {verdicts.Count(verdict => verdict.IsRight)} of {Count(verdicts.Length, "surprise")}";
+        return $"<div class=\"{mode.Key}\"><p>{title}</p>" +
+            $"<p><b>{Seconds(all.Sum(figures => figures.WithoutLeaderSeconds))}</b> without a leader</p>" +
+            $"<p>{Count(all.Sum(figures => figures.FalsePromotions), "false promotion")}{surprises}</p></div>";
+    }
 
-    private static string Cell(ExperimentFigures figures) =>
-        Words.Time(figures.WithoutLeaderSeconds) + (figures.FalsePromotions > 0 ? $", {Mistakes(figures.FalsePromotions)}" : "");
+    private static string Row(ClassResult row)
+    {
+        var (result, approve, reject) = row;
+        var title = (result.IsSurprise ? "Surprise: " : "") + WebUtility.HtmlEncode(result.Title)
+            + (result.Seconds is { } length ? string.Create(CultureInfo.InvariantCulture, $", {length} s") : "")
+            + Note(!result.HasFence, "No fence", "bad")
+            + Note(result.IsDisturbed, "Disturbed, not in the totals", "bad");
+        return $"<tr><td>{title}</td><td>{Cell(Of(result, PromotionMode.Approval))}</td>" +
+            $"<td>{Cell(Of(result, PromotionMode.Automatic))}</td>" +
+            $"<td>{(approve + reject == 0 ? "" : $"{approve} approve, {reject} reject")}</td></tr>";
+    }
 
-    private static string Mistakes(int count) => count == 1 ? "1 false promotion" : $"{count} false promotions";
+    private static string Cell(ExperimentFigures figures)
+    {
+        var (twice, rejected) = figures.LateWrites;
+        return Seconds(figures.WithoutLeaderSeconds)
+            + (figures.Predicted is { } predicted ? $" (predicted {Seconds(predicted)})" : "")
+            + (figures.Verdict is { } verdict
+                ? Note(isShown: true, verdict.Text, verdict.IsRight ? "good" : "bad")
+                : Note(figures.FalsePromotions > 0, Count(figures.FalsePromotions, "false promotion"), "bad"))
+            + Note(twice > 0, $"{Count(twice, "task")} processed twice", "bad")
+            + Note(rejected > 0, $"{Count(rejected, "late write")} rejected", "good");
+    }
+
+    private static ExperimentFigures Of(ExperimentResult result, PromotionMode mode) =>
+        result.Modes.Single(figures => figures.Mode == mode.Key);
+
+    private static string Note(bool isShown, string text, string style) => isShown ? $"<small class=\"{style}\">{text}</small>" : "";
+
+    /// <summary>Always in seconds, so that any two figures can be compared at a glance.</summary>
+    private static string Seconds(double value) =>
+        value.ToString(value >= 10 ? "F0" : value is > 0 and < 0.1 ? "0.0#" : "0.#", CultureInfo.InvariantCulture) + " s";
+
+    private static string Count(long count, string noun) => count == 1 ? $"1 {noun}" : $"{count} {noun}s";
 }

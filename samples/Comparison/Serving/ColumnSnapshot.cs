@@ -2,14 +2,16 @@ using System.Runtime.Versioning;
 using System.Text.Json;
 using Comparison.Columns;
 using Comparison.Experiments;
+using Comparison.Modes;
 using Comparison.Phones;
 
 namespace Comparison.Serving;
 
 /// <summary>One cluster, as the page shows it.</summary>
+[UnsupportedOSPlatform("windows")]
 internal sealed record ColumnSnapshot
 {
-    /// <summary>The time span of the plot.</summary>
+    /// <summary>The time span of the live plot.</summary>
     public const int PlotSeconds = 90;
 
     public required string Mode { get; init; }
@@ -62,6 +64,15 @@ internal sealed record ColumnSnapshot
     /// <summary>The votes within the plot's time span.</summary>
     public required IReadOnlyList<VoteSnapshot> Votes { get; init; }
 
+    /// <summary>The plot of the latest experiment, or null before the first.</summary>
+    public required Timeline? Experiment { get; init; }
+
+    /// <summary>Whether the page hides this lane, because it would reveal a surprise.</summary>
+    public bool IsCovered { get; init; }
+
+    /// <summary>The phones' votes on the open request, or null.</summary>
+    public required Tally? Tally { get; init; }
+
     /// <summary>The promotion request with its evidence, as returned by the management API, or null.</summary>
     public required JsonElement? Request { get; init; }
 
@@ -72,24 +83,32 @@ internal sealed record ColumnSnapshot
 
     /// <param name="column">The cluster.</param>
     /// <param name="classroom">The class with its phones, or null.</param>
+    /// <param name="window">The period of the latest experiment, or null.</param>
+    /// <param name="isSecret">Whether that experiment's fault must stay hidden.</param>
     /// <param name="now">The instant, in nanoseconds.</param>
-    /// <param name="isSecret">Whether the current fault must stay hidden.</param>
-    [UnsupportedOSPlatform("windows")]
-    public static ColumnSnapshot Of(Column column, Classroom? classroom, long now, bool isSecret)
+    public static ColumnSnapshot Of(Column column, Classroom? classroom, ExperimentWindow? window, bool isSecret, long now)
     {
-        const int StoryLines = 12;
-        var vacancies = column.Ledger.Vacancies(column.CountedFrom, now);
-        var leader = column.Leader;
+        const int StoryLines = 20;
+        var secret = isSecret ? window?.Experiment : null;
+        var isCovered = secret is not null && column.Mode != PromotionMode.Approval;
+
+        // During a surprise, the ledger is shown as it was before the fault, and only what the members report is added.
+        var shownUntil = secret?.Began ?? long.MaxValue;
+        var vacancies = column.Ledger.Vacancies(column.CountedFrom, now).Where(vacancy => vacancy.Began < shownUntil).ToArray();
+        var last = column.Ledger.Spans().LastOrDefault(span => span.Began < shownUntil);
+        var vacantSince = secret is null ? last?.Ended : isCovered ? null : column.State.VacantSince;
+        var vacantSeconds = Math.Max(0, now - (vacantSince ?? now)) / 1e9;
+        var leader = vacantSince is null && !isCovered ? last?.Life.Member : null;
+        var live = Plot(now, PlotSeconds);
         var counted = column.Counted;
-        var coordinator = column.Status?.TryGetProperty("coordinator", out var found) == true ? found.GetString() : null;
         return new ColumnSnapshot
         {
             Mode = column.Mode.Key,
             Title = column.Mode.Title,
             Says = column.Mode.Says,
-            Leader = leader?.Life.Member,
-            Term = column.Ledger.Spans() is [.., var last] ? last.Term : 0,
-            VacantSeconds = vacancies is [.., { After: null } open] ? open.Seconds : 0,
+            Leader = leader,
+            Term = last?.Term ?? 0,
+            VacantSeconds = vacantSeconds,
             WithoutLeaderSeconds = vacancies.Sum(vacancy => vacancy.Seconds),
             Promotions = vacancies.Count(vacancy => vacancy.IsPromotion),
             FalsePromotions = vacancies.Count(vacancy => vacancy.IsFalse(ExperimentFigures.FalseWithinSeconds)),
@@ -97,47 +116,32 @@ internal sealed record ColumnSnapshot
             Waiting = counted is null ? 0 : counted.Counts.Queued + counted.Counts.Assigned,
             Lost = counted?.Lost ?? 0,
             RecordedTwice = counted?.Counts.RecordedTwice ?? 0,
-            RecordedByReplaced = column.RecordedByReplaced,
-            RefusedWrites = column.RefusedWrites,
-            Members =
-            [
-                .. column.Cluster.Names.Select(name => new MemberSnapshot(
-                    name, column.Note(name) is { } note ? isSecret ? "gives no answer" : note : "running", name == leader?.Life.Member, name == coordinator)),
-            ],
-            PerSecond = column.Work.PerSecond(now, PlotSeconds),
-            PerSecondAgo = now % 1_000_000_000 / 1e9,
-            Vacancies =
-            [
-                .. vacancies.Where(vacancy => now - vacancy.Until < PlotSeconds * 1e9)
-                    .Select(vacancy => (IReadOnlyList<double>)[(now - vacancy.Began) / 1e9, (now - vacancy.Until) / 1e9]),
-            ],
-            Led =
-            [
-                .. column.Ledger.Spans()
-                    .Where(span => now - (span.Ended ?? now) < PlotSeconds * 1e9)
-                    .Select(span => new Leading(span.Life.Member, span.Term, (now - span.Began) / 1e9, (now - (span.Ended ?? now)) / 1e9)),
-            ],
-            Votes = VotesOf(column, classroom, now),
-            Request = column.Request?.Body,
-            Seat = column.Seat,
-            Story = [.. column.Happenings.Where(happening => !(isSecret && happening.IsOfFault)).TakeLast(StoryLines)],
+            RecordedByReplaced = column.LateWrites.Accepted,
+            RefusedWrites = column.LateWrites.Rejected,
+            Members = isCovered ? [] : [.. column.Cluster.Names.Select(Describe)],
+            PerSecond = live.PerSecond,
+            PerSecondAgo = live.PerSecondAgo,
+            Vacancies = live.Vacancies,
+            Led = live.Led,
+            Votes = live.Votes,
+            Experiment = window is null ? null : Plot(window.End, window.Seconds),
+            IsCovered = isCovered,
+            Tally = Ballot.Of(column) is { } ballot ? classroom?.Count(ballot) : null,
+            Request = column.State.Request?.Body,
+            Seat = column.State.Seat,
+            Story = [.. column.Log.Before(shownUntil).TakeLast(StoryLines)],
         };
-    }
 
-    [UnsupportedOSPlatform("windows")]
-    private static IReadOnlyList<VoteSnapshot> VotesOf(Column column, Classroom? classroom, long now)
-    {
-        if (classroom is null)
-        {
-            return [];
-        }
+        MemberSnapshot Describe(string member) => new(member, StateOf(member), member == leader, member == column.State.Coordinator);
 
-        var open = column.Request is { } request ? classroom.Votes(new Ballot(column.Mode.Key, request.Number, request.Revision)) : [];
-        return
-        [
-            .. classroom.Votes(column.Mode.Key)
-                .Where(vote => now - vote.At < PlotSeconds * 1e9)
-                .Select(vote => new VoteSnapshot((now - vote.At) / 1e9, vote.Approves, open.Contains(vote), vote.ReactionSeconds)),
-        ];
+        string StateOf(string member) =>
+            secret is null ? column.Note(member) ?? "running"
+            : leader is null && member == last?.Life.Member ? "unresponsive"
+            : "running";
+
+        Timeline Plot(long end, int seconds) =>
+            isCovered ? Timeline.Empty
+            : secret is null ? Timeline.Of(column, classroom, end, seconds)
+            : Timeline.Of(column, classroom, end, seconds).AsReported(secret, vacantSeconds, end);
     }
 }

@@ -16,7 +16,7 @@ internal sealed record FaultCall(double? Seconds = null, IReadOnlyDictionary<str
     public string? Problem(FaultInfo fault, IEnumerable<string> modes) =>
         Seconds is { } seconds && !(seconds is >= 1 and <= Most) ? $"seconds: must be from 1 to {Most}."
         : Predictions?.Keys.FirstOrDefault(key => !modes.Contains(key)) is { } unknown
-            ? $"predictions: there is no cluster '{unknown}'; there are {string.Join(", ", modes)}."
+            ? $"predictions: unknown cluster '{unknown}'; expected one of {string.Join(", ", modes)}."
         : Predictions?.Values.Any(value => !(value is >= 0 and <= Most)) == true ? $"predictions: must be from 0 to {Most} seconds."
         : IsSecret && !Surprise.CanBe(fault) ? $"isSecret: {fault.Key} cannot be a surprise."
         : null;

@@ -31,9 +31,9 @@ internal sealed class LiveComparison(CommandLine command, IAnsiConsole console)
             await ServeAsync(app, "--port", command.Port, cancellationToken);
             console.MarkupLineInterpolated($"The page is at [bold]{app.Urls.First()}[/]");
             await using var phones = await ServePhonesAsync(stage, cancellationToken);
-            console.WriteLine($"Starting {columns.Length} clusters of three processes. The page says what it waits for ...");
+            console.WriteLine($"Starting {columns.Length} clusters of three processes. The page shows the progress.");
             await start.RunAsync(cancellationToken);
-            console.MarkupLine("[bold]Ready.[/] Ctrl+C ends everything.");
+            console.MarkupLine("[bold]Ready.[/] Press Ctrl+C to stop.");
             await app.WaitForShutdownAsync(cancellationToken);
             return 0;
         }
@@ -54,9 +54,9 @@ internal sealed class LiveComparison(CommandLine command, IAnsiConsole console)
         var app = PhoneServer.Build(stage, classroom, port);
         await ServeAsync(app, "--phones", port, cancellationToken);
         stage.PhoneAddress = PhoneServer.Address(app);
-        var address = stage.PhoneAddress ?? "(this machine has no address in a network)";
-        console.MarkupInterpolated($"Phones find theirs at [bold]{address}[/], code [bold]{classroom.Code}[/]. ");
-        console.WriteLine("With the code a phone may approve and reject, and nothing else.");
+        var address = stage.PhoneAddress ?? "(this machine has no network address)";
+        console.MarkupInterpolated($"Phones can join at [bold]{address}[/], code [bold]{classroom.Code}[/]. ");
+        console.WriteLine("A phone can only approve or reject requests.");
         return app;
     }
 
@@ -68,7 +68,8 @@ internal sealed class LiveComparison(CommandLine command, IAnsiConsole console)
         }
         catch (IOException error)
         {
-            throw new FormatException($"{option}: {port} cannot be used: {error.Message} Choose another, or 0 for any free one.", error);
+            throw new FormatException(
+                $"{option}: cannot listen on port {port}: {error.Message} Choose another, or 0 for any free port.", error);
         }
     }
 

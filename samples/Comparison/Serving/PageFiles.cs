@@ -16,11 +16,19 @@ internal static class PageFiles
         app.MapGet(route, () => Results.Text(text, type, Encoding.UTF8));
     }
 
+    public static void MapScripts(this WebApplication app, params string[] names)
+    {
+        foreach (var name in names)
+        {
+            app.MapPageFile($"/{name}.js", $"{name}.js", "text/javascript; charset=utf-8");
+        }
+    }
+
     /// <summary>Reads an embedded resource.</summary>
     public static string Read(string name)
     {
         using var stream = Assembly.GetExecutingAssembly().GetManifestResourceStream(name)
-            ?? throw new InvalidOperationException($"{name} is not there.");
+            ?? throw new InvalidOperationException($"The embedded resource {name} does not exist.");
         using var reader = new StreamReader(stream, Encoding.UTF8);
         return reader.ReadToEnd();
     }

@@ -2,6 +2,7 @@ using System.Runtime.Versioning;
 using System.Text.Json;
 using Comparison.Faults;
 using Comparison.Phones;
+using TaskDispatch.Records;
 
 namespace Comparison.Serving;
 
@@ -17,17 +18,15 @@ internal static class PageRoutes
         app.Use(PageFiles.GuardAsync);
         app.MapPageFile("/", "index.html", "text/html; charset=utf-8");
         app.MapPageFile("/page.css", "page.css", "text/css; charset=utf-8");
-        foreach (var script in new[] { "page", "plot", "words", "controls", "request", "results", "seat", "lesson" })
-        {
-            app.MapPageFile($"/{script}.js", $"{script}.js", "text/javascript; charset=utf-8");
-        }
-
+        app.MapScripts("page", "plot", "words", "controls", "request", "results", "seat", "lesson", "lanes", "views", "evidence");
         app.MapGet("/faults", () => FaultCatalogue.All.Append(Surprise.Info).Select(fault => new
         {
             fault.Key,
             fault.Title,
-            fault.Watch,
+            fault.Label,
             fault.Asks,
+            fault.Setup,
+            fault.Watch,
             fault.Showed,
             fault.Seconds,
             fault.IsInLesson,
@@ -83,7 +82,8 @@ internal static class PageRoutes
         {
             do
             {
-                await context.Response.WriteAsync($"data: {JsonSerializer.Serialize(Snapshot.Of(stage), Json)}\n\n", end.Token);
+                var snapshot = Snapshot.Of(stage, BootClock.NowNanoseconds);
+                await context.Response.WriteAsync($"data: {JsonSerializer.Serialize(snapshot, Json)}\n\n", end.Token);
                 await context.Response.Body.FlushAsync(end.Token);
             }
             while (await timer.WaitForNextTickAsync(end.Token));

@@ -1,11 +1,12 @@
 using System.Runtime.Versioning;
 using System.Text;
 using System.Text.Json;
+using Comparison.Experiments;
 
 namespace Comparison.Serving;
 
 /// <summary>
-/// Serves the report generated on this machine, or else the bundled one. The page starts with the class's results from today and plots its
+/// Serves the report generated on this machine, or else the bundled one. The page adds the class's results from today and plots its
 /// reaction times.
 /// </summary>
 [UnsupportedOSPlatform("windows")]
@@ -15,9 +16,6 @@ internal static class ReportPage
     private const string ContentSecurity =
         "default-src 'none'; script-src 'unsafe-inline'; style-src 'unsafe-inline'; base-uri 'none'; form-action 'none'; " +
         "frame-ancestors 'none'";
-
-    private const string Begin = "<body>";
-    private const string End = "</body>";
 
     /// <param name="app">The page's server.</param>
     /// <param name="directory">The output directory of scripted runs.</param>
@@ -29,21 +27,33 @@ internal static class ReportPage
         {
             var own = Path.Combine(directory, "report.html");
             var (report, from) = File.Exists(own)
-                ? (File.ReadAllText(own), "The report below was written by a script on this machine.")
-                : (finished, "The report below comes with the program: it was measured on another machine, by a script.");
+                ? (File.ReadAllText(own), "The yearly projection uses a scripted run on this machine.")
+                : (finished, "The yearly projection uses the bundled measurements from a scripted run on another machine.");
             context.Response.Headers.ContentSecurityPolicy = ContentSecurity;
             return Results.Text(
-                WithClass(report, ClassTable.Write(stage.Today(), from), stage.Classroom?.Reactions ?? []),
+                WithClass(report, from, stage.Today(), stage.Classroom?.Reactions ?? []),
                 "text/html; charset=utf-8",
                 Encoding.UTF8);
         });
     }
 
-    /// <summary>Inserts today's results at the top, and the reaction times in seconds as data for the report's script.</summary>
-    internal static string WithClass(string report, string today, IReadOnlyList<double> reactions) => report
-        .Replace(Begin, Begin + today, StringComparison.Ordinal)
-        .Replace(
-            End,
-            $"<script type=\"application/json\" id=\"class\">{JsonSerializer.Serialize(reactions)}</script>{End}",
-            StringComparison.Ordinal);
+    /// <summary>Adds the class's totals above the report's plot, and its table below, so that the plot is on the first screen.</summary>
+    /// <param name="report">The report.</param>
+    /// <param name="origin">A note on the origin of the report's measurements.</param>
+    /// <param name="today">Today's experiments.</param>
+    /// <param name="reactions">The reaction times in seconds, which the report's script plots.</param>
+    internal static string WithClass(string report, string origin, IReadOnlyList<ClassResult> today, IReadOnlyList<double> reactions)
+    {
+        const string Title = "</h1>", Heading = "<h2>", End = "</body>";
+        var belowTitle = report.IndexOf(Title, StringComparison.Ordinal) + Title.Length;
+        var belowPlot = report.IndexOf(Heading, Math.Max(0, report.IndexOf("</svg>", StringComparison.Ordinal)), StringComparison.Ordinal);
+        return belowPlot < belowTitle
+            ? report
+            : report.Insert(belowPlot, $"<p><small>{origin}</small></p>{ClassTable.Write(today)}")
+                .Insert(belowTitle, ClassTable.WriteTotals(today))
+                .Replace(
+                    End,
+                    $"<script type=\"application/json\" id=\"class\">{JsonSerializer.Serialize(reactions)}</script>{End}",
+                    StringComparison.Ordinal);
+    }
 }

@@ -1,6 +1,5 @@
 using System.Runtime.Versioning;
 using Comparison.Experiments;
-using TaskDispatch.Records;
 
 namespace Comparison.Serving;
 
@@ -12,6 +11,7 @@ namespace Comparison.Serving;
 /// <param name="HasFence">Whether fencing is on.</param>
 /// <param name="Unasked">The number of vacancies that no fault explains.</param>
 /// <param name="Faults">The faults in the plot: from and to, in seconds before now.</param>
+/// <param name="Window">The period of the latest experiment, or null before the first.</param>
 /// <param name="Columns">The clusters.</param>
 /// <param name="Results">The results of the experiments.</param>
 /// <param name="Phones">The class with its phones, or null.</param>
@@ -24,31 +24,35 @@ internal sealed record Snapshot(
     bool HasFence,
     int Unasked,
     IReadOnlyList<IReadOnlyList<double>> Faults,
+    ExperimentWindow? Window,
     IReadOnlyList<ColumnSnapshot> Columns,
     IReadOnlyList<ExperimentResult> Results,
     PhoneSnapshot? Phones)
 {
     private static readonly long BusyFor = (long)TimeSpan.FromSeconds(15).TotalNanoseconds;
 
-    public static Snapshot Of(Stage stage)
+    public static Snapshot Of(Stage stage, long now)
     {
-        var now = BootClock.NowNanoseconds;
-        var isSecret = stage.Experiments.IsSecret;
-        var results = stage.Experiments.Results();
+        var results = stage.Experiments.Results(now);
+
+        // Omit an experiment that has started since the results were read.
+        var experiments = stage.Experiments.All.Take(results.Count).ToArray();
+        var isSecret = results is [.., { IsSecret: true }];
+        var window = experiments is [.., var latest] ? ExperimentWindow.Of(latest, stage.Columns, now) : null;
         return new Snapshot(
             stage.WaitsFor(),
             stage.Playing?.Key,
             stage.Undecided,
-            stage.Columns.Any(column => column.Lateness.WasTooLate(now - BusyFor, until: null))
-                || (results is [.., var last] && last.Modes.Any(mode => mode.Waited is null)),
+            stage.Columns.Any(column => column.Lateness.WasTooLate(now - BusyFor, until: null)),
             stage.HasFence,
-            stage.Experiments.CountUnasked(),
+            stage.Experiments.CountUnasked(now),
             [
-                .. stage.Experiments.All.Select(experiment =>
+                .. experiments.Select(experiment =>
                         (IReadOnlyList<double>)[(now - experiment.Began) / 1e9, (now - (experiment.Ended ?? now)) / 1e9])
                     .Where(fault => fault[1] < ColumnSnapshot.PlotSeconds),
             ],
-            [.. stage.Columns.Select(column => ColumnSnapshot.Of(column, stage.Classroom, now, isSecret))],
+            window,
+            [.. stage.Columns.Select(column => ColumnSnapshot.Of(column, stage.Classroom, window, isSecret, now))],
             results,
             stage.Classroom is { } classroom
                 ? new PhoneSnapshot(stage.PhoneAddress, classroom.Code, classroom.Present, Median(classroom.Reactions))

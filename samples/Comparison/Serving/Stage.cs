@@ -3,6 +3,7 @@ using Comparison.Columns;
 using Comparison.Experiments;
 using Comparison.Faults;
 using Comparison.Phones;
+using TaskDispatch.Records;
 
 namespace Comparison.Serving;
 
@@ -48,17 +49,17 @@ internal sealed class Stage(IReadOnlyList<Column> columns) : IAsyncDisposable
         {
             if (Playing is not null || WaitsFor() is not null)
             {
-                return "One experiment at a time: the last one is not over yet.";
+                return "Wait until startup or the current experiment has finished.";
             }
 
             // A cluster without a leader cannot lose one, so the result would be a misleading 0 s.
             if (fault.Kind != FaultKind.RestartAll && Undecided is { } title)
             {
-                return $"First decide: {title} has no leader.";
+                return $"{title} has no leader. Promote one before the next experiment.";
             }
 
             Playing = isSurprise ? Surprise.Info : fault;
-            Experiments.Begin(fault, isSurprise, duration.TotalSeconds, predictions);
+            Experiments.Begin(fault, isSurprise, duration.TotalSeconds, predictions, BootClock.NowNanoseconds);
             _enough = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
             _playing = Task.Run(() => PlayAsync(fault, duration, _enough.Task));
             return null;
@@ -82,6 +83,7 @@ internal sealed class Stage(IReadOnlyList<Column> columns) : IAsyncDisposable
     {
         await Task.WhenAll(Columns.Select(column => column.SetFenceAsync(isOn, cancellationToken)));
         HasFence = isOn;
+        Experiments.SetFence(isOn);
     }
 
     /// <summary>Returns all results of the lesson, including those from before a reset.</summary>
@@ -120,7 +122,7 @@ internal sealed class Stage(IReadOnlyList<Column> columns) : IAsyncDisposable
     }
 
     private IReadOnlyList<ClassResult> Current() =>
-        Experiments.Results([.. (Classroom?.Verdicts() ?? []).Select(vote => (vote.At, vote.Approves))]);
+        Experiments.Results([.. (Classroom?.Verdicts() ?? []).Select(vote => (vote.At, vote.Approves))], BootClock.NowNanoseconds);
 
     private async Task PlayAsync(FaultInfo fault, TimeSpan duration, Task enough)
     {
@@ -132,14 +134,14 @@ internal sealed class Stage(IReadOnlyList<Column> columns) : IAsyncDisposable
         {
             foreach (var column in Columns)
             {
-                column.Say($"the fault ended early: {error.Message}");
+                column.Log.Add($"The fault ended early: {error.Message}");
             }
         }
         finally
         {
             lock (_lock)
             {
-                Experiments.End(isEarly: enough.IsCompleted);
+                Experiments.End(isEarly: enough.IsCompleted, BootClock.NowNanoseconds);
                 Playing = null;
             }
         }

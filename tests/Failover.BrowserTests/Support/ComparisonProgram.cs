@@ -28,6 +28,10 @@ public sealed partial class ComparisonProgram : IAsyncDisposable, ICollectionFix
     /// <summary>What it has printed so far.</summary>
     public string Output => string.Join(Environment.NewLine, _output);
 
+    /// <summary>The loopback URL of the phones' page, and the join code.</summary>
+    public (string Address, string Code) Phones =>
+        (PhoneLine().Match(Output).Result("http://127.0.0.1:$1/"), PhoneLine().Match(Output).Groups[2].Value);
+
     /// <summary>What the page is told now.</summary>
     public async Task<JsonNode> SnapshotAsync()
     {
@@ -62,4 +66,7 @@ public sealed partial class ComparisonProgram : IAsyncDisposable, ICollectionFix
 
     [GeneratedRegex(@"http://127\.0\.0\.1:\d+")]
     private static partial Regex Address();
+
+    [GeneratedRegex(@"Phones can join at \S+?:(\d+), code (\d{4})")]
+    private static partial Regex PhoneLine();
 }

@@ -7,17 +7,12 @@ namespace Failover.BrowserTests.Support;
 /// <summary>The comparison's page in a browser.</summary>
 internal sealed class ComparisonView(WatchedPage view)
 {
-    /// <summary>Gives the first that cannot be seen whole, or an empty text: outside the window, or below something else.</summary>
-    private const string Unseen = """
-        selectors => selectors.find(selector => [...document.querySelectorAll(selector)].some(element => {
-          const { left, top, right, bottom } = element.getBoundingClientRect();
-          const over = document.elementFromPoint((left + right) / 2, (top + bottom) / 2);
-          return left < 0 || top < 0 || right > innerWidth || bottom > innerHeight || !over || !(element.contains(over) || over.contains(element));
-        }) || !document.querySelector(selector)) ?? ''
-        """;
+    public static readonly object Landmarks = new { main = 1, h1 = 1 };
 
-    /// <summary>A projector, a better one, and a phone.</summary>
-    private static readonly (int Width, int Height)[] Screens = [(1280, 800), (1920, 1080), (390, 844)];
+    private static readonly TimeSpan VoteTimeout = TimeSpan.FromMinutes(5);
+
+    private static readonly string Layout =
+        new StreamReader(typeof(ComparisonView).Assembly.GetManifestResourceStream("layout.js")!).ReadToEnd();
 
     public IPage Page => view.Page;
 
@@ -27,87 +22,93 @@ internal sealed class ComparisonView(WatchedPage view)
 
     public ILocator Request => Page.Locator(".request.approval");
 
-    public ILocator Button(string fault) => Page.GetByRole(AriaRole.Button, new PageGetByRoleOptions { Name = fault, Exact = true });
+    /// <summary>Matches while a fault is active.</summary>
+    public ILocator Active => Page.Locator("#run[aria-pressed=true]");
+
+    /// <summary>Matches while the next experiment can start.</summary>
+    public ILocator Idle => Page.Locator("#run[aria-pressed=false]:enabled");
+
+    public ILocator Button(string name) => Page.GetByRole(AriaRole.Button, new PageGetByRoleOptions { Name = name, Exact = true });
 
     public async Task GoAsync(string address)
     {
         await Page.GotoAsync(address, new PageGotoOptions { WaitUntil = WaitUntilState.Commit });
         await Expect(Page.Locator(".lane")).ToHaveCountAsync(2);
-        await Expect(Page.Locator("#connection")).ToBeHiddenAsync();
     }
 
-    /// <summary>All of these can be seen whole without scrolling, on each screen and in each theme; pictures are taken if that was asked for.</summary>
-    /// <param name="picture">How the pictures' names begin.</param>
-    /// <param name="selectors">What must be seen, by the screen's width.</param>
-    /// <param name="isStill">Whether it must still be seen; what it depends on may end meanwhile.</param>
-    public async Task ExpectInViewAsync(string picture, Func<int, string[]> selectors, Func<Task<bool>>? isStill = null)
+    /// <summary>Returns the text that overlaps other text or a plot, or is cut off.</summary>
+    public Task<string[]> LayoutProblemsAsync() => Page.EvaluateAsync<string[]>(Layout);
+
+    /// <summary>Selects an experiment, enters a prediction of 3 s for each cluster, and waits until the page shows that it runs.</summary>
+    /// <param name="key">The fault's key.</param>
+    /// <param name="seconds">The duration to select, for a fault that has a choice.</param>
+    public async Task RunAsync(string key, int? seconds = null)
     {
-        foreach (var (width, height) in Screens)
+        var button = Page.Locator($"#faults button[value={key}]");
+        await (await button.CountAsync() > 0 ? button.ClickAsync() : Page.Locator("#more").SelectOptionAsync(key));
+        if (seconds is not null)
         {
-            foreach (var scheme in new[] { ColorScheme.Light, ColorScheme.Dark })
-            {
-                await view.ShowOnAsync(width, height, scheme);
-                if (!await IsInViewAsync(selectors(width), isStill))
-                {
-                    return;
-                }
-
-                await view.PictureAsync($"{picture}-{width}-{scheme}", isWhole: false);
-            }
+            await Page.Locator($"#seconds input[value='{seconds}'] + span").ClickAsync();
         }
+
+        await Automatic.Locator("input").FillAsync("3");
+        await Approval.Locator("input").FillAsync("3");
+
+        // On a busy machine, a cluster can lose its leader just before the click, and the server then rejects the experiment.
+        var (result, rejected) = (Automatic.Locator(".result:visible"), Page.Locator("#hint", new() { HasText = "has no leader" }));
+        do
+        {
+            await ApproveUntilAsync(Idle.Or(result).First);
+            await ClickIfPresentAsync(Page.Locator("main:has(.predict:not([hidden]))").Locator(Idle));
+        }
+        while (await WhichAsync(result, rejected) != result);
     }
 
-    /// <summary>Ends the fault that is played, as somebody does who has seen enough.</summary>
-    public Task EndFaultAsync() => Page.Locator("#faults button[aria-pressed=true]").ClickAsync();
+    /// <summary>Ends the fault early, unless it has already ended.</summary>
+    public Task EndFaultAsync() => ClickIfPresentAsync(Active);
 
-    /// <summary>Waits until no fault is played any more and somebody leads on both sides; approves what is asked for.</summary>
+    /// <summary>Waits until the fault has ended and both clusters have a leader. Approves any request that remains open.</summary>
     public async Task SettleAsync()
     {
-        await Expect(Page.Locator("button[aria-pressed=true]")).ToHaveCountAsync(0);
-        foreach (var lane in new[] { Automatic, Approval })
-        {
-            var led = lane.Locator(".leader:not(.nobody)");
-            var approve = Page.Locator(".request .approve:enabled");
-            while (await WhichAsync(led, approve) != led)
-            {
-                await ApproveAsync();
-                await Task.Delay(TimeSpan.FromMilliseconds(300), TimeProvider.System, TestContext.Current.CancellationToken);
-            }
-        }
-
-        await Expect(Page.Locator("#faults button:disabled")).ToHaveCountAsync(0);
-        await Expect(Page.Locator("#faults button:enabled")).Not.ToHaveCountAsync(0);
+        await Expect(Active).ToHaveCountAsync(0);
+        await ApproveUntilAsync(Idle);
     }
 
-    /// <summary>Waits until one of the two is visible, and says which.</summary>
+    /// <summary>Approves all requests until an element is visible.</summary>
+    public async Task ApproveUntilAsync(ILocator done)
+    {
+        var approve = Page.Locator(".request .approve:enabled");
+        while (await WhichAsync(done, approve) != done)
+        {
+            await ClickIfPresentAsync(approve);
+            await Task.Delay(TimeSpan.FromMilliseconds(300), TimeProvider.System, TestContext.Current.CancellationToken);
+        }
+    }
+
+    /// <summary>Casts the same vote on each phone until an element is visible. A new revision of the request needs a new vote.</summary>
+    public static async Task VoteUntilAsync(IReadOnlyList<WatchedPage> phones, string verb, ILocator done)
+    {
+        var began = TimeProvider.System.GetTimestamp();
+        while (!await done.IsVisibleAsync())
+        {
+            Assert.True(TimeProvider.System.GetElapsedTime(began) < VoteTimeout, "The votes had no effect.");
+            foreach (var phone in phones)
+            {
+                await ClickIfPresentAsync(phone.Page.Locator($"section:not([hidden]) .buttons:not([hidden]) .{verb}"));
+            }
+
+            await Task.Delay(TimeSpan.FromMilliseconds(300), TimeProvider.System, TestContext.Current.CancellationToken);
+        }
+    }
+
+    /// <summary>Waits until one of the two is visible, and returns it.</summary>
     public static async Task<ILocator> WhichAsync(ILocator one, ILocator other)
     {
         await Expect(one.Or(other).First).ToBeVisibleAsync();
         return await one.IsVisibleAsync() ? one : other;
     }
 
-    /// <summary>The page draws itself a few times a second, so what was resized needs a moment.</summary>
-    private async Task<bool> IsInViewAsync(string[] selectors, Func<Task<bool>>? isStill)
-    {
-        const int Tries = 50;
-        for (var tries = 1; ; tries++)
-        {
-            var unseen = await Page.EvaluateAsync<string>(Unseen, selectors);
-            if (unseen.Length == 0)
-            {
-                return true;
-            }
-
-            if (isStill is not null && !await isStill())
-            {
-                return false;
-            }
-
-            Assert.True(tries < Tries, $"{unseen} cannot be seen whole at a width of {Page.ViewportSize!.Width}.");
-            await Task.Delay(TimeSpan.FromMilliseconds(100), TimeProvider.System, TestContext.Current.CancellationToken);
-        }
-    }
-
-    /// <summary>Clicks on Approve, if it is there: it goes when the last leader comes back.</summary>
-    public Task ApproveAsync() => Page.Locator(".request .approve:enabled").EvaluateAllAsync<JsonElement?>("buttons => buttons.forEach(button => button.click())");
+    /// <summary>Clicks a button that can disappear at any moment, for example when the old leader returns.</summary>
+    public static Task ClickIfPresentAsync(ILocator button) =>
+        button.EvaluateAllAsync<JsonElement?>("buttons => buttons.forEach(button => button.click())");
 }

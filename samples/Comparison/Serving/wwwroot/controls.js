@@ -1,65 +1,73 @@
-// The experiments: what is done to all clusters, and for how long.
-import { teach } from './lesson.js';
-import { answer } from './request.js';
-import { forgetPredictions, takePredictions } from './results.js';
-import { make, post } from './words.js';
+// Selects, starts and ends experiments.
+import { clearPredictions, readPredictions } from './lanes.js';
+import { faults, select } from './lesson.js';
+import { hint, openView } from './views.js';
+import { $, make, post, say } from './words.js';
 
-const $ = id => document.getElementById(id);
-const buttons = new Map();
-let wanted = null;
+let shown = null;
 
-async function press(fault) {
-  const predictions = takePredictions();
+// The state of the fence that was clicked, until the server confirms it.
+let pendingFence = null;
+
+async function run() {
+  const predictions = readPredictions();
   if (!predictions) return;
-  const seconds = fault.hasChoice ? Number(document.querySelector('#seconds :checked').value) : fault.seconds;
-  $('more').open = false;
-  const reply = await post(`faults/${fault.key}`, { seconds, predictions });
-  answer(reply.ok ? fault.isInLesson ? '' : fault.watch : reply.status === 409 ? (await reply.json()).detail : `It did not work (${reply.status}).`);
-  if (reply.ok) forgetPredictions();
+  const seconds = shown.hasChoice ? Number(document.querySelector('#seconds :checked').value) : shown.seconds;
+  const { error } = await post(`faults/${shown.key}`, { seconds, predictions });
+  hint(error ?? '');
+  if (!error) clearPredictions();
 }
 
-export async function loadControls() {
-  const faults = await (await fetch('faults')).json();
-  teach(faults);
-  for (const fault of faults) {
-    const button = make('button', fault.title);
-    button.type = 'button';
-    // Pressed again it ends; the second half of a double click does nothing.
-    button.addEventListener('click', event => {
-      if (event.detail > 1) return;
-      if (button.getAttribute('aria-pressed') === 'true') post('end-fault', {});
-      else press(fault);
-    });
-    buttons.set(fault.key, button);
-    (fault.isInLesson ? $('faults') : $('more').lastElementChild).append(button);
+async function switchFence() {
+  const isOn = pendingFence = $('fence').checked;
+  const { error } = await post('fence', { isOn });
+  if (error) pendingFence = null;
+  hint(error ?? (isOn ? 'The fence is on again.' : 'Freeze the leader to see a task done twice.'));
+}
+
+async function startOver() {
+  const { status, error } = await post('start-over', {});
+  hint(status === 409 ? 'Wait until the experiment has finished.' : error ?? 'The results, the counters and the promotion limit were reset.');
+  if (!error) openView('experiment');
+}
+
+export function loadControls() {
+  for (const { key, title, label, isInLesson } of faults) {
+    if (isInLesson) {
+      const button = Object.assign(make('button', label), { type: 'button', value: key, title });
+      button.addEventListener('click', () => select(key));
+      $('faults').append(button);
+    } else {
+      $('more').add(new Option(title, key));
+    }
   }
-  $('fence').title = 'The database compares terms, and refuses what a replaced leader writes';
-  $('fence').addEventListener('change', async event => {
-    const isOn = event.target.checked;
-    wanted = isOn;
-    const reply = await post('fence', { isOn });
-    if (!reply.ok) wanted = null;
-    answer(!reply.ok ? `It did not work (${reply.status}).`
-      : isOn ? 'The database compares terms again.'
-      : 'The database accepts writes in any term now. Freeze the leader, and count what is done twice.');
+  $('more').addEventListener('change', () => {
+    if ($('more').value) select($('more').value);
+    $('more').value = '';
   });
-  $('over').addEventListener('click', async () => {
-    const reply = await post('start-over', {});
-    answer(reply.ok ? 'All counts start over, also those of the policies.' : 'Not now: an experiment is not over yet.');
+  $('run').addEventListener('click', event => {
+    // The second click of a double click would end the fault that the first one started.
+    if (event.detail > 1) return;
+    if ($('run').getAttribute('aria-pressed') === 'true') post('end-fault', {});
+    else run();
   });
+  $('fence').addEventListener('input', switchFence);
+  $('over').addEventListener('click', startOver);
 }
 
-export function showControls({ playing, waitsFor, undecided, hasFence }) {
-  // Until the databases have followed, the box shows what was clicked.
-  if (hasFence === wanted) wanted = null;
-  $('fence').checked = wanted ?? hasFence;
+export function showControls({ playing, waitsFor, undecided, hasFence }, { fault, result }) {
+  shown = fault;
+  const isPlaying = playing !== null, isLocked = isPlaying || waitsFor !== null;
+  if (hasFence === pendingFence) pendingFence = null;
+  $('fence').checked = pendingFence ?? hasFence;
   $('fence').disabled = waitsFor !== null;
-  for (const [key, button] of buttons) {
-    // Without a leader there is none to lose; to restart everything is a way out.
-    const isPlaying = key === playing;
-    button.disabled = !isPlaying && (playing !== null || waitsFor !== null || (undecided !== null && key !== 'restart-all'));
-    button.title = isPlaying ? 'Press again to end it now' : '';
-    button.setAttribute('aria-pressed', String(isPlaying));
-  }
-  $('over').disabled = playing !== null || waitsFor !== null;
+  for (const button of $('faults').children) button.setAttribute('aria-current', button.value === fault.key);
+  $('more').setAttribute('aria-current', !fault.isInLesson);
+  for (const control of [...$('faults').children, $('more'), $('over'), ...$('seconds').querySelectorAll('input')]) control.disabled = isLocked;
+  $('seconds').classList.toggle('unused', !fault.hasChoice);
+
+  // A cluster without a leader cannot lose one, but it can still be restarted.
+  $('run').disabled = !isPlaying && (isLocked || (undecided !== null && fault.key !== 'restart-all'));
+  $('run').setAttribute('aria-pressed', isPlaying);
+  say($('run'), isPlaying ? 'End fault' : result ? 'Run again' : 'Run');
 }

@@ -1,23 +1,63 @@
-// What the class looks at: the question before an experiment, what happens during it, and what it has shown.
-import { say } from './words.js';
+// The current experiment: its question before the run, what to watch during it, and the conclusion afterwards.
+import { badgesOf, titleOf } from './results.js';
+import { $, make, replace, say } from './words.js';
 
-const $ = id => document.getElementById(id);
-let faults = [];
+const revealed = {
+  'kill-leader': 'The leader had crashed',
+  'hang-leader': 'The leader was frozen',
+  'cut-leader': 'The leader was partitioned',
+};
 
-export function teach(known) {
-  faults = known.filter(fault => fault.isInLesson);
+export const faults = [];
+
+// The experiment that the teacher has selected but not run, and the number of results at that time.
+let selection = null;
+let resultCount = 0;
+
+export function select(key) {
+  selection = { key, resultCount };
 }
 
-const questionOf = fault => fault ? ` Next, “${fault.title}”: ${fault.asks}` : '';
+const faultOf = key => faults.find(fault => fault.key === key);
 
-function textOf({ waitsFor, playing, undecided, results }) {
-  if (waitsFor || !faults.length) return '';
-  const last = results.at(-1);
-  if (playing) return faults.find(fault => fault.key === playing)?.watch ?? '';
-  if (undecided) return `First decide: ${undecided} has no leader.`;
-  if (!last) return `Type what the class expects, then press “${faults[0].title}”. ${faults[0].asks}`;
-  const index = faults.findIndex(fault => fault.key === (last.isSurprise ? 'surprise' : last.key));
-  return index < 0 ? '' : `${faults[index].showed}${questionOf(faults[index + 1])}`;
+/** Returns the experiment to show: its fault, its result unless it has yet to run, and whether it is in progress. */
+export function focusOf({ results, playing }) {
+  resultCount = results.length;
+  if (selection?.resultCount !== resultCount) selection = null;
+  const result = selection ? undefined : results.at(-1);
+  if (!result) return { fault: faultOf(selection?.key) ?? faults[0], isRunning: false };
+  const isRunning = playing !== null || result.isSecret || result.modes.some(mode => mode.isVacant);
+  return { fault: faultOf(result.isSurprise ? 'surprise' : result.key), result, isRunning };
 }
 
-export const showLesson = snapshot => say($('lesson'), textOf(snapshot));
+function conclusionOf(fault, { isDisturbed, modes }) {
+  if (isDisturbed)
+    return 'This result is disturbed: a cluster had no leader for longer than this fault explains. The machine was probably busy. Run it again.';
+  if (modes.some(mode => mode.lateWrites.accepted))
+    return 'Without the fence, the database accepted a late write from the replaced leader, so a task was done twice. Turn the fence on and run it again.';
+  const isFenced = fault.key === 'hang-leader' && modes.some(mode => mode.lateWrites.rejected);
+  return isFenced ? `The fence rejected the old leader’s late write. ${fault.showed}` : fault.showed;
+}
+
+function guidanceOf({ waitsFor, undecided }, { fault, result, isRunning }) {
+  if (waitsFor) return `${waitsFor} …`;
+  if (!result) return `${fault.setup} ${undecided ? `First promote a leader: ${undecided} has none.` : 'Enter the predictions, then click Run.'}`;
+  return isRunning && (result.isSecret || !result.isSurprise) ? fault.watch : conclusionOf(fault, result);
+}
+
+export function showLesson(snapshot, focus) {
+  const { fault, result, isRunning } = focus;
+  replace($('about'), result
+    ? [make('span', `Experiment ${result.number} · ${titleOf(result)}`), ...badgesOf(result)]
+    : [make('span', `Experiment ${resultCount + 1} · ${fault.title}`), ...badgesOf(snapshot)]);
+  say($('question'), snapshot.waitsFor ? 'Starting the clusters' : result?.isSurprise && revealed[result.key] || fault.asks);
+  say($('lesson'), guidanceOf(snapshot, focus));
+
+  const steps = faults.filter(step => step.isInLesson);
+  const next = result && !isRunning && fault.isInLesson ? steps[steps.indexOf(fault) + 1] : undefined;
+  $('next').hidden = !next;
+  $('next').value = next?.key ?? '';
+  say($('next'), next ? `Next: ${next.label} →` : '');
+}
+
+$('next').addEventListener('click', () => select($('next').value));

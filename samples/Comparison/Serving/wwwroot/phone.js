@@ -1,62 +1,67 @@
-// One question at a time, two buttons. All else happens on the projector.
-import { post, say, seconds, verdictOf } from './words.js';
+// A phone shows the open promotion requests, and lets its owner vote on them.
+import { evidenceOf, questionOf, summaryOf } from './evidence.js';
+import { $, count, describeTally, group, make, post, replace, say, seconds } from './words.js';
 
-const $ = id => document.getElementById(id);
 const KEY = 'phone';
 const questions = new Map();
 
 async function join(event) {
   event.preventDefault();
-  const reply = await post('join', { code: $('code').value });
-  const answer = await reply.json();
-  if (!reply.ok) {
-    say($('state'), answer.detail);
+  const { body, error } = await post('join', { code: $('code').value });
+  if (error) {
+    say($('state'), error);
     return;
   }
-  sessionStorage.setItem(KEY, answer.phone);
-  listen(answer.phone);
+  sessionStorage.setItem(KEY, body.phone);
+  listen(body.phone);
 }
 
-function create(column, phone) {
+function create({ mode, title }, phone) {
   const section = $('question').content.firstElementChild.cloneNode(true);
   const question = { section, request: null };
+  section.querySelector('.asks').textContent = title;
   for (const verb of ['approve', 'reject'])
     section.querySelector(`.${verb}`).addEventListener('click', async () => {
       const { number, revision } = question.request;
-      const reply = await post('vote', { phone, mode: column.mode, request: number, revision, approves: verb === 'approve' });
-      if (reply.status === 409) say($('state'), 'Too late: it is decided, or the evidence has changed.');
+      const { status, error } = await post('vote', { phone, mode, request: number, revision, approves: verb === 'approve' });
+      if (status === 409) say($('state'), 'Your vote was too late: the request was decided, or its evidence changed.');
+      else if (status === 0) say($('state'), error);
     });
-  questions.set(column.mode, question);
+  questions.set(mode, question);
   $('questions').append(section);
   return question;
 }
 
-/** What became of the last question, and of one's own word. */
-function outcomeOf({ title, last }) {
-  if (!last) return '';
-  const { member, afterSeconds, oldLeader, isReturn, isFalse, own } = last;
-  const what = !member ? 'Nobody was promoted, and nobody leads.'
-    : isReturn ? `${member} came back after ${seconds(afterSeconds)}, before anybody was promoted.`
-    : `${member} was promoted after ${seconds(afterSeconds)}.${isFalse ? ` ${oldLeader} had been alive: a false promotion.` : ''}`;
-  return `${title}: ${what} You: ${own ? `${own.approves ? 'approve' : 'reject'}, ${seconds(own.reactionSeconds)}` : 'no word'}.`;
+const describeVote = vote => vote ? `You voted to ${vote.approves ? 'approve' : 'reject'} after ${seconds(vote.reactionSeconds)}.` : 'You did not vote.';
+
+/** Describes the outcome of the last request. */
+function outcomeOf({ title, last: { member, afterSeconds, oldLeader, isReturn, isFalse, own } }) {
+  const what = !member ? 'There is still no leader' : `${member} ${isReturn ? 'came back' : 'was promoted'} after ${seconds(afterSeconds)}`;
+  return group('article', '',
+    make('p', title, 'asks'),
+    make('h2', what),
+    isFalse && make('p', `${oldLeader} was alive, so this was a false promotion.`, 'against'),
+    make('p', describeVote(own)));
 }
 
-function show(state, phone) {
-  const open = state.columns.filter(column => column.request);
-  const outcomes = state.columns.map(outcomeOf).filter(Boolean);
-  say($('state'), open.length ? '' : `${outcomes.join(' ') || 'Nothing to decide yet.'} Phones here: ${state.present}. Watch the projector.`);
-  for (const column of state.columns) {
+function show({ columns, present, isSecret }, phone) {
+  const isAsked = columns.some(column => column.request);
+  replace($('outcomes'), isAsked ? [] : columns.filter(column => column.last).map(outcomeOf));
+  say($('state'), isAsked ? '' : `No request is open. Watch the projector. ${count(present, 'phone')} connected.`);
+  for (const column of columns) {
     const question = questions.get(column.mode) ?? create(column, phone);
-    const { section } = question, { request, own } = column;
-    question.request = request;
-    section.hidden = !request;
+    const { request, own, tally } = column;
+    const find = selector => question.section.querySelector(selector);
+    question.section.hidden = !request;
     if (!request) continue;
-    say(section.querySelector('h2'), request.candidate ? `Promote ${request.candidate.member}?` : 'Nobody can be promoted now');
-    say(section.querySelector('.verdict'), verdictOf(request));
-    section.querySelector('.buttons').hidden = !!own || !request.candidate;
-    say(section.querySelector('.said'), own
-      ? `You said ${own.approves ? 'approve' : 'reject'} after ${seconds(own.reactionSeconds)}. So far ${column.approve} approve and ${column.reject} reject; more than half of ${state.present} decide.`
-      : column.title);
+    question.request = request;
+    say(find('h2'), questionOf(request));
+    say(find('.verdict'), summaryOf(request, isSecret));
+    replace(find('.evidence'), evidenceOf(request, isSecret));
+    find('.buttons').hidden = !!own || !request.candidate;
+    say(find('.own'), own ? describeVote(own) : '');
+    say(find('.votes'), own ? describeTally(tally) : '');
+    find('.votes').classList.toggle('tie', tally.isTie);
   }
 }
 
@@ -66,21 +71,22 @@ function listen(phone) {
   events.onmessage = message => show(JSON.parse(message.data), phone);
   events.onerror = () => {
     if (events.readyState !== EventSource.CLOSED) {
-      say($('state'), 'The lesson does not answer. Trying again …');
+      say($('state'), 'The lesson’s server does not respond. Reconnecting …');
       return;
     }
 
-    // It is another lesson by now, with another code.
+    // The server was restarted, and has a new code.
     sessionStorage.removeItem(KEY);
     questions.clear();
     $('questions').replaceChildren();
+    replace($('outcomes'), []);
     $('join').hidden = false;
     say($('state'), 'Join again with the code on the projector.');
   };
 }
 
 $('join').addEventListener('submit', join);
-// The QR code has the code in it.
+// The QR code's URL contains the join code.
 $('code').value = location.hash.slice(1);
 const known = sessionStorage.getItem(KEY);
 if (known) listen(known);

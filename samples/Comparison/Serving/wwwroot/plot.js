@@ -1,79 +1,108 @@
-// Draws each cluster's last seconds in a lane of its own; all lanes have the same time axis.
+// Draws a lane: a bar with the leaders and vacancies, and below it the throughput. Labels stay in the bar or the margin, never on the curve.
+import { replace, seconds } from './words.js';
+
 const SVG = 'http://www.w3.org/2000/svg';
-const SECONDS = 90, MOST = 60;
+const MIN_RATE = 30, MAX_RATE = 60;
+const MARGIN_EM = 4.8;
+const ruler = document.createElement('canvas').getContext('2d');
 
 function element(name, attributes, text) {
   const made = document.createElementNS(SVG, name);
-  for (const [key, value] of Object.entries(attributes)) made.setAttribute(key, value);
+  for (const [key, value] of Object.entries(attributes)) made.setAttribute(key, typeof value === 'number' ? value.toFixed(1) : value);
   if (text !== undefined) made.textContent = text;
   return made;
 }
 
-const xOf = width => ago => width * (1 - Math.min(SECONDS, Math.max(0, ago)) / SECONDS);
-const letter = svg => parseFloat(getComputedStyle(svg).fontSize);
+/** Returns the size of a drawing and the mapping from times to pixels, or null if it is hidden. */
+function frameOf(svg, { from, to }) {
+  const { clientWidth: width, clientHeight: height } = svg;
+  if (!width) return null;
+  const { fontSize, fontFamily } = getComputedStyle(svg);
+  const em = parseFloat(fontSize), left = MARGIN_EM * em;
+  ruler.font = `600 ${fontSize} ${fontFamily}`;
+  return { width, height, em, left, x: time => left + (width - left) * (Math.min(to, Math.max(from, time)) - from) / (to - from) };
+}
 
-/** The same highest value for all lanes, so that they can be compared; a burst may leave the picture. */
-export const scale = columns => Math.min(MOST, Math.max(10, Math.ceil(Math.max(0, ...columns.flatMap(column => column.perSecond)) / 10) * 10));
+/** Returns the time and rate of each second of throughput on the axis. */
+const ratesOf = ({ perSecond, perSecondAgo }, { from, end }) => perSecond
+  .map((rate, index) => [end - perSecondAgo - (perSecond.length - 1 - index) - .5, rate])
+  .filter(([time]) => time > from - 1);
+
+/** Returns one maximum for all lanes, so that they can be compared. A burst after a vacancy is clipped. */
+export function scaleOf(timelines, axis) {
+  const rates = timelines.flatMap(timeline => ratesOf(timeline, axis)).map(([, rate]) => rate);
+  return Math.min(MAX_RATE, Math.ceil(Math.max(MIN_RATE, ...rates) / 10) * 10);
+}
 
 function hatch(id, size) {
   const pattern = element('pattern', { id, width: size, height: size, patternUnits: 'userSpaceOnUse', patternTransform: 'rotate(45)' });
-  pattern.append(element('rect', { class: 'hatch-back', width: size, height: size }), element('rect', { class: 'hatch', width: size / 2, height: size }));
+  pattern.append(element('rect', { class: 'hatch', width: size / 2, height: size }));
   return pattern;
 }
 
-/** Draws one cluster. */
-export function draw(svg, column, faults, most, format) {
-  const { clientWidth: width, clientHeight: height } = svg;
-  if (!width) return;
-  const em = letter(svg), x = xOf(width), top = 1.5 * em;
-  const y = value => height - 2 - (height - 2 - top) * Math.min(value, most * 1.05) / most;
-  const id = `hatch-${svg.dataset.mode}`;
-  const drawn = [hatch(id, em * .7)];
-  for (const [from, to] of faults) drawn.push(element('rect', { class: 'fault', x: x(from), width: Math.max(2, x(to) - x(from)), y: 0, height }));
-  for (const value of [0, most / 2, most]) drawn.push(element('line', { class: 'grid', x1: 0, x2: width, y1: y(value), y2: y(value) }));
-
-  const { perSecond } = column, last = perSecond.length - 1;
-  const points = perSecond.map((value, index) => `${x(last - index + column.perSecondAgo + .5).toFixed(1)},${y(value).toFixed(1)}`);
-  drawn.push(element('polyline', { class: 'line', points: points.join(' ') }));
-  drawn.push(element('text', { class: 'unit', x: 4, y: y(most) + em * .95 }, `${most} tasks/s`));
-
-  for (const [from, to] of column.vacancies)
-    drawn.push(element('rect', { class: 'vacant', fill: `url(#${id})`, x: x(from), width: Math.max(3, x(to) - x(from)), y: top, height: height - top }));
-  for (const { member, term, from, to } of column.led) {
-    const text = `${member}, term ${term}`, room = x(to) - x(from);
-    drawn.push(element('rect', { class: 'led', x: x(from), width: Math.max(1, room - 1), y: 0, height: top - 3 }));
-    if (room > text.length * em * .55) drawn.push(element('text', { class: 'who', x: x(from) + 5, y: top - .55 * em }, text));
-    else if (room > member.length * em * .65) drawn.push(element('text', { class: 'who', x: x(from) + 3, y: top - .55 * em }, member));
-  }
-
-  // How long each lasted, in it or beside it.
-  let taken = -1;
-  for (const [from, to] of column.vacancies) {
-    const text = format(from - to), size = 1.5 * em, needs = text.length * size * .55 + 8;
-    const isInside = x(to) - x(from) > needs;
-    const left = isInside ? (x(from) + x(to) - needs) / 2 : x(to) + needs + 4 < width ? x(to) + 4 : x(from) - needs - 4;
-    if (left < taken) continue;
-    taken = left + needs;
-    drawn.push(element('rect', { class: 'tag', x: left, y: (top + height) / 2 - size * .7, width: needs, height: size * 1.35, rx: 4 }));
-    drawn.push(element('text', { class: 'length', x: left + needs / 2, y: (top + height) / 2 + size * .33, 'text-anchor': 'middle' }, text));
-  }
-
-  // When each phone answered.
-  for (const { ago, approves } of column.votes)
-    drawn.push(element('line', { class: approves ? 'vote approves' : 'vote rejects', x1: x(ago), x2: x(ago), y1: height - em * 1.4, y2: height }));
-  svg.setAttribute('viewBox', `0 0 ${width} ${height}`);
-  svg.replaceChildren(...drawn);
+/** Draws a segment of the bar with the first of the labels that fits into it. */
+function segment({ em }, left, right, height, [style, textStyle], labels) {
+  const width = Math.max(em / 4, right - left - 1), padding = .4 * em;
+  const bar = element('rect', { class: style, x: Math.min(left, right - width), width, y: 0, height, rx: Math.min(.3 * em, width / 2) });
+  bar.append(element('title', {}, labels[0]));
+  const label = labels.find(text => ruler.measureText(text).width + 2 * padding <= width);
+  return label ? [bar, element('text', { class: textStyle, x: left + padding, y: height / 2 }, label)] : [bar];
 }
 
-/** The one time axis below all lanes. */
-export function drawAxis(svg) {
-  const { clientWidth: width, clientHeight: height } = svg;
-  if (!width || svg.dataset.size === `${width} ${height}`) return;
-  svg.dataset.size = `${width} ${height}`;
-  svg.setAttribute('viewBox', `0 0 ${width} ${height}`);
-  const x = xOf(width);
-  svg.replaceChildren(...(width < 500 ? [90, 60, 30, 0] : [90, 75, 60, 45, 30, 15, 0]).flatMap(ago => [
-    element('line', { class: 'tick', x1: x(ago), x2: x(ago), y1: 0, y2: 5 }),
-    element('text', { x: x(ago), y: letter(svg) * 1.15, 'text-anchor': ago === 90 ? 'start' : ago === 0 ? 'end' : 'middle' }, ago ? `${ago} s ago` : 'now'),
-  ]));
+export function draw(svg, timeline, axis, max) {
+  const frame = frameOf(svg, axis);
+  if (!frame) return;
+  const { width, height, em, left, x } = frame;
+  const bar = Math.min(2 * em, Math.max(1.5 * em, height / 4)), top = bar + .35 * em, bottom = height - 2;
+  const y = rate => bottom - (bottom - top) * Math.min(rate, max) / max;
+  const xAgo = ago => x(axis.end - ago), isShown = ago => axis.end - ago > axis.from;
+  const id = `hatch-${svg.dataset.mode}`;
+  const drawn = [
+    hatch(id, em * .6),
+    element('text', { class: 'label', x: 0, y: bar / 2 }, 'Leader'),
+    element('line', { class: 'grid', x1: left, x2: width, y1: bottom, y2: bottom }),
+  ];
+
+  for (const { member, term, from, to } of timeline.led.filter(span => isShown(span.to)))
+    drawn.push(...segment(frame, xAgo(from), xAgo(to), bar, ['led', 'who'], [`${member}, term ${term}`, member]));
+  for (const [from, to] of timeline.vacancies.filter(vacancy => isShown(vacancy[1]))) {
+    const length = seconds(from - to);
+    drawn.push(element('rect', { fill: `url(#${id})`, x: xAgo(from), width: xAgo(to) - xAgo(from), y: top, height: bottom - top }));
+    drawn.push(...segment(frame, xAgo(from), xAgo(to), bar, ['vacant', 'length'], [`No leader for ${length}`, length]));
+  }
+  for (const time of axis.faults.flat().filter(time => time > axis.from && time < axis.end))
+    drawn.push(element('line', { class: 'edge', x1: x(time), x2: x(time), y1: top, y2: bottom }));
+
+  const rates = ratesOf(timeline, axis);
+  if (rates.length) {
+    const points = rates.map(([time, rate]) => `${x(time).toFixed(1)},${y(rate).toFixed(1)}`).join(' ');
+    drawn.push(
+      element('polygon', { class: 'area', points: `${x(rates[0][0])},${bottom} ${points} ${x(rates.at(-1)[0])},${bottom}` }),
+      element('polyline', { class: 'line', points }),
+      element('text', { class: 'label', x: 0, y: bottom - 1.85 * em }, 'Tasks/s'),
+      element('text', { x: 0, y: bottom - .6 * em }, `0–${max}`));
+  }
+  for (const { ago, approves } of timeline.votes.filter(vote => isShown(vote.ago)))
+    drawn.push(element('circle', { class: `vote ${approves ? 'approves' : 'rejects'}`, cx: xAgo(ago), cy: bottom - .5 * em, r: .4 * em }));
+  replace(svg, drawn);
+}
+
+/** Draws the time axis that all lanes share, with a bar for each fault. */
+export function drawAxis(svg, axis) {
+  const frame = frameOf(svg, axis);
+  if (!frame) return;
+  const { width, height, em, left, x } = frame;
+  const labelOf = time => !axis.isLive ? `${time} s` : time ? `${-time} s ago` : 'now';
+  const room = (axis.isLive ? 8.5 : 5.5) * em;
+  const step = [2, 5, 10, 15, 30, 60].find(candidate => (width - left) * candidate / (axis.to - axis.from) >= room) ?? 90;
+  const faults = axis.faults.filter(([, ended]) => ended > axis.from);
+  const drawn = faults.map(([began, ended]) =>
+    element('rect', { class: 'fault', x: x(began), width: Math.max(2, x(ended) - x(began)), y: .4 * em, height: .35 * em, rx: .17 * em }));
+  if (faults.length) drawn.push(element('text', { class: 'label', x: 0, y: .62 * em }, 'Fault'));
+  for (let time = Math.ceil(axis.from / step) * step; time <= axis.to; time += step) {
+    const half = ruler.measureText(labelOf(time)).width / 2;
+    const center = Math.min(width - half, Math.max(left + half, x(time)));
+    drawn.push(element('text', { x: center, y: height - .6 * em, 'text-anchor': 'middle' }, labelOf(time)));
+  }
+  replace(svg, drawn);
 }

@@ -1,86 +1,63 @@
-// What waits for an operator: the question, the evidence in one sentence, and the buttons.
-import { causeOf, make, post, reachabilityOf, replace, say, seconds, verdictOf } from './words.js';
+// The card of a promotion request: the question, a summary of the evidence, the votes and the buttons.
+import { evidenceOf, questionOf, summaryOf } from './evidence.js';
+import { currentView, hint, openView } from './views.js';
+import { $, describeTally, post, replace, say, seconds } from './words.js';
 
-const $ = id => document.getElementById(id);
 const cards = new Map();
-const ANSWER_MS = 15_000;
-let forget = 0;
 
-/** Says what came of a click, until something newer happens. */
-export function answer(text) {
-  clearTimeout(forget);
-  say($('hint'), text);
-  forget = setTimeout(() => { if ($('hint').textContent === text) say($('hint'), ''); }, ANSWER_MS);
+// The cluster whose evidence was opened last.
+let inspected = null;
+
+function votesOf({ tally, votes }) {
+  if (!tally?.voters) return '';
+  const times = votes.filter(vote => vote.isOpen).map(vote => vote.reactionSeconds).sort((one, other) => one - other);
+  const median = times.length && !tally.isTie ? ` Median ${seconds(times[Math.floor((times.length - 1) / 2)])}.` : '';
+  return `Phones: ${describeTally(tally)}${median}`;
 }
 
-function evidenceOf({ evidence, why }) {
-  const lines = [
-    make('li', `Asked because ${why}.`),
-    make('li', `Why nobody leads: ${causeOf(evidence.cause)}${evidence.oldLeader ? `. It was ${evidence.oldLeader.member}.` : '.'}`),
-    make('li', `Its address ${reachabilityOf(evidence.oldLeaderAddress)}.`, evidence.oldLeaderAddress === 'Answers' ? 'against' : ''),
-  ];
-  for (const sighting of evidence.sightings ?? []) lines.push(make('li', `${sighting.by} sees: its address ${reachabilityOf(sighting.address)}.`));
-  lines.push(make('li', `${evidence.connected} of ${evidence.members} members are connected; ${evidence.quorum} are needed.`, evidence.connected <= evidence.quorum ? 'against' : ''));
-  for (const candidate of evidence.candidates)
-    lines.push(candidate.rank
-      ? make('li', `${candidate.member} could lead: number ${candidate.rank} by rank.`)
-      : make('li', `${candidate.member} cannot be promoted: ${candidate.excluded}.`, 'against'));
-  return lines;
+/** Sends an operator's command, and shows its outcome. */
+export async function command(path, content, success) {
+  hint('Waiting for the cluster …');
+  const { body, error } = await post(path, content);
+  hint(error ?? (body.done ? success : `Nothing changed: ${body.message}.`));
 }
 
-/** What the class says on its phones. */
-function votesOf(votes) {
-  if (!votes.length) return '';
-  const approve = votes.filter(vote => vote.approves).length;
-  const times = votes.map(vote => vote.reactionSeconds).sort((one, other) => one - other);
-  return `The class: ${approve} approve, ${votes.length - approve} reject; half within ${seconds(times[Math.floor((times.length - 1) / 2)])}`;
-}
-
-async function decide(mode, verb) {
-  const { request } = cards.get(mode);
-  if (!request) {
-    // It was closed in the moment of the click.
-    answer('Nothing was done: there is nothing left to decide.');
-    return;
-  }
-  const said = cards.get(mode).card.querySelector('.said');
-  say(said, 'Asking the cluster …');
-  const reply = await post(`columns/${mode}/${verb}`, { request: request.number, revision: request.revision });
-  const decision = reply.ok ? await reply.json() : null;
-  const text = !decision ? `It did not work (${reply.status}).` : `${decision.done ? (verb === 'approve' ? 'Approved' : 'Rejected') : 'Nothing was done'}: ${decision.message}.`;
-
-  // The card goes when the request is closed; the answer stays for a while.
-  say(said, decision?.done ? '' : text);
-  answer(text);
-}
-
-function create(column) {
+function create({ mode, title }) {
   const card = $('request').content.firstElementChild.cloneNode(true);
-  card.classList.add(column.mode);
-  card.querySelector('.asks').textContent = `${column.title} asks`;
-  for (const verb of ['approve', 'reject']) card.querySelector(`.${verb}`).addEventListener('click', () => decide(column.mode, verb));
   const view = { card, request: null };
-  cards.set(column.mode, view);
+  card.classList.add(mode);
+  card.querySelector('.asks').textContent = title;
+  for (const [verb, success] of [['approve', 'The request was approved.'], ['reject', 'The request was rejected.']])
+    card.querySelector(`.${verb}`).addEventListener('click', () =>
+      command(`columns/${mode}/${verb}`, { request: view.request.number, revision: view.request.revision }, success));
+  card.querySelector('.details').addEventListener('click', () => {
+    openView(currentView() === 'evidence' && inspected === mode ? 'experiment' : 'evidence');
+    inspected = mode;
+  });
+  cards.set(mode, view);
   return view;
 }
 
-export function showRequest(column) {
-  const { request } = column;
-  const view = cards.get(column.mode) ?? create(column);
-  if (request && request.number !== view.request?.number) {
-    answer('');
-    say(view.card.querySelector('.said'), '');
-  }
-  view.request = request;
+export function showRequest(column, isSecret) {
+  const { mode, request } = column;
+  const view = cards.get(mode) ?? create(column);
+  const isInspected = currentView() === 'evidence' && inspected === mode;
   if (!request) {
     view.card.remove();
+    if (isInspected) openView('experiment');
     return;
   }
+  view.request = request;
   const find = selector => view.card.querySelector(selector);
-  say(find('h3'), request.candidate ? `Promote ${request.candidate.member}?` : 'Nobody can be promoted now');
-  say(find('.verdict'), verdictOf(request));
-  say(find('.votes'), votesOf(column.votes.filter(vote => vote.isOpen)));
-  replace(find('.evidence'), evidenceOf(request));
+  say(find('h3'), questionOf(request));
+  say(find('.verdict'), summaryOf(request, isSecret));
+  say(find('.votes'), votesOf(column));
+  find('.votes').classList.toggle('tie', !!column.tally?.isTie);
   find('.approve').disabled = !request.candidate;
+  find('.details').setAttribute('aria-expanded', isInspected);
+  if (isInspected) {
+    say($('evidence-title'), `Evidence: ${column.title}`);
+    replace($('evidence'), evidenceOf(request, isSecret));
+  }
   if (!view.card.isConnected) $('requests').append(view.card);
 }

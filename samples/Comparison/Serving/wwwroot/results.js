@@ -1,77 +1,60 @@
-// What the class expects, and a row for each experiment with what came.
-import { make, replace, seconds } from './words.js';
+// Describes the result of an experiment, and shows all results as a table.
+import { $, count, group, make, replace, say, seconds } from './words.js';
 
-const expected = new Map();
+const PAGE_ROWS = 7;
 
-/** Above the results, each cluster's name and what the class expects of it; made once, so that nobody's typing is lost. */
-function showHead(head, columns) {
-  if (expected.size) return;
-  const names = make('tr', undefined, 'names'), inputs = make('tr');
-  const title = make('th', 'The class expects');
-  title.scope = 'row';
-  names.append(make('td'));
-  inputs.append(title);
-  for (const { mode, title } of columns) {
-    const name = make('th', title, mode), cell = make('td'), input = make('input');
-    name.scope = 'col';
-    Object.assign(input, { type: 'number', min: 0, max: 600, step: 'any', inputMode: 'decimal', className: mode });
-    input.setAttribute('aria-label', `${title}: for how many seconds will nobody lead?`);
-    cell.append(input, ' s');
-    expected.set(mode, input);
-    names.append(name);
-    inputs.append(cell);
-  }
-  head.append(names, inputs);
+// The number of newer results that the teacher has paged past.
+let skipped = 0;
+
+export const titleOf = ({ title, seconds, isSurprise, isSecret }) =>
+  `${isSurprise && !isSecret ? 'Surprise: ' : ''}${title}${seconds ? `, ${seconds}\u00a0s` : ''}`;
+
+export const badgesOf = ({ hasFence, isDisturbed }) =>
+  [!hasFence && make('span', 'No fence', 'badge'), isDisturbed && make('span', 'Disturbed', 'badge')].filter(Boolean);
+
+export const figureOf = ({ withoutLeaderSeconds, isDisturbed }, { isSecret }) => isSecret
+  ? make('p', '?', 'figure unknown')
+  : make('p', seconds(withoutLeaderSeconds), isDisturbed ? 'figure disturbed' : 'figure');
+
+function verdictOf({ verdict, falsePromotions }) {
+  if (verdict) return make('p', verdict.text, `verdict ${verdict.isRight ? 'good' : 'bad'}`);
+  return falsePromotions > 0 && make('p', falsePromotions > 1 ? `${falsePromotions} false promotions` : 'False promotion', 'verdict bad');
 }
 
-/** By the mode's key; null when something was typed that is no time. */
-export function takePredictions() {
-  if ([...expected.values()].some(input => !input.reportValidity())) return null;
-  return Object.fromEntries([...expected].filter(([, input]) => input.value !== '').map(([mode, input]) => [mode, input.valueAsNumber]));
+/** Shows both counts, so that the results with and without the fence can be compared. */
+function lateWritesOf({ accepted, rejected }) {
+  return accepted + rejected > 0 && group('p', 'writes',
+    make('span', `${count(rejected, 'late write')} rejected`, rejected ? 'good' : ''),
+    make('span', `${accepted} done twice`, accepted ? 'bad' : ''));
 }
 
-export function forgetPredictions() {
-  for (const input of expected.values()) input.value = '';
+export const notesOf = figures => group('div', 'notes',
+  verdictOf(figures),
+  lateWritesOf(figures.lateWrites),
+  group('p', '',
+    figures.predicted !== null && make('span', `Predicted ${Number(figures.predicted.toFixed(2))} s`),
+    figures.waited !== null && Object.assign(make('span', `${count(figures.waited, 'task')} delayed`), { title: 'By more than 1 s' })));
+
+function rowOf(result, columns) {
+  const name = Object.assign(group('th', '', make('p', `${result.number}. ${titleOf(result)}`), ...badgesOf(result)), { scope: 'row' });
+  return group('tr', '', name, ...result.modes.map((figures, index) => {
+    const cell = group('td', figures.mode, group('div', '', figureOf(figures, result), notesOf(figures)));
+    cell.dataset.title = columns[index].title;
+    return cell;
+  }));
 }
 
-/** Who was right, as soon as it is known. */
-function verdictOf(figures, { isSurprise, key }) {
-  const { falsePromotions, replacements, isVacant } = figures;
-  if (isSurprise && key !== 'surprise' && !isVacant)
-    return key === 'kill-leader'
-      ? make('b', replacements ? 'right: it was dead' : 'waited for a dead process', replacements ? 'right' : '')
-      : make('b', replacements ? 'wrong: it was alive' : 'right: it came back', replacements ? '' : 'right');
-  return falsePromotions ? make('b', falsePromotions > 1 ? `${falsePromotions} false promotions` : 'false promotion') : null;
+export function showResults({ results, columns }) {
+  if (skipped >= results.length) skipped = 0;
+  const end = results.length - skipped, start = Math.max(0, end - PAGE_ROWS);
+  const heads = [{ title: 'Experiment' }, ...columns].map(({ title, mode }) => Object.assign(make('th', title, mode), { scope: 'col' }));
+  replace($('results').tHead, [group('tr', '', ...heads)]);
+  replace($('results').tBodies[0], results.slice(start, end).map(result => rowOf(result, columns)));
+  say($('range'), results.length ? `${start + 1}–${end} of ${results.length}` : 'No experiments yet');
+  $('earlier').hidden = $('later').hidden = results.length <= PAGE_ROWS;
+  $('earlier').disabled = start === 0;
+  $('later').disabled = skipped === 0;
 }
 
-function cellOf(figures, result) {
-  const cell = make('td', undefined, figures.mode);
-  const line = make('p'), beside = make('p', undefined, 'beside');
-  line.append(make('b', `${figures.withoutLeaderSeconds > 0 ? seconds(figures.withoutLeaderSeconds) : '0 s'}${figures.isVacant ? ' …' : ''}`, 'figure'));
-  const more = [
-    figures.predicted === null ? null : `expected ${Number(figures.predicted.toFixed(1))} s`,
-    figures.waited === null ? null : `${figures.waited} late`,
-  ].filter(Boolean);
-  line.append(' ', make('span', more.join(', '), 'beside'));
-  const verdict = verdictOf(figures, result);
-  if (verdict) beside.append(verdict);
-  cell.append(line, ...(verdict ? [beside] : []));
-  return cell;
-}
-
-export function showResults(table, { results, columns }) {
-  showHead(table.tHead, columns);
-  const rows = results.map(result => {
-    const row = make('tr'), name = make('th', result.isSurprise && result.key !== 'surprise' ? `Surprise: ${result.title}` : result.title);
-    name.scope = 'row';
-    if (result.seconds) name.append(make('span', ` ${result.seconds} s`));
-    row.append(name, ...result.modes.map(figures => cellOf(figures, result)));
-    return row;
-  });
-  const body = table.tBodies[0], box = table.parentElement, isLonger = body.rows.length < rows.length;
-
-  replace(body, rows);
-
-  // The newest row stays in the view, unless somebody looks at the others.
-  if (isLonger || !box.matches(':hover, :focus')) box.scrollTop = box.scrollHeight;
-}
+$('earlier').addEventListener('click', () => { skipped += PAGE_ROWS; });
+$('later').addEventListener('click', () => { skipped -= PAGE_ROWS; });

@@ -1,24 +1,17 @@
-// A seat that stays empty: everybody who could lead was rejected. The way out is a button for each member.
-import { answer } from './request.js';
-import { make, post, replace } from './words.js';
+// The card of a vacancy in which all candidates were rejected. It has a button to promote each member.
+import { command } from './request.js';
+import { $, make, replace } from './words.js';
 
-const $ = id => document.getElementById(id);
 const cards = new Map();
 
-async function promote(mode, member) {
-  const reply = await post(`columns/${mode}/promote/${member}`, {});
-  const decision = reply.ok ? await reply.json() : null;
-  answer(!decision ? `It did not work (${reply.status}).` : `${decision.done ? 'Promoted' : 'Nothing was done'}: ${decision.message}.`);
-}
-
-function create(column) {
+function create({ mode, title }) {
   const card = $('seat').content.firstElementChild.cloneNode(true);
-  card.classList.add(column.mode);
-  card.querySelector('.asks').textContent = column.title;
-  card.querySelector('.buttons').addEventListener('click', event => {
-    if (event.target.matches('button')) promote(column.mode, event.target.dataset.member);
+  card.classList.add(mode);
+  card.querySelector('.asks').textContent = title;
+  card.querySelector('.buttons').addEventListener('click', ({ target }) => {
+    if (target.matches('button')) command(`columns/${mode}/promote/${target.value}`, {}, `${target.value} was promoted.`);
   });
-  cards.set(column.mode, card);
+  cards.set(mode, card);
   return card;
 }
 
@@ -29,12 +22,7 @@ export function showSeat(column) {
     card.remove();
     return;
   }
-  replace(card.querySelector('.buttons'), seat.map(member => {
-    const button = make('button', member);
-    button.type = 'button';
-    button.dataset.member = member;
-    button.setAttribute('aria-label', `Promote ${member}`);
-    return button;
-  }));
+  replace(card.querySelector('.buttons'), seat.map(member =>
+    Object.assign(make('button', member), { type: 'button', value: member, ariaLabel: `Promote ${member}` })));
   if (!card.isConnected) $('requests').append(card);
 }

@@ -1,48 +1,19 @@
-// The cluster's words for people, and how text gets onto the page.
+// Formatting and DOM helpers, shared by the projector's page and the phones' page.
 
-const causes = {
-  FirstElection: 'nobody has led yet',
-  CrashConfirmed: 'the leader’s process is gone',
-  LeaseExpired: 'the leader was not heard from for longer than its lease',
-  Resigned: 'the leader resigned',
-  HandedOver: 'the leader released it, to stop or to hand over',
-  Unhealthy: 'the leader reported itself unfit',
-  ServiceFailed: 'a leader service failed',
-  SessionReplaced: 'the leader’s process came back as a new session',
-  Goodbye: 'the leader’s process said goodbye',
-  Operator: 'an operator removed the leader',
-};
+export const $ = id => document.getElementById(id);
 
-const reachability = {
-  Unknown: 'has not been dialled',
-  Answers: 'answers, so its process may be alive',
-  Refuses: 'refuses connections, so no process listens there',
-  Silent: 'gives no answer',
-};
+/** Formats a duration. It is always in seconds, so that any two can be compared at a glance. */
+export const seconds = value => value === 0 ? '0 s' : `${value < .095 ? Math.max(.01, value).toFixed(2) : value.toFixed(value < 9.95 ? 1 : 0)} s`;
 
-export const causeOf = cause => causes[cause] ?? cause;
-export const reachabilityOf = word => reachability[word] ?? word;
+export const count = (number, noun) => `${number} ${noun}${number === 1 ? '' : 's'}`;
 
-/** In a sentence or two, what an operator has to weigh. */
-export function verdictOf({ evidence, why }) {
-  const who = evidence.oldLeader?.member ?? 'The old leader';
-
-  // What is certain stays so, whatever its address does later.
-  if (['HandedOver', 'Goodbye', 'Resigned'].includes(evidence.cause)) return `${who} was stopped in good order, and has released the leadership. Who goes on?`;
-  if (why?.includes('automatic promotions')) return `The leader has changed again and again: ${why}. Something may be wrong that one more promotion does not cure.`;
-  if (evidence.cause === 'CrashConfirmed') return `${who} died: its process is gone${evidence.oldLeaderAddress === 'Answers' ? ', and a new one starts' : ''}.`;
-  const state = {
-    Refuses: `${who} is dead: its address refuses connections.`,
-    Silent: `${who} gives no answer. Dead, frozen or cut off? Nobody can tell.`,
-    Answers: `${who} answers: its process may be alive.`,
-  }[evidence.oldLeaderAddress] ?? `${who} does not lead any longer: ${causeOf(evidence.cause)}.`;
-  return `${state} ${evidence.leaseHasRunOut ? 'It cannot act: its lease has run out.' : 'Its lease may still run.'}`;
+/** Describes the votes on a request, and what is still needed for a decision. */
+export function describeTally({ approve, reject, voters, needed, isTie }) {
+  return isTie ? `The vote is tied, ${approve} to ${reject}. The teacher decides.`
+    : `${approve} approve, ${reject} reject; ${needed} of ${voters} needed.`;
 }
 
-/** A length of time. */
-export const seconds = value => value < 10 ? `${value.toFixed(1)} s` : value < 120 ? `${value.toFixed(0)} s` : `${(value / 60).toFixed(1)} min`;
-
-/** All text is set as text: what comes from outside is never read as markup. */
+/** Creates an element. The text is never parsed as markup. */
 export function make(name, text, className) {
   const made = document.createElement(name);
   if (text !== undefined) made.textContent = text;
@@ -50,18 +21,33 @@ export function make(name, text, className) {
   return made;
 }
 
-/** Changes only what differs, so that screen readers and selections are left in peace. */
+/** Creates an element from its children, omitting those that are absent. */
+export function group(name, className, ...children) {
+  const made = make(name, undefined, className);
+  made.append(...children.filter(Boolean));
+  return made;
+}
+
+/** Sets a text only if it has changed, to preserve selections and avoid repeated screen reader announcements. */
 export function say(element, text) {
   if (element.textContent !== text) element.textContent = text;
 }
 
-/** The same for the children of an element; false if they were the same. */
+/** Replaces an element's children only if they have changed. */
 export function replace(parent, items) {
-  const key = items.map(item => item.className + item.outerHTML).join('\n');
-  if (parent.dataset.key === key) return false;
+  const key = items.map(item => item.outerHTML).join('\n');
+  if (parent.dataset.key === key) return;
   parent.dataset.key = key;
   parent.replaceChildren(...items);
-  return true;
 }
 
-export const post = (path, body) => fetch(path, { method: 'POST', headers: { 'Content-Type': 'application/json' }, body: JSON.stringify(body) });
+/** Posts JSON. Returns the response's body, and a message if the request failed. */
+export async function post(path, content) {
+  try {
+    const response = await fetch(path, { method: 'POST', headers: { 'Content-Type': 'application/json' }, body: JSON.stringify(content) });
+    const body = await response.json().catch(() => null);
+    return { status: response.status, body, error: response.ok ? null : body?.detail ?? `The request failed with status ${response.status}.` };
+  } catch {
+    return { status: 0, body: null, error: 'The lesson’s server does not respond.' };
+  }
+}

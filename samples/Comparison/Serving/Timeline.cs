@@ -1,0 +1,77 @@
+using System.Runtime.Versioning;
+using Comparison.Columns;
+using Comparison.Experiments;
+using Comparison.Phones;
+
+namespace Comparison.Serving;
+
+/// <summary>A period of one cluster, as its lane plots it. All times are in seconds before the end of the period.</summary>
+/// <param name="PerSecond">Tasks done in each second, the newest last.</param>
+/// <param name="PerSecondAgo">When the newest of those seconds ended.</param>
+/// <param name="Vacancies">The start and end of each vacancy.</param>
+/// <param name="Led">The leaderships.</param>
+/// <param name="Votes">The votes from phones.</param>
+[UnsupportedOSPlatform("windows")]
+internal sealed record Timeline(
+    IReadOnlyList<double> PerSecond,
+    double PerSecondAgo,
+    IReadOnlyList<IReadOnlyList<double>> Vacancies,
+    IReadOnlyList<Leading> Led,
+    IReadOnlyList<VoteSnapshot> Votes)
+{
+    public static Timeline Empty { get; } = new([], 0, [], [], []);
+
+    /// <param name="column">The cluster.</param>
+    /// <param name="classroom">The class with its phones, or null.</param>
+    /// <param name="end">The end of the period, in nanoseconds.</param>
+    /// <param name="seconds">The length of the period.</param>
+    public static Timeline Of(Column column, Classroom? classroom, long end, int seconds)
+    {
+        var start = end - (seconds * 1_000_000_000L);
+        var open = Ballot.Of(column) is { } ballot ? classroom?.Votes(ballot) : null;
+        return new Timeline(
+            column.Work.PerSecond(end, seconds),
+            end % 1_000_000_000 / 1e9,
+            [
+                .. column.Ledger.Vacancies(Math.Max(start, column.CountedFrom), end)
+                    .Where(vacancy => vacancy.Began < end)
+                    .Select(vacancy => (IReadOnlyList<double>)[Ago(vacancy.Began), Ago(vacancy.Until)]),
+            ],
+            [
+                .. column.Ledger.Spans()
+                    .Where(span => span.Began < end && (span.Ended ?? end) > start)
+                    .Select(span => new Leading(span.Life.Member, span.Term, Ago(span.Began), Ago(span.Ended ?? end))),
+            ],
+            [
+                .. (classroom?.Votes(column.Mode.Key) ?? [])
+                    .Where(vote => vote.At > start && vote.At <= end)
+                    .Select(vote => new VoteSnapshot(Ago(vote.At), vote.Approves, open?.Contains(vote) == true, vote.ReactionSeconds)),
+            ]);
+
+        double Ago(long at) => Math.Max(0, end - at) / 1e9;
+    }
+
+    /// <summary>
+    /// Returns only what the members have reported since a surprise began. The throughput and the true start of the vacancy are omitted,
+    /// because a partitioned leader works until its lease expires and a frozen one does not.
+    /// </summary>
+    /// <param name="surprise">The surprise.</param>
+    /// <param name="vacantSeconds">How long the members have been reporting a vacancy, or 0.</param>
+    /// <param name="end">The end of the period, in nanoseconds.</param>
+    public Timeline AsReported(Experiment surprise, double vacantSeconds, long end)
+    {
+        var began = (end - surprise.Began) / 1e9;
+        var vacancies = Vacancies.Where(vacancy => vacancy[0] > began).ToList();
+        if (vacantSeconds > 0)
+        {
+            vacancies.Add([vacantSeconds, 0]);
+        }
+
+        return this with
+        {
+            PerSecond = [],
+            Vacancies = vacancies,
+            Led = [.. Led.Where(span => span.From > began).Select(span => span.To > began ? span : span with { To = vacantSeconds })],
+        };
+    }
+}

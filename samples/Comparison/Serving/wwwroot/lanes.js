@@ -1,0 +1,74 @@
+// One lane per cluster: its state, its plot, and the prediction or result of the current experiment.
+import { draw, drawAxis, scaleOf } from './plot.js';
+import { figureOf, notesOf } from './results.js';
+import { $, make, replace, say, seconds } from './words.js';
+
+const LIVE_SECONDS = 30, HISTORY_SECONDS = 90;
+const lanes = new Map();
+const inputs = () => [...lanes].map(([mode, lane]) => [mode, lane.querySelector('input')]);
+
+/** Returns the predictions by mode, or null if one is invalid. */
+export function readPredictions() {
+  if (inputs().some(([, input]) => !input.reportValidity())) return null;
+  return Object.fromEntries(inputs().filter(([, input]) => input.value !== '').map(([mode, input]) => [mode, input.valueAsNumber]));
+}
+
+export function clearPredictions() {
+  for (const [, input] of inputs()) input.value = '';
+}
+
+function laneOf({ mode, title, says }) {
+  if (!lanes.has(mode)) {
+    const lane = $('lane').content.firstElementChild.cloneNode(true);
+    lane.classList.add(mode);
+    Object.assign(lane.querySelector('.title'), { textContent: title, title: says });
+    lane.querySelector('.plot').dataset.mode = mode;
+    lane.querySelector('input').setAttribute('aria-label', `${title}: predicted time without a leader, in seconds`);
+    $('scale').before(lane);
+    lanes.set(mode, lane);
+  }
+  return lanes.get(mode);
+}
+
+function showState(lane, { leader, term, isCovered, members }) {
+  const status = lane.querySelector('.leader');
+  say(status, isCovered ? '' : leader ? `${leader} leads` : term ? 'No leader' : 'Starting …');
+  status.classList.toggle('nobody', !leader);
+  lane.classList.toggle('covered', isCovered);
+  replace(lane.querySelector('.members'), members.map(({ name, state, leads, coordinates }) => state !== 'running'
+    ? make('span', `${name} ${state}`, 'hurt')
+    : make('span', coordinates ? `${name} coordinator` : name, leads ? 'leads' : '')));
+}
+
+function showResult(lane, column, result) {
+  lane.querySelector('.predict').hidden = !!result;
+  lane.querySelector('.result').hidden = !result;
+  const figures = result?.modes.find(({ mode }) => mode === column.mode);
+  if (!figures) return;
+  const isWaiting = result.isSecret && column.vacantSeconds > 0;
+  replace(lane.querySelector('.result'), isWaiting
+    ? [make('p', seconds(column.vacantSeconds), 'figure'), make('p', 'since detection', 'caption'), notesOf(figures)]
+    : [figureOf(figures, result), make('p', 'without a\u00a0leader', 'caption'), notesOf(figures)]);
+}
+
+/** Returns the time axis in seconds: relative to the start of the fault for an experiment, and otherwise relative to now. */
+function axisOf({ window, faults }, result) {
+  if (result && window && !$('history').checked)
+    return { from: window.from, to: window.to, end: window.elapsed, faults: [[0, window.faultUntil]], isLive: false };
+  const from = $('history').checked ? -HISTORY_SECONDS : -LIVE_SECONDS;
+  return { from, to: 0, end: 0, faults: faults.map(([began, ended]) => [-began, -ended]), isLive: true };
+}
+
+export function showLanes(snapshot, { result }) {
+  for (const column of snapshot.columns) {
+    showState(laneOf(column), column);
+    showResult(laneOf(column), column, result);
+  }
+
+  // The plots are drawn last, because their size depends on the text around them.
+  const axis = axisOf(snapshot, result);
+  const timelines = snapshot.columns.map(column => axis.isLive ? column : column.experiment);
+  const max = scaleOf(timelines, axis);
+  snapshot.columns.forEach((column, index) => draw(laneOf(column).querySelector('.plot'), timelines[index], axis, max));
+  drawAxis($('axis'), axis);
+}

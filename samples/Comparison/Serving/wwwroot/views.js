@@ -1,0 +1,23 @@
+// The tabs. A view replaces the others instead of covering them.
+import { $, say } from './words.js';
+
+const HINT_MS = 15_000;
+let hintTimer = 0;
+
+export const currentView = () => document.body.dataset.view;
+
+export function openView(view) {
+  document.body.dataset.view = view;
+  for (const part of document.querySelectorAll('[data-views]')) part.hidden = !part.dataset.views.split(' ').includes(view);
+  for (const tab of $('tabs').children) tab.setAttribute('aria-current', tab.dataset.view === (view === 'evidence' ? 'experiment' : view));
+}
+
+/** Shows the outcome of an action in the footer for a while. */
+export function hint(text) {
+  clearTimeout(hintTimer);
+  say($('hint'), text);
+  hintTimer = setTimeout(() => say($('hint'), ''), HINT_MS);
+}
+
+for (const tab of $('tabs').children) tab.addEventListener('click', () => openView(tab.dataset.view));
+openView('experiment');

@@ -1,0 +1,210 @@
+using System.Text.Json;
+using System.Text.Json.Nodes;
+using Comparison.Experiments;
+using Comparison.Faults;
+using Comparison.Serving;
+using Failover.BrowserTests.Support;
+using Microsoft.Playwright;
+using static Microsoft.Playwright.Assertions;
+
+namespace Failover.BrowserTests;
+
+/// <summary>The lesson's pages, with the recorded snapshots of a lesson of twelve experiments.</summary>
+public sealed class LessonPageTests(Chromium chromium) : IAsyncLifetime
+{
+    private const string Markup = "<img src=x onerror=alert(1)>\"'&<script>alert(2)</script>";
+
+    private readonly JsonObject _lesson = RecordedLesson.Load();
+    private WatchedPage _view = null!;
+    private ComparisonView _page = null!;
+
+    private JsonNode Last => _lesson.Last().Value!;
+
+    public async ValueTask InitializeAsync()
+    {
+        _view = await chromium.OpenAsync(1280, height: 800);
+        _page = new ComparisonView(_view);
+    }
+
+    public ValueTask DisposeAsync() => _view?.DisposeAsync() ?? ValueTask.CompletedTask;
+
+    [Theory]
+    [InlineData(2)]
+    [InlineData(3)]
+    public async Task No_text_overlaps_or_is_cut_off_on_any_screen(int clusters)
+    {
+        await RecordedLesson.OpenAsync(_view.Page);
+        List<string> problems = [];
+        foreach (var (width, height, scheme) in new[]
+            { (1280, 800, ColorScheme.Light), (1920, 1080, ColorScheme.Dark), (390, 844, ColorScheme.Light) })
+        {
+            await _view.ShowOnAsync(width, height, scheme);
+            foreach (var (name, snapshot) in _lesson)
+            {
+                await ShowAsync(clusters == 3 ? RecordedLesson.WithThirdCluster(snapshot!) : snapshot!);
+                await CheckAsync($"{width}-{name}");
+                if (name == "tie")
+                {
+                    problems.AddRange(await PageCheck.ProblemsAsync(_view.Page, ComparisonView.Landmarks));
+                    await ClickAsync(".request.approval .details", $"{width}-evidence");
+                }
+            }
+
+            await ClickAsync("#history", $"{width}-history");
+            await ClickAsync("#history", $"{width}-current");
+            await ClickAsync("#tabs [data-view=results]", $"{width}-results");
+            await ClickAsync("#earlier", $"{width}-earlier");
+            await ClickAsync("#tabs [data-view=log]", $"{width}-log");
+            await ClickAsync("#tabs [data-view=join]", $"{width}-join");
+            await ClickAsync("#tabs [data-view=experiment]", $"{width}-experiment");
+        }
+
+        Assert.Equal(12, Last["results"]!.AsArray().Count);
+        Assert.True(problems.Count == 0, string.Join('\n', problems));
+        _view.AssertClean();
+
+        async Task ClickAsync(string selector, string name)
+        {
+            await ComparisonView.ClickIfPresentAsync(_view.Page.Locator(selector));
+            await CheckAsync(name);
+        }
+
+        async Task CheckAsync(string name)
+        {
+            problems.AddRange((await _page.LayoutProblemsAsync()).Select(problem => $"{name}: {problem}"));
+            await _view.PictureAsync($"lesson-{clusters}-{name}");
+        }
+    }
+
+    [Fact]
+    public async Task Every_experiment_can_be_selected_and_shows_its_question()
+    {
+        await RecordedLesson.OpenAsync(_view.Page);
+        await ShowAsync(RecordedLesson.WithThirdCluster(Last));
+        foreach (var fault in FaultCatalogue.All.Append(Surprise.Info))
+        {
+            await (fault.Label is { } label ? _page.Button(label).ClickAsync() : _view.Page.Locator("#more").SelectOptionAsync(fault.Key));
+
+            await Expect(_view.Page.Locator("#question")).ToHaveTextAsync(fault.Asks);
+            Assert.Empty(await _page.LayoutProblemsAsync());
+        }
+    }
+
+    [Fact]
+    public async Task A_result_shows_its_own_late_writes_and_whether_the_fence_was_on()
+    {
+        // Whether a freeze causes a late write depends on timing, so a recording may lack one.
+        foreach (var (name, accepted) in new[] { ("fence off", 1), ("fence on", 0) })
+        {
+            _lesson[name]!["results"]!.AsArray()[^1]!["modes"]![0]!["lateWrites"] =
+                new JsonObject { ["accepted"] = accepted, ["rejected"] = 1 - accepted };
+        }
+
+        await RecordedLesson.OpenAsync(_view.Page);
+        var writes = _page.Automatic.Locator(".writes span");
+
+        await ShowAsync(_lesson["fence off"]!);
+        await Expect(writes).ToHaveTextAsync(["0 late writes rejected", "1 done twice"]);
+        await Expect(_view.Page.Locator("#about .badge")).ToHaveTextAsync(["No fence"]);
+
+        await ShowAsync(_lesson["fence on"]!);
+        await Expect(writes).ToHaveTextAsync(["1 late write rejected", "0 done twice"]);
+        await Expect(_view.Page.Locator("#about .badge")).ToHaveCountAsync(0);
+        await Expect(_view.Page.Locator("#results tbody th", new PageLocatorOptions { HasText = "No fence" })).ToHaveCountAsync(1);
+    }
+
+    [Fact]
+    public async Task A_surprise_covers_the_automatic_lane_and_its_card_does_not_name_the_cause()
+    {
+        var snapshot = _lesson["surprise request"]!;
+        var evidence = snapshot["columns"]![1]!["request"]!["evidence"]!;
+        (evidence["cause"], evidence["oldLeaderAddress"]) = ("CrashConfirmed", "Refuses");
+        await RecordedLesson.OpenAsync(_view.Page);
+        await ShowAsync(snapshot);
+
+        await Expect(_page.Automatic.Locator(".cover")).ToBeVisibleAsync();
+        await Expect(_page.Automatic.Locator(".plot")).ToBeHiddenAsync();
+        await Expect(_page.Automatic.Locator(".figure")).ToHaveTextAsync("?");
+        await _page.Button("Evidence").ClickAsync();
+        await Expect(_view.Page.Locator("#evidence")).ToContainTextAsync("connection refused");
+        Assert.DoesNotMatch("crash|exited|died|is down", await _view.Page.Locator("main").InnerTextAsync());
+    }
+
+    [Fact]
+    public async Task A_disturbed_result_is_marked_and_has_no_conclusion()
+    {
+        var snapshot = _lesson["coordinator"]!;
+        snapshot["results"]!.AsArray()[^1]!["isDisturbed"] = true;
+        await RecordedLesson.OpenAsync(_view.Page);
+        await ShowAsync(snapshot);
+
+        await Expect(_view.Page.Locator("#about .badge")).ToHaveTextAsync(["Disturbed"]);
+        await Expect(_view.Page.Locator("#lesson")).ToContainTextAsync("Run it again");
+    }
+
+    [Fact]
+    public async Task A_tie_is_shown_on_the_projector_and_on_the_phones()
+    {
+        const string Tie = "The vote is tied, 1 to 1. The teacher decides.";
+        await RecordedLesson.OpenAsync(_view.Page);
+        await ShowAsync(_lesson["tie"]!);
+        await Expect(_page.Request.GetByText(Tie)).ToBeVisibleAsync();
+
+        var column = _lesson["tie"]!["columns"]![1]!.DeepClone();
+        column["own"] = column["votes"]![0]!.DeepClone();
+        await using var phone = await chromium.OpenAsync(390, height: 844);
+        await RecordedLesson.OpenAsync(phone.Page, "phone.html");
+        await RecordedLesson.ShowAsync(phone.Page, new JsonObject { ["present"] = 2, ["columns"] = new JsonArray(column) });
+        await Expect(phone.Page.GetByText(Tie)).ToBeVisibleAsync();
+        Assert.Empty(await new ComparisonView(phone).LayoutProblemsAsync());
+    }
+
+    [Fact]
+    public async Task The_report_shows_the_totals_and_the_whole_plot_without_scrolling()
+    {
+        var results = Last["results"].Deserialize<ExperimentResult[]>(JsonSerializerOptions.Web)!;
+        ClassResult[] today = [.. results.Select(result => new ClassResult(result, Approve: 2, Reject: 0))];
+        await _view.Page.SetContentAsync(ReportPage.WithClass(PageFiles.Read("report/finished.html"), "", today, reactions: [2, 4, 9]));
+
+        foreach (var (width, height, scheme) in new[] { (1280, 800, ColorScheme.Light), (1920, 1080, ColorScheme.Dark) })
+        {
+            await _view.ShowOnAsync(width, height, scheme);
+            await Expect(_view.Page.Locator("#year .marktext")).ToHaveTextAsync("class median: 4 s");
+            await Expect(_view.Page.Locator("#totals")).ToContainTextAsync("of 1 surprise");
+            var plot = (await _view.Page.Locator("#year").BoundingBoxAsync())!;
+            Assert.InRange(plot.Y + plot.Height, 0, height);
+            await _view.PictureAsync($"lesson-report-{width}");
+        }
+    }
+
+    [Fact]
+    public async Task Text_from_the_server_is_never_parsed_as_markup()
+    {
+        var snapshot = _lesson["tie"]!;
+        var (column, request) = (snapshot["columns"]![1]!, snapshot["columns"]![1]!["request"]!);
+        foreach (var (parent, name) in new[]
+        {
+            (column, "title"), (column["members"]![0]!, "name"), (column["story"]!.AsArray()[^1]!, "text"),
+            (column["experiment"]!["led"]![0]!, "member"), (snapshot["results"]![0]!, "title"), (request, "why"),
+            (request["candidate"]!, "member"), (request["evidence"]!["oldLeader"]!, "member"),
+        })
+        {
+            parent[name] = Markup;
+        }
+
+        await RecordedLesson.OpenAsync(_view.Page);
+        await ShowAsync(snapshot);
+        await ComparisonView.ClickIfPresentAsync(_page.Request.Locator(".details"));
+
+        string[] selectors = [".lane.approval .title", ".lane.approval .members", ".request h3", "#evidence", "#story", "#results"];
+        foreach (var selector in selectors)
+        {
+            await Expect(_view.Page.Locator(selector)).ToContainTextAsync(Markup);
+        }
+
+        await Expect(_view.Page.Locator("body img:not(#qr), body script")).ToHaveCountAsync(0);
+        _view.AssertClean();
+    }
+
+    private Task ShowAsync(JsonNode snapshot) => RecordedLesson.ShowAsync(_view.Page, snapshot);
+}
