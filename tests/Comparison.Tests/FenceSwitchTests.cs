@@ -21,13 +21,13 @@ public sealed class FenceSwitchTests
         await using var column = new Column(PromotionMode.Automatic, new Workload(TasksPerSecond: 20, HashRounds: 2_000));
         await column.StartAsync(Patience, _cancellation);
         column.StartWork();
-        await FreezeUntilAsync(column, () => column.RefusedWrites > 0);
-        Assert.Equal(0, column.RecordedByReplaced);
+        await FreezeUntilAsync(column, () => column.LateWrites.Rejected > 0);
+        Assert.Equal(0, column.LateWrites.Accepted);
 
         await column.SetFenceAsync(isOn: false, _cancellation);
-        var refused = column.RefusedWrites;
-        await FreezeUntilAsync(column, () => column.RecordedByReplaced > 0);
-        Assert.Equal(refused, column.RefusedWrites);
+        var refused = column.LateWrites.Rejected;
+        await FreezeUntilAsync(column, () => column.LateWrites.Accepted > 0);
+        Assert.Equal(refused, column.LateWrites.Rejected);
     }
 
     /// <summary>On a busy machine the next leader may be late, or the freeze hits another write: then the same is done again.</summary>
