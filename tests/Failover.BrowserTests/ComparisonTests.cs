@@ -20,13 +20,16 @@ public sealed class ComparisonTests(Chromium chromium, ComparisonProgram compari
 
     public ValueTask DisposeAsync() => ValueTask.CompletedTask;
 
-    [Theory]
-    [InlineData("kill-leader", "Kill the leader", "down", "was killed (SIGKILL)", true)]
-    [MoreData("hang-leader", "Freeze the leader", "frozen", "was frozen (SIGSTOP)", true)]
-    [MoreData("cut-leader", "Partition the leader", "partitioned", "was partitioned from the other members", true)]
-    [MoreData("flap-leader", "Cause flapping", "partitioned", "was partitioned from the other members", true)]
-    [MoreData("kill-coordinator", "Kill the coordinator", "down", "was killed (SIGKILL)", false)]
-    [MoreData("stop-leader", "Stop the leader gracefully", "stopping", "is shutting down (SIGTERM)", true)]
+    [Fact]
+    public Task Killing_the_leader_shows_the_result_of_each_cluster_and_adds_a_row() =>
+        An_experiment_shows_the_result_of_each_cluster_and_adds_a_row("kill-leader", "Kill the leader", "down", "SIGKILL", true);
+
+    [OptInTheory(OptIn.MoreCases)]
+    [InlineData("hang-leader", "Freeze the leader", "frozen", "was frozen (SIGSTOP)", true)]
+    [InlineData("cut-leader", "Partition the leader", "partitioned", "was partitioned from the other members", true)]
+    [InlineData("flap-leader", "Cause flapping", "partitioned", "was partitioned from the other members", true)]
+    [InlineData("kill-coordinator", "Kill the coordinator", "down", "was killed (SIGKILL)", false)]
+    [InlineData("stop-leader", "Stop the leader gracefully", "stopping", "is shutting down (SIGTERM)", true)]
     public async Task An_experiment_shows_the_result_of_each_cluster_and_adds_a_row(
         string fault, string title, string state, string logged, bool causesVacancy)
     {

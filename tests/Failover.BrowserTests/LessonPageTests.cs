@@ -173,7 +173,7 @@ public sealed class LessonPageTests(Chromium chromium) : IAsyncLifetime
             await Expect(_view.Page.Locator("#totals")).ToContainTextAsync("of 1 surprise");
             var plot = (await _view.Page.Locator("#year").BoundingBoxAsync())!;
             Assert.InRange(plot.Y + plot.Height, 0, height);
-            await _view.PictureAsync($"lesson-report-{width}");
+            await _view.PictureAsync($"lesson-report-{width}", isWhole: false);
         }
     }
 

@@ -53,7 +53,7 @@ export function draw(svg, timeline, axis, max) {
   const frame = frameOf(svg, axis);
   if (!frame) return;
   const { width, height, em, left, x } = frame;
-  const bar = Math.min(2 * em, Math.max(1.5 * em, height / 4)), top = bar + .35 * em, bottom = height - 2;
+  const bar = Math.min(2 * em, Math.max(1.5 * em, height / 4)), top = bar + .35 * em, bottom = Math.max(top, height - 2);
   const y = rate => bottom - (bottom - top) * Math.min(rate, max) / max;
   const xAgo = ago => x(axis.end - ago), isShown = ago => axis.end - ago > axis.from;
   const id = `hatch-${svg.dataset.mode}`;
@@ -100,7 +100,7 @@ export function drawAxis(svg, axis) {
     element('rect', { class: 'fault', x: x(began), width: Math.max(2, x(ended) - x(began)), y: .4 * em, height: .35 * em, rx: .17 * em }));
   if (faults.length) drawn.push(element('text', { class: 'label', x: 0, y: .62 * em }, 'Fault'));
   for (let time = Math.ceil(axis.from / step) * step; time <= axis.to; time += step) {
-    const half = ruler.measureText(labelOf(time)).width / 2;
+    const half = ruler.measureText(labelOf(time)).width / 2 + .3 * em;
     const center = Math.min(width - half, Math.max(left + half, x(time)));
     drawn.push(element('text', { x: center, y: height - .6 * em, 'text-anchor': 'middle' }, labelOf(time)));
   }
