@@ -6,7 +6,8 @@ namespace Failover.CompatibilityTests;
 /// <summary>How the last release without data format 3 behaves before and after the first removal of an election.</summary>
 public sealed class DataFormatTests
 {
-    private static readonly OperatorCommand Removal = new OperatorCommand.RemoveElection("reports", new OperatorNote("test", "renamed", "replaced"));
+    private static readonly OperatorCommand Removal =
+        new OperatorCommand.RemoveElection("reports", new OperatorNote("test", "renamed", "replaced"));
 
     [MoreFact]
     public async Task A_removal_waits_for_the_upgrade_and_then_excludes_the_earlier_release()

@@ -25,7 +25,8 @@ internal sealed class RemoveElectionVerb : ActVerb
     }
 
     protected override Task<IReadOnlyList<string>> AdviseAsync(Call call, CliException error, CancellationToken cancellationToken) =>
-        Task.FromResult<IReadOnlyList<string>>(error.Outcome == OperatorOutcome.NotFound ? ["To list the elections: failover elections"] : []);
+        Task.FromResult<IReadOnlyList<string>>(
+            error.Outcome == OperatorOutcome.NotFound ? ["To list the elections: failover elections"] : []);
 
     /// <summary>Returns the cluster's spelling of the name. An unknown name is left for the cluster to reject.</summary>
     private async Task<string> FindNameAsync(Call call, CancellationToken cancellationToken)

@@ -82,7 +82,10 @@ internal sealed class CoordinatorTerm
     public void Forget(IEnumerable<string> elections)
     {
         HashSet<string> removed = [.. elections.Where(election => !Reports.IsKnown(election))];
-        Candidates.ForgetElections(removed);
+
+        // A member that waits to create a partition set with another count has reported its positions already.
+        Candidates.ForgetPositions((election, member) =>
+            removed.Contains(election) && !(Context.State.SessionOf(member) is { } session && Partitions.IsPending(session.Id, election)));
         foreach (var election in removed)
         {
             Timers.Forget(election);

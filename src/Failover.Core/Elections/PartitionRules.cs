@@ -41,7 +41,7 @@ internal static class PartitionRules
             return committed.Count == count
                 ? null
                 : $"its partition count is {count}, but the cluster's is {committed.Count}; use {committed.Count}, or change the count: "
-                    + $"stop the members that use {committed.Count} and run 'failover elections remove {name}'";
+                    + $"stop the members that use {committed.Count} and run 'failover remove-election {name}'";
         }
 
         if (PartitionSet.FindProblem(name, count) is not null)
@@ -51,7 +51,7 @@ internal static class PartitionRules
 
         var names = enrolment.Expand().Select(partition => partition.Election).Prepend(name);
         return names.FirstOrDefault(other => state.Elections.ContainsKey(other) || state.PartitionSets.ContainsKey(other)) is { } taken
-            ? $"the name {taken} is in use; rename the partition set, or run 'failover elections remove {taken}' if that is obsolete"
+            ? $"the name {taken} is in use; rename the partition set, or run 'failover remove-election {taken}' if that is obsolete"
             : null;
     }
 

@@ -228,8 +228,10 @@ internal sealed class ApplicationCalls(DriverSettings settings, IClusterPort por
         }
 
         var answers = await Task.WhenAll(feed.State.Members.Values
-            .Where(member => member.Session is not null && member.Name != settings.Session.Member)
-            .Select(member => port.ProbeAsync(member.Name, member.Session!.IsJoined ? member.Session.EndPoint : null, CancellationToken.None)));
+            .Select(member => member.Session)
+            .OfType<SessionState>()
+            .Where(other => other.Id.Member != settings.Session.Member)
+            .Select(other => port.ProbeAsync(other.Id.Member, other.IsJoined ? other.EndPoint : null, CancellationToken.None)));
         string[] older = [.. answers.Where(answer => answer.IsOlderRelease).Select(answer => answer.Identity!.Member)];
         var message = older.Length > 0 ? DataFormat.DescribeOlder(older) : result.Message;
         return result with { Outcome = OperatorOutcome.Conflict, Field = null, Message = message };

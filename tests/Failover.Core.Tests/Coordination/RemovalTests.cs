@@ -54,6 +54,22 @@ public sealed class RemovalTests
     }
 
     [Fact]
+    public void A_partition_set_is_removed_only_as_a_whole()
+    {
+        var jobs = new PartitionEnrolment(new Enrolment("jobs", 0, PromotionPolicy.Automatic), 4);
+        var log = Removed().Apply(new Command.EnrolPartitions(Id("c"), jobs)).Lead("c", election: "jobs.2");
+        Assert.StartsWith("jobs is in use by c;", log.RefusalOf(new Command.Remove("jobs", By("live"))), StringComparison.Ordinal);
+        log.Apply(Close("c"));
+        Assert.Equal("jobs.2 is a partition of jobs; remove the whole set", log.RefusalOf(new Command.Remove("jobs.2", By("one"))));
+
+        log.Apply(new Command.Remove("jobs", By("all")));
+
+        Assert.Equal(["e"], log.State.Elections.Keys);
+        Assert.Empty(log.State.PartitionSets);
+        Assert.Equal(LastTerm + 1, log.State.LastRemovedTerm);
+    }
+
+    [Fact]
     public void An_open_request_is_withdrawn()
     {
         var log = Asked(Approved()).Apply(Close("b"), Close("c"), new Command.Remove("e", By("k")));

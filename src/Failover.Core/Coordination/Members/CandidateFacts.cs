@@ -51,18 +51,12 @@ internal sealed class CandidateFacts(TermContext context, CrashDetector crashes)
     public void ReportPosition(string election, string member, long position) => _positions[(election, member)] = position;
 
     /// <summary>Removes the positions of a non-voting member that has left and may never return.</summary>
-    public void Forget(string member)
-    {
-        foreach (var position in _positions.Keys.Where(position => position.Member == member).ToArray())
-        {
-            _positions.Remove(position);
-        }
-    }
+    public void Forget(string member) => ForgetPositions((_, owner) => owner == member);
 
-    /// <summary>Removes the positions in removed elections.</summary>
-    public void ForgetElections(IReadOnlySet<string> elections)
+    /// <summary>Removes the positions that match a condition on their election and member.</summary>
+    public void ForgetPositions(Func<string, string, bool> isObsolete)
     {
-        foreach (var position in _positions.Keys.Where(position => elections.Contains(position.Election)).ToArray())
+        foreach (var position in _positions.Keys.Where(position => isObsolete(position.Election, position.Member)).ToArray())
         {
             _positions.Remove(position);
         }
