@@ -44,7 +44,7 @@ public sealed class DataFormatTests
         await cluster.EndAsync("n1", crash: false);
         cluster.Start("n1", released);
         Assert.NotEqual(0, await cluster.WaitForExitAsync("n1"));
-        await cluster.WaitForLogAsync("n1", "format");
+        await cluster.WaitForLogAsync("n1", "this version");
 
         // The failed downgrade has not damaged the directory.
         cluster.Start("n1", UpdateTests.Today);
