@@ -15,35 +15,11 @@ public sealed class PartitionTests
 
     private readonly Owners _owners = new();
 
-    [Theory]
-    [InlineData(64)]
-    [MoreData(PartitionSet.MaxCount)]
-    public async Task No_key_has_two_owners_while_members_go_from_3_to_5_to_2_to_4(int count)
-    {
-        await using var cluster = new TestCluster(3, failover => AddOrders(failover, count), TolerantTimings.Apply)
-        {
-            Patience = TimeSpan.FromMinutes(3),
-        };
-        await cluster.StartAsync();
-        await cluster.WaitForPartitionsAsync(Orders);
+    [Fact]
+    public Task No_key_has_two_owners_while_members_go_from_3_to_5_to_2_to_4() => ChangeMembersAsync(64);
 
-        await Task.WhenAll(cluster.JoinAsync("w1"), cluster.JoinAsync("w2"));
-        await cluster.WaitForPartitionsAsync(Orders);
-
-        await Task.WhenAll(cluster.StopAsync("w1"), cluster.StopAsync("w2"));
-        await cluster.StopAsync("n3");
-        await cluster.WaitForPartitionsAsync(Orders);
-
-        await Task.WhenAll(cluster.StartAsync("n3"), cluster.JoinAsync("w3"));
-        await cluster.WaitForPartitionsAsync(Orders);
-
-        var operations = cluster["w3"].Host.Services.GetRequiredService<IFailoverOperations>();
-        await cluster.WaitUntilAsync(
-            () => operations.Status.PartitionSets is [var set] && set.Led == count && set.Leaders.Values.All(share => share == count / 4),
-            () => "the status does not show an even set");
-        await cluster.WaitUntilAsync(() => _owners.Latest.Count == count, () => "not every partition's service has run");
-        Assert.Empty(_owners.Violations);
-    }
+    [MoreFact]
+    public Task The_largest_set_follows_the_same_membership_changes() => ChangeMembersAsync(PartitionSet.MaxCount);
 
     [Fact]
     public async Task A_member_with_another_count_leads_nothing_and_logs_why()
@@ -139,6 +115,33 @@ public sealed class PartitionTests
         var error = Assert.Throws<ArgumentException>(() => AddOrders(failover, 8));
 
         Assert.Contains("already registered with 4 partitions", error.Message, StringComparison.Ordinal);
+    }
+
+    private async Task ChangeMembersAsync(int count)
+    {
+        await using var cluster = new TestCluster(3, failover => AddOrders(failover, count), TolerantTimings.Apply)
+        {
+            Patience = TimeSpan.FromMinutes(3),
+        };
+        await cluster.StartAsync();
+        await cluster.WaitForPartitionsAsync(Orders);
+
+        await Task.WhenAll(cluster.JoinAsync("w1"), cluster.JoinAsync("w2"));
+        await cluster.WaitForPartitionsAsync(Orders);
+
+        await Task.WhenAll(cluster.StopAsync("w1"), cluster.StopAsync("w2"));
+        await cluster.StopAsync("n3");
+        await cluster.WaitForPartitionsAsync(Orders);
+
+        await Task.WhenAll(cluster.StartAsync("n3"), cluster.JoinAsync("w3"));
+        await cluster.WaitForPartitionsAsync(Orders);
+
+        var operations = cluster["w3"].Host.Services.GetRequiredService<IFailoverOperations>();
+        await cluster.WaitUntilAsync(
+            () => operations.Status.PartitionSets is [var set] && set.Led == count && set.Leaders.Values.All(share => share == count / 4),
+            () => "the status does not show an even set");
+        await cluster.WaitUntilAsync(() => _owners.Latest.Count == count, () => "not every partition's service has run");
+        Assert.Empty(_owners.Violations);
     }
 
     private IFailoverBuilder AddOrders(IFailoverBuilder failover, int count)
