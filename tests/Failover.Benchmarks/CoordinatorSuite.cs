@@ -27,9 +27,15 @@ internal static class CoordinatorSuite
             List<(BenchCluster Cluster, string Member)> killed = [];
             foreach (var cluster in group.Clusters.Take(kills - times.Count))
             {
-                var coordinator = await cluster.CoordinatorAsync("n1");
-                times.Add(await KillAsync(cluster, coordinator));
+                var coordinator = await FindCoordinatorAsync(cluster);
+                var time = await KillAsync(cluster, coordinator);
                 killed.Add((cluster, coordinator));
+
+                // A negative time means that the coordinator stepped down just before the kill.
+                if (time >= 0)
+                {
+                    times.Add(time);
+                }
             }
 
             killed.ForEach(each => each.Cluster.Start(each.Member));
@@ -42,6 +48,20 @@ internal static class CoordinatorSuite
         Console.WriteLine("| --- | --- | --- | --- | --- |");
         Console.WriteLine(string.Create(
             CultureInfo.InvariantCulture, $"| {times.Count} | {median:F0} | {p95:F0} | {times.Max():F0} | {p95 / median:F1} |"));
+    }
+
+    /// <summary>Waits out an election, which a step-down or a busy machine can cause at any time.</summary>
+    private static async Task<string> FindCoordinatorAsync(BenchCluster cluster)
+    {
+        using var timeout = new CancellationTokenSource(TimeSpan.FromSeconds(30), TimeProvider.System);
+        string coordinator;
+        while ((coordinator = await cluster.CoordinatorAsync("n1")) == "-")
+        {
+            Console.Error.WriteLine("Waiting for a coordinator.");
+            await Task.Delay(Gap, TimeProvider.System, timeout.Token);
+        }
+
+        return coordinator;
     }
 
     private static async Task<double> KillAsync(BenchCluster cluster, string coordinator)
