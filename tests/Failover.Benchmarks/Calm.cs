@@ -6,12 +6,13 @@ namespace Failover.Benchmarks;
 internal static class Calm
 {
     /// <summary>The share of a core that idle members use at most: a base for background JIT compilation, and a part per member.</summary>
-    private const double IdleShare = 0.2, IdleSharePerMember = 0.02;
+    private const double IdleShare = 0.2, IdleSharePerMember = 0.04;
 
     /// <summary>Longer than any pause within a warm-up.</summary>
     private static readonly TimeSpan SampleTime = TimeSpan.FromSeconds(1.5);
 
-    private static readonly TimeSpan MaxWait = TimeSpan.FromSeconds(30);
+    /// <summary>Bounds the wait, because tiered compilation can continue for minutes.</summary>
+    private static readonly TimeSpan MaxWait = TimeSpan.FromSeconds(12);
 
     /// <summary>Waits for the given time, and then until the members are idle.</summary>
     public static async Task WaitAsync(IEnumerable<MemberProcess> members, TimeSpan time)
