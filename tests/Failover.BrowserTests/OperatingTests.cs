@@ -29,7 +29,7 @@ public sealed class OperatingTests(Chromium chromium, ApprovedCluster shared) : 
         await _cluster.KillAsync(leader);
 
         var request = view.Page.Locator("article.request");
-        await Expect(request).ToContainTextAsync("No: its session has ended");
+        await Expect(request).ToContainTextAsync("No: its leadership has ended");
         await Expect(request).ToContainTextAsync("refuses connections, so no process is listening");
         await Expect(request).ToContainTextAsync("2 of 3 connected; no more may fail");
         await Expect(new OperatorPage(view).Election).ToContainTextAsync("Awaiting approval");
@@ -57,7 +57,7 @@ public sealed class OperatingTests(Chromium chromium, ApprovedCluster shared) : 
         await using var view = await chromium.OpenAsync();
         await view.GoAsync(_cluster.Address(via));
         await _cluster.KillAsync(leader);
-        await Expect(view.Page.Locator("article.request")).ToContainTextAsync("No: its session has ended");
+        await Expect(view.Page.Locator("article.request")).ToContainTextAsync("No: its leadership has ended");
         await view.Page.Locator("article.request button[data-act=reject]").ClickAsync();
         await view.Page.GetByLabel("Reason").FillAsync("not this one");
 

@@ -109,7 +109,7 @@ public sealed class ScaleTests(Chromium chromium)
         await Expect(page.Member("n1")).ToContainTextAsync("Voter");
         await Expect(page.Member("n1").Locator("[data-act=drain]")).ToHaveCountAsync(0);
         await page.Row("billing-02").Locator(".disclosure").ClickAsync();
-        await Expect(page.Request).ToContainTextAsync("No: its session has ended");
+        await Expect(page.Request).ToContainTextAsync("No: its leadership has ended");
         await SelectAllAsync(view, 27);
 
         var twoApprovals = new PromotionPolicy(PromotionPolicy.OperatorApprovedName, Approvals: 2);

@@ -112,9 +112,10 @@ internal static class RequestView
     private static Piece CanAct(Evidence evidence) => evidence switch
     {
         { LeaseHasRunOut: false } => Piece.Bad("may still be active; its lease has not expired"),
-        { Cause: VacancyCause.HandedOver or VacancyCause.Resigned or VacancyCause.Unhealthy } => Piece.Good(
-            "inactive, has released the leadership"),
-        _ => Piece.Good("inactive, its lease has expired"),
+        { Cause: VacancyCause.LeaseExpired } => Piece.Good("inactive, its lease has expired"),
+        { Cause: VacancyCause.HandedOver or VacancyCause.Resigned or VacancyCause.Unhealthy or VacancyCause.ServiceFailed } =>
+            Piece.Good("inactive, has released the leadership"),
+        _ => Piece.Good("inactive, its leadership has ended"),
     };
 
     /// <summary>

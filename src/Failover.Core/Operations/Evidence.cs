@@ -12,7 +12,7 @@ public sealed record Evidence
     public SessionId? OldLeader { get; init; }
 
     /// <summary>
-    /// Whether the previous leader can no longer act: its session has ended, so it has released the leadership or its lease has expired.
+    /// Whether the previous leader can no longer act: it has released the leadership, or its session has ended.
     /// </summary>
     public required bool LeaseHasRunOut { get; init; }
 

@@ -58,7 +58,7 @@ export function requestCard(election) {
 
 const oldLeader = evidence => [
   pair('Old leader', bdi(session(evidence.oldLeader))),
-  pair('Can it still act?', evidence.leaseHasRunOut ? 'No: its session has ended' : 'Yes: its lease may still be valid', evidence.leaseHasRunOut ? 'good' : 'bad'),
+  pair('Can it still act?', evidence.leaseHasRunOut ? 'No: its leadership has ended' : 'Yes: its lease may still be valid', evidence.leaseHasRunOut ? 'good' : 'bad'),
   evidence.isOldLeaderReplaced
     ? pair('Its process', ['has exited; a new one responds at its address, so ', bdi(evidence.oldLeader.member), ' will rejoin'], 'warn')
     : pair('Its address', reachabilityOf(evidence.oldLeaderAddress)),
