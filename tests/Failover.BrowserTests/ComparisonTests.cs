@@ -121,7 +121,11 @@ public sealed class ComparisonTests(Chromium chromium, ComparisonProgram compari
         await Expect(phone.Locator("section:not([hidden]) h2")).ToHaveTextAsync(new Regex(@"^Promote n\d\?$"));
         await view.PictureAsync("comparison-phone");
         Assert.Empty(await PageCheck.ProblemsAsync(phone, ComparisonView.Landmarks));
-        await ComparisonView.VoteUntilAsync([view], "approve", page.Approval.Locator(".leader:not(.nobody)"));
+
+        // The projector may lag behind the phone, and still show the frozen leader.
+        var leader = page.Approval.Locator(".leader:not(.nobody)");
+        await Expect(leader).ToBeHiddenAsync();
+        await ComparisonView.VoteUntilAsync([view], "approve", leader);
 
         await Expect(page.Page.Locator("#story")).ToContainTextAsync("was approved");
         await Expect(page.Page.Locator("#phones")).ToContainTextAsync("median reaction");

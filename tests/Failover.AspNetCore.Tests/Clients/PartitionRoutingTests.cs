@@ -36,17 +36,18 @@ public sealed class PartitionRoutingTests
 
         await cluster.JoinAsync("two");
         var moved = Orders.GetPartition("alice");
-        await cluster.WaitUntilAsync(
-            () => cluster["one"].Host.Services.GetRequiredService<IFailoverOperations>().Status.Elections
-                .Any(election => election.Name == moved.Election && election.Candidates.Count(each => each.Excluded is null) == 2),
-            () => "the second member is no candidate");
-        try
+        var began = TimeProvider.System.GetTimestamp();
+        while (cluster["one"].Election(moved.Election).Current.Leader?.Member != "two")
         {
-            await cluster["one"].Election(moved.Election).HandOverAsync("two", Cancel);
-        }
-        catch (FailoverException)
-        {
-            // On a slow machine, automatic balancing may make the same move first.
+            try
+            {
+                await cluster["one"].Election(moved.Election).HandOverAsync("two", Cancel);
+            }
+            catch (FailoverException) when (TimeProvider.System.GetElapsedTime(began) < cluster.Patience)
+            {
+                // The second member is not eligible yet.
+                await Task.Delay(TimeSpan.FromMilliseconds(50), TimeProvider.System, Cancel);
+            }
         }
 
         await cluster.WaitUntilAsync(() => cluster["two"].Election(moved.Election).IsLeader, () => "the partition has not moved");
@@ -65,7 +66,8 @@ public sealed class PartitionRoutingTests
                 Orders.Name, request => request.RequestUri!.Segments[1], routing => routing.MaxWait = TimeSpan.FromSeconds(90));
             if (runsService)
             {
-                failover.AddPartitionedLeaderService<Idle>(Orders.Name, Orders.Count);
+                // On a slow machine, automatic balancing could move the partition back.
+                failover.AddPartitionedLeaderService<Idle>(Orders.Name, Orders.Count, election => election.AutoBalance = false);
             }
         }
 

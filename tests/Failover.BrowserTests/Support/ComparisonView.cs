@@ -55,7 +55,9 @@ internal sealed class ComparisonView(WatchedPage view)
         await Approval.Locator("input").FillAsync("3");
 
         // On a busy machine, a cluster can lose its leader just before the click, and the server then rejects the experiment.
-        var (result, rejected) = (Automatic.Locator(".result:visible"), Page.Locator("#hint", new() { HasText = "has no leader" }));
+        // The hint disappears after a while, and a disabled button causes none, so an open request also counts as a rejection.
+        var result = Automatic.Locator(".result:visible");
+        var rejected = Page.Locator("#hint", new() { HasText = "has no leader" }).Or(Page.Locator(".request .approve:enabled:visible"));
         do
         {
             await ApproveUntilAsync(Idle.Or(result).First);

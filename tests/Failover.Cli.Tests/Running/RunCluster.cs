@@ -65,8 +65,8 @@ internal sealed class RunCluster : IAsyncDisposable
     /// <summary>The address of the management API.</summary>
     public string Url => $"http://127.0.0.1:{_http.Number}";
 
-    /// <summary>What the programs have recorded, in order.</summary>
-    public string[] Journal => File.ReadAllLines(Path.Combine(_folder, "journal"));
+    /// <summary>What the programs have recorded, in order, without a line that is still being written.</summary>
+    public string[] Journal => File.ReadAllText(Path.Combine(_folder, "journal")).Split('\n')[..^1];
 
     public Process this[string member] => _wrappers[member];
 
