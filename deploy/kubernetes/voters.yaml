@@ -64,7 +64,7 @@ spec:
             - { name: Failover__Members__0, value: "shop-0=shop-0.shop-members:7101" }
             - { name: Failover__Members__1, value: "shop-1=shop-1.shop-members:7101" }
             - { name: Failover__Members__2, value: "shop-2=shop-2.shop-members:7101" }
-            # Keep Members as it is when you scale up. A further pod joins, and "failover members add" records this address.
+            # Keep Members as it is when you scale up. An additional pod joins, and "failover members add" records this address.
             - { name: Failover__ClusterAddress, value: "$(Failover__Member).shop-members:7101" }
             - { name: Failover__ListenAddress, value: "*:7101" } # IPv4 and IPv6.
             - { name: Failover__DataDirectory, value: /data }
