@@ -36,9 +36,15 @@ internal static class KnownNames
             string[] names = [.. elections.Select(election => election.Name)];
             return Closest.ButForCase(typed, names) is { } meant
                 ? await read(meant)
-                : throw missing.WithNext([Closest.Choice(typed, names, "election")]);
+                : throw missing.WithNext([DescribePartitionSet(typed, elections) ?? Closest.Choice(typed, names, "election")]);
         }
     }
+
+    private static string? DescribePartitionSet(string typed, IEnumerable<ElectionStatus> elections) => elections
+        .Select(election => election.Partition)
+        .FirstOrDefault(partition => string.Equals(partition?.Set, typed, StringComparison.OrdinalIgnoreCase)) is { } found
+            ? $"{found.Set} is a partition set. Name one of its partitions, {found.Set}.0 to {found.Set}.{found.Count - 1}."
+            : null;
 
     private static async Task<string> FindOnlyAsync(Call call, CancellationToken cancellationToken)
     {

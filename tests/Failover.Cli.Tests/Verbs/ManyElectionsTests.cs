@@ -40,6 +40,18 @@ public sealed class ManyElectionsTests
         Assert.Matches(@"(?m)^orders\.9 .*\norders\.10 ", (await RunAsync("status --name ORDERS")).Tool.Out.Text);
     }
 
+    [Fact]
+    public async Task A_command_for_one_election_names_the_partitions_of_a_set()
+    {
+        await using var member = await StartAsync(Status);
+        member.Always("GET elections", Reply.Json(Status.Elections, FailoverJson.Default.IReadOnlyListElectionStatus));
+        var tool = new Tool(member);
+
+        Assert.NotEqual(0, await tool.RunAsync("explain", "orders"));
+
+        Assert.Contains("orders.0 to orders.15", tool.Error.Text, StringComparison.Ordinal);
+    }
+
     [Theory]
     [InlineData("--state vacant", 50)]
     [InlineData("--state Awaiting-Approval --name job-099?", 10)]
