@@ -3,7 +3,7 @@ using Failover.Sessions;
 
 namespace Failover.Configuration;
 
-/// <summary>The validated options in the form that the driver uses. Immutable.</summary>
+/// <summary>The validated options in the form that the driver uses. Only <see cref="Members"/> changes at run time.</summary>
 internal sealed record ClusterSettings
 {
     /// <summary>The name of this member when no members are configured.</summary>
@@ -27,9 +27,9 @@ internal sealed record ClusterSettings
 
     /// <summary>
     /// The voters by name, each an <see cref="IPEndPoint"/> or a <see cref="DnsEndPoint"/>. Without configured members the only port is 0,
-    /// so the operating system chooses it. For a non-voting member, these are the voters known so far. The contents change at run time.
+    /// so the operating system chooses it. For a non-voting member, these are the voters known so far.
     /// </summary>
-    public required IReadOnlyDictionary<string, EndPoint> Members { get; init; }
+    public required VoterRegistry Members { get; init; }
 
     /// <summary>The address under which a member that joins expects to be reached as a voter; null if its settings have none.</summary>
     public EndPoint? ClusterAddress { get; init; }

@@ -51,8 +51,8 @@ internal sealed class JoinedRuntime : IMemberRuntime
             loggers.CreateLogger(LogCategories.MemberDriver));
         Driver.StateMachine.HistoryEntered = _port.Options.History.Enter;
         _log = new NonVoterLog(
-            (VoterRegistry)settings.Members,
-            new VoterConnector((VoterRegistry)settings.Members, network, _port.DialStateAsync, settings.Timing.Lease, timeProvider),
+            settings.Members,
+            new VoterConnector(settings.Members, network, _port.DialStateAsync, settings.Timing.Lease, timeProvider),
             Driver.StateMachine,
             Driver,
             _port.Options.History,

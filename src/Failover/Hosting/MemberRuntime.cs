@@ -92,8 +92,8 @@ internal sealed class MemberRuntime : IMemberRuntime
                 Disk = _disk,
             },
             CreateFollowed = (machine, state) => new NonVoterLog(
-                (VoterRegistry)settings.Members,
-                new VoterConnector((VoterRegistry)settings.Members, network, _port.DialStateAsync, settings.Timing.Lease, timeProvider),
+                settings.Members,
+                new VoterConnector(settings.Members, network, _port.DialStateAsync, settings.Timing.Lease, timeProvider),
                 machine,
                 Driver,
                 history,
@@ -117,7 +117,7 @@ internal sealed class MemberRuntime : IMemberRuntime
         {
             Joined = () => FindJoined(feed.State),
         };
-        var voters = (VoterRegistry)settings.Members;
+        var voters = settings.Members;
         _states = new StateServer(
             Driver.StateMachine.Recent!, feed, voters, () => _log.Membership.HasVote && history.Abandonment is null, timeProvider);
         _locator = new VoterLocator(voters, _port, network, feed, timeProvider, _logger);

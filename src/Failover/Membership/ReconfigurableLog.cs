@@ -45,7 +45,7 @@ internal sealed class ReconfigurableLog : IReplicatedLog
         ILogger logger)
     {
         _settings = settings;
-        _book = (VoterRegistry)settings.Members;
+        _book = settings.Members;
         _store = new VoterStore(settings.DataDirectory, settings.ClusterId, settings.Self);
         _machine = machine;
         _observer = observer;

@@ -78,7 +78,7 @@ internal static class ClusterSettingsFactory
     }
 
     private static ClusterSettings CreateCommon(
-        FailoverOptions options, string self, IReadOnlyDictionary<string, EndPoint> members, string dataDirectory) => new()
+        FailoverOptions options, string self, VoterRegistry members, string dataDirectory) => new()
         {
             ClusterId = options.ClusterId,
             Self = self,

@@ -43,7 +43,7 @@ internal static class ClusterSettingsMapping
         FindKnownHost = member => member == settings.Self && settings.ClusterAddress is { } own
             ? EndPointText.HostOf(own)
             : settings.Tls?.JoiningHosts.Where(entry => entry.Member == member).Select(entry => entry.Host).FirstOrDefault()
-                ?? ((VoterRegistry)settings.Members).FormerHosts.GetValueOrDefault(member),
+                ?? settings.Members.FormerHosts.GetValueOrDefault(member),
     };
 
     /// <summary>Loads this member's certificates; null without TLS.</summary>
@@ -84,7 +84,7 @@ internal static class ClusterSettingsMapping
                 .Select(election => election.Key)
                 .ToFrozenSet(StringComparer.Ordinal),
         };
-        var voters = (VoterRegistry)settings.Members;
+        var voters = settings.Members;
         var coordinator = new CoordinatorSettings
         {
             Self = settings.Self,
