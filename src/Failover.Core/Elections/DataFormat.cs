@@ -8,7 +8,7 @@ internal static class DataFormat
     /// <summary>Adds the voter set. Also the latest format of a release that does not announce one.</summary>
     public const int WithVoterSet = 2;
 
-    /// <summary>Adds the removal of elections, and partition sets.</summary>
+    /// <summary>Adds the removal of elections, partition sets and automatic handovers.</summary>
     public const int Latest = 3;
 
     /// <summary>Marks the result of a command that was not sent because the coordinator does not support it.</summary>
