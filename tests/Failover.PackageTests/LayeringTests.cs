@@ -43,7 +43,10 @@ public sealed class LayeringTests
             ["../Failover.AspNetCore/Failover.AspNetCore.csproj"],
             project.Descendants("ProjectReference").Select(reference => reference.Attribute("Include")!.Value));
         Assert.Equal(
-            ["Microsoft.Extensions.Hosting.Systemd", "Microsoft.Extensions.Hosting.WindowsServices", "Spectre.Console", "System.CommandLine"],
+            [
+                "Microsoft.Extensions.Hosting.Systemd", "Microsoft.Extensions.Hosting.WindowsServices",
+                "OpenTelemetry.Exporter.Prometheus.AspNetCore", "Spectre.Console", "System.CommandLine",
+            ],
             project.Descendants("PackageReference").Select(reference => reference.Attribute("Include")!.Value));
     }
 
