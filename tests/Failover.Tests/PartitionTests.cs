@@ -34,7 +34,7 @@ public sealed class PartitionTests
         count = 8;
         await cluster.StartAsync("n1");
         await cluster.WaitUntilAsync(
-            () => log.Alarming.Any(line => line.StartsWith("1600 This member is not a candidate of orders: its", StringComparison.Ordinal)),
+            () => log.Alarming.Any(line => line.StartsWith("2206 This member is not a candidate of orders: its", StringComparison.Ordinal)),
             () => "the member has not logged the different count");
 
         Assert.Empty(cluster["n1"].GetPartitions(Orders));

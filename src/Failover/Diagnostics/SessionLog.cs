@@ -52,7 +52,7 @@ internal static partial class SessionLog
     [LoggerMessage(2204, LogLevel.Warning, "Election {Election}: handover of term {Term} was abandoned: {Reason}.")]
     public static partial void HandOverAborted(this ILogger logger, string election, long term, string reason);
 
-    [LoggerMessage(1600, LogLevel.Error, "This member is not a candidate of {Name}: {Reason}.")]
+    [LoggerMessage(2206, LogLevel.Error, "This member is not a candidate of {Name}: {Reason}.")]
     public static partial void EnrolmentRejected(this ILogger logger, string name, string reason);
 
     [LoggerMessage(2300, LogLevel.Debug, "A command in entry {Index} no longer applies and was ignored: {Reason}.")]
