@@ -44,7 +44,7 @@ internal sealed record CpuQuota(double Cores, string StatisticsFile)
     {
         // The quota and the period in microseconds. Without a limit, the quota is "max" in v2 and -1 in v1.
         string[] words = [.. WordsOf("cpu.max"), .. WordsOf("cpu.cfs_quota_us"), .. WordsOf("cpu.cfs_period_us")];
-        return (Number(words, 0), Number(words, 1)) is (> 0 and { } quota, > 0 and { } period)
+        return (Number(words, 0), Number(words, 1)) is ({ } quota and > 0, { } period and > 0)
             ? new CpuQuota((double)quota / period, Path.Join(directory, "cpu.stat"))
             : null;
 
