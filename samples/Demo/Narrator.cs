@@ -28,7 +28,8 @@ internal sealed class Narrator(IAnsiConsole console)
     /// <summary>Prints the relevant record lines with the time elapsed since a fault.</summary>
     public void Tell(long sinceNanoseconds, IEnumerable<RecordLine> lines)
     {
-        foreach (var line in lines.OrderBy(line => line.AtNanoseconds))
+        // A line may have been written before the fault, but read after it.
+        foreach (var line in lines.Where(line => line.AtNanoseconds >= sinceNanoseconds).OrderBy(line => line.AtNanoseconds))
         {
             var time = ((line.AtNanoseconds - sinceNanoseconds) / 1e6).ToString("F1", CultureInfo.InvariantCulture).PadLeft(8);
             switch (line)
