@@ -57,6 +57,7 @@ public sealed partial class DocsTests
 
     [Theory]
     [InlineData("Failover")]
+    [InlineData("Failover, 500 ms lease")]
     [InlineData("PostgreSQL advisory lock")]
     [InlineData("etcd election")]
     public void The_headline_figures_are_the_medians_of_the_comparison(string contender)
