@@ -74,7 +74,7 @@ internal sealed class LeaderDirectory(IServiceProvider services, LeaderRoutingOp
             Update(operations.Status);
             Start(async () =>
             {
-                await foreach (var status in operations.WatchAsync(_disposed.Token))
+                await foreach (var status in operations.WatchAsync(_disposed.Token).ConfigureAwait(false))
                 {
                     Update(status);
                 }

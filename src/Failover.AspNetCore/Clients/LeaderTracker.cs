@@ -50,7 +50,7 @@ internal sealed class LeaderTracker(Func<ElectionSnapshot> read, Func<LeaderInfo
         {
             try
             {
-                await foreach (var _ in election.WatchAsync(cancellationToken))
+                await foreach (var _ in election.WatchAsync(cancellationToken).ConfigureAwait(false))
                 {
                     Refresh();
                 }

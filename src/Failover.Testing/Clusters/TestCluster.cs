@@ -101,7 +101,7 @@ public sealed class TestCluster : IAsyncDisposable
             _members[name] = member;
         }
 
-        await member.StartAsync();
+        await member.StartAsync().ConfigureAwait(false);
     }
 
     /// <summary>Simulates SIGKILL: the member's connections are reset, new ones are refused, and no leadership is released.</summary>
@@ -111,7 +111,7 @@ public sealed class TestCluster : IAsyncDisposable
         // A killed process has already stopped acting when its port starts refusing connections. To match that, stop the member's services
         // first, and pause its traffic so that nothing they or its session send is delivered.
         Network.Pause(name);
-        await _members[name].AbortAsync(() => Network.Crash(name));
+        await _members[name].AbortAsync(() => Network.Crash(name)).ConfigureAwait(false);
     }
 
     /// <summary>Stops a member's host gracefully, so that it releases its leaderships and ends its session.</summary>
@@ -131,7 +131,8 @@ public sealed class TestCluster : IAsyncDisposable
                     is not null,
             () =>
                 $"election '{election}' has no leader after term {afterTerm}: " +
-                $"{string.Join("; ", Running.Select(member => $"{member.Name} sees {member.Election(election).Current}"))}");
+                $"{string.Join("; ", Running.Select(member => $"{member.Name} sees {member.Election(election).Current}"))}")
+                    .ConfigureAwait(false);
         return leader!;
     }
 
@@ -150,7 +151,8 @@ public sealed class TestCluster : IAsyncDisposable
             {
                 try
                 {
-                    seen = await Running.First().Host.Services.GetRequiredService<IFailoverOperations>().ExplainAsync(election);
+                    seen = await Running.First().Host.Services.GetRequiredService<IFailoverOperations>().ExplainAsync(election)
+                        .ConfigureAwait(false);
                     problem = null;
                 }
                 catch (FailoverException error)
@@ -163,7 +165,8 @@ public sealed class TestCluster : IAsyncDisposable
             },
             () => problem is not null ? $"'{Running.First().Name}' cannot list the candidates of '{election}': {problem}"
                 : $"not all {Running.Count()} members are eligible to lead '{election}': " +
-                    $"{string.Join("; ", seen!.Candidates.Select(candidate => $"{candidate.Member}: {candidate.Excluded ?? "eligible"}"))}");
+                    $"{string.Join("; ", seen!.Candidates.Select(candidate => $"{candidate.Member}: {candidate.Excluded ?? "eligible"}"))}")
+                        .ConfigureAwait(false);
     }
 
     /// <summary>
@@ -187,7 +190,7 @@ public sealed class TestCluster : IAsyncDisposable
                     && shares.Max(share => share.Partitions.Count) - shares.Min(share => share.Partitions.Count) <= 1;
             },
             () => $"the partitions of '{set}' are not all led and balanced: " +
-                string.Join(", ", shares.Select(share => $"{share.Member.Name} leads {share.Partitions.Count}")));
+                string.Join(", ", shares.Select(share => $"{share.Member.Name} leads {share.Partitions.Count}"))).ConfigureAwait(false);
         return
         [
             .. from share in shares
@@ -214,7 +217,7 @@ public sealed class TestCluster : IAsyncDisposable
         // Pause all traffic first, so that members do not log each other's shutdown as a fault.
         var running = Running.ToArray();
         Array.ForEach(running, member => Network.Pause(member.Name));
-        await Task.WhenAll(running.Select(member => CrashAsync(member.Name)));
+        await Task.WhenAll(running.Select(member => CrashAsync(member.Name))).ConfigureAwait(false);
         for (var tries = 1; Directory.Exists(_directory); tries++)
         {
             try
@@ -224,7 +227,7 @@ public sealed class TestCluster : IAsyncDisposable
             catch (IOException) when (tries < 100)
             {
                 // An aborted log may still be writing a file while its directory is deleted.
-                await Task.Delay(TimeSpan.FromMilliseconds(50), TimeProvider.System);
+                await Task.Delay(TimeSpan.FromMilliseconds(50), TimeProvider.System).ConfigureAwait(false);
             }
         }
     }
@@ -233,14 +236,14 @@ public sealed class TestCluster : IAsyncDisposable
     {
         using var timer = new PeriodicTimer(PollInterval);
         var end = TimeProvider.System.GetTimestamp();
-        while (!await condition())
+        while (!await condition().ConfigureAwait(false))
         {
             if (TimeProvider.System.GetElapsedTime(end) > Patience)
             {
                 throw new TimeoutException($"After {Patience.TotalSeconds:F0} s, {describe()}.");
             }
 
-            await timer.WaitForNextTickAsync();
+            await timer.WaitForNextTickAsync().ConfigureAwait(false);
         }
     }
 }

@@ -45,7 +45,7 @@ public sealed class TestMember
     {
         try
         {
-            await Host.StartAsync();
+            await Host.StartAsync().ConfigureAwait(false);
         }
         catch
         {
@@ -58,7 +58,7 @@ public sealed class TestMember
     internal async Task StopAsync()
     {
         IsGone = true;
-        await Host.StopAsync();
+        await Host.StopAsync().ConfigureAwait(false);
         Host.Dispose();
     }
 
@@ -66,7 +66,7 @@ public sealed class TestMember
     internal async Task AbortAsync(Action whenNothingActs)
     {
         IsGone = true;
-        await Host.Services.GetRequiredService<FailoverHostedService>().AbortAsync(whenNothingActs);
+        await Host.Services.GetRequiredService<FailoverHostedService>().AbortAsync(whenNothingActs).ConfigureAwait(false);
         Host.Dispose();
     }
 }

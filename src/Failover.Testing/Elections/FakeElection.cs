@@ -111,10 +111,10 @@ public sealed class FakeElection : ILeaderElection
     public async Task RunAsync(LeaderService service)
     {
         ArgumentNullException.ThrowIfNull(service);
-        var leadership = await WaitForLeadershipAsync();
+        var leadership = await WaitForLeadershipAsync().ConfigureAwait(false);
         try
         {
-            await service.ExecuteAsync(leadership, leadership.Token);
+            await service.ExecuteAsync(leadership, leadership.Token).ConfigureAwait(false);
         }
         catch (OperationCanceledException) when (leadership.Token.IsCancellationRequested)
         {
@@ -143,7 +143,7 @@ public sealed class FakeElection : ILeaderElection
 
         try
         {
-            await foreach (var snapshot in changes.Reader.ReadAllAsync(cancellationToken))
+            await foreach (var snapshot in changes.Reader.ReadAllAsync(cancellationToken).ConfigureAwait(false))
             {
                 yield return snapshot;
             }

@@ -204,7 +204,7 @@ public sealed class InMemoryNetwork
         var wait = TimeProvider.GetElapsedTime(TimeProvider.GetTimestamp(), timestamp);
         if (wait > TimeSpan.Zero)
         {
-            await Task.Delay(wait, TimeProvider, cancellationToken);
+            await Task.Delay(wait, TimeProvider, cancellationToken).ConfigureAwait(false);
         }
     }
 

@@ -67,9 +67,9 @@ internal sealed class MemoryConnection : PipeConnection
     public override async ValueTask DisposeAsync()
     {
         _disposed = true;
-        await Outgoing.Writer.CompleteAsync();
+        await Outgoing.Writer.CompleteAsync().ConfigureAwait(false);
         Close(new ConnectionResetException("The connection was closed by this side."));
-        await base.DisposeAsync();
+        await base.DisposeAsync().ConfigureAwait(false);
     }
 
     /// <summary>Closes the local end. Outgoing bytes in flight are still delivered unless the connection was aborted.</summary>
@@ -105,7 +105,7 @@ internal sealed class MemoryConnection : PipeConnection
     {
         while (true)
         {
-            var read = await Outgoing.Reader.ReadAsync();
+            var read = await Outgoing.Reader.ReadAsync().ConfigureAwait(false);
             if (!read.Buffer.IsEmpty)
             {
                 var bytes = read.Buffer.ToArray();
@@ -121,13 +121,13 @@ internal sealed class MemoryConnection : PipeConnection
 
             while (Interlocked.Read(ref _bytesUnderWay) > MaxBytesUnderWay && !_closing)
             {
-                await _room.WaitAsync();
+                await _room.WaitAsync().ConfigureAwait(false);
             }
         }
 
         Send(ReadOnlyMemory<byte>.Empty);
         _underWay.Writer.Complete();
-        await Outgoing.Reader.CompleteAsync();
+        await Outgoing.Reader.CompleteAsync().ConfigureAwait(false);
     }
 
     private void Send(ReadOnlyMemory<byte> bytes) =>
@@ -135,10 +135,10 @@ internal sealed class MemoryConnection : PipeConnection
 
     private async Task DeliverAllAsync()
     {
-        await foreach (var parcel in _underWay.Reader.ReadAllAsync())
+        await foreach (var parcel in _underWay.Reader.ReadAllAsync().ConfigureAwait(false))
         {
-            await _network.WaitUntilAsync(parcel.DueAt, CancellationToken.None);
-            await DeliverAsync(parcel.Bytes);
+            await _network.WaitUntilAsync(parcel.DueAt, CancellationToken.None).ConfigureAwait(false);
+            await DeliverAsync(parcel.Bytes).ConfigureAwait(false);
             Interlocked.Add(ref _bytesUnderWay, -parcel.Bytes.Length);
             _room.Release();
         }
@@ -149,11 +149,11 @@ internal sealed class MemoryConnection : PipeConnection
         ValueTask<FlushResult> flushed;
         while (!TryDeliver(bytes, out var changed, out flushed))
         {
-            await changed;
+            await changed.ConfigureAwait(false);
         }
 
         // Applies backpressure while the other end is not reading. The result is ignored because the next delivery detects a close.
-        await flushed;
+        await flushed.ConfigureAwait(false);
     }
 
     /// <summary>Delivers bytes or the end of the stream to the other end, unless a fault blocks them.</summary>

@@ -24,7 +24,7 @@ internal sealed class MemoryHost(InMemoryNetwork network, string member) : IClus
     {
         cancellationToken.ThrowIfCancellationRequested();
         var owner = network.OwnerOf(endpoint) ?? Member;
-        await network.WaitUntilAsync(network.Schedule(Member, owner, 0), cancellationToken);
+        await network.WaitUntilAsync(network.Schedule(Member, owner, 0), cancellationToken).ConfigureAwait(false);
         MemoryConnection? connection;
         while (true)
         {
@@ -36,12 +36,12 @@ internal sealed class MemoryHost(InMemoryNetwork network, string member) : IClus
                 break;
             }
 
-            await changed.WaitAsync(cancellationToken);
+            await changed.WaitAsync(cancellationToken).ConfigureAwait(false);
         }
 
         try
         {
-            await network.WaitUntilAsync(network.Schedule(owner, Member, 0), cancellationToken);
+            await network.WaitUntilAsync(network.Schedule(owner, Member, 0), cancellationToken).ConfigureAwait(false);
             return connection;
         }
         catch (OperationCanceledException)

@@ -26,13 +26,13 @@ internal sealed class MemoryListener(InMemoryNetwork network, MemoryHost host, E
             var changed = network.WhenChanged();
             if (network.IsPaused(Host.Member))
             {
-                await changed.WaitAsync(cancellationToken);
+                await changed.WaitAsync(cancellationToken).ConfigureAwait(false);
                 continue;
             }
 
             if (_failure.Task.IsFaulted)
             {
-                await _failure.Task;
+                await _failure.Task.ConfigureAwait(false);
             }
 
             if (_backlog.Reader.TryRead(out var connection))
@@ -43,7 +43,7 @@ internal sealed class MemoryListener(InMemoryNetwork network, MemoryHost host, E
             if (_isDead)
             {
                 // A killed process never observes its listener closing.
-                await Task.Delay(Timeout.InfiniteTimeSpan, TimeProvider.System, cancellationToken);
+                await Task.Delay(Timeout.InfiniteTimeSpan, TimeProvider.System, cancellationToken).ConfigureAwait(false);
             }
 
             if (_closed)
@@ -52,7 +52,8 @@ internal sealed class MemoryListener(InMemoryNetwork network, MemoryHost host, E
             }
 
             await Task.WhenAny(
-                _backlog.Reader.WaitToReadAsync(cancellationToken).AsTask(), _failure.Task).WaitAsync(cancellationToken);
+                _backlog.Reader.WaitToReadAsync(cancellationToken).AsTask(), _failure.Task).WaitAsync(cancellationToken)
+                    .ConfigureAwait(false);
         }
     }
 

@@ -110,8 +110,8 @@ public sealed partial class MemberProcess : IAsyncDisposable
     /// <param name="line">The line.</param>
     public async Task WriteLineAsync(string line)
     {
-        await _process.StandardInput.WriteLineAsync(line);
-        await _process.StandardInput.FlushAsync();
+        await _process.StandardInput.WriteLineAsync(line).ConfigureAwait(false);
+        await _process.StandardInput.FlushAsync().ConfigureAwait(false);
     }
 
     /// <summary>Kills the process, even if it is suspended, and waits for it to exit.</summary>
@@ -127,7 +127,7 @@ public sealed partial class MemberProcess : IAsyncDisposable
             _process.Kill();
         }
 
-        await _process.WaitForExitAsync();
+        await _process.WaitForExitAsync().ConfigureAwait(false);
         _isDisposed = true;
         _process.Dispose();
     }

@@ -34,7 +34,7 @@ internal sealed class Balance(
     public async Task<BalanceReport> RehearseAsync(CancellationToken cancellationToken)
     {
         var state = feed.State;
-        return Report(state, await PlanAsync(state, int.MaxValue, cancellationToken)) with { IsDryRun = true };
+        return Report(state, await PlanAsync(state, int.MaxValue, cancellationToken).ConfigureAwait(false)) with { IsDryRun = true };
     }
 
     /// <summary>Performs the next batch of handovers.</summary>
@@ -42,7 +42,7 @@ internal sealed class Balance(
     {
         var started = timeProvider.GetTimestamp();
         var state = feed.State;
-        var moves = await PlanAsync(state, MaxMoves, cancellationToken);
+        var moves = await PlanAsync(state, MaxMoves, cancellationToken).ConfigureAwait(false);
         var done = new BalanceMove?[Math.Min(moves.Count, MaxMoves)];
         await Parallel.ForEachAsync(
             Enumerable.Range(0, done.Length),
@@ -51,9 +51,9 @@ internal sealed class Balance(
             {
                 if (timeProvider.GetElapsedTime(started) < Patience)
                 {
-                    done[index] = await HandOverAsync(moves[index], token);
+                    done[index] = await HandOverAsync(moves[index], token).ConfigureAwait(false);
                 }
-            });
+            }).ConfigureAwait(false);
         BalanceMove[] tried = [.. done.OfType<BalanceMove>()];
         return Report(state, tried) with { Remaining = moves.Count - tried.Length };
     }
@@ -62,7 +62,7 @@ internal sealed class Balance(
     {
         var result = await operations.ExecuteAsync(
             new OperatorCommand.HandOverLeadership(move.Election, move.To, Sign(move)) { ExpectedTerm = move.Term, IsRoutine = true },
-            cancellationToken);
+            cancellationToken).ConfigureAwait(false);
         return move with { Outcome = result.Outcome, Problem = result.Done ? null : result.Message };
     }
 
@@ -85,7 +85,7 @@ internal sealed class Balance(
             await Parallel.ForEachAsync(
                 Enumerable.Range(0, unknown.Length),
                 new ParallelOptions { MaxDegreeOfParallelism = MaxRequestsAtOnce, CancellationToken = cancellationToken },
-                async (index, token) => answers[index] = FindBest(await operations.ExplainAsync(unknown[index].Election, token), unknown[index].From));
+                async (index, token) => answers[index] = FindBest(await operations.ExplainAsync(unknown[index].Election, token).ConfigureAwait(false), unknown[index].From)).ConfigureAwait(false);
             foreach (var (move, best) in unknown.Zip(answers))
             {
                 _confirmed[move.Election] = best;

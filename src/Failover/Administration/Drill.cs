@@ -22,14 +22,15 @@ internal sealed class Drill(FailoverOperations operations, OperatorCommand.HandO
     private async Task<OperatorResult> GoAsync(CancellationToken cancellationToken)
     {
         var before = StatusNow();
-        var there = await operations.ExecuteAsync(first with { By = Sign("there"), IsRoutine = true }, cancellationToken);
+        var there = await operations.ExecuteAsync(first with { By = Sign("there"), IsRoutine = true }, cancellationToken)
+            .ConfigureAwait(false);
         if (!there.Done)
         {
             return there with { Key = By.Key };
         }
 
         var middle = StatusNow()!;
-        var gapThere = await operations.FindGapAsync(Election, there.Term, cancellationToken);
+        var gapThere = await operations.FindGapAsync(Election, there.Term, cancellationToken).ConfigureAwait(false);
         var (from, to) = (LeaderIn(middle, there.Term - 1) ?? before?.Leader?.Member, LeaderIn(middle, there.Term));
         if (from is null || to is null)
         {
@@ -42,7 +43,7 @@ internal sealed class Drill(FailoverOperations operations, OperatorCommand.HandO
         }
 
         var back = await operations.ExecuteAsync(
-            new OperatorCommand.HandOverLeadership(Election, from, Sign("back")) { ExpectedTerm = there.Term, IsRoutine = true }, cancellationToken);
+            new OperatorCommand.HandOverLeadership(Election, from, Sign("back")) { ExpectedTerm = there.Term, IsRoutine = true }, cancellationToken).ConfigureAwait(false);
         if (!back.Done)
         {
             // The first handover succeeded, so the outcome must not suggest that nothing was done.
@@ -55,9 +56,9 @@ internal sealed class Drill(FailoverOperations operations, OperatorCommand.HandO
             };
         }
 
-        var gapBack = await operations.FindGapAsync(Election, back.Term, cancellationToken);
+        var gapBack = await operations.FindGapAsync(Election, back.Term, cancellationToken).ConfigureAwait(false);
         return gapThere is { } gap && gapBack is { } second
-            ? await operations.ExecuteAsync(new OperatorCommand.RecordDrill(Election, from, to, [gap, second], By), cancellationToken)
+            ? await operations.ExecuteAsync(new OperatorCommand.RecordDrill(Election, from, to, [gap, second], By), cancellationToken).ConfigureAwait(false)
             : new OperatorResult(
                 By.Key,
                 OperatorOutcome.Done,
@@ -69,7 +70,7 @@ internal sealed class Drill(FailoverOperations operations, OperatorCommand.HandO
     /// <summary>The coordinator dry-runs the first handover. The local state shows whether the current leader could lead again.</summary>
     private async Task<OperatorResult> RehearseAsync(CancellationToken cancellationToken)
     {
-        var there = await operations.ExecuteAsync(first, cancellationToken);
+        var there = await operations.ExecuteAsync(first, cancellationToken).ConfigureAwait(false);
         return there.Done && StatusNow()?.Leader?.Member is { } leader
             ? there with { Message = $"{there.Message}; then back: {WhyNotBack(leader) ?? $"{leader} leads in term {there.Term + 2}"}" }
             : there;

@@ -49,7 +49,7 @@ internal sealed class FailoverOperations(
             var changed = feed.NextChange;
             yield return Status;
             start.ThrowIfHeldUp("changes of the cluster", cancellationToken);
-            await changed.WaitAsync(cancellationToken);
+            await changed.WaitAsync(cancellationToken).ConfigureAwait(false);
         }
     }
 
@@ -80,7 +80,7 @@ internal sealed class FailoverOperations(
 
         if (FindProblem(command) is var (field, message))
         {
-            await RecordRefusalAsync(command, field, message, cancellationToken);
+            await RecordRefusalAsync(command, field, message, cancellationToken).ConfigureAwait(false);
             return new OperatorResult(command.By.Key, OperatorOutcome.Invalid, $"{field}: {message}", command.About) { Field = field };
         }
 
@@ -93,7 +93,7 @@ internal sealed class FailoverOperations(
         var callersLeadership = EndsLeadershipOfCaller(command) ? LeaderServiceRunner.CurrentLeadership!.Token : CancellationToken.None;
         using var patience = new CancellationTokenSource(settings.OperationTimeout, timeProvider);
         using var ending = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, patience.Token, callersLeadership);
-        var reply = await driver.ExecuteAsync(command, ending.Token);
+        var reply = await driver.ExecuteAsync(command, ending.Token).ConfigureAwait(false);
         if (reply.Result is { } result)
         {
             return result;
@@ -120,7 +120,7 @@ internal sealed class FailoverOperations(
                 : Unavailable(command, NotRunning);
         }
 
-        var missing = await DescribeMissingAsync();
+        var missing = await DescribeMissingAsync().ConfigureAwait(false);
         return reply.WasSent
             ? Unknown(command, $"no response within {settings.OperationTimeout.TotalSeconds:0.###} s: {RepeatToKnow}{missing}")
             : Unavailable(
@@ -135,8 +135,8 @@ internal sealed class FailoverOperations(
 
         // Reject a malformed command under the drill's own key, not a step's key.
         return FindProblem(there) is null
-            ? await new Drill(this, there).RunAsync(cancellationToken)
-            : await ExecuteAsync(there, cancellationToken);
+            ? await new Drill(this, there).RunAsync(cancellationToken).ConfigureAwait(false)
+            : await ExecuteAsync(there, cancellationToken).ConfigureAwait(false);
     }
 
     /// <inheritdoc/>
@@ -161,13 +161,13 @@ internal sealed class FailoverOperations(
         using var ending = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, patience.Token);
         try
         {
-            return await driver.ExplainAsync(election, ending.Token);
+            return await driver.ExplainAsync(election, ending.Token).ConfigureAwait(false);
         }
         catch (OperationCanceledException error) when (!cancellationToken.IsCancellationRequested)
         {
             throw new FailoverException(
                 $"No coordinator responded to the request to explain '{election}' within {settings.OperationTimeout.TotalSeconds:0.###} " +
-                $"s{await DescribeMissingAsync()}.",
+                $"s{await DescribeMissingAsync().ConfigureAwait(false)}.",
                 error);
         }
     }
@@ -183,7 +183,7 @@ internal sealed class FailoverOperations(
             Explanation? explanation;
             try
             {
-                explanation = await ExplainAsync(election, cancellationToken);
+                explanation = await ExplainAsync(election, cancellationToken).ConfigureAwait(false);
             }
             catch (FailoverException)
             {
@@ -200,7 +200,7 @@ internal sealed class FailoverOperations(
                 return gap;
             }
 
-            await timer.WaitForNextTickAsync(cancellationToken);
+            await timer.WaitForNextTickAsync(cancellationToken).ConfigureAwait(false);
         }
 
         return null;
@@ -234,7 +234,7 @@ internal sealed class FailoverOperations(
         {
             var election = command.About is { } about && NameSyntax.IsValid(about) ? about : null;
             await new RefusalRecorder(this, timeProvider).RecordAsync(
-                command.VerbName, election, field, $"{field}: {message}", command.By, cancellationToken);
+                command.VerbName, election, field, $"{field}: {message}", command.By, cancellationToken).ConfigureAwait(false);
         }
     }
 
@@ -259,7 +259,7 @@ internal sealed class FailoverOperations(
             return feed.Outage is { } outage ? $"; {outage}" : "";
         }
 
-        var missing = await driver.FindMissingAsync();
+        var missing = await driver.FindMissingAsync().ConfigureAwait(false);
         return missing.Count == 0
             ? "; all members are reachable"
             : $"; no response from {string.Join(", ", missing)} ({settings.Members.Count - missing.Count} of {settings.Members.Count} " +

@@ -49,13 +49,14 @@ internal sealed class ApplicationCalls(DriverSettings settings, IClusterPort por
     public async Task<ElectionSnapshot> HandOverAsync(string election, string? target, CancellationToken cancellationToken)
     {
         var by = new OperatorNote(settings.Session.Member, Reason: null, Guid.NewGuid().ToString("N"), OperatorNote.Application);
-        var reply = await ExecuteAsync(new OperatorCommand.HandOverLeadership(election, target, by), cancellationToken);
+        var reply = await ExecuteAsync(new OperatorCommand.HandOverLeadership(election, target, by), cancellationToken)
+            .ConfigureAwait(false);
         cancellationToken.ThrowIfCancellationRequested();
         return reply.Result switch
         {
             { Done: true } => await ReadAsync(
                 _ => feed.State.Elections.TryGetValue(election, out var led) ? ElectionSnapshots.Of(feed.State, led, session.Id) : null,
-                cancellationToken) ?? throw new FailoverException($"The election '{election}' was removed after the handover."),
+                cancellationToken).ConfigureAwait(false) ?? throw new FailoverException($"The election '{election}' was removed after the handover."),
             { Message: var reason } => throw new FailoverException($"The handover of '{election}' was rejected: {DisplayText.Of(reason)}."),
             null => throw new FailoverException(HasStopped),
         };
@@ -80,11 +81,11 @@ internal sealed class ApplicationCalls(DriverSettings settings, IClusterPort por
         await answered.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         if (!pending.Answer.Task.IsCompleted)
         {
-            await WithdrawAsync(pending);
+            await WithdrawAsync(pending).ConfigureAwait(false);
         }
 
         return pending.Answer.Task.IsCompleted
-            ? new CommandReply(await NameOlderMembersAsync(await pending.Answer.Task), pending.WasSent)
+            ? new CommandReply(await NameOlderMembersAsync(await pending.Answer.Task.ConfigureAwait(false)).ConfigureAwait(false), pending.WasSent)
             : new CommandReply(null, pending.WasSent);
     }
 
@@ -105,7 +106,7 @@ internal sealed class ApplicationCalls(DriverSettings settings, IClusterPort por
 
         try
         {
-            return await answer.Task.WaitAsync(cancellationToken);
+            return await answer.Task.WaitAsync(cancellationToken).ConfigureAwait(false);
         }
         finally
         {
@@ -129,15 +130,15 @@ internal sealed class ApplicationCalls(DriverSettings settings, IClusterPort por
         });
 
         // A confirmed renewal proves that the session was open at that time. Whether it still leads in this term is known locally.
-        return isPosted && await confirmed.Task.WaitAsync(cancellationToken)
-            && await ReadAsync(now => session.ActsIn(election, term, now), cancellationToken);
+        return isPosted && await confirmed.Task.WaitAsync(cancellationToken).ConfigureAwait(false)
+            && await ReadAsync(now => session.ActsIn(election, term, now), cancellationToken).ConfigureAwait(false);
     }
 
     /// <inheritdoc />
     public async Task<IReadOnlyList<string>> FindMissingAsync()
     {
         var others = feed.State.VotersOr(settings.Coordinator.Members).Where(member => member != settings.Session.Member).ToArray();
-        var answers = await Task.WhenAll(others.Select(member => port.ProbeAsync(member, CancellationToken.None)));
+        var answers = await Task.WhenAll(others.Select(member => port.ProbeAsync(member, CancellationToken.None))).ConfigureAwait(false);
         return [.. others.Where((_, index) => answers[index].Outcome != ProbeOutcome.Answered)];
     }
 
@@ -231,7 +232,8 @@ internal sealed class ApplicationCalls(DriverSettings settings, IClusterPort por
             .Select(member => member.Session)
             .OfType<SessionState>()
             .Where(other => other.Id.Member != settings.Session.Member)
-            .Select(other => port.ProbeAsync(other.Id.Member, other.IsJoined ? other.EndPoint : null, CancellationToken.None)));
+            .Select(other => port.ProbeAsync(other.Id.Member, other.IsJoined ? other.EndPoint : null, CancellationToken.None)))
+            .ConfigureAwait(false);
         string[] older = [.. answers.Where(answer => answer.IsOlderRelease).Select(answer => answer.Identity!.Member)];
         var message = older.Length > 0 ? DataFormat.DescribeOlder(older) : result.Message;
         return result with { Outcome = OperatorOutcome.Conflict, Field = null, Message = message };

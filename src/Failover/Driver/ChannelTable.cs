@@ -66,14 +66,14 @@ internal sealed class ChannelTable(Inbox inbox)
         var waiting = 0;
         try
         {
-            await foreach (var frame in channel.ReadAllAsync(CancellationToken.None))
+            await foreach (var frame in channel.ReadAllAsync(CancellationToken.None).ConfigureAwait(false))
             {
                 var message = CoreCodec.DecodeMessage(frame.Span);
                 inbox.Post(now => received(number, message, now));
                 waiting += frame.Length + BytesPerMessage;
                 if (waiting > MaxWaitingBytes)
                 {
-                    await inbox.SettleAsync();
+                    await inbox.SettleAsync().ConfigureAwait(false);
                     waiting = 0;
                 }
             }

@@ -53,7 +53,7 @@ internal sealed class CoordinatorLink(
         {
             // Restarting a slow TLS handshake only adds load, so a connected attempt gets more time.
             channel = await port.DialSessionAsync(
-                member, timeout.Token, () => timeout.CancelAfter(limit > handshakeLimit ? limit : handshakeLimit));
+                member, timeout.Token, () => timeout.CancelAfter(limit > handshakeLimit ? limit : handshakeLimit)).ConfigureAwait(false);
         }
         catch (Exception error)
         {
@@ -88,7 +88,7 @@ internal sealed class CoordinatorLink(
     /// <summary>Probes another member's address on behalf of the coordinator.</summary>
     public async Task LookAsync(string member, string? endPoint)
     {
-        var result = await port.ProbeAsync(member, endPoint, CancellationToken.None);
+        var result = await port.ProbeAsync(member, endPoint, CancellationToken.None).ConfigureAwait(false);
         var address = result.Outcome switch
         {
             ProbeOutcome.Answered => Reachability.Answers,
@@ -114,7 +114,7 @@ internal sealed class CoordinatorLink(
     /// <summary>Skips the Raft election timeout if the coordinator's process has exited.</summary>
     private async Task ReplaceIfCrashedAsync(string coordinator, int rank)
     {
-        var result = await port.ProbeAsync(coordinator, CancellationToken.None);
+        var result = await port.ProbeAsync(coordinator, CancellationToken.None).ConfigureAwait(false);
         if (result.Outcome == ProbeOutcome.Refused)
         {
             log.ReplaceCoordinator(coordinator, raftTerm: null, rank);

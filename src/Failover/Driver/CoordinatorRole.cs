@@ -44,7 +44,7 @@ internal sealed class CoordinatorRole(
     /// <summary>Accepts the session channels of other members until the port closes.</summary>
     public async Task AcceptAsync()
     {
-        await foreach (var channel in port.AcceptedSessions.ReadAllAsync())
+        await foreach (var channel in port.AcceptedSessions.ReadAllAsync().ConfigureAwait(false))
         {
             inbox.Post(_ => channels.Add(channel, OnMemberMessage, OnMemberGone));
         }
@@ -160,7 +160,7 @@ internal sealed class CoordinatorRole(
 
         try
         {
-            await log.ProposeAsync(CoreCodec.Encode(entry), propose.RaftTerm, timeout.Token);
+            await log.ProposeAsync(CoreCodec.Encode(entry), propose.RaftTerm, timeout.Token).ConfigureAwait(false);
             isApplied = true;
             Failpoints.Reach(Failpoint.Proposed);
         }
@@ -194,7 +194,7 @@ internal sealed class CoordinatorRole(
         using var timeout = new CancellationTokenSource(settings.CallTimeout, timeProvider);
         try
         {
-            isConfirmed = await log.ConfirmLeadershipAsync(roundTrip.RaftTerm, roundTrip.IsUrgent, timeout.Token);
+            isConfirmed = await log.ConfirmLeadershipAsync(roundTrip.RaftTerm, roundTrip.IsUrgent, timeout.Token).ConfigureAwait(false);
         }
         catch (Exception)
         {
@@ -209,7 +209,7 @@ internal sealed class CoordinatorRole(
         using var timeout = new CancellationTokenSource(settings.CallTimeout, timeProvider);
         try
         {
-            await log.ResignAsync(timeout.Token);
+            await log.ResignAsync(timeout.Token).ConfigureAwait(false);
         }
         catch (OperationCanceledException)
         {
@@ -229,10 +229,10 @@ internal sealed class CoordinatorRole(
 
         if (!coordinator.IsLeading)
         {
-            await Task.Delay(Courtesy, timeProvider);
+            await Task.Delay(Courtesy, timeProvider).ConfigureAwait(false);
         }
 
-        var result = await port.ProbeAsync(probe.Member, probe.EndPoint, CancellationToken.None);
+        var result = await port.ProbeAsync(probe.Member, probe.EndPoint, CancellationToken.None).ConfigureAwait(false);
         var process = result.Identity is { } identity && identity.Member == probe.Member ? identity.Process : (Guid?)null;
         logger.Probed(probe.Member, result.Outcome.ToString());
         inbox.Post(now =>
@@ -242,7 +242,7 @@ internal sealed class CoordinatorRole(
     private async Task ProbeAddressesAsync(CoordinatorOutput.ProbeAddresses request)
     {
         // Off the driver's thread, because TLS handshakes use a lot of CPU.
-        var findings = await Task.Run(() => settings.ProbeAddresses!(request));
+        var findings = await Task.Run(() => settings.ProbeAddresses!(request)).ConfigureAwait(false);
         inbox.Post(now => coordinator.AddressesProbed(request.Id, findings, now));
     }
 
@@ -254,7 +254,7 @@ internal sealed class CoordinatorRole(
             return;
         }
 
-        var verdict = await policies.AskAsync(consult.Policy, consult.Context);
+        var verdict = await policies.AskAsync(consult.Policy, consult.Context).ConfigureAwait(false);
         inbox.Post(now => coordinator.Consulted(consult.Id, verdict, now));
     }
 }

@@ -20,14 +20,15 @@ internal sealed class DisconnectionReporter(IClusterPort port, TimeSpan delay, T
     /// <param name="session">The session whose process should respond; null if the disconnection was expected.</param>
     public async Task ReportAsync(string member, string reason, SessionState? session)
     {
-        var isFine = session is null || await AnswersAsync(member, session);
+        var isFine = session is null || await AnswersAsync(member, session).ConfigureAwait(false);
         logger.MemberDisconnected(Severity.Of(isFine), member, reason);
     }
 
     private async Task<bool> AnswersAsync(string member, SessionState session)
     {
-        await Task.Delay(delay, timeProvider);
-        var result = await port.ProbeAsync(member, session.IsJoined ? session.EndPoint : null, CancellationToken.None);
+        await Task.Delay(delay, timeProvider).ConfigureAwait(false);
+        var result = await port.ProbeAsync(member, session.IsJoined ? session.EndPoint : null, CancellationToken.None)
+            .ConfigureAwait(false);
         return result.Identity?.Process == session.Process;
     }
 }

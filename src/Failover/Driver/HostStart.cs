@@ -115,7 +115,7 @@ internal sealed class HostStart
     {
         try
         {
-            await _over.Task.WaitAsync(SuspiciousWait, _timeProvider);
+            await _over.Task.WaitAsync(SuspiciousWait, _timeProvider).ConfigureAwait(false);
         }
         catch (TimeoutException)
         {

@@ -145,7 +145,7 @@ internal sealed class MemberDriver : IReplicatedLogObserver
         Stop();
         try
         {
-            await Stopped.WaitAsync(_settings.Session.Timing.Lease, TimeProvider.System, cancellationToken);
+            await Stopped.WaitAsync(_settings.Session.Timing.Lease, TimeProvider.System, cancellationToken).ConfigureAwait(false);
         }
         catch (Exception error) when (error is TimeoutException or OperationCanceledException)
         {
@@ -165,7 +165,7 @@ internal sealed class MemberDriver : IReplicatedLogObserver
         _isStopping = true;
         _inbox.Post(now => _session.Close("the driver closed", now));
         _inbox.Close();
-        await Task.Run(_thread.Join);
+        await Task.Run(_thread.Join).ConfigureAwait(false);
     }
 
     /// <inheritdoc />
@@ -310,7 +310,7 @@ internal sealed class MemberDriver : IReplicatedLogObserver
     }
 
     /// <summary>Rule 6: without a listener this member would look crashed, so it must not act.</summary>
-    private async Task WatchListenerAsync() => OnFailed(await _port.ListenerFailed);
+    private async Task WatchListenerAsync() => OnFailed(await _port.ListenerFailed.ConfigureAwait(false));
 
     private void DoOutputs()
     {
@@ -405,7 +405,7 @@ internal sealed class MemberDriver : IReplicatedLogObserver
     /// <summary>Evaluates the application's policy on behalf of a coordinator that does not run the application.</summary>
     private async Task ConsultAsync(SessionOutput.Consult consult)
     {
-        var verdict = await _policies.AskAsync(consult.Question.Policy, consult.Question.Context);
+        var verdict = await _policies.AskAsync(consult.Question.Policy, consult.Question.Context).ConfigureAwait(false);
         _inbox.Post(_ => _session.Decided(consult.Channel, consult.Question.Id, verdict));
     }
 

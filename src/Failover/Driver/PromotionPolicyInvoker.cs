@@ -23,7 +23,7 @@ internal sealed class PromotionPolicyInvoker(IServiceProvider services, TimeSpan
             }
 
             var verdict = await Task.Run(() => policy.DecideAsync(context, ending.Token).AsTask(), CancellationToken.None)
-                .WaitAsync(timeout, timeProvider);
+                .WaitAsync(timeout, timeProvider).ConfigureAwait(false);
             return Bounded(verdict) ?? PromotionVerdict.RequireApproval($"the policy '{name}' decided nothing");
         }
         catch (TimeoutException)

@@ -82,7 +82,7 @@ public static class FileFence
     {
         ArgumentException.ThrowIfNullOrWhiteSpace(path);
         ArgumentOutOfRangeException.ThrowIfLessThan(term, 1);
-        var file = await LockAsync(path, writer, cancellationToken);
+        var file = await LockAsync(path, writer, cancellationToken).ConfigureAwait(false);
         try
         {
             EnsureLocked(file);
@@ -101,7 +101,7 @@ public static class FileFence
         }
         catch
         {
-            await file.DisposeAsync();
+            await file.DisposeAsync().ConfigureAwait(false);
             throw;
         }
     }
@@ -116,7 +116,7 @@ public static class FileFence
                 return file;
             }
 
-            await Task.Delay(Pause, TimeProvider.System, cancellationToken);
+            await Task.Delay(Pause, TimeProvider.System, cancellationToken).ConfigureAwait(false);
         }
     }
 

@@ -59,7 +59,7 @@ public static class HttpFence
         writer?.ThrowIfLost();
         request.Headers.Remove(Header);
         request.Headers.Add(Header, term.ToString(CultureInfo.InvariantCulture));
-        var answer = await client.SendAsync(request, cancellationToken);
+        var answer = await client.SendAsync(request, cancellationToken).ConfigureAwait(false);
         if (answer.StatusCode == HttpStatusCode.PreconditionFailed
             && answer.Headers.TryGetValues(Header, out var values)
             && long.TryParse(values.First(), NumberStyles.None, CultureInfo.InvariantCulture, out var highest)

@@ -42,7 +42,7 @@ public static class SqlFence
         ArgumentNullException.ThrowIfNull(transaction);
         ArgumentNullException.ThrowIfNull(leadership);
         leadership.ThrowIfLost();
-        await EnterAsync(transaction, leadership.Election, leadership.Term, leadership, cancellationToken);
+        await EnterAsync(transaction, leadership.Election, leadership.Term, leadership, cancellationToken).ConfigureAwait(false);
         leadership.ThrowIfLost();
     }
 
@@ -70,14 +70,15 @@ public static class SqlFence
         ArgumentNullException.ThrowIfNull(transaction);
         ArgumentException.ThrowIfNullOrWhiteSpace(election);
         ArgumentOutOfRangeException.ThrowIfLessThan(term, 1);
-        await EnterAsync(transaction, election, term, writer: null, cancellationToken);
+        await EnterAsync(transaction, election, term, writer: null, cancellationToken).ConfigureAwait(false);
     }
 
     private static async Task EnterAsync(
         DbTransaction transaction, string election, long term, Leadership? writer, CancellationToken cancellationToken)
     {
-        await using var command = transaction.Connection?.CreateCommand()
+        var command = transaction.Connection?.CreateCommand()
             ?? throw new ArgumentException("The transaction has ended.", nameof(transaction));
+        await using var commandDisposal = command.ConfigureAwait(false);
         command.Transaction = transaction;
 
         // Match the column's type. With a Unicode parameter, SQL Server would convert every row and block on other elections' locks.
@@ -86,24 +87,24 @@ public static class SqlFence
 
         if (command.GetType().Name == "MySqlCommand")
         {
-            await ExecuteAsync(command, RaiseInMySql, cancellationToken);
-            await IsThereAsync(command, ReadInMySql, term, writer, cancellationToken);
+            await ExecuteAsync(command, RaiseInMySql, cancellationToken).ConfigureAwait(false);
+            await IsThereAsync(command, ReadInMySql, term, writer, cancellationToken).ConfigureAwait(false);
             return;
         }
 
-        if (await ExecuteAsync(command, Raise, cancellationToken) > 0
-            || (!await IsThereAsync(command, Read, term, writer, cancellationToken)
-                && await TryBeginAsync(command, transaction, cancellationToken)))
+        if (await ExecuteAsync(command, Raise, cancellationToken).ConfigureAwait(false) > 0
+            || (!await IsThereAsync(command, Read, term, writer, cancellationToken).ConfigureAwait(false)
+                && await TryBeginAsync(command, transaction, cancellationToken).ConfigureAwait(false)))
         {
             return;
         }
 
         // Another writer has just inserted the row, or the server does not report row counts (SQL Server with NOCOUNT ON). If the row
         // existed before this update and has no higher term after it, this transaction has updated it and holds its lock.
-        await ExecuteAsync(command, Raise, cancellationToken);
-        if (!await IsThereAsync(command, Read, term, writer, cancellationToken))
+        await ExecuteAsync(command, Raise, cancellationToken).ConfigureAwait(false);
+        if (!await IsThereAsync(command, Read, term, writer, cancellationToken).ConfigureAwait(false))
         {
-            await ExecuteAsync(command, Begin, cancellationToken);
+            await ExecuteAsync(command, Begin, cancellationToken).ConfigureAwait(false);
         }
     }
 
@@ -113,7 +114,7 @@ public static class SqlFence
         DbCommand command, string read, long term, Leadership? writer, CancellationToken cancellationToken)
     {
         command.CommandText = read;
-        if (await command.ExecuteScalarAsync(cancellationToken) is not { } answer)
+        if (await command.ExecuteScalarAsync(cancellationToken).ConfigureAwait(false) is not { } answer)
         {
             return false;
         }
@@ -128,19 +129,19 @@ public static class SqlFence
         // Use a savepoint, because in databases such as PostgreSQL an error aborts the transaction.
         if (transaction.SupportsSavepoints)
         {
-            await transaction.SaveAsync(Savepoint, cancellationToken);
+            await transaction.SaveAsync(Savepoint, cancellationToken).ConfigureAwait(false);
         }
 
         try
         {
-            await ExecuteAsync(command, Begin, cancellationToken);
+            await ExecuteAsync(command, Begin, cancellationToken).ConfigureAwait(false);
             return true;
         }
         catch (DbException) when (transaction.Connection is not null)
         {
             if (transaction.SupportsSavepoints)
             {
-                await transaction.RollbackAsync(Savepoint, cancellationToken);
+                await transaction.RollbackAsync(Savepoint, cancellationToken).ConfigureAwait(false);
             }
 
             return false;

@@ -94,7 +94,7 @@ internal sealed class FailoverHostedService(
         elections.Start(runtime.Driver.Calls);
         try
         {
-            await runtime.StartAsync(cancellationToken);
+            await runtime.StartAsync(cancellationToken).ConfigureAwait(false);
         }
         catch (OperationCanceledException) when (IsHostStopping)
         {
@@ -126,7 +126,7 @@ internal sealed class FailoverHostedService(
 
         try
         {
-            await LeaveAsync(cancellationToken);
+            await LeaveAsync(cancellationToken).ConfigureAwait(false);
         }
         finally
         {
@@ -142,11 +142,11 @@ internal sealed class FailoverHostedService(
         _left.TrySetResult();
         if (Interlocked.Exchange(ref _runtime, null) is { } runtime)
         {
-            await runtime.Driver.CloseAsync();
+            await runtime.Driver.CloseAsync().ConfigureAwait(false);
             whenNothingActs();
-            await runtime.DisposeAsync();
+            await runtime.DisposeAsync().ConfigureAwait(false);
             using var patience = new CancellationTokenSource(AbortTimeout);
-            await elections.CompleteAsync(patience.Token);
+            await elections.CompleteAsync(patience.Token).ConfigureAwait(false);
         }
     }
 
@@ -167,25 +167,25 @@ internal sealed class FailoverHostedService(
             closed = _closed;
         }
 
-        await closed;
+        await closed.ConfigureAwait(false);
         _directory?.Dispose();
     }
 
     /// <summary>Stops this member if its host was not stopped, as is common in tests.</summary>
     public async ValueTask DisposeAsync()
     {
-        await StoppingAsync(CancellationToken.None);
-        await StoppedAsync(CancellationToken.None);
+        await StoppingAsync(CancellationToken.None).ConfigureAwait(false);
+        await StoppedAsync(CancellationToken.None).ConfigureAwait(false);
     }
 
     /// <inheritdoc cref="DisposeAsync"/>
-    public void Dispose() => Task.Run(async () => await DisposeAsync()).GetAwaiter().GetResult();
+    public void Dispose() => Task.Run(async () => await DisposeAsync().ConfigureAwait(false)).GetAwaiter().GetResult();
 
     private async Task LeaveAsync(CancellationToken cancellationToken)
     {
         if (_runtime is not { } runtime)
         {
-            await elections.CompleteAsync(cancellationToken);
+            await elections.CompleteAsync(cancellationToken).ConfigureAwait(false);
             return;
         }
 
@@ -197,12 +197,12 @@ internal sealed class FailoverHostedService(
                 _isReleased = isReleased;
                 if (isReleased)
                 {
-                    await runtime.Driver.LeaveAsync(patience);
+                    await runtime.Driver.LeaveAsync(patience).ConfigureAwait(false);
                 }
 
                 // Signal now, because only the handlers' last events remain, and a handler may itself stop the host.
                 _left.TrySetResult();
             },
-            cancellationToken);
+            cancellationToken).ConfigureAwait(false);
     }
 }

@@ -43,7 +43,7 @@ internal sealed class HealthReporter(
         do
         {
             var started = timeProvider.GetTimestamp();
-            Judge(await FindProblemAsync(stoppingToken), started);
+            Judge(await FindProblemAsync(stoppingToken).ConfigureAwait(false), started);
         }
         while (await timer.WaitForNextTickAsync(stoppingToken).ConfigureAwait(false));
     }
@@ -56,7 +56,7 @@ internal sealed class HealthReporter(
         {
             // Run on the thread pool, because a check may block before it awaits. A hung check is awaited again, not restarted.
             _check ??= Task.Run(() => healthChecks.CheckHealthAsync(Counts, stoppingToken), stoppingToken);
-            var report = await _check.WaitAsync(patience, timeProvider, stoppingToken);
+            var report = await _check.WaitAsync(patience, timeProvider, stoppingToken).ConfigureAwait(false);
             _check = null;
             return report.Status == HealthStatus.Unhealthy ? Describe(report) : null;
         }

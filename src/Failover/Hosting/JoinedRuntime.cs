@@ -73,10 +73,10 @@ internal sealed class JoinedRuntime : IMemberRuntime
         _reports = BackgroundLoop.EverySecond(
             async token =>
             {
-                await reporter.CheckAsync(token);
+                await reporter.CheckAsync(token).ConfigureAwait(false);
                 if (certificates is not null)
                 {
-                    await certificates.RefreshWhenDueAsync(trial.FindRefusalAsync, token);
+                    await certificates.RefreshWhenDueAsync(trial.FindRefusalAsync, token).ConfigureAwait(false);
                 }
             },
             timeProvider);
@@ -89,28 +89,28 @@ internal sealed class JoinedRuntime : IMemberRuntime
         Driver.Start(_log);
         try
         {
-            await _port.StartAsync(cancellationToken);
-            await _log.StartAsync(cancellationToken);
+            await _port.StartAsync(cancellationToken).ConfigureAwait(false);
+            await _log.StartAsync(cancellationToken).ConfigureAwait(false);
         }
         catch
         {
-            await DisposeAsync();
+            await DisposeAsync().ConfigureAwait(false);
             throw;
         }
     }
 
     public async Task CloseAsync()
     {
-        await _reports.DisposeAsync();
-        await _log.DisposeAsync();
-        await _port.CloseSessionsAsync();
-        await Driver.CloseAsync();
+        await _reports.DisposeAsync().ConfigureAwait(false);
+        await _log.DisposeAsync().ConfigureAwait(false);
+        await _port.CloseSessionsAsync().ConfigureAwait(false);
+        await Driver.CloseAsync().ConfigureAwait(false);
     }
 
     /// <summary>Closes everything, the listener last (rule 6). Call it only when no leader service is running in this process.</summary>
     public async ValueTask DisposeAsync()
     {
-        await CloseAsync();
-        await _port.DisposeAsync();
+        await CloseAsync().ConfigureAwait(false);
+        await _port.DisposeAsync().ConfigureAwait(false);
     }
 }

@@ -134,18 +134,18 @@ internal sealed class MemberRuntime : IMemberRuntime
         Driver.Start(_log);
         try
         {
-            await PreviousProcess.WaitForDirectoryAsync(_settings, _timeProvider, _logger, cancellationToken);
+            await PreviousProcess.WaitForDirectoryAsync(_settings, _timeProvider, _logger, cancellationToken).ConfigureAwait(false);
             _formerHosts?.Load();
             _log.Open();
-            await _port.StartAsync(cancellationToken);
-            await _log.StartAsync(cancellationToken);
+            await _port.StartAsync(cancellationToken).ConfigureAwait(false);
+            await _log.StartAsync(cancellationToken).ConfigureAwait(false);
             _ = _states.RunAsync(_port.AcceptedFollowers);
             _formerVoterProbes = new BackgroundLoop(_formerVoters.RunAsync);
             _metrics.LogSize = MeasureLog;
         }
         catch
         {
-            await DisposeAsync();
+            await DisposeAsync().ConfigureAwait(false);
             throw;
         }
     }
@@ -156,31 +156,31 @@ internal sealed class MemberRuntime : IMemberRuntime
         try
         {
             // Resigning notifies the other voters, which elect a coordinator at once (docs/design/raft.md).
-            await _log.ResignAsync(CancellationToken.None);
-            await Driver.SettleAsync();
+            await _log.ResignAsync(CancellationToken.None).ConfigureAwait(false);
+            await Driver.SettleAsync().ConfigureAwait(false);
         }
         catch (Exception error) when (error is OperationCanceledException or InvalidOperationException)
         {
             // The log may already have stopped.
         }
 
-        await _reports.DisposeAsync();
+        await _reports.DisposeAsync().ConfigureAwait(false);
         if (Interlocked.Exchange(ref _formerVoterProbes, null) is { } probes)
         {
-            await probes.DisposeAsync();
+            await probes.DisposeAsync().ConfigureAwait(false);
         }
 
-        await _disk.DisposeAsync();
-        await _port.CloseSessionsAsync();
-        await _log.DisposeAsync();
-        await Driver.CloseAsync();
+        await _disk.DisposeAsync().ConfigureAwait(false);
+        await _port.CloseSessionsAsync().ConfigureAwait(false);
+        await _log.DisposeAsync().ConfigureAwait(false);
+        await Driver.CloseAsync().ConfigureAwait(false);
     }
 
     /// <summary>Closes everything, the listener last (rule 6). Call it only when no leader service is running in this process.</summary>
     public async ValueTask DisposeAsync()
     {
-        await CloseAsync();
-        await _port.DisposeAsync();
+        await CloseAsync().ConfigureAwait(false);
+        await _port.DisposeAsync().ConfigureAwait(false);
     }
 
     private IEnumerable<KeyValuePair<string, EndPoint>> FindJoined(ClusterState state)
@@ -246,21 +246,21 @@ internal sealed class MemberRuntime : IMemberRuntime
                 _disk.Look(isAlone: lease.Value is null);
                 if (certificates is not null)
                 {
-                    await certificates.RefreshWhenDueAsync(trial.FindRefusalAsync, token);
+                    await certificates.RefreshWhenDueAsync(trial.FindRefusalAsync, token).ConfigureAwait(false);
                 }
 
                 if (!_log.Membership.HasVote)
                 {
-                    await following.CheckAsync(token);
+                    await following.CheckAsync(token).ConfigureAwait(false);
                     return;
                 }
 
                 _formerHosts?.Save();
                 if (feed.Abandonment is null)
                 {
-                    await _locator.CheckAsync(token);
-                    await joining.CheckAsync(token);
-                    await outages.CheckAsync(token);
+                    await _locator.CheckAsync(token).ConfigureAwait(false);
+                    await joining.CheckAsync(token).ConfigureAwait(false);
+                    await outages.CheckAsync(token).ConfigureAwait(false);
                 }
             },
             timeProvider);

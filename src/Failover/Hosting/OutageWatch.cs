@@ -19,7 +19,7 @@ internal sealed class OutageWatch(
     /// <summary>To be called about once a second, never concurrently.</summary>
     public async Task CheckAsync(CancellationToken cancellationToken)
     {
-        var outage = hasSession() ? null : Describe(await askOthers(cancellationToken), Awaited());
+        var outage = hasSession() ? null : Describe(await askOthers(cancellationToken).ConfigureAwait(false), Awaited());
         outage = hasSession() ? null : outage;
         if (outage != feed.Outage)
         {

@@ -33,7 +33,7 @@ internal static class PreviousProcess
         var started = timeProvider.GetTimestamp();
         while (timeProvider.GetElapsedTime(started) < settings.PreviousProcessTimeout && DirectoryLock.FindHolder(path) is not null)
         {
-            await Task.Delay(PollInterval, timeProvider, cancellationToken);
+            await Task.Delay(PollInterval, timeProvider, cancellationToken).ConfigureAwait(false);
         }
     }
 }

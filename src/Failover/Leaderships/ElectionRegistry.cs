@@ -135,10 +135,10 @@ internal sealed class ElectionRegistry : ILeaderElectionFactory
             election.Complete();
         }
 
-        await Task.WhenAll(_pumps.Select(pump => pump.StopAsync(cancellationToken)));
+        await Task.WhenAll(_pumps.Select(pump => pump.StopAsync(cancellationToken))).ConfigureAwait(false);
         foreach (var scope in _handlerScopes)
         {
-            await scope.DisposeAsync();
+            await scope.DisposeAsync().ConfigureAwait(false);
         }
 
         _handlerScopes.Clear();

@@ -61,7 +61,7 @@ internal sealed class ElectionWatchers(ElectionSnapshot initial)
 
         try
         {
-            await foreach (var snapshot in channel.Reader.ReadAllAsync(cancellationToken))
+            await foreach (var snapshot in channel.Reader.ReadAllAsync(cancellationToken).ConfigureAwait(false))
             {
                 yield return snapshot;
             }

@@ -47,16 +47,16 @@ internal sealed class HandlerPump
         _events.Writer.TryComplete();
         try
         {
-            await _pump.WaitAsync(DrainGrace, _timeProvider, cancellationToken);
+            await _pump.WaitAsync(DrainGrace, _timeProvider, cancellationToken).ConfigureAwait(false);
         }
         catch (TimeoutException)
         {
-            await _stopping.CancelAsync();
+            await _stopping.CancelAsync().ConfigureAwait(false);
             await _pump.WaitAsync(cancellationToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         }
         catch (OperationCanceledException)
         {
-            await _stopping.CancelAsync();
+            await _stopping.CancelAsync().ConfigureAwait(false);
         }
 
         // An idle pump may take a moment to complete, so report it only if events are outstanding.
@@ -68,13 +68,13 @@ internal sealed class HandlerPump
 
     private async Task PumpAsync()
     {
-        await foreach (var leadershipEvent in _events.Reader.ReadAllAsync())
+        await foreach (var leadershipEvent in _events.Reader.ReadAllAsync().ConfigureAwait(false))
         {
             var started = _timeProvider.GetTimestamp();
             _calling = leadershipEvent;
             try
             {
-                await leadershipEvent.TellAsync(_handler, _stopping.Token);
+                await leadershipEvent.TellAsync(_handler, _stopping.Token).ConfigureAwait(false);
             }
             catch (OperationCanceledException) when (_stopping.IsCancellationRequested)
             {

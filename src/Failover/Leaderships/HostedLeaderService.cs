@@ -12,13 +12,13 @@ internal sealed class HostedLeaderService<TService>(TService service) : LeaderSe
     protected internal override async Task ExecuteAsync(Leadership leadership, CancellationToken lost)
     {
         List<Exception> failures = [];
-        await TryAsync(() => RunAsync(lost));
+        await TryAsync(() => RunAsync(lost)).ConfigureAwait(false);
 
         // Stop it even if it failed to start. Unlike after a failed host start, the process keeps running, and so would partly started
         // work.
-        await TryAsync(() => _lifecycle?.StoppingAsync(CancellationToken.None));
-        await TryAsync(() => service.StopAsync(CancellationToken.None));
-        await TryAsync(() => _lifecycle?.StoppedAsync(CancellationToken.None));
+        await TryAsync(() => _lifecycle?.StoppingAsync(CancellationToken.None)).ConfigureAwait(false);
+        await TryAsync(() => service.StopAsync(CancellationToken.None)).ConfigureAwait(false);
+        await TryAsync(() => _lifecycle?.StoppedAsync(CancellationToken.None)).ConfigureAwait(false);
         if (failures is [var only])
         {
             ExceptionDispatchInfo.Throw(only);
@@ -33,7 +33,7 @@ internal sealed class HostedLeaderService<TService>(TService service) : LeaderSe
         {
             try
             {
-                await (call() ?? Task.CompletedTask);
+                await ((call() ?? Task.CompletedTask).ConfigureAwait(false));
             }
             catch (OperationCanceledException) when (lost.IsCancellationRequested)
             {
@@ -50,17 +50,17 @@ internal sealed class HostedLeaderService<TService>(TService service) : LeaderSe
 
     private async Task RunAsync(CancellationToken lost)
     {
-        await (_lifecycle?.StartingAsync(lost) ?? Task.CompletedTask);
+        await ((_lifecycle?.StartingAsync(lost) ?? Task.CompletedTask).ConfigureAwait(false));
         lost.ThrowIfCancellationRequested();
-        await service.StartAsync(lost);
+        await service.StartAsync(lost).ConfigureAwait(false);
         lost.ThrowIfCancellationRequested();
-        await (_lifecycle?.StartedAsync(lost) ?? Task.CompletedTask);
+        await ((_lifecycle?.StartedAsync(lost) ?? Task.CompletedTask).ConfigureAwait(false));
 
         var untilLost = Task.Delay(Timeout.InfiniteTimeSpan, TimeProvider.System, lost);
-        var ended = await Task.WhenAny((service as BackgroundService)?.ExecuteTask ?? untilLost, untilLost);
+        var ended = await Task.WhenAny((service as BackgroundService)?.ExecuteTask ?? untilLost, untilLost).ConfigureAwait(false);
         if (ended != untilLost)
         {
-            await ended; // Propagate a failure, so it is handled as for any leader service.
+            await ended.ConfigureAwait(false); // Propagate a failure, so it is handled as for any leader service.
         }
     }
 }

@@ -79,14 +79,14 @@ internal sealed class LeaderElection : ILeaderElection, IElectionObserver
             }
 
             _start.ThrowIfHeldUp($"the leadership of election '{Name}'", cancellationToken);
-            await began.WaitAsync(cancellationToken);
+            await began.WaitAsync(cancellationToken).ConfigureAwait(false);
         }
     }
 
     /// <inheritdoc />
     public async IAsyncEnumerable<ElectionSnapshot> WatchAsync([EnumeratorCancellation] CancellationToken cancellationToken = default)
     {
-        await foreach (var snapshot in _watchers.WatchAsync(cancellationToken))
+        await foreach (var snapshot in _watchers.WatchAsync(cancellationToken).ConfigureAwait(false))
         {
             yield return snapshot;
             _start.ThrowIfHeldUp($"changes of election '{Name}'", cancellationToken);
@@ -107,7 +107,7 @@ internal sealed class LeaderElection : ILeaderElection, IElectionObserver
 
         // A leader service that waited for its own end would deadlock.
         await (LeaderServiceRunner.CurrentLeadership == leadership ? leadership.StopRequested : leadership.Ended).WaitAsync(
-            cancellationToken);
+            cancellationToken).ConfigureAwait(false);
     }
 
     /// <inheritdoc />
@@ -126,8 +126,8 @@ internal sealed class LeaderElection : ILeaderElection, IElectionObserver
         {
             var handOver = _driver.HandOverAsync(Name, target, cancellationToken);
             return Held is { } leadership && LeaderServiceRunner.CurrentLeadership == leadership
-                ? await LetGoAsync(leadership, handOver)
-                : await handOver;
+                ? await LetGoAsync(leadership, handOver).ConfigureAwait(false)
+                : await handOver.ConfigureAwait(false);
         }
         catch (FailoverException error)
         {
@@ -146,7 +146,7 @@ internal sealed class LeaderElection : ILeaderElection, IElectionObserver
         try
         {
             isConfirmed = await _driver.ConfirmAsync(Name, leadership.Term, ending.Token)
-                .WaitAsync(_confirmTimeout, _timeProvider, cancellationToken);
+                .WaitAsync(_confirmTimeout, _timeProvider, cancellationToken).ConfigureAwait(false);
         }
         catch (TimeoutException error)
         {
@@ -158,7 +158,7 @@ internal sealed class LeaderElection : ILeaderElection, IElectionObserver
         }
         finally
         {
-            await ending.CancelAsync();
+            await ending.CancelAsync().ConfigureAwait(false);
         }
 
         return isConfirmed ? leadership
@@ -297,9 +297,9 @@ internal sealed class LeaderElection : ILeaderElection, IElectionObserver
     /// <returns>The state after the service ends: no leader, until the successor is promoted.</returns>
     private async Task<ElectionSnapshot> LetGoAsync(HeldLeadership leadership, Task<ElectionSnapshot> handOver)
     {
-        if (await Task.WhenAny(handOver, leadership.StopRequested) == handOver)
+        if (await Task.WhenAny(handOver, leadership.StopRequested).ConfigureAwait(false) == handOver)
         {
-            return await handOver;
+            return await handOver.ConfigureAwait(false);
         }
 
         // Observe any exception, because no caller awaits the result.
@@ -315,7 +315,7 @@ internal sealed class LeaderElection : ILeaderElection, IElectionObserver
         _logger.ReleaseRequested(Name, term, LogText.Of(reason));
         if (leadership is not null)
         {
-            await leadership.ServicesEnded;
+            await leadership.ServicesEnded.ConfigureAwait(false);
             Failpoints.Reach(Failpoint.ServicesEnded);
 
             // End the leadership first, because the coordinator promotes a successor as soon as it receives the release.

@@ -46,13 +46,13 @@ internal sealed class LeaderServiceRunner(
         var earlier = Idle;
         Idle = Task.Run(async () =>
         {
-            if (await HasEndedAsync(earlier, leadership))
+            if (await HasEndedAsync(earlier, leadership).ConfigureAwait(false))
             {
-                await RunUntilDoneAsync(leadership);
+                await RunUntilDoneAsync(leadership).ConfigureAwait(false);
             }
 
             done.SetResult();
-            await earlier;
+            await earlier.ConfigureAwait(false);
         });
         return done.Task;
     }
@@ -68,12 +68,12 @@ internal sealed class LeaderServiceRunner(
         logger.ServiceWaitsForEarlierRun(leadership.Election, use.Job.Name, leadership.Term);
         try
         {
-            await Task.WhenAny(earlier, leadership.StopRequested).WaitAsync(options.StopTimeout, timeProvider);
+            await Task.WhenAny(earlier, leadership.StopRequested).WaitAsync(options.StopTimeout, timeProvider).ConfigureAwait(false);
         }
         catch (TimeoutException)
         {
             Resign(leadership, $"leader service {use.Job.Name} still runs since an earlier term");
-            await Task.WhenAny(earlier, leadership.StopRequested);
+            await Task.WhenAny(earlier, leadership.StopRequested).ConfigureAwait(false);
         }
 
         return earlier.IsCompleted;
@@ -85,13 +85,13 @@ internal sealed class LeaderServiceRunner(
         while (leadership.MayBegin)
         {
             var started = timeProvider.GetTimestamp();
-            if (await RunOnceAsync(leadership) is not { } error)
+            if (await RunOnceAsync(leadership).ConfigureAwait(false) is not { } error)
             {
                 return;
             }
 
             failuresInARow = timeProvider.GetElapsedTime(started) > options.MaxRestartDelay ? 1 : failuresInARow + 1;
-            if (!await HandleFailureAsync(error, failuresInARow, leadership))
+            if (!await HandleFailureAsync(error, failuresInARow, leadership).ConfigureAwait(false))
             {
                 return;
             }
@@ -137,17 +137,17 @@ internal sealed class LeaderServiceRunner(
             stuckServices.TerminateProcessWith(run, use.Job.Name, leadership);
         }
 
-        await Task.WhenAny(run, leadership.StopRequested);
+        await Task.WhenAny(run, leadership.StopRequested).ConfigureAwait(false);
         try
         {
-            await run.WaitAsync(options.StopTimeout, timeProvider);
+            await run.WaitAsync(options.StopTimeout, timeProvider).ConfigureAwait(false);
         }
         catch (TimeoutException)
         {
-            await stuckServices.ReportAsync(run, use.Job.Name, leadership, options.StopTimeout);
+            await stuckServices.ReportAsync(run, use.Job.Name, leadership, options.StopTimeout).ConfigureAwait(false);
         }
 
-        var error = await run;
+        var error = await run.ConfigureAwait(false);
         if (error is null)
         {
             logger.ServiceEnded(leadership.Election, use.Job.Name, leadership.Term);
@@ -180,7 +180,7 @@ internal sealed class LeaderServiceRunner(
             }
 
             var service = (LeaderService)scope.ServiceProvider.GetRequiredService(use.Type);
-            await service.ExecuteAsync(leadership, leadership.Token);
+            await service.ExecuteAsync(leadership, leadership.Token).ConfigureAwait(false);
         }
         catch (OperationCanceledException) when (leadership.Token.IsCancellationRequested)
         {
@@ -193,7 +193,7 @@ internal sealed class LeaderServiceRunner(
 
         try
         {
-            await scope.DisposeAsync();
+            await scope.DisposeAsync().ConfigureAwait(false);
         }
         catch (Exception error)
         {

@@ -21,7 +21,7 @@ internal sealed class StuckServiceGuard(LeaseWatchdog watchdog, IProcessTerminat
     {
         metrics.ServiceStuck(leadership.Election);
         logger.ServiceStuck(leadership.Election, service, stopTimeout.TotalSeconds, leadership.Term);
-        await run;
+        await run.ConfigureAwait(false);
         metrics.StuckServiceEnded(leadership.Election);
         logger.StuckServiceEnded(leadership.Election, service, leadership.Term);
     }

@@ -30,7 +30,8 @@ internal sealed class AddressProber(ClusterPort port, IClusterNetwork network, T
         }
 
         var findings = await Task.WhenAll(request.Members.Select(
-            member => malformed.TryGetValue(member, out var finding) ? Task.FromResult(finding) : ProbeAsync(member, voters)));
+            member => malformed.TryGetValue(member, out var finding) ? Task.FromResult(finding) : ProbeAsync(member, voters)))
+                .ConfigureAwait(false);
         return request.Members.Zip(findings).ToDictionary(StringComparer.Ordinal);
     }
 
@@ -40,11 +41,11 @@ internal sealed class AddressProber(ClusterPort port, IClusterNetwork network, T
     private async Task<AddressFinding> ProbeAsync(string member, Dictionary<string, EndPoint> voters)
     {
         using var deadline = new CancellationTokenSource(port.Options.HandshakeTimeout, timeProvider);
-        var finding = await ConnectAsync(member, voters, deadline.Token);
+        var finding = await ConnectAsync(member, voters, deadline.Token).ConfigureAwait(false);
 
         // A stopped voter does not respond, but its address is taken all the same.
         return finding.Outcome is AddressOutcome.NoResponse or AddressOutcome.WrongCertificate
-            && await FindOwnerAsync(member, voters, deadline.Token) is { } owner
+            && await FindOwnerAsync(member, voters, deadline.Token).ConfigureAwait(false) is { } owner
             ? new AddressFinding(AddressOutcome.Taken, Problem: $"it is the address of {owner}")
             : finding;
     }
@@ -53,7 +54,7 @@ internal sealed class AddressProber(ClusterPort port, IClusterNetwork network, T
     {
         try
         {
-            var response = await port.ProbeVoterAsync(member, voters, cancellationToken);
+            var response = await port.ProbeVoterAsync(member, voters, cancellationToken).ConfigureAwait(false);
             return response.Code switch
             {
                 ResponseCode.WrongCluster => new AddressFinding(
@@ -81,10 +82,10 @@ internal sealed class AddressProber(ClusterPort port, IClusterNetwork network, T
     /// <summary>Another voter whose address is the same, or resolves to the same IP address and port.</summary>
     private async Task<string?> FindOwnerAsync(string member, Dictionary<string, EndPoint> voters, CancellationToken cancellationToken)
     {
-        var wanted = await ResolveAsync(voters[member], cancellationToken);
+        var wanted = await ResolveAsync(voters[member], cancellationToken).ConfigureAwait(false);
         foreach (var (other, address) in voters.Where(voter => voter.Key != member))
         {
-            if ((await ResolveAsync(address, cancellationToken)).Any(target => wanted.Any(one => IsSame(one, target))))
+            if ((await ResolveAsync(address, cancellationToken).ConfigureAwait(false)).Any(target => wanted.Any(one => IsSame(one, target))))
             {
                 return other;
             }
@@ -99,7 +100,7 @@ internal sealed class AddressProber(ClusterPort port, IClusterNetwork network, T
         {
             // Not from the cache: the IP address that a stopped pod once had may belong to this member now.
             var targets = address is DnsEndPoint name && !cancellationToken.IsCancellationRequested
-                ? await network.ResolveAsync(name, useCache: false, cancellationToken)
+                ? await network.ResolveAsync(name, useCache: false, cancellationToken).ConfigureAwait(false)
                 : [];
             return [address, .. targets.OfType<ResolvedEndPoint>().Select(resolved => resolved.Target)];
         }

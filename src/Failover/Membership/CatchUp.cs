@@ -33,7 +33,7 @@ internal sealed class CatchUp(
     /// <exception cref="OperationCanceledException">It did not respond in time, or the caller cancelled.</exception>
     public async Task<FinalSnapshot?> FetchAsync(EndPoint address, CancellationToken cancellationToken)
     {
-        var (peer, news) = await RequestAsync(address, cancellationToken);
+        var (peer, news) = await RequestAsync(address, cancellationToken).ConfigureAwait(false);
         if (news.Snapshot is not { } snapshot || CoreCodec.DecodeState(snapshot.Span) is not { Voters: { } voters } state)
         {
             return null;
@@ -47,7 +47,7 @@ internal sealed class CatchUp(
                 return taken;
             case HistoryVerdict.Undecided:
                 return null;
-            case HistoryVerdict.Unrelated when await IsOwnReplacementAsync(state, voters, cancellationToken):
+            case HistoryVerdict.Unrelated when await IsOwnReplacementAsync(state, voters, cancellationToken).ConfigureAwait(false):
                 logger.BootstrappedByMistake(peer);
                 return taken with { IsOtherHistory = true };
             case HistoryVerdict.Unrelated:
@@ -56,18 +56,19 @@ internal sealed class CatchUp(
         }
 
         // Only an operator can change this, so there is no point in fetching the state again soon.
-        await Task.Delay(settings.Timing.Lease, timeProvider, cancellationToken);
+        await Task.Delay(settings.Timing.Lease, timeProvider, cancellationToken).ConfigureAwait(false);
         return null;
     }
 
     private async Task<(string Peer, StateNews News)> RequestAsync(EndPoint address, CancellationToken cancellationToken)
     {
-        await using var connection = new VoterConnection(await connect(address, cancellationToken), settings.Timing.Lease, timeProvider)
+        var connection = new VoterConnection(await connect(address, cancellationToken).ConfigureAwait(false), settings.Timing.Lease, timeProvider)
         {
             Address = address,
             IsFreshJoinAddress = false,
         };
-        await connection.RequestAsync(new StateQuery(Origin: null, Index: 0, PatienceMs: 1), cancellationToken);
+        await using var connectionDisposal = connection.ConfigureAwait(false);
+        await connection.RequestAsync(new StateQuery(Origin: null, Index: 0, PatienceMs: 1), cancellationToken).ConfigureAwait(false);
         return (connection.Channel.Remote.Member, connection.News);
     }
 
@@ -93,7 +94,8 @@ internal sealed class CatchUp(
 
         try
         {
-            await using var channel = await connect(recorded.EndPoint, cancellationToken);
+            var channel = await connect(recorded.EndPoint, cancellationToken).ConfigureAwait(false);
+            await using var channelDisposal = channel.ConfigureAwait(false);
             return channel.Remote.Process == process;
         }
         catch (IOException)

@@ -28,8 +28,9 @@ internal sealed class FormerVoterProbe(
         var former = store.ReadFormerVoters();
         while (former.Length > 0)
         {
-            await Task.WhenAll(former.Except(voters.Values.Select(EndPointText.Format)).Select(address => ProbeAsync(address, stopping)));
-            await Task.Delay(Interval, timeProvider, stopping);
+            await Task.WhenAll(former.Except(voters.Values.Select(EndPointText.Format)).Select(address => ProbeAsync(address, stopping)))
+                .ConfigureAwait(false);
+            await Task.Delay(Interval, timeProvider, stopping).ConfigureAwait(false);
         }
     }
 
@@ -39,7 +40,7 @@ internal sealed class FormerVoterProbe(
         {
             if (MemberAddress.TryParse(address, out var parsed, out _))
             {
-                await (await connect(parsed.EndPoint, stopping)).DisposeAsync();
+                await (await connect(parsed.EndPoint, stopping).ConfigureAwait(false)).DisposeAsync().ConfigureAwait(false);
             }
         }
         catch (IOException)

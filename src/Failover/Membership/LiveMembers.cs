@@ -46,7 +46,7 @@ internal sealed class LiveMembers(ClusterFeed feed, ClusterSettings settings, Cu
                 yield return last = members;
             }
 
-            await Task.WhenAny(changed, ended).WaitAsync(cancellationToken);
+            await Task.WhenAny(changed, ended).WaitAsync(cancellationToken).ConfigureAwait(false);
         }
         while (!ended.IsCompleted);
     }

@@ -121,16 +121,16 @@ internal sealed class ReconfigurableLog : IReplicatedLog
     {
         if (_recoveries.FindRequest() is { } request)
         {
-            await RecoverAsync(request, cancellationToken);
+            await RecoverAsync(request, cancellationToken).ConfigureAwait(false);
         }
 
         if (Membership.HasVote && _history.Abandonment is not null)
         {
-            await AbandonAsync();
+            await AbandonAsync().ConfigureAwait(false);
         }
         else
         {
-            await _present!.Log.StartAsync(cancellationToken);
+            await _present!.Log.StartAsync(cancellationToken).ConfigureAwait(false);
         }
 
         _history.IsLoading = false;
@@ -146,7 +146,7 @@ internal sealed class ReconfigurableLog : IReplicatedLog
     /// <inheritdoc />
     public async Task<bool> ConfirmLeadershipAsync(long raftTerm, bool isUrgent, CancellationToken cancellationToken) =>
         _present is { } present
-        && await present.Log.ConfirmLeadershipAsync(raftTerm, isUrgent, cancellationToken)
+        && await present.Log.ConfirmLeadershipAsync(raftTerm, isUrgent, cancellationToken).ConfigureAwait(false)
 
         // Check this last, because the log may have ended during the round trip.
         && !present.Machine.IsOver;
@@ -170,12 +170,12 @@ internal sealed class ReconfigurableLog : IReplicatedLog
 
     public async ValueTask DisposeAsync()
     {
-        await _stopping.CancelAsync();
+        await _stopping.CancelAsync().ConfigureAwait(false);
         _changes.Writer.TryComplete();
-        await _changing;
+        await _changing.ConfigureAwait(false);
         if (_present is { } present)
         {
-            await present.Log.DisposeAsync();
+            await present.Log.DisposeAsync().ConfigureAwait(false);
         }
 
         _store.Dispose();
@@ -220,7 +220,8 @@ internal sealed class ReconfigurableLog : IReplicatedLog
             throw _recoveries.Reject("This member is not a voter, and has no data to recover from. Recover a voter instead.");
         }
 
-        var (taken, formerVoters) = await Recovery.PrepareAsync(request, SettingsOf(before), before, cancellationToken);
+        var (taken, formerVoters) = await Recovery.PrepareAsync(request, SettingsOf(before), before, cancellationToken)
+            .ConfigureAwait(false);
         _store.Begin(taken.Voters, before, taken.Position, taken.State.Span);
         _recoveries.Complete(formerVoters);
         _book.Replace(taken.Voters);
@@ -235,9 +236,9 @@ internal sealed class ReconfigurableLog : IReplicatedLog
     {
         try
         {
-            await foreach (var change in _changes.Reader.ReadAllAsync(_stopping.Token))
+            await foreach (var change in _changes.Reader.ReadAllAsync(_stopping.Token).ConfigureAwait(false))
             {
-                await change();
+                await change().ConfigureAwait(false);
             }
         }
         catch (OperationCanceledException) when (_stopping.IsCancellationRequested)
@@ -257,7 +258,7 @@ internal sealed class ReconfigurableLog : IReplicatedLog
         {
             const string reason = "a recovery has replaced this member's history";
             StopLeading(reason);
-            await present.Log.DisposeAsync();
+            await present.Log.DisposeAsync().ConfigureAwait(false);
             StopLeading(reason);
             _store.Lock();
             _recoveries.Abandon(abandonment);
@@ -282,7 +283,7 @@ internal sealed class ReconfigurableLog : IReplicatedLog
         }
 
         Failpoints.Reach(Failpoint.ListEnded);
-        await before.Log.DisposeAsync();
+        await before.Log.DisposeAsync().ConfigureAwait(false);
         if (before.Log is RaftLog { HasClosed: false })
         {
             throw new IOException("The log of the previous voter set did not close, so this member cannot safely continue.");
@@ -304,7 +305,7 @@ internal sealed class ReconfigurableLog : IReplicatedLog
         _present = present;
         _logger.TakesOver(voters.Generation, string.Join(", ", voters.Names), hasVote ? "is a voter" : "is non-voting");
         Failpoints.Reach(Failpoint.NextLogOpening);
-        await present.Log.StartAsync(_stopping.Token);
+        await present.Log.StartAsync(_stopping.Token).ConfigureAwait(false);
     }
 
     /// <summary>Fetches the state from another member after this one has missed a membership change.</summary>
@@ -312,13 +313,13 @@ internal sealed class ReconfigurableLog : IReplicatedLog
     {
         try
         {
-            if (await CatchUp.FetchAsync(address, _stopping.Token) is { } taken && taken.Voters.Generation > Membership.Generation)
+            if (await CatchUp.FetchAsync(address, _stopping.Token).ConfigureAwait(false) is { } taken && taken.Voters.Generation > Membership.Generation)
             {
                 Failpoints.Reach(Failpoint.LaterListReceived);
                 EndWith(taken);
             }
 
-            await Task.Delay(AskInterval, _timeProvider, _stopping.Token);
+            await Task.Delay(AskInterval, _timeProvider, _stopping.Token).ConfigureAwait(false);
         }
         catch (Exception error) when (error is IOException or InvalidDataException or OperationCanceledException)
         {

@@ -27,9 +27,10 @@ internal sealed class Recovery(RecoveryStore store, PresenceProbe probe, TimePro
         RecoveryRequest request, ConsensusSettings consensus, long generation, CancellationToken cancellationToken)
     {
         var self = consensus.Self;
-        var (state, _, raftTerm) = await StoredState.ReadAsync(consensus, generation, timeProvider, cancellationToken);
+        var (state, _, raftTerm) = await StoredState.ReadAsync(consensus, generation, timeProvider, cancellationToken)
+            .ConfigureAwait(false);
         KeyValuePair<string, EndPoint>[] others = [.. consensus.Members.Concat(FindProposed(state, generation)).Where(voter => voter.Key != self)];
-        var alive = string.Join(", ", await probe.FindPresentAsync(others, cancellationToken));
+        var alive = string.Join(", ", await probe.FindPresentAsync(others, cancellationToken).ConfigureAwait(false));
         if (alive.Length > 0 && !request.IsForced)
         {
             throw store.Reject(

@@ -31,22 +31,23 @@ internal sealed record StoredState(ClusterState State, LogPosition Last, long Ra
         var machine = new ClusterStateMachine((_, _) => { }, _ => { });
         FinalSnapshot? end = null;
         Exception? failure = null;
-        await using var log = await OpenLog.OpenAsync(
+        var log = await OpenLog.OpenAsync(
             consensus,
             new ConfigurationFence(machine, voters => voters.Generation > generation, taken => end = taken),
             new EpochRegistry(timeProvider, NullLogger.Instance),
             () => long.MaxValue,
             error => failure ??= error,
-            cancellationToken);
-        await log.WaitForApplyAsync(cancellationToken);
+            cancellationToken).ConfigureAwait(false);
+        await using var logDisposal = log.ConfigureAwait(false);
+        await log.WaitForApplyAsync(cancellationToken).ConfigureAwait(false);
         var committed = machine.State;
-        await log.Storage.CommitAllAsync();
+        await log.Storage.CommitAllAsync().ConfigureAwait(false);
         if (failure is not null)
         {
             throw new InvalidDataException($"The log could not be read: {failure.Message}", failure);
         }
 
-        return new StoredState(machine.State, end?.Position ?? await log.FindLastAsync(), log.Storage.RaftTerm)
+        return new StoredState(machine.State, end?.Position ?? await log.FindLastAsync().ConfigureAwait(false), log.Storage.RaftTerm)
         {
             AtStart = consensus.Members.Count == 1 ? machine.State : committed,
         };

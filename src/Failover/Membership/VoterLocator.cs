@@ -37,7 +37,7 @@ internal sealed class VoterLocator(
 
         using var deadline = new CancellationTokenSource(port.Options.HandshakeTimeout, timeProvider);
         using var ended = CancellationTokenSource.CreateLinkedTokenSource(deadline.Token, cancellationToken);
-        await Task.WhenAll(voters.Join.Select(address => SearchAsync(address, ended.Token)));
+        await Task.WhenAll(voters.Join.Select(address => SearchAsync(address, ended.Token))).ConfigureAwait(false);
         if (++_searches == SearchesBeforeWarning && Missing is { Length: > 0 } missing)
         {
             logger.VoterAddressesUnknown(string.Join(", ", missing));
@@ -51,15 +51,15 @@ internal sealed class VoterLocator(
     {
         try
         {
-            var targets = address is DnsEndPoint name ? await network.ResolveAsync(name, useCache: true, cancellationToken) : [address];
-            var members = await Task.WhenAll(targets.Select(target => RequestVotersAsync(target, cancellationToken)));
+            var targets = address is DnsEndPoint name ? await network.ResolveAsync(name, useCache: true, cancellationToken).ConfigureAwait(false) : [address];
+            var members = await Task.WhenAll(targets.Select(target => RequestVotersAsync(target, cancellationToken))).ConfigureAwait(false);
             string[] found = [.. members.OfType<string>().Distinct()];
             foreach (var member in found.Intersect(Missing))
             {
                 // Kubernetes publishes each pod of a headless Service as POD.SERVICE.
                 if (address is DnsEndPoint service
                     && new DnsEndPoint($"{member}.{service.Host}", service.Port) is var pod
-                    && await RequestVotersAsync(pod, cancellationToken) == member)
+                    && await RequestVotersAsync(pod, cancellationToken).ConfigureAwait(false) == member)
                 {
                     voters.Locate(member, pod);
                 }
@@ -81,14 +81,16 @@ internal sealed class VoterLocator(
     {
         try
         {
-            var channel = await port.DialStateAsync(address, cancellationToken);
-            await using var connection = new VoterConnection(channel, port.Options.HandshakeTimeout, timeProvider)
+            var channel = await port.DialStateAsync(address, cancellationToken).ConfigureAwait(false);
+            var connection = new VoterConnection(channel, port.Options.HandshakeTimeout, timeProvider)
             {
                 Address = address,
                 IsFreshJoinAddress = false,
             };
+            await using var connectionDisposal = connection.ConfigureAwait(false);
             var state = feed.State;
-            await connection.RequestAsync(new StateQuery(state.Origin, long.MaxValue, PatienceMs: 1), cancellationToken);
+            await connection.RequestAsync(new StateQuery(state.Origin, long.MaxValue, PatienceMs: 1), cancellationToken)
+                .ConfigureAwait(false);
             var news = connection.News;
             if ((news.Origin is not null && state.Origin is not null && news.Origin != state.Origin)
                 || !news.Voters.Keys.Order(StringComparer.Ordinal).SequenceEqual(voters.Keys))

@@ -57,10 +57,10 @@ internal sealed class AcceptedStreams(ClusterPortOptions options, SessionTable s
             StreamKind.State => _followers,
             _ => _accepted,
         };
-        var channel = await sessions.CreateAsync(connection, request.Sender, request.Kind, FindEndPoint(request, connection), request.Roster);
+        var channel = await sessions.CreateAsync(connection, request.Sender, request.Kind, FindEndPoint(request, connection), request.Roster).ConfigureAwait(false);
         if (!accepted.Writer.TryWrite(channel))
         {
-            await channel.DisposeAsync();
+            await channel.DisposeAsync().ConfigureAwait(false);
         }
 
         return true;

@@ -119,7 +119,7 @@ internal sealed class ClusterPort : IClusterPort
         }
 
         var address = _options.ListenEndPoint ?? _options.Members[_options.Self];
-        var listener = await BindAsync(address, cancellationToken);
+        var listener = await BindAsync(address, cancellationToken).ConfigureAwait(false);
         LocalEndPoint = listener.EndPoint;
         _dialler.Port = (listener.EndPoint as IPEndPoint)?.Port ?? 0;
         _listener = new PortListener(listener, _streams, _options, _raftTerm, _epochs, Peers, _timeProvider, _refusals, _logger)
@@ -131,13 +131,13 @@ internal sealed class ClusterPort : IClusterPort
     }
 
     public async Task<IFrameChannel> DialSessionAsync(string member, CancellationToken cancellationToken, Action? connected = null) =>
-        member == _options.Self ? await DialSelfAsync() : await DialAsync(StreamKind.Session, member, connected, cancellationToken);
+        member == _options.Self ? await DialSelfAsync().ConfigureAwait(false) : await DialAsync(StreamKind.Session, member, connected, cancellationToken).ConfigureAwait(false);
 
     public async Task<IFrameChannel> DialRaftAsync(string member, CancellationToken cancellationToken, Action? connected = null)
     {
         try
         {
-            return await DialAsync(StreamKind.Raft, member, connected, cancellationToken);
+            return await DialAsync(StreamKind.Raft, member, connected, cancellationToken).ConfigureAwait(false);
         }
         catch (IOException exception) when (exception.InnerException is HandshakeException { Code: not ResponseCode.NotServing } reason)
         {
@@ -191,24 +191,24 @@ internal sealed class ClusterPort : IClusterPort
         {
             try
             {
-                return await _network.BindAsync(address, cancellationToken);
+                return await _network.BindAsync(address, cancellationToken).ConfigureAwait(false);
             }
             catch (SocketException error)
             {
                 if (error.SocketErrorCode != SocketError.AddressAlreadyInUse || _timeProvider.GetElapsedTime(started) >= patience)
                 {
-                    throw await failure.ExplainAsync(error, address, cancellationToken);
+                    throw await failure.ExplainAsync(error, address, cancellationToken).ConfigureAwait(false);
                 }
             }
 
-            if (patience < _options.PreviousProcessTimeout && await failure.IsPreviousProcessAsync(address, cancellationToken))
+            if (patience < _options.PreviousProcessTimeout && await failure.IsPreviousProcessAsync(address, cancellationToken).ConfigureAwait(false))
             {
                 patience = _options.PreviousProcessTimeout;
                 _logger.WaitsForEarlierProcess(
                     $"port {EndPointText.Format(address)}", $"member '{_options.Self}'", patience.TotalSeconds);
             }
 
-            await Task.Delay(BindInterval, _timeProvider, cancellationToken);
+            await Task.Delay(BindInterval, _timeProvider, cancellationToken).ConfigureAwait(false);
         }
     }
 
@@ -227,7 +227,7 @@ internal sealed class ClusterPort : IClusterPort
             : $"Member '{member}' at {address}";
         try
         {
-            return await OpenAsync(kind, member, address, connected, ended.Token);
+            return await OpenAsync(kind, member, address, connected, ended.Token).ConfigureAwait(false);
         }
         catch (OperationCanceledException exception) when (!cancellationToken.IsCancellationRequested)
         {
@@ -246,51 +246,51 @@ internal sealed class ClusterPort : IClusterPort
     private async Task<IFrameChannel> OpenAsync(
         StreamKind kind, string member, EndPoint address, Action? connected, CancellationToken cancellationToken)
     {
-        var connection = await _dialler.OpenAsync(kind, member, address, cancellationToken);
+        var connection = await _dialler.OpenAsync(kind, member, address, cancellationToken).ConfigureAwait(false);
         try
         {
             connected?.Invoke();
             var answer = await _dialler.ReadResponseAsync(
-                connection, connection.Transport.Input, kind, member, cancellationToken);
-            return await _sessions.CreateAsync(connection, answer.Identity, kind);
+                connection, connection.Transport.Input, kind, member, cancellationToken).ConfigureAwait(false);
+            return await _sessions.CreateAsync(connection, answer.Identity, kind).ConfigureAwait(false);
         }
         catch
         {
-            await connection.DisposeAsync();
+            await connection.DisposeAsync().ConfigureAwait(false);
             throw;
         }
     }
 
     private async Task<IFrameChannel> DialSelfAsync()
     {
-        var (dialled, accepted) = await _sessions.CreateLocalPairAsync();
+        var (dialled, accepted) = await _sessions.CreateLocalPairAsync().ConfigureAwait(false);
         if (_streams.TryTake(accepted))
         {
             return dialled;
         }
 
-        await dialled.DisposeAsync();
+        await dialled.DisposeAsync().ConfigureAwait(false);
         throw new IOException("The cluster port is closed.");
     }
 
     private async Task CloseStreamsAsync()
     {
         _streams.Stop();
-        await _sessions.CloseAllAsync();
-        await _streams.CloseAsync();
+        await _sessions.CloseAllAsync().ConfigureAwait(false);
+        await _streams.CloseAsync().ConfigureAwait(false);
     }
 
     private async Task DisposeOnceAsync()
     {
-        await CloseSessionsAsync();
-        await _dialler.CloseAsync();
-        await _streams.CloseIdleAsync();
+        await CloseSessionsAsync().ConfigureAwait(false);
+        await _dialler.CloseAsync().ConfigureAwait(false);
+        await _streams.CloseIdleAsync().ConfigureAwait(false);
         if (_listener is not null)
         {
-            await _listener.DisposeAsync();
+            await _listener.DisposeAsync().ConfigureAwait(false);
             _logger.ListenerClosed(_options.Self);
         }
     }
 
-    private async Task ForwardFailureAsync(Task<Exception> failed) => _listenerFailed.TrySetResult(await failed);
+    private async Task ForwardFailureAsync(Task<Exception> failed) => _listenerFailed.TrySetResult(await failed.ConfigureAwait(false));
 }

@@ -68,7 +68,7 @@ internal sealed class ConnectionTable(int capacity)
 
         foreach (var connection in open)
         {
-            await connection.DisposeAsync();
+            await connection.DisposeAsync().ConfigureAwait(false);
             Remove(connection);
         }
     }

@@ -38,28 +38,28 @@ internal sealed class IdleConnection(
     public async Task HoldAsync(CancellationToken cancellationToken)
     {
         ConnectionContext? held = null;
-        await WaitAsync(FirstDelay, held, cancellationToken);
+        await WaitAsync(FirstDelay, held, cancellationToken).ConfigureAwait(false);
         while (!cancellationToken.IsCancellationRequested)
         {
-            var next = await TryOpenAsync(cancellationToken);
+            var next = await TryOpenAsync(cancellationToken).ConfigureAwait(false);
             if (next is not null)
             {
-                await RetireAsync(held, cancellationToken);
+                await RetireAsync(held, cancellationToken).ConfigureAwait(false);
                 held = next;
                 logger.ProcessWatched(process.Member, process.Process);
             }
 
-            await WaitAsync(next is null ? RetryDelay : Lifetime, held, cancellationToken);
+            await WaitAsync(next is null ? RetryDelay : Lifetime, held, cancellationToken).ConfigureAwait(false);
             if (held?.ConnectionClosed.IsCancellationRequested == true)
             {
-                await ReportEndAsync(held);
-                await CloseAsync(held);
+                await ReportEndAsync(held).ConfigureAwait(false);
+                await CloseAsync(held).ConfigureAwait(false);
                 held = null;
-                await WaitAsync(RetryDelay, held, cancellationToken);
+                await WaitAsync(RetryDelay, held, cancellationToken).ConfigureAwait(false);
             }
         }
 
-        await CloseAsync(held);
+        await CloseAsync(held).ConfigureAwait(false);
     }
 
     /// <summary>Returns null if the process does not respond, is not reached directly, or closes the connection immediately.</summary>
@@ -70,12 +70,13 @@ internal sealed class IdleConnection(
         ConnectionContext? connection = null;
         try
         {
-            connection = await dialler.OpenAsync(StreamKind.Idle, process.Member, endPoint, stopped.Token);
+            connection = await dialler.OpenAsync(StreamKind.Idle, process.Member, endPoint, stopped.Token).ConfigureAwait(false);
             var answer = await dialler.ReadResponseAsync(
-                connection, connection.Transport.Input, StreamKind.Idle, process.Member, stopped.Token, isProbe: true);
+                connection, connection.Transport.Input, StreamKind.Idle, process.Member, stopped.Token, isProbe: true)
+                    .ConfigureAwait(false);
             if (answer.Identity == process && (options.TrustsProxies || Route.IsDirect(connection, answer)))
             {
-                await WaitAsync(SettlingTime, connection, cancellationToken);
+                await WaitAsync(SettlingTime, connection, cancellationToken).ConfigureAwait(false);
                 if (!connection.ConnectionClosed.IsCancellationRequested)
                 {
                     return connection;
@@ -87,7 +88,7 @@ internal sealed class IdleConnection(
             // Without an idle connection, failure detection falls back to the lease.
         }
 
-        await CloseAsync(connection);
+        await CloseAsync(connection).ConfigureAwait(false);
         return null;
     }
 
@@ -103,15 +104,15 @@ internal sealed class IdleConnection(
     {
         if (connection is not null)
         {
-            await connection.Transport.Output.CompleteAsync();
-            await WaitAsync(SettlingTime, connection, cancellationToken);
-            await connection.DisposeAsync();
+            await connection.Transport.Output.CompleteAsync().ConfigureAwait(false);
+            await WaitAsync(SettlingTime, connection, cancellationToken).ConfigureAwait(false);
+            await connection.DisposeAsync().ConfigureAwait(false);
         }
     }
 
     private async Task ReportEndAsync(ConnectionContext connection)
     {
-        if (await EndsThereAsync(connection.Transport.Input))
+        if (await EndsThereAsync(connection.Transport.Input).ConfigureAwait(false))
         {
             ended(); // Before logging, because failover waits for this call.
             logger.WatchEnded(process.Member, process.Process);
@@ -125,7 +126,7 @@ internal sealed class IdleConnection(
     {
         try
         {
-            return await input.ReadAsync(CancellationToken.None) is { IsCompleted: true, Buffer.IsEmpty: true };
+            return await input.ReadAsync(CancellationToken.None).ConfigureAwait(false) is { IsCompleted: true, Buffer.IsEmpty: true };
         }
         catch (IOException exception)
         {

@@ -17,7 +17,7 @@ internal sealed class ListenFailure(ClusterPortOptions options, PortDialler dial
         var reason = error.SocketErrorCode switch
         {
             SocketError.AddressAlreadyInUse =>
-                $"the port is in use by {await FindOwnerAsync(address, cancellationToken)}. Stop that process, or choose another port",
+                $"the port is in use by {await FindOwnerAsync(address, cancellationToken).ConfigureAwait(false)}. Stop that process, or choose another port",
             SocketError.AddressNotAvailable =>
                 "that is not an address of this machine. If other members reach this one through a published container port or " +
                 $"NAT, set Failover:ListenAddress to '*:{PortOf(address)}'; otherwise correct the address",
@@ -41,13 +41,13 @@ internal sealed class ListenFailure(ClusterPortOptions options, PortDialler dial
 
     /// <summary>Whether the port is still held by an earlier process of this member, which is being replaced.</summary>
     public async Task<bool> IsPreviousProcessAsync(EndPoint address, CancellationToken cancellationToken) =>
-        await AskOwnerAsync(address, cancellationToken) is { } answer
+        await AskOwnerAsync(address, cancellationToken).ConfigureAwait(false) is { } answer
         && answer.Identity.Member == options.Self
         && answer.Code != ResponseCode.WrongCluster;
 
     private async Task<string> FindOwnerAsync(EndPoint address, CancellationToken cancellationToken)
     {
-        if (await AskOwnerAsync(address, cancellationToken) is not { } answer)
+        if (await AskOwnerAsync(address, cancellationToken).ConfigureAwait(false) is not { } answer)
         {
             return "another process";
         }
@@ -64,7 +64,7 @@ internal sealed class ListenFailure(ClusterPortOptions options, PortDialler dial
         using var ended = CancellationTokenSource.CreateLinkedTokenSource(deadline.Token, cancellationToken);
         try
         {
-            return await dialler.AskAsync(options.Self, Reachable(address), ended.Token);
+            return await dialler.AskAsync(options.Self, Reachable(address), ended.Token).ConfigureAwait(false);
         }
         catch (Exception error) when (error is IOException or SocketException or OperationCanceledException)
         {

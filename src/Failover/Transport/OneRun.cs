@@ -26,7 +26,7 @@ internal sealed class OneRun(Func<Task> work)
     {
         try
         {
-            await work();
+            await work().ConfigureAwait(false);
             done.SetResult();
         }
         catch (Exception error)

@@ -55,7 +55,7 @@ internal sealed class PortDialler(
 
         var request = Greeting(kind, target);
         security ??= options.Security;
-        var connection = security.SecureDialled(await network.ConnectAsync(address, cancellationToken), target, address);
+        var connection = security.SecureDialled(await network.ConnectAsync(address, cancellationToken).ConfigureAwait(false), target, address);
         if (kind == StreamKind.Idle)
         {
             SocketTuning.StopKeepAlive(connection);
@@ -68,12 +68,12 @@ internal sealed class PortDialler(
                 throw new IOException("The cluster port is closed.");
             }
 
-            await connection.Transport.Output.WriteAsync(request, cancellationToken);
+            await connection.Transport.Output.WriteAsync(request, cancellationToken).ConfigureAwait(false);
             return connection;
         }
         catch
         {
-            await connection.DisposeAsync();
+            await connection.DisposeAsync().ConfigureAwait(false);
             throw;
         }
     }
@@ -99,7 +99,7 @@ internal sealed class PortDialler(
     {
         try
         {
-            var answer = await ReceiveResponseAsync(connection, input, kind, target, isProbe, cancellationToken);
+            var answer = await ReceiveResponseAsync(connection, input, kind, target, isProbe, cancellationToken).ConfigureAwait(false);
             refused.Forget(target, kind);
             return answer;
         }
@@ -120,8 +120,10 @@ internal sealed class PortDialler(
     public async Task<HandshakeResponse> AskAsync(
         string target, EndPoint address, CancellationToken cancellationToken, IConnectionSecurity? security = null)
     {
-        await using var connection = await OpenAsync(StreamKind.Probe, target, address, cancellationToken, security);
-        return await HandshakeReader.ReadResponseAsync(connection.Transport.Input, options.Versions, cancellationToken);
+        var connection = await OpenAsync(StreamKind.Probe, target, address, cancellationToken, security).ConfigureAwait(false);
+        await using var connectionDisposal = connection.ConfigureAwait(false);
+        return await HandshakeReader.ReadResponseAsync(connection.Transport.Input, options.Versions, cancellationToken)
+            .ConfigureAwait(false);
     }
 
     public Task CloseAsync() => _connections.CloseAsync();
@@ -140,7 +142,7 @@ internal sealed class PortDialler(
         HandshakeResponse answer;
         try
         {
-            answer = await HandshakeReader.ReadResponseAsync(input, options.Versions, cancellationToken);
+            answer = await HandshakeReader.ReadResponseAsync(input, options.Versions, cancellationToken).ConfigureAwait(false);
         }
         catch
         {

@@ -77,16 +77,16 @@ internal sealed class PortListener : IAsyncDisposable
     /// <summary>Cancels pending handshakes, and closes the listener last.</summary>
     public async ValueTask DisposeAsync()
     {
-        await _stopping.CancelAsync();
-        await _accepting;
+        await _stopping.CancelAsync().ConfigureAwait(false);
+        await _accepting.ConfigureAwait(false);
         Task[] work;
         lock (_lock)
         {
             work = [.. _handshakes.Values.Select(handshake => handshake.Work)];
         }
 
-        await Task.WhenAll(work);
-        await _listener.DisposeAsync();
+        await Task.WhenAll(work).ConfigureAwait(false);
+        await _listener.DisposeAsync().ConfigureAwait(false);
     }
 
     private async Task AcceptAllAsync()
@@ -95,7 +95,7 @@ internal sealed class PortListener : IAsyncDisposable
         {
             try
             {
-                var connection = await _listener.AcceptAsync(_stopping.Token)
+                var connection = await _listener.AcceptAsync(_stopping.Token).ConfigureAwait(false)
                     ?? throw new IOException("The listener was closed unexpectedly.");
                 Begin(connection);
             }
@@ -149,8 +149,8 @@ internal sealed class PortListener : IAsyncDisposable
         var handedOver = false;
         try
         {
-            connection = await _options.Security.SecureAcceptedAsync(connection, ended.Token);
-            handedOver = await ServeAsync(connection, ended.Token);
+            connection = await _options.Security.SecureAcceptedAsync(connection, ended.Token).ConfigureAwait(false);
+            handedOver = await ServeAsync(connection, ended.Token).ConfigureAwait(false);
         }
         catch (OperationCanceledException) when (ended.IsCancellationRequested)
         {
@@ -171,7 +171,7 @@ internal sealed class PortListener : IAsyncDisposable
         {
             if (!handedOver)
             {
-                await connection.DisposeAsync();
+                await connection.DisposeAsync().ConfigureAwait(false);
             }
 
             lock (_lock)
@@ -186,7 +186,8 @@ internal sealed class PortListener : IAsyncDisposable
     {
         try
         {
-            var request = await HandshakeReader.ReadRequestAsync(connection.Transport.Input, _options.Versions, cancellationToken);
+            var request = await HandshakeReader.ReadRequestAsync(connection.Transport.Input, _options.Versions, cancellationToken)
+                .ConfigureAwait(false);
             _options.Security.Check(connection, request);
             var membership = _options.FindMembership();
             var history = JudgeHistory(request);
@@ -199,7 +200,7 @@ internal sealed class PortListener : IAsyncDisposable
             var code = HandshakeRules.Judge(request, _options);
             var isVoter = request.JoinedPort is null && membership.HasVote && request.Generation == membership.Generation;
             var sender = code == ResponseCode.Accepted && isVoter
-                ? await _epochs.CheckSenderAsync(request.Sender, wait: request.Kind == StreamKind.Raft, cancellationToken)
+                ? await _epochs.CheckSenderAsync(request.Sender, wait: request.Kind == StreamKind.Raft, cancellationToken).ConfigureAwait(false)
                 : SenderCheckResult.Unknown;
             if (_options.FindMembership().Generation != membership.Generation)
             {
@@ -227,10 +228,10 @@ internal sealed class PortListener : IAsyncDisposable
             }
 
             var epochs = sender == SenderCheckResult.Itself ? HistoryRules.Filter(_epochs.For(request.Sender.Member), history) : default;
-            await AnswerAsync(connection, code, request.Sender.Member, epochs, cancellationToken);
+            await AnswerAsync(connection, code, request.Sender.Member, epochs, cancellationToken).ConfigureAwait(false);
             if (request.Kind != StreamKind.Probe)
             {
-                return await _streams.TryTakeAsync(request, connection);
+                return await _streams.TryTakeAsync(request, connection).ConfigureAwait(false);
             }
         }
         catch (HandshakeException exception)
@@ -250,10 +251,10 @@ internal sealed class PortListener : IAsyncDisposable
                 return false;
             }
 
-            await AnswerAsync(connection, code, "", default, cancellationToken);
+            await AnswerAsync(connection, code, "", default, cancellationToken).ConfigureAwait(false);
         }
 
-        await WaitForEndAsync(connection.Transport.Input, cancellationToken);
+        await WaitForEndAsync(connection.Transport.Input, cancellationToken).ConfigureAwait(false);
         return false;
     }
 
@@ -291,7 +292,7 @@ internal sealed class PortListener : IAsyncDisposable
             Generation = _options.FindMembership().Generation,
             History = _options.History.Stated,
         };
-        await connection.Transport.Output.WriteAsync(answer.Encode(), cancellationToken);
+        await connection.Transport.Output.WriteAsync(answer.Encode(), cancellationToken).ConfigureAwait(false);
     }
 
     /// <summary>
@@ -302,7 +303,7 @@ internal sealed class PortListener : IAsyncDisposable
         ReadResult read;
         do
         {
-            read = await input.ReadAsync(cancellationToken);
+            read = await input.ReadAsync(cancellationToken).ConfigureAwait(false);
             input.AdvanceTo(read.Buffer.End);
         }
         while (!read.IsCompleted);

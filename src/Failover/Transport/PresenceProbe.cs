@@ -22,7 +22,7 @@ internal sealed class PresenceProbe(IClusterNetwork network, TimeProvider timePr
     {
         using var deadline = new CancellationTokenSource(Duration, timeProvider);
         using var ended = CancellationTokenSource.CreateLinkedTokenSource(deadline.Token, cancellationToken);
-        var present = await Task.WhenAll(members.Select(async member => await IsPresentAsync(member.Value, ended.Token) ? member.Key : null));
+        var present = await Task.WhenAll(members.Select(async member => await IsPresentAsync(member.Value, ended.Token).ConfigureAwait(false) ? member.Key : null)).ConfigureAwait(false);
         cancellationToken.ThrowIfCancellationRequested();
         return [.. present.OfType<string>().Distinct().Order(StringComparer.Ordinal)];
     }
@@ -33,9 +33,9 @@ internal sealed class PresenceProbe(IClusterNetwork network, TimeProvider timePr
         {
             try
             {
-                var connection = await network.ConnectAsync(address, ended);
+                var connection = await network.ConnectAsync(address, ended).ConfigureAwait(false);
                 connection.Abort();
-                await connection.DisposeAsync();
+                await connection.DisposeAsync().ConfigureAwait(false);
                 return true;
             }
             catch (SocketException error) when (error.SocketErrorCode is SocketError.ConnectionReset or SocketError.ConnectionAborted)

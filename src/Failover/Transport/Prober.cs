@@ -43,14 +43,14 @@ internal sealed class Prober(
             for (var tries = 1; ; tries++)
             {
                 // A dying process closes its sockets one by one, so its listener may accept a connection just before it closes.
-                if (await TryProbeAsync(member, known ?? configured!, ended.Token) is { } result)
+                if (await TryProbeAsync(member, known ?? configured!, ended.Token).ConfigureAwait(false) is { } result)
                 {
                     return result;
                 }
 
                 if (tries > QuickRetries)
                 {
-                    await Task.Delay(RetryDelay, timeProvider, ended.Token);
+                    await Task.Delay(RetryDelay, timeProvider, ended.Token).ConfigureAwait(false);
                 }
             }
         }
@@ -94,13 +94,14 @@ internal sealed class Prober(
                 return Silent;
         }
 
-        var connection = await opening; // Throws if it was cancelled.
-        await using (connection)
+        var connection = await opening.ConfigureAwait(false); // Throws if it was cancelled.
+        await using (connection.ConfigureAwait(false))
         {
             try
             {
                 var answer = await dialler.ReadResponseAsync(
-                    connection, connection.Transport.Input, StreamKind.Probe, member, cancellationToken, isProbe: true);
+                    connection, connection.Transport.Input, StreamKind.Probe, member, cancellationToken, isProbe: true)
+                        .ConfigureAwait(false);
                 return new ProbeResult(ProbeOutcome.Answered, answer.Identity, answer.RaftTerm, FindEndPoint(address, connection, answer))
                 {
                     IsOlderRelease = !answer.Versions.Overlaps(ProtocolVersions.WithFormat3),

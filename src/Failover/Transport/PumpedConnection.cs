@@ -43,10 +43,10 @@ internal abstract class PumpedConnection : PipeConnection
     {
         if (Interlocked.Exchange(ref _disposed, 1) == 0)
         {
-            await Outgoing.Writer.CompleteAsync();
+            await Outgoing.Writer.CompleteAsync().ConfigureAwait(false);
             try
             {
-                await _sending.WaitAsync(DrainLimit, _timeProvider);
+                await _sending.WaitAsync(DrainLimit, _timeProvider).ConfigureAwait(false);
                 _abortReason ??= new ConnectionResetException("The connection was closed by this side.");
                 StopPumps();
             }
@@ -55,11 +55,11 @@ internal abstract class PumpedConnection : PipeConnection
                 Abort();
             }
 
-            await CloseAsync();
+            await CloseAsync().ConfigureAwait(false);
         }
 
-        await Task.WhenAll(_receiving, _sending);
-        await base.DisposeAsync();
+        await Task.WhenAll(_receiving, _sending).ConfigureAwait(false);
+        await base.DisposeAsync().ConfigureAwait(false);
     }
 
     /// <summary>Starts the pumps. A subclass must call this last in its constructor.</summary>
@@ -103,17 +103,17 @@ internal abstract class PumpedConnection : PipeConnection
         Exception? error = null;
         try
         {
-            await Opening;
+            await Opening.ConfigureAwait(false);
             while (true)
             {
-                var count = await ReceiveAsync(Incoming.Writer.GetMemory(_minReceiveBytes));
+                var count = await ReceiveAsync(Incoming.Writer.GetMemory(_minReceiveBytes)).ConfigureAwait(false);
                 if (count == 0)
                 {
                     break;
                 }
 
                 Incoming.Writer.Advance(count);
-                var flushed = await Incoming.Writer.FlushAsync();
+                var flushed = await Incoming.Writer.FlushAsync().ConfigureAwait(false);
                 if (flushed.IsCompleted || flushed.IsCanceled)
                 {
                     error = _abortReason;
@@ -126,7 +126,7 @@ internal abstract class PumpedConnection : PipeConnection
             error = _abortReason ?? Explain(exception);
         }
 
-        await Incoming.Writer.CompleteAsync(error);
+        await Incoming.Writer.CompleteAsync(error).ConfigureAwait(false);
         RaiseClosed();
     }
 
@@ -135,13 +135,13 @@ internal abstract class PumpedConnection : PipeConnection
         Exception? error = null;
         try
         {
-            await Opening;
+            await Opening.ConfigureAwait(false);
             while (true)
             {
-                var read = await Outgoing.Reader.ReadAsync();
+                var read = await Outgoing.Reader.ReadAsync().ConfigureAwait(false);
                 foreach (var segment in read.Buffer)
                 {
-                    await SendAsync(segment);
+                    await SendAsync(segment).ConfigureAwait(false);
                 }
 
                 Outgoing.Reader.AdvanceTo(read.Buffer.End);
@@ -155,7 +155,7 @@ internal abstract class PumpedConnection : PipeConnection
             error = _abortReason;
             if (error is null)
             {
-                await EndAsync();
+                await EndAsync().ConfigureAwait(false);
             }
         }
         catch (Exception exception)
@@ -163,6 +163,6 @@ internal abstract class PumpedConnection : PipeConnection
             error = _abortReason ?? Explain(exception);
         }
 
-        await Outgoing.Reader.CompleteAsync(error);
+        await Outgoing.Reader.CompleteAsync(error).ConfigureAwait(false);
     }
 }

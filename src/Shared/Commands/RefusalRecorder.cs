@@ -24,7 +24,7 @@ internal sealed class RefusalRecorder(Operations.IFailoverOperations operations,
         using var ending = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, patience.Token);
         try
         {
-            var result = await operations.ExecuteAsync(note, ending.Token);
+            var result = await operations.ExecuteAsync(note, ending.Token).ConfigureAwait(false);
             return result.Outcome is Operations.OperatorOutcome.Unavailable or Operations.OperatorOutcome.Unknown ? result.Message : null;
         }
 #pragma warning disable CA1031 // The operator must receive the original error even if recording it fails.

@@ -26,11 +26,11 @@ internal sealed class AlertCommand(string program) : IAlertReceiver
             try
             {
                 var complaint = ReadComplaintAsync(process.StandardError);
-                await WriteAsync(process, alert, cancellationToken);
-                await process.WaitForExitAsync(cancellationToken);
+                await WriteAsync(process, alert, cancellationToken).ConfigureAwait(false);
+                await process.WaitForExitAsync(cancellationToken).ConfigureAwait(false);
                 return process.ExitCode == 0
                     ? null
-                    : new AlertProblem($"it exited with code {process.ExitCode}{await DescribeAsync(complaint)}");
+                    : new AlertProblem($"it exited with code {process.ExitCode}{await DescribeAsync(complaint).ConfigureAwait(false)}");
             }
             catch (OperationCanceledException)
             {
@@ -48,7 +48,8 @@ internal sealed class AlertCommand(string program) : IAlertReceiver
     {
         try
         {
-            await JsonSerializer.SerializeAsync(process.StandardInput.BaseStream, alert, AlertJson.Default.Alert, cancellationToken);
+            await JsonSerializer.SerializeAsync(process.StandardInput.BaseStream, alert, AlertJson.Default.Alert, cancellationToken)
+                .ConfigureAwait(false);
             process.StandardInput.Close();
         }
         catch (IOException)
@@ -61,9 +62,9 @@ internal sealed class AlertCommand(string program) : IAlertReceiver
     private static async Task<string?> ReadComplaintAsync(StreamReader errors)
     {
         string? last = null;
-        while (await errors.ReadLineAsync() is { } line)
+        while (await errors.ReadLineAsync().ConfigureAwait(false) is { } line)
         {
-            await Console.Error.WriteLineAsync(line);
+            await Console.Error.WriteLineAsync(line).ConfigureAwait(false);
             last = string.IsNullOrWhiteSpace(line) ? last : line;
         }
 
@@ -73,7 +74,7 @@ internal sealed class AlertCommand(string program) : IAlertReceiver
     private static async Task<string> DescribeAsync(Task<string?> complaint)
     {
         await ((Task)complaint).WaitAsync(ErrorOutputTimeout, TimeProvider.System).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        return complaint.IsCompletedSuccessfully && await complaint is { } text
+        return complaint.IsCompletedSuccessfully && await complaint.ConfigureAwait(false) is { } text
             ? $": {AlertProblem.Quote(text)}"
             : "";
     }

@@ -23,9 +23,9 @@ internal sealed class AlertDelivery(AlertReceivers receivers, IAlertReceiver rec
     /// <summary>Delivers queued alerts until cancelled.</summary>
     public async Task RunAsync(CancellationToken stoppingToken)
     {
-        await foreach (var (alert, since) in _waiting.Reader.ReadAllAsync(stoppingToken))
+        await foreach (var (alert, since) in _waiting.Reader.ReadAllAsync(stoppingToken).ConfigureAwait(false))
         {
-            await DeliverAsync(alert, since, stoppingToken);
+            await DeliverAsync(alert, since, stoppingToken).ConfigureAwait(false);
         }
     }
 
@@ -34,7 +34,7 @@ internal sealed class AlertDelivery(AlertReceivers receivers, IAlertReceiver rec
     /// </summary>
     public async Task CheckAsync(CancellationToken stoppingToken)
     {
-        for (var tries = 0; await receivers.CheckAsync(receiver, stoppingToken) is { } problem; tries++)
+        for (var tries = 0; await receivers.CheckAsync(receiver, stoppingToken).ConfigureAwait(false) is { } problem; tries++)
         {
             if (!problem.MayPass || tries == 5)
             {
@@ -42,7 +42,7 @@ internal sealed class AlertDelivery(AlertReceivers receivers, IAlertReceiver rec
                 return;
             }
 
-            await Task.Delay(Pauses[tries], time, stoppingToken);
+            await Task.Delay(Pauses[tries], time, stoppingToken).ConfigureAwait(false);
         }
     }
 
@@ -50,7 +50,7 @@ internal sealed class AlertDelivery(AlertReceivers receivers, IAlertReceiver rec
     {
         for (var tries = 0; ; tries++)
         {
-            if (await receivers.TellAsync(receiver, alert, stoppingToken) is not { } problem)
+            if (await receivers.TellAsync(receiver, alert, stoppingToken).ConfigureAwait(false) is not { } problem)
             {
                 logger.AlertTold(receiver.Name, alert.Text);
                 return;
@@ -64,7 +64,7 @@ internal sealed class AlertDelivery(AlertReceivers receivers, IAlertReceiver rec
             }
 
             logger.AlertDelayed(receiver.Name, problem.Text, pause.TotalSeconds);
-            await Task.Delay(pause, time, stoppingToken);
+            await Task.Delay(pause, time, stoppingToken).ConfigureAwait(false);
         }
     }
 

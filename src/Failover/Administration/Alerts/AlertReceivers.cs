@@ -43,7 +43,7 @@ internal sealed class AlertReceivers : IDisposable
     /// <returns>Null if the receiver accepted the alert.</returns>
     public async Task<AlertProblem?> TellAsync(IAlertReceiver receiver, Alert alert, CancellationToken cancellationToken)
     {
-        var problem = await AskAsync(token => receiver.TellAsync(alert, token), cancellationToken);
+        var problem = await AskAsync(token => receiver.TellAsync(alert, token), cancellationToken).ConfigureAwait(false);
         _metrics.AlertSent(receiver.Kind, isTaken: problem is null);
         return problem;
     }
@@ -64,8 +64,8 @@ internal sealed class AlertReceivers : IDisposable
             Receivers = await Task.WhenAll(All.Select(async receiver => new AlertTestResult
             {
                 Receiver = receiver.Name,
-                Problem = (await TellAsync(receiver, alert, cancellationToken))?.Text,
-            })),
+                Problem = (await TellAsync(receiver, alert, cancellationToken).ConfigureAwait(false))?.Text,
+            })).ConfigureAwait(false),
         };
     }
 
@@ -78,7 +78,7 @@ internal sealed class AlertReceivers : IDisposable
         using var ending = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, patience.Token);
         try
         {
-            return await ask(ending.Token);
+            return await ask(ending.Token).ConfigureAwait(false);
         }
         catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
         {

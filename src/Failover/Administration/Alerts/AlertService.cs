@@ -31,7 +31,7 @@ internal sealed class AlertService(
 
         AlertDelivery[] deliveries = [.. receivers.All.Select(receiver => new AlertDelivery(receivers, receiver, time, _logger))];
         var running = deliveries.SelectMany(delivery => new[] { delivery.CheckAsync(stoppingToken), delivery.RunAsync(stoppingToken) });
-        await Task.WhenAll([WatchAsync(deliveries, stoppingToken), .. running]);
+        await Task.WhenAll([WatchAsync(deliveries, stoppingToken), .. running]).ConfigureAwait(false);
     }
 
     private async Task WatchAsync(AlertDelivery[] deliveries, CancellationToken stoppingToken)
@@ -41,7 +41,7 @@ internal sealed class AlertService(
         var voters = new VoterAlertWatch(alerts.VoterDownFor ?? alerts.NobodyLeadsFor);
         var began = time.GetTimestamp();
         using var timer = new PeriodicTimer(Interval, time);
-        while (await timer.WaitForNextTickAsync(stoppingToken))
+        while (await timer.WaitForNextTickAsync(stoppingToken).ConfigureAwait(false))
         {
             var (state, status, now) = (feed.State, operations.Status, time.GetElapsedTime(began));
             foreach (var alert in watch.Look(status, now, feed.Abandonment).Concat(voters.Evaluate(status, state, now)))

@@ -44,7 +44,7 @@ internal sealed class WebhookReceiver : IAlertReceiver, IDisposable
         request.Options.Set(OnlyConnects, true);
         try
         {
-            using var answer = await _client.SendAsync(request, cancellationToken);
+            using var answer = await _client.SendAsync(request, cancellationToken).ConfigureAwait(false);
             return null;
         }
         catch (HttpRequestException error)
@@ -66,8 +66,9 @@ internal sealed class WebhookReceiver : IAlertReceiver, IDisposable
 
         try
         {
-            using var answer = await _client.SendAsync(request, HttpCompletionOption.ResponseHeadersRead, cancellationToken);
-            return answer.IsSuccessStatusCode ? null : await DescribeAsync(answer, cancellationToken);
+            using var answer = await _client.SendAsync(request, HttpCompletionOption.ResponseHeadersRead, cancellationToken)
+                .ConfigureAwait(false);
+            return answer.IsSuccessStatusCode ? null : await DescribeAsync(answer, cancellationToken).ConfigureAwait(false);
         }
         catch (HttpRequestException error)
         {
@@ -90,7 +91,7 @@ internal sealed class WebhookReceiver : IAlertReceiver, IDisposable
             _ => "",
         };
         return new AlertProblem(
-            $"it returned HTTP {(int)status}{await ReadAsync(answer, cancellationToken)}{advice}",
+            $"it returned HTTP {(int)status}{await ReadAsync(answer, cancellationToken).ConfigureAwait(false)}{advice}",
             status is >= HttpStatusCode.InternalServerError or HttpStatusCode.RequestTimeout or HttpStatusCode.TooManyRequests,
             answer.Headers.RetryAfter switch
             {
@@ -114,8 +115,10 @@ internal sealed class WebhookReceiver : IAlertReceiver, IDisposable
         var start = new byte[AlertProblem.MaxQuote];
         try
         {
-            await using var stream = await answer.Content.ReadAsStreamAsync(cancellationToken);
-            var count = await stream.ReadAtLeastAsync(start, start.Length, throwOnEndOfStream: false, cancellationToken);
+            var stream = await answer.Content.ReadAsStreamAsync(cancellationToken).ConfigureAwait(false);
+            await using var streamDisposal = stream.ConfigureAwait(false);
+            var count = await stream.ReadAtLeastAsync(start, start.Length, throwOnEndOfStream: false, cancellationToken)
+                .ConfigureAwait(false);
             var text = AlertProblem.Quote(Encoding.UTF8.GetString(start, 0, count));
             return text.Length == 0 ? "" : $" ({text})";
         }

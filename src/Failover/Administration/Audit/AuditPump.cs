@@ -49,7 +49,7 @@ internal sealed class AuditPump(
             var changed = feed.NextChange;
             try
             {
-                last ??= await sink.ReadLastNumberAsync(stoppingToken);
+                last ??= await sink.ReadLastNumberAsync(stoppingToken).ConfigureAwait(false);
                 var state = feed.State;
                 if (origin is not null && origin != state.Origin)
                 {
@@ -67,12 +67,12 @@ internal sealed class AuditPump(
                         _logger.AuditGap(sink.GetType().Name, last.Value + 1, records[0].Number - 1);
                     }
 
-                    await sink.WriteAsync(records, stoppingToken);
+                    await sink.WriteAsync(records, stoppingToken).ConfigureAwait(false);
                     last = records[^1].Number;
                     continue;
                 }
 
-                await changed.WaitAsync(stoppingToken);
+                await changed.WaitAsync(stoppingToken).ConfigureAwait(false);
             }
             catch (OperationCanceledException) when (stoppingToken.IsCancellationRequested)
             {

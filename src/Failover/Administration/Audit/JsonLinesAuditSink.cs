@@ -23,8 +23,9 @@ internal sealed class JsonLinesAuditSink(string path) : IAuditSink
 
         var last = 0L;
         long length = 0;
-        await using var file = new FileStream(path, FileMode.Open, FileAccess.ReadWrite, FileShare.Read);
-        await foreach (var line in ReadLinesAsync(file, cancellationToken))
+        var file = new FileStream(path, FileMode.Open, FileAccess.ReadWrite, FileShare.Read);
+        await using var fileDisposal = file.ConfigureAwait(false);
+        await foreach (var line in ReadLinesAsync(file, cancellationToken).ConfigureAwait(false))
         {
             (last, length) = (line.Number, line.End);
         }
@@ -36,11 +37,12 @@ internal sealed class JsonLinesAuditSink(string path) : IAuditSink
     public async ValueTask WriteAsync(IReadOnlyList<AuditRecord> records, CancellationToken cancellationToken)
     {
         DurableFile.CreateDirectory(Path.GetDirectoryName(Path.GetFullPath(path))!);
-        await using var file = new FileStream(path, FileMode.Append, FileAccess.Write, FileShare.Read);
+        var file = new FileStream(path, FileMode.Append, FileAccess.Write, FileShare.Read);
+        await using var fileDisposal = file.ConfigureAwait(false);
         var before = file.CanSeek ? file.Length : 0;
         foreach (var record in records)
         {
-            await JsonSerializer.SerializeAsync(file, record, FailoverJson.Default.AuditRecord, cancellationToken);
+            await JsonSerializer.SerializeAsync(file, record, FailoverJson.Default.AuditRecord, cancellationToken).ConfigureAwait(false);
             file.WriteByte((byte)'\n');
         }
 
@@ -66,7 +68,7 @@ internal sealed class JsonLinesAuditSink(string path) : IAuditSink
         [EnumeratorCancellation] CancellationToken cancellationToken)
     {
         using var reader = new StreamReader(file, Encoding.UTF8, detectEncodingFromByteOrderMarks: false, leaveOpen: true);
-        for (long position = 0, number = 1; await reader.ReadLineAsync(cancellationToken) is { } line; number++)
+        for (long position = 0, number = 1; await reader.ReadLineAsync(cancellationToken).ConfigureAwait(false) is { } line; number++)
         {
             position += Encoding.UTF8.GetByteCount(line) + 1;
             if (position > file.Length)

@@ -32,14 +32,14 @@ internal sealed class ShutdownSequence(
     {
         using var share = new CancellationTokenSource(budget.Total, timeProvider);
         using var patience = CancellationTokenSource.CreateLinkedTokenSource(share.Token, cancellationToken);
-        var isReleased = await ReleaseAsync(patience.Token);
+        var isReleased = await ReleaseAsync(patience.Token).ConfigureAwait(false);
         try
         {
-            await stopDriverAsync(isReleased, patience.Token);
+            await stopDriverAsync(isReleased, patience.Token).ConfigureAwait(false);
         }
         finally
         {
-            await elections.CompleteAsync(patience.Token);
+            await elections.CompleteAsync(patience.Token).ConfigureAwait(false);
         }
     }
 
@@ -50,7 +50,7 @@ internal sealed class ShutdownSequence(
         var releases = elections.Elections.ToDictionary(election => election.Name, election => election.ReleaseForShutdown());
         try
         {
-            await Task.WhenAll(releases.Values).WaitAsync(budget.HandOver, timeProvider, cancellationToken);
+            await Task.WhenAll(releases.Values).WaitAsync(budget.HandOver, timeProvider, cancellationToken).ConfigureAwait(false);
             return true;
         }
         catch (Exception error) when (error is TimeoutException or OperationCanceledException)

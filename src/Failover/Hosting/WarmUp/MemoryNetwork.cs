@@ -42,7 +42,7 @@ internal sealed class MemoryNetwork : IClusterNetwork
         public void Offer(ConnectionContext connection) => _backlog.Writer.TryWrite(connection);
 
         public async ValueTask<ConnectionContext?> AcceptAsync(CancellationToken cancellationToken = default) =>
-            await _backlog.Reader.WaitToReadAsync(cancellationToken) && _backlog.Reader.TryRead(out var connection) ? connection : null;
+            await _backlog.Reader.WaitToReadAsync(cancellationToken).ConfigureAwait(false) && _backlog.Reader.TryRead(out var connection) ? connection : null;
 
         public ValueTask UnbindAsync(CancellationToken cancellationToken = default)
         {
@@ -74,7 +74,7 @@ internal sealed class MemoryNetwork : IClusterNetwork
 
         protected override ValueTask<int> ReceiveAsync(Memory<byte> buffer) => _received.ReadAsync(buffer);
 
-        protected override async ValueTask SendAsync(ReadOnlyMemory<byte> bytes) => await _outgoing.WriteAsync(bytes);
+        protected override async ValueTask SendAsync(ReadOnlyMemory<byte> bytes) => await _outgoing.WriteAsync(bytes).ConfigureAwait(false);
 
         protected override ValueTask EndAsync() => _outgoing.CompleteAsync();
 

@@ -42,19 +42,19 @@ internal sealed class WarmUpCluster : IAsyncDisposable
         foreach (var address in Voters.Concat(Candidates))
         {
             cancellationToken.ThrowIfCancellationRequested();
-            await StartAsync(address, cancellationToken);
+            await StartAsync(address, cancellationToken).ConfigureAwait(false);
         }
 
-        var crashing = await _leaders.Reader.ReadAsync(cancellationToken);
-        await Task.Delay(UntilWatched, TimeProvider.System, cancellationToken);
+        var crashing = await _leaders.Reader.ReadAsync(cancellationToken).ConfigureAwait(false);
+        await Task.Delay(UntilWatched, TimeProvider.System, cancellationToken).ConfigureAwait(false);
 
         // Also crash a voter, because a real leader may be one, and its Raft streams then end with it.
         var voter = Voters.First(address => MemberAt(address).Coordinator is { } coordinator && coordinator != NameOf(address));
-        await Task.WhenAll(CrashAsync(crashing), CrashAsync(voter));
+        await Task.WhenAll(CrashAsync(crashing), CrashAsync(voter)).ConfigureAwait(false);
 
-        var stopping = await _leaders.Reader.ReadAsync(cancellationToken);
-        await new WarmUpHost(MemberAt(stopping)).RunAsync(cancellationToken);
-        await _leaders.Reader.ReadAsync(cancellationToken);
+        var stopping = await _leaders.Reader.ReadAsync(cancellationToken).ConfigureAwait(false);
+        await new WarmUpHost(MemberAt(stopping)).RunAsync(cancellationToken).ConfigureAwait(false);
+        await _leaders.Reader.ReadAsync(cancellationToken).ConfigureAwait(false);
     }
 
     public async ValueTask DisposeAsync()
@@ -62,7 +62,7 @@ internal sealed class WarmUpCluster : IAsyncDisposable
         // Stop the voters last, because the other members need them to close their sessions.
         foreach (var member in _members.OrderByDescending(member => member.Key.Port))
         {
-            await member.Value.DisposeAsync();
+            await member.Value.DisposeAsync().ConfigureAwait(false);
         }
 
         _directory.Dispose();
@@ -110,8 +110,8 @@ internal sealed class WarmUpCluster : IAsyncDisposable
         }
 
         _members.Add(address, services.BuildServiceProvider());
-        await MemberAt(address).StartingAsync(cancellationToken);
-        await MemberAt(address).StartedAsync(cancellationToken);
+        await MemberAt(address).StartingAsync(cancellationToken).ConfigureAwait(false);
+        await MemberAt(address).StartedAsync(cancellationToken).ConfigureAwait(false);
     }
 
     private FailoverHostedService MemberAt(IPEndPoint address) => _members[address].GetRequiredService<FailoverHostedService>();
@@ -122,7 +122,7 @@ internal sealed class WarmUpCluster : IAsyncDisposable
         {
             begun();
             await Task.Delay(Timeout.InfiniteTimeSpan, TimeProvider.System, lost).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-            await Task.Delay(UntilAwaited, TimeProvider.System, CancellationToken.None);
+            await Task.Delay(UntilAwaited, TimeProvider.System, CancellationToken.None).ConfigureAwait(false);
             lost.ThrowIfCancellationRequested();
         }
     }

@@ -31,7 +31,7 @@ internal sealed class WarmUpGuard(CpuQuota? quota, Timing timing, LeaseWatchdog 
         watchdog.Watch(() => Volatile.Read(ref isOver) ? null : lease.LateAt(timing), () => watchdog.Cancel(late));
         try
         {
-            await warmUp(either.Token);
+            await warmUp(either.Token).ConfigureAwait(false);
         }
         catch (OperationCanceledException) when (late.IsCancellationRequested)
         {

@@ -16,13 +16,13 @@ internal sealed class WarmUpHost(FailoverHostedService member) : IHostedLifecycl
         var builder = Host.CreateEmptyApplicationBuilder(new HostApplicationBuilderSettings { ApplicationName = "Failover.WarmUp" });
         builder.Services.AddSingleton<IHostLifetime>(this).AddSingleton<IHostedService>(this);
         using var host = builder.Build();
-        await host.StartAsync(cancellationToken);
+        await host.StartAsync(cancellationToken).ConfigureAwait(false);
         var stopped = host.WaitForShutdownAsync(cancellationToken);
 #pragma warning disable CA1848 // The console lifetime logs this way on a signal, which may be the first such call in the process.
         host.Services.GetRequiredService<ILogger<WarmUpHost>>().LogInformation("Stopping.");
 #pragma warning restore CA1848
         host.Services.GetRequiredService<IHostApplicationLifetime>().StopApplication();
-        await stopped.WaitAsync(cancellationToken);
+        await stopped.WaitAsync(cancellationToken).ConfigureAwait(false);
     }
 
     public Task StoppingAsync(CancellationToken cancellationToken) => member.StoppingAsync(cancellationToken);

@@ -51,7 +51,7 @@ internal sealed class WarmUpService(
             do
             {
                 index = feed.State.Index;
-                await Task.Delay(Patience, TimeProvider.System, stoppingToken);
+                await Task.Delay(Patience, TimeProvider.System, stoppingToken).ConfigureAwait(false);
                 session = lease.Value;
             }
             while (session is null || feed.State.Index != index);
@@ -59,7 +59,8 @@ internal sealed class WarmUpService(
             if (Interlocked.Exchange(ref IsDone, 1) == 0)
             {
                 limit.CancelAfter(Limit);
-                await new WarmUpGuard(CpuQuota.OfProcess, settings.Timing, watchdog, _logger).RunAsync(session, WarmUpAsync, limit.Token);
+                await new WarmUpGuard(CpuQuota.OfProcess, settings.Timing, watchdog, _logger).RunAsync(session, WarmUpAsync, limit.Token)
+                    .ConfigureAwait(false);
             }
         }
 #pragma warning disable CA1031 // The only consequence is that the next failover takes a few milliseconds longer.
@@ -75,7 +76,8 @@ internal sealed class WarmUpService(
 
     private static async Task WarmUpAsync(CancellationToken cancellationToken)
     {
-        await using var cluster = new WarmUpCluster();
-        await cluster.RunAsync(cancellationToken);
+        var cluster = new WarmUpCluster();
+        await using var clusterDisposal = cluster.ConfigureAwait(false);
+        await cluster.RunAsync(cancellationToken).ConfigureAwait(false);
     }
 }

@@ -38,7 +38,7 @@ internal sealed class FollowReporter(
         }
 
         var problem = log.Problem;
-        var unreachable = problem is null ? await FindUnreachableCoordinatorAsync(cancellationToken) : null;
+        var unreachable = problem is null ? await FindUnreachableCoordinatorAsync(cancellationToken).ConfigureAwait(false) : null;
         var outage = hasSession() ? null
             : problem is not null ? $"No member to join: {problem}"
             : unreachable is var (name, at) ? $"This member cannot reach coordinator {name} at {at}, so it cannot lead."
@@ -76,7 +76,7 @@ internal sealed class FollowReporter(
         !hasSession()
         && feed.Coordinator is { } coordinator
         && voters.TryGetValue(coordinator, out var address)
-        && (await probe(coordinator, cancellationToken)).Outcome != ProbeOutcome.Answered
+        && (await probe(coordinator, cancellationToken).ConfigureAwait(false)).Outcome != ProbeOutcome.Answered
             ? (coordinator, EndPointText.Format(address))
             : null;
 }

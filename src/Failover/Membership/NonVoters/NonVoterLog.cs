@@ -75,8 +75,8 @@ internal sealed class NonVoterLog(
     /// <summary>Idempotent: after a failed switch to the next log, this one is disposed again when the member stops.</summary>
     public async ValueTask DisposeAsync()
     {
-        await _stopping.CancelAsync();
-        await _following;
+        await _stopping.CancelAsync().ConfigureAwait(false);
+        await _following.ConfigureAwait(false);
     }
 
     private async Task FollowAllAsync()
@@ -86,17 +86,17 @@ internal sealed class NonVoterLog(
             try
             {
                 GiveUpCoordinator();
-                if (await connector.ConnectAsync(_cursor.CreateQuery(lease / 8), Rate, _stopping.Token) is { } connection)
+                if (await connector.ConnectAsync(_cursor.CreateQuery(lease / 8), Rate, _stopping.Token).ConfigureAwait(false) is { } connection)
                 {
-                    await using (connection)
+                    await using (connection.ConfigureAwait(false))
                     {
-                        await FollowAsync(connection);
+                        await FollowAsync(connection).ConfigureAwait(false);
                     }
                 }
                 else
                 {
                     _cursor.OnSearchFailed();
-                    await Task.Delay(connector.Backoff, timeProvider, _stopping.Token);
+                    await Task.Delay(connector.Backoff, timeProvider, _stopping.Token).ConfigureAwait(false);
                 }
             }
             catch (Exception error) when (error is IOException or OperationCanceledException)
@@ -174,7 +174,8 @@ internal sealed class NonVoterLog(
                 return;
             }
 
-            await connection.RequestAsync(_cursor.CreateQuery(waitingSince is null ? lease / 4 : lease / 8), _stopping.Token);
+            await connection.RequestAsync(_cursor.CreateQuery(waitingSince is null ? lease / 4 : lease / 8), _stopping.Token)
+                .ConfigureAwait(false);
         }
     }
 

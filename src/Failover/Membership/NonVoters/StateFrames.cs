@@ -42,7 +42,7 @@ internal static class StateFrames
         while (true)
         {
             patience();
-            if (!channel.TrySend(answer.WrittenCount == 0 ? question : GoOn) || !await frames.MoveNextAsync())
+            if (!channel.TrySend(answer.WrittenCount == 0 ? question : GoOn) || !await frames.MoveNextAsync().ConfigureAwait(false))
             {
                 throw new IOException($"the channel closed: {channel.CloseReason}");
             }

@@ -23,7 +23,7 @@ internal sealed class StateServer(
     /// <summary>Serves incoming channels until the port closes.</summary>
     public async Task RunAsync(ChannelReader<IFrameChannel> channels)
     {
-        await foreach (var channel in channels.ReadAllAsync())
+        await foreach (var channel in channels.ReadAllAsync().ConfigureAwait(false))
         {
             _ = ServeAsync(channel);
         }
@@ -37,11 +37,11 @@ internal sealed class StateServer(
         StateNews? told = null;
         try
         {
-            await foreach (var frame in channel.ReadAllAsync(CancellationToken.None))
+            await foreach (var frame in channel.ReadAllAsync(CancellationToken.None).ConfigureAwait(false))
             {
                 if (frame.Length > StateFrames.GoOn.Length)
                 {
-                    told = await WaitForNewsAsync(CoreCodec.DecodeQuery(frame.Span), told);
+                    told = await WaitForNewsAsync(CoreCodec.DecodeQuery(frame.Span), told).ConfigureAwait(false);
                     rest = CoreCodec.Encode(told);
                 }
 
@@ -56,7 +56,7 @@ internal sealed class StateServer(
             // After a malformed request the peer has to reconnect.
         }
 
-        await channel.DisposeAsync();
+        await channel.DisposeAsync().ConfigureAwait(false);
     }
 
     /// <summary>Returns what the peer does not have yet. After the query's timeout it returns an empty response as a heartbeat.</summary>

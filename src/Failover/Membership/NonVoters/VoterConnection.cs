@@ -43,15 +43,16 @@ internal sealed class VoterConnection : IAsyncDisposable
     /// <exception cref="InvalidDataException">The response is malformed.</exception>
     public async Task RequestAsync(StateQuery query, CancellationToken cancellationToken)
     {
-        await using var registration = cancellationToken.Register(_closing.Cancel);
-        var response = await StateFrames.AskAsync(Channel, _frames, CoreCodec.Encode(query), () => _closing.CancelAfter(_timeout));
+        await using var registration = cancellationToken.Register(_closing.Cancel).ConfigureAwait(false);
+        var response = await StateFrames.AskAsync(Channel, _frames, CoreCodec.Encode(query), () => _closing.CancelAfter(_timeout))
+            .ConfigureAwait(false);
         _closing.CancelAfter(Timeout.InfiniteTimeSpan);
         News = CoreCodec.DecodeNews(response.Span);
     }
 
     public async ValueTask DisposeAsync()
     {
-        await _frames.DisposeAsync();
+        await _frames.DisposeAsync().ConfigureAwait(false);
         _closing.Dispose();
 
         // Not awaited: a dead peer never drains the channel.

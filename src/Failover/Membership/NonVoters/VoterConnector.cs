@@ -52,7 +52,7 @@ internal sealed class VoterConnector(
     {
         var race = new VoterRace(lease / 40 < MaxHeadStart ? lease / 40 : MaxHeadStart, rate, timeProvider);
         var search = new Search(query, rate, race, timeProvider.GetTimestamp());
-        var connection = await race.RunAsync(ListAttempts(search), cancellationToken);
+        var connection = await race.RunAsync(ListAttempts(search), cancellationToken).ConfigureAwait(false);
         _previous = connection?.Address;
         Problem = connection is null ? string.Join(" ", search.Errors.Select(error => error.Message).Distinct().Order()) : null;
 
@@ -105,7 +105,7 @@ internal sealed class VoterConnector(
         {
             try
             {
-                return await network.ResolveAsync(name, useCache: false, CancellationToken.None);
+                return await network.ResolveAsync(name, useCache: false, CancellationToken.None).ConfigureAwait(false);
             }
             catch (SocketException)
             {
@@ -120,8 +120,8 @@ internal sealed class VoterConnector(
     {
         try
         {
-            var targets = await lookup.WaitAsync(AttemptTimeout, timeProvider, cancellationToken);
-            return await search.Race.RunAsync(targets.Shuffle().Select(Attempt), cancellationToken);
+            var targets = await lookup.WaitAsync(AttemptTimeout, timeProvider, cancellationToken).ConfigureAwait(false);
+            return await search.Race.RunAsync(targets.Shuffle().Select(Attempt), cancellationToken).ConfigureAwait(false);
         }
         catch (Exception error) when (error is SocketException or TimeoutException or OperationCanceledException)
         {
@@ -140,12 +140,12 @@ internal sealed class VoterConnector(
         VoterConnection? connection = null;
         try
         {
-            connection = new VoterConnection(await OpenAsync(target, cancellationToken), AttemptTimeout, timeProvider)
+            connection = new VoterConnection(await OpenAsync(target, cancellationToken).ConfigureAwait(false), AttemptTimeout, timeProvider)
             {
                 Address = address,
                 IsFreshJoinAddress = isFresh,
             };
-            await PollAsync(search, connection, cancellationToken);
+            await PollAsync(search, connection, cancellationToken).ConfigureAwait(false);
             if (target is ResolvedEndPoint resolved)
             {
                 // A session with this voter may use the same name, and should not begin with an address that hangs.
@@ -165,7 +165,7 @@ internal sealed class VoterConnector(
         {
             if (connection is not null)
             {
-                await connection.DisposeAsync();
+                await connection.DisposeAsync().ConfigureAwait(false);
             }
         }
     }
@@ -174,7 +174,7 @@ internal sealed class VoterConnector(
     {
         using var deadline = new CancellationTokenSource(AttemptTimeout, timeProvider);
         using var ended = CancellationTokenSource.CreateLinkedTokenSource(deadline.Token, cancellationToken);
-        return await connect(target, ended.Token);
+        return await connect(target, ended.Token).ConfigureAwait(false);
     }
 
     /// <summary>
@@ -184,7 +184,7 @@ internal sealed class VoterConnector(
     {
         do
         {
-            await connection.RequestAsync(search.Query, cancellationToken);
+            await connection.RequestAsync(search.Query, cancellationToken).ConfigureAwait(false);
         }
         while (search.Rate(connection) == VoterRating.Waiting
             && connection.News.IsEmpty

@@ -34,9 +34,10 @@ internal sealed class VoterRace(TimeSpan delay, Func<VoterConnection, VoterRatin
                     running.Add(started[^1]);
                 }
 
-                var ended = await Task.WhenAny(waiting.Count > 0 ? [.. running, Task.Delay(delay, timeProvider, decided.Token)] : running);
+                var ended = await Task.WhenAny(waiting.Count > 0 ? [.. running, Task.Delay(delay, timeProvider, decided.Token)] : running)
+                    .ConfigureAwait(false);
                 if (running.Remove(ended)
-                    && await (Task<VoterConnection?>)ended is { } connection
+                    && await ((Task<VoterConnection?>)ended).ConfigureAwait(false) is { } connection
                     && (best is null || rate(connection) > rate(best)))
                 {
                     best = connection;
@@ -58,12 +59,12 @@ internal sealed class VoterRace(TimeSpan delay, Func<VoterConnection, VoterRatin
     {
         using (decided)
         {
-            await decided.CancelAsync();
-            await foreach (var attempt in Task.WhenEach(attempts))
+            await decided.CancelAsync().ConfigureAwait(false);
+            await foreach (var attempt in Task.WhenEach(attempts).ConfigureAwait(false))
             {
-                if (attempt.Exception is null && !attempt.IsCanceled && await attempt is { } connection && connection != winner)
+                if (attempt.Exception is null && !attempt.IsCanceled && await attempt.ConfigureAwait(false) is { } connection && connection != winner)
                 {
-                    await connection.DisposeAsync();
+                    await connection.DisposeAsync().ConfigureAwait(false);
                 }
             }
         }

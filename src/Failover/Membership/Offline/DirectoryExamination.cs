@@ -37,11 +37,11 @@ internal static class DirectoryExamination
             report = report with
             {
                 UsedBy = DirectoryLock.FindHolder(files.Root),
-                Recover = File.Exists(files.Recover) ? (await File.ReadAllTextAsync(files.Recover, cancellationToken)).Trim() : null,
+                Recover = File.Exists(files.Recover) ? (await File.ReadAllTextAsync(files.Recover, cancellationToken).ConfigureAwait(false)).Trim() : null,
                 IsRejoining = File.Exists(files.Rejoin),
             };
             return HoldsData(files)
-                ? await ReadDataAsync(report, files, timeProvider, cancellationToken)
+                ? await ReadDataAsync(report, files, timeProvider, cancellationToken).ConfigureAwait(false)
                 : ReadOther(report, files);
         }
         catch (Exception error) when (error is ExaminationException or IOException or UnauthorizedAccessException)
@@ -105,7 +105,7 @@ internal static class DirectoryExamination
 
         try
         {
-            return await OpenAsync(report, copy.Path, timeProvider, cancellationToken);
+            return await OpenAsync(report, copy.Path, timeProvider, cancellationToken).ConfigureAwait(false);
         }
         catch (Exception error) when (error.GetBaseException() is var cause && StorageErrors.IsRefusal(cause))
         {
@@ -162,7 +162,7 @@ internal static class DirectoryExamination
             DataDirectory = store.PathOf(generation),
             Timing = Timing.Default,
         };
-        var stored = await StoredState.ReadAsync(settings, generation, timeProvider, cancellationToken);
+        var stored = await StoredState.ReadAsync(settings, generation, timeProvider, cancellationToken).ConfigureAwait(false);
         var (state, last, raftTerm) = stored;
         return report with
         {

@@ -83,7 +83,8 @@ internal sealed class RaftNode : RaftCluster<RaftMember>
     /// <summary>Starts the node with a fixed set of members.</summary>
     public async Task JoinAsync(IEnumerable<RaftMember> members, CancellationToken token)
     {
-        await using (var change = await ChangeConfigurationAsync(token).ConfigureAwait(false))
+        var change = await ChangeConfigurationAsync(token).ConfigureAwait(false);
+        await using (change.ConfigureAwait(false))
         {
             foreach (var member in members)
             {
@@ -336,8 +337,9 @@ internal sealed class RaftNode : RaftCluster<RaftMember>
         var fresh = append.PrecedingIndex > 0 && append.PrecedingIndex < committed
             ? append.After(committed, await Log.ReadTermAsync(committed).ConfigureAwait(false))
             : append;
-        await using var entries = new LogEntryProducer<BinaryLogEntry>(
+        var entries = new LogEntryProducer<BinaryLogEntry>(
             [.. fresh.Entries.Select(entry => new BinaryLogEntry { Term = entry.Term, Content = entry.Content })]);
+        await using var entriesDisposal = entries.ConfigureAwait(false);
         var wait = Candidacy.Turn.CurrentWait;
         var answer = await AppendEntriesAsync(
             leader.Id,

@@ -76,7 +76,7 @@ internal sealed class FrameChannel : IFrameChannel
 
         try
         {
-            while (await ReadAsync(cancellationToken) is { } frame)
+            while (await ReadAsync(cancellationToken).ConfigureAwait(false) is { } frame)
             {
                 yield return frame;
             }
@@ -97,7 +97,8 @@ internal sealed class FrameChannel : IFrameChannel
     {
         try
         {
-            var frame = await FrameWire.ReadAsync(_connection.Transport.Input, _limits.MaxFrameBytes, cancellationToken);
+            var frame = await FrameWire.ReadAsync(_connection.Transport.Input, _limits.MaxFrameBytes, cancellationToken)
+                .ConfigureAwait(false);
             if (frame is null)
             {
                 // No abort: the peer has already closed the connection, and aborting would delay notifying the reader.
@@ -119,14 +120,14 @@ internal sealed class FrameChannel : IFrameChannel
         var output = _connection.Transport.Output;
         try
         {
-            while (await _queue.WaitAsync(CancellationToken.None))
+            while (await _queue.WaitAsync(CancellationToken.None).ConfigureAwait(false))
             {
                 while (output.UnflushedBytes < BatchBytes && _queue.TryDequeue(out var frame))
                 {
                     FrameWire.Write(output, frame.Span);
                 }
 
-                var flushed = await output.FlushAsync();
+                var flushed = await output.FlushAsync().ConfigureAwait(false);
                 if (flushed.IsCompleted || flushed.IsCanceled)
                 {
                     Close("closed by the peer");
@@ -160,14 +161,14 @@ internal sealed class FrameChannel : IFrameChannel
     {
         try
         {
-            await _writing.WaitAsync(PumpedConnection.DrainLimit, _timeProvider);
+            await _writing.WaitAsync(PumpedConnection.DrainLimit, _timeProvider).ConfigureAwait(false);
         }
         catch (TimeoutException)
         {
             _connection.Abort(new ConnectionAbortedException("The peer has stopped reading."));
-            await _writing;
+            await _writing.ConfigureAwait(false);
         }
 
-        await _connection.DisposeAsync();
+        await _connection.DisposeAsync().ConfigureAwait(false);
     }
 }

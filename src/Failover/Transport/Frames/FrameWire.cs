@@ -20,7 +20,7 @@ internal static class FrameWire
     /// <exception cref="InvalidDataException">The length is out of range, or the stream ends in the middle of a frame.</exception>
     public static async ValueTask<byte[]?> ReadAsync(PipeReader input, int maxFrameBytes, CancellationToken cancellationToken)
     {
-        var read = await input.ReadAtLeastAsync(HeaderBytes, cancellationToken);
+        var read = await input.ReadAtLeastAsync(HeaderBytes, cancellationToken).ConfigureAwait(false);
         if (read.Buffer.IsEmpty)
         {
             return null;
@@ -41,7 +41,7 @@ internal static class FrameWire
         if (read.Buffer.Length < total)
         {
             input.AdvanceTo(read.Buffer.Start);
-            read = await input.ReadAtLeastAsync(total, cancellationToken);
+            read = await input.ReadAtLeastAsync(total, cancellationToken).ConfigureAwait(false);
             if (read.Buffer.Length < total)
             {
                 throw Truncated(read.Buffer.Length);

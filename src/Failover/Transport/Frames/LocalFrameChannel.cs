@@ -51,7 +51,7 @@ internal sealed class LocalFrameChannel : IFrameChannel
 
     public async IAsyncEnumerable<ReadOnlyMemory<byte>> ReadAllAsync([EnumeratorCancellation] CancellationToken cancellationToken)
     {
-        while (await _incoming.WaitAsync(cancellationToken))
+        while (await _incoming.WaitAsync(cancellationToken).ConfigureAwait(false))
         {
             while (_incoming.TryDequeue(out var frame))
             {

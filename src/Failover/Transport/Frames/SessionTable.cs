@@ -28,7 +28,7 @@ internal sealed class SessionTable(ClusterPortOptions options, TimeProvider time
         ConnectionContext connection, PeerIdentity remote, StreamKind kind, string? endPoint = null, long roster = 0)
     {
         var channel = new FrameChannel(connection, remote, _limits, timeProvider, Forget) { EndPoint = endPoint, Roster = roster };
-        await TrackAsync(channel, kind);
+        await TrackAsync(channel, kind).ConfigureAwait(false);
         return channel;
     }
 
@@ -36,7 +36,7 @@ internal sealed class SessionTable(ClusterPortOptions options, TimeProvider time
     public async ValueTask<(IFrameChannel Dialled, IFrameChannel Accepted)> CreateLocalPairAsync()
     {
         var (dialled, accepted) = LocalFrameChannel.CreatePair(options.Identity, _limits, Forget);
-        await TrackAsync(dialled, StreamKind.Session);
+        await TrackAsync(dialled, StreamKind.Session).ConfigureAwait(false);
         return (dialled, accepted);
     }
 
@@ -63,7 +63,7 @@ internal sealed class SessionTable(ClusterPortOptions options, TimeProvider time
 
         if (!tracked)
         {
-            await channel.DisposeAsync();
+            await channel.DisposeAsync().ConfigureAwait(false);
             throw new IOException("The cluster port is closed.");
         }
 

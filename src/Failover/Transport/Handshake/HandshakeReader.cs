@@ -12,7 +12,7 @@ internal static class HandshakeReader
     public static async ValueTask<HandshakeRequest> ReadRequestAsync(
         PipeReader input, ProtocolVersions own, CancellationToken cancellationToken)
     {
-        var (versions, body) = await ReadAsync(input, WireHeader.RequestMagic, own, cancellationToken);
+        var (versions, body) = await ReadAsync(input, WireHeader.RequestMagic, own, cancellationToken).ConfigureAwait(false);
         return HandshakeRequest.Decode(versions, body);
     }
 
@@ -20,14 +20,14 @@ internal static class HandshakeReader
     public static async ValueTask<HandshakeResponse> ReadResponseAsync(
         PipeReader input, ProtocolVersions own, CancellationToken cancellationToken)
     {
-        var (versions, body) = await ReadAsync(input, WireHeader.ResponseMagic, own, cancellationToken);
+        var (versions, body) = await ReadAsync(input, WireHeader.ResponseMagic, own, cancellationToken).ConfigureAwait(false);
         return HandshakeResponse.Decode(versions, body);
     }
 
     private static async ValueTask<(ProtocolVersions Versions, byte[] Body)> ReadAsync(
         PipeReader input, uint magic, ProtocolVersions own, CancellationToken cancellationToken)
     {
-        var header = WireHeader.Read(await ReadExactlyAsync(input, WireHeader.Size, cancellationToken));
+        var header = WireHeader.Read(await ReadExactlyAsync(input, WireHeader.Size, cancellationToken).ConfigureAwait(false));
         if (header.Magic != magic)
         {
             throw new HandshakeException("the peer does not use Failover's cluster protocol");
@@ -50,7 +50,7 @@ internal static class HandshakeReader
                 $"a handshake of {header.BodyBytes} bytes is longer than {WireHeader.MaxBodyBytes}", ResponseCode.Malformed);
         }
 
-        return (header.Versions, await ReadExactlyAsync(input, header.BodyBytes, cancellationToken));
+        return (header.Versions, await ReadExactlyAsync(input, header.BodyBytes, cancellationToken).ConfigureAwait(false));
     }
 
     private static async ValueTask<byte[]> ReadExactlyAsync(PipeReader input, int count, CancellationToken cancellationToken)
@@ -60,7 +60,7 @@ internal static class HandshakeReader
             return [];
         }
 
-        var read = await input.ReadAtLeastAsync(count, cancellationToken);
+        var read = await input.ReadAtLeastAsync(count, cancellationToken).ConfigureAwait(false);
         if (read.Buffer.Length < count)
         {
             input.AdvanceTo(read.Buffer.Start, read.Buffer.End);

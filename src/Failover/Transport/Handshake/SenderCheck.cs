@@ -41,7 +41,7 @@ internal sealed class SenderCheck(Func<string, CancellationToken, Task<ProbeResu
 
     private async Task<SenderCheckResult> AskAsync(PeerIdentity sender)
     {
-        var answer = await probe(sender.Member, CancellationToken.None);
+        var answer = await probe(sender.Member, CancellationToken.None).ConfigureAwait(false);
         lock (_lock)
         {
             _asking.Remove(sender);

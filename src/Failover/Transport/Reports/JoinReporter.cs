@@ -59,7 +59,7 @@ internal sealed class JoinReporter(
         }
 
         _warnedAt = timeProvider.GetTimestamp();
-        var findings = await askOthers(cancellationToken);
+        var findings = await askOthers(cancellationToken).ConfigureAwait(false);
         if (!hasSession())
         {
             Warn(findings, timeProvider.GetElapsedTime(_aloneSince).TotalSeconds);

@@ -13,12 +13,12 @@ internal sealed class PeerStatusProbe(ClusterPortOptions options, PortDialler di
         await Task.WhenAll(options.Members.Keys
             .Where(member => member != options.Self)
             .Order(StringComparer.Ordinal)
-            .Select(member => AskAsync(member, cancellationToken)));
+            .Select(member => AskAsync(member, cancellationToken))).ConfigureAwait(false);
 
     private async Task<PeerFinding> AskAsync(string member, CancellationToken cancellationToken)
     {
         var started = timeProvider.GetTimestamp();
-        var problem = await FindProblemAsync(member, cancellationToken);
+        var problem = await FindProblemAsync(member, cancellationToken).ConfigureAwait(false);
         var answer = problem ?? string.Create(
             CultureInfo.InvariantCulture, $"responded in {timeProvider.GetElapsedTime(started).TotalMilliseconds:0} ms");
         return new PeerFinding(member, problem is null, $"{member} at {options.AddressOf(member)} ({answer}{DescribeDifferences(member)})");
@@ -32,9 +32,11 @@ internal sealed class PeerStatusProbe(ClusterPortOptions options, PortDialler di
         var isConnected = false;
         try
         {
-            await using var connection = await dialler.OpenAsync(StreamKind.Probe, member, options.Members[member], ended.Token);
+            var connection = await dialler.OpenAsync(StreamKind.Probe, member, options.Members[member], ended.Token).ConfigureAwait(false);
+            await using var connectionDisposal = connection.ConfigureAwait(false);
             isConnected = true;
-            await dialler.ReadResponseAsync(connection, connection.Transport.Input, StreamKind.Probe, member, ended.Token);
+            await dialler.ReadResponseAsync(connection, connection.Transport.Input, StreamKind.Probe, member, ended.Token)
+                .ConfigureAwait(false);
             return null;
         }
         catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)

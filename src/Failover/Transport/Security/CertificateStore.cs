@@ -52,7 +52,7 @@ internal sealed class CertificateStore : ICertificateValidity
         if (_timeProvider.GetElapsedTime(_refreshedAt) >= Period)
         {
             _refreshedAt = _timeProvider.GetTimestamp();
-            await RefreshAsync(findRefusal, cancellationToken);
+            await RefreshAsync(findRefusal, cancellationToken).ConfigureAwait(false);
         }
     }
 
@@ -64,7 +64,7 @@ internal sealed class CertificateStore : ICertificateValidity
         string? problem;
         try
         {
-            problem = await TakeAsync(_load(), findRefusal, cancellationToken);
+            problem = await TakeAsync(_load(), findRefusal, cancellationToken).ConfigureAwait(false);
         }
         catch (Exception error) when (!cancellationToken.IsCancellationRequested)
         {
@@ -99,7 +99,7 @@ internal sealed class CertificateStore : ICertificateValidity
             if (Remaining > TimeSpan.Zero)
             {
                 _current = _accepted.Believing(next);
-                if (await findRefusal(used, cancellationToken) is { } refusal)
+                if (await findRefusal(used, cancellationToken).ConfigureAwait(false) is { } refusal)
                 {
                     return refusal;
                 }

@@ -36,7 +36,8 @@ internal sealed class CertificateTrial(
         var others = voters.Concat(Joined()).ToList();
         var security = new TlsConnections(names, mode, () => credentials, timeProvider);
         var dialler = new PortDialler(options with { Security = security }, network, epochs, peers, new RefusedMembers(timeProvider));
-        var answers = await Task.WhenAll(others.Select(member => AskAsync(dialler, member.Key, member.Value, cancellationToken)));
+        var answers = await Task.WhenAll(others.Select(member => AskAsync(dialler, member.Key, member.Value, cancellationToken)))
+            .ConfigureAwait(false);
         var refusing = others.Where((_, index) => answers[index] == ResponseCode.WrongCertificate).Select(member => member.Key).ToList();
         if (refusing.Count > 0)
         {
@@ -56,7 +57,7 @@ internal sealed class CertificateTrial(
         using var ended = CancellationTokenSource.CreateLinkedTokenSource(deadline.Token, cancellationToken);
         try
         {
-            return (await dialler.AskAsync(member, address, ended.Token)).Code;
+            return (await dialler.AskAsync(member, address, ended.Token).ConfigureAwait(false)).Code;
         }
         catch (Exception error) when (error is SocketException or IOException
             || (error is OperationCanceledException && !cancellationToken.IsCancellationRequested))

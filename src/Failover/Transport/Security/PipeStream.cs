@@ -22,7 +22,7 @@ internal sealed class PipeStream(IDuplexPipe pipe) : Stream
 
     public override async ValueTask<int> ReadAsync(Memory<byte> buffer, CancellationToken cancellationToken = default)
     {
-        var read = await pipe.Input.ReadAsync(cancellationToken);
+        var read = await pipe.Input.ReadAsync(cancellationToken).ConfigureAwait(false);
         var count = (int)Math.Min(read.Buffer.Length, buffer.Length);
         var taken = read.Buffer.Slice(0, count);
         taken.CopyTo(buffer.Span);
@@ -32,7 +32,7 @@ internal sealed class PipeStream(IDuplexPipe pipe) : Stream
 
     public override async ValueTask WriteAsync(ReadOnlyMemory<byte> buffer, CancellationToken cancellationToken = default)
     {
-        var written = await pipe.Output.WriteAsync(buffer, cancellationToken);
+        var written = await pipe.Output.WriteAsync(buffer, cancellationToken).ConfigureAwait(false);
         if (written.IsCompleted || written.IsCanceled)
         {
             throw new IOException("The connection is closed.");

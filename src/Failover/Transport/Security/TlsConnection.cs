@@ -64,8 +64,8 @@ internal sealed class TlsConnection : PumpedConnection
 
     public override async ValueTask DisposeAsync()
     {
-        await base.DisposeAsync();
-        await _stream.DisposeAsync();
+        await base.DisposeAsync().ConfigureAwait(false);
+        await _stream.DisposeAsync().ConfigureAwait(false);
     }
 
     protected override ValueTask<int> ReceiveAsync(Memory<byte> buffer) => _stream.ReadAsync(buffer);

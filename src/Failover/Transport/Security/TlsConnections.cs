@@ -43,7 +43,7 @@ internal sealed class TlsConnections(MemberNames names, TlsMode mode, Func<Crede
     public async ValueTask<ConnectionContext> SecureAcceptedAsync(ConnectionContext connection, CancellationToken cancellationToken)
     {
         var input = connection.Transport.Input;
-        var read = await input.ReadAsync(cancellationToken);
+        var read = await input.ReadAsync(cancellationToken).ConfigureAwait(false);
         var isTls = !read.Buffer.IsEmpty && read.Buffer.FirstSpan[0] == TlsHandshake;
         input.AdvanceTo(read.Buffer.Start);
         return isTls ? new TlsConnection(connection, certificates(), judge: null, timeProvider) : connection;

@@ -42,7 +42,7 @@ internal sealed class DnsCache(Func<DnsEndPoint, Task<IPAddress[]>> lookUp, Time
             (asking, known) = (entry.Asking, entry.Known);
         }
 
-        var addresses = known ?? (await asking.WaitAsync(cancellationToken)).GetOrThrow();
+        var addresses = known ?? (await asking.WaitAsync(cancellationToken).ConfigureAwait(false)).GetOrThrow();
         lock (entry)
         {
             var right = addresses.Where(address => address.Equals(entry.Right));
@@ -83,7 +83,7 @@ internal sealed class DnsCache(Func<DnsEndPoint, Task<IPAddress[]>> lookUp, Time
     {
         try
         {
-            var addresses = await lookUp(name);
+            var addresses = await lookUp(name).ConfigureAwait(false);
             lock (entry)
             {
                 entry.Known = addresses.Length > 0 ? addresses : entry.Known;

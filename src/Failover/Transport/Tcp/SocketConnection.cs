@@ -29,7 +29,7 @@ internal sealed class SocketConnection : PumpedConnection, IConnectionSocketFeat
     {
         while (bytes.Length > 0)
         {
-            bytes = bytes[await _socket.SendAsync(bytes, SocketFlags.None)..];
+            bytes = bytes[await _socket.SendAsync(bytes, SocketFlags.None).ConfigureAwait(false)..];
         }
     }
 

@@ -18,9 +18,9 @@ internal sealed class TcpClusterNetwork(TimeProvider timeProvider, Func<DnsEndPo
     public async ValueTask<ConnectionContext> ConnectAsync(EndPoint endpoint, CancellationToken cancellationToken = default)
     {
         SocketException? failure = null;
-        foreach (var group in await FindAsync(endpoint, cancellationToken))
+        foreach (var group in await FindAsync(endpoint, cancellationToken).ConfigureAwait(false))
         {
-            var (socket, refusal) = await TryConnectAsync(endpoint, group, cancellationToken);
+            var (socket, refusal) = await TryConnectAsync(endpoint, group, cancellationToken).ConfigureAwait(false);
             if (socket is not null)
             {
                 return new SocketConnection(socket, timeProvider);
@@ -35,8 +35,8 @@ internal sealed class TcpClusterNetwork(TimeProvider timeProvider, Func<DnsEndPo
     public async Task<IReadOnlyList<EndPoint>> ResolveAsync(DnsEndPoint name, bool useCache, CancellationToken cancellationToken)
     {
         var addresses = useCache
-            ? (await _addresses.FindAsync(name, cancellationToken)).SelectMany(group => group).Select(target => target.Address)
-            : await (lookUp ?? LookUpAsync)(name).WaitAsync(cancellationToken);
+            ? (await _addresses.FindAsync(name, cancellationToken).ConfigureAwait(false)).SelectMany(group => group).Select(target => target.Address)
+            : await (lookUp ?? LookUpAsync)(name).WaitAsync(cancellationToken).ConfigureAwait(false);
         return [.. addresses.Select(address => new ResolvedEndPoint(name, address))];
     }
 
@@ -52,7 +52,7 @@ internal sealed class TcpClusterNetwork(TimeProvider timeProvider, Func<DnsEndPo
     public async ValueTask<IConnectionListener> BindAsync(EndPoint endpoint, CancellationToken cancellationToken = default)
     {
         SocketException? failure = null;
-        foreach (var address in await ResolveForBindingAsync(endpoint, cancellationToken))
+        foreach (var address in await ResolveForBindingAsync(endpoint, cancellationToken).ConfigureAwait(false))
         {
             // Do not set ReuseAddress, which would let a second process listen on this port. .NET already sets SO_REUSEADDR on platforms
             // where it only permits rebinding during TIME_WAIT.
@@ -83,8 +83,8 @@ internal sealed class TcpClusterNetwork(TimeProvider timeProvider, Func<DnsEndPo
         endpoint switch
         {
             ResolvedEndPoint resolved => [[resolved.Target]],
-            DnsEndPoint name => await _addresses.FindAsync(name, cancellationToken),
-            _ => [[.. await ResolveAsync(endpoint, cancellationToken)]],
+            DnsEndPoint name => await _addresses.FindAsync(name, cancellationToken).ConfigureAwait(false),
+            _ => [[.. await ResolveAsync(endpoint, cancellationToken).ConfigureAwait(false)]],
         };
 
     private static Task<IPAddress[]> LookUpAsync(DnsEndPoint name) =>
@@ -95,7 +95,8 @@ internal sealed class TcpClusterNetwork(TimeProvider timeProvider, Func<DnsEndPo
     {
         try
         {
-            return await (group.Length == 1 ? TryConnectAsync(group[0], cancellationToken) : TryConnectAsync(group, cancellationToken));
+            return await (group.Length == 1 ? TryConnectAsync(group[0], cancellationToken) : TryConnectAsync(group, cancellationToken))
+                .ConfigureAwait(false);
         }
         catch (OperationCanceledException)
         {
@@ -117,19 +118,19 @@ internal sealed class TcpClusterNetwork(TimeProvider timeProvider, Func<DnsEndPo
         using var won = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
         Socket? first = null;
         SocketException? failure = null;
-        await foreach (var attempt in Task.WhenEach(addresses.Select(address => TryConnectAsync(address, won.Token))))
+        await foreach (var attempt in Task.WhenEach(addresses.Select(address => TryConnectAsync(address, won.Token))).ConfigureAwait(false))
         {
             if (attempt.IsCanceled)
             {
                 continue;
             }
 
-            var (socket, refusal) = await attempt;
+            var (socket, refusal) = await attempt.ConfigureAwait(false);
             failure = Worse(failure, refusal);
             if (first is null && socket is not null)
             {
                 first = socket;
-                await won.CancelAsync();
+                await won.CancelAsync().ConfigureAwait(false);
             }
             else
             {
@@ -166,7 +167,7 @@ internal sealed class TcpClusterNetwork(TimeProvider timeProvider, Func<DnsEndPo
             var refusal = connecting.Exception?.InnerException as SocketException;
             if (refusal is null)
             {
-                await connecting; // Throws if it was cancelled.
+                await connecting.ConfigureAwait(false); // Throws if it was cancelled.
 
                 // If nothing listens on a port, a socket that is assigned the same ephemeral port can connect to itself.
                 refusal = Equals(socket.LocalEndPoint, socket.RemoteEndPoint)
@@ -198,7 +199,7 @@ internal sealed class TcpClusterNetwork(TimeProvider timeProvider, Func<DnsEndPo
             return [new(Socket.OSSupportsIPv6 ? IPAddress.IPv6Any : IPAddress.Any, port), new(IPAddress.Any, port)];
         }
 
-        return await ResolveAsync(endpoint, cancellationToken);
+        return await ResolveAsync(endpoint, cancellationToken).ConfigureAwait(false);
     }
 
     private static async Task<IEnumerable<IPEndPoint>> ResolveAsync(EndPoint endpoint, CancellationToken cancellationToken)
@@ -208,7 +209,7 @@ internal sealed class TcpClusterNetwork(TimeProvider timeProvider, Func<DnsEndPo
             case IPEndPoint address:
                 return [address];
             case DnsEndPoint name:
-                var addresses = await Dns.GetHostAddressesAsync(name.Host, name.AddressFamily, cancellationToken);
+                var addresses = await Dns.GetHostAddressesAsync(name.Host, name.AddressFamily, cancellationToken).ConfigureAwait(false);
                 return addresses.Select(address => new IPEndPoint(address, name.Port));
             default:
                 throw new NotSupportedException($"The address '{endpoint}' is neither an IP address nor a host name with a port.");

@@ -19,7 +19,7 @@ internal sealed class TcpConnectionListener(Socket socket, TimeProvider timeProv
             Socket accepted;
             try
             {
-                accepted = await socket.AcceptAsync(cancellationToken);
+                accepted = await socket.AcceptAsync(cancellationToken).ConfigureAwait(false);
             }
             catch (Exception) when (_closed)
             {
