@@ -26,7 +26,7 @@ internal sealed class JoinedRuntime : IMemberRuntime
         TimeProvider timeProvider,
         ILoggerFactory loggerFactory)
     {
-        var loggers = new RepeatFilter(loggerFactory, timeProvider);
+        var loggers = new ThrottledLoggerFactory(loggerFactory, timeProvider);
         var process = Guid.NewGuid();
         var certificates = settings.LoadCertificates(timeProvider, loggers.CreateLogger(LogCategories.CertificateStore));
         metrics.Certificates = certificates;

@@ -41,7 +41,7 @@ internal sealed class MemberRuntime : IMemberRuntime
         TimeProvider timeProvider,
         ILoggerFactory loggerFactory)
     {
-        var loggers = new RepeatFilter(loggerFactory, timeProvider);
+        var loggers = new ThrottledLoggerFactory(loggerFactory, timeProvider);
         _settings = settings;
         _timeProvider = timeProvider;
         _metrics = metrics;

@@ -11,6 +11,9 @@ namespace Failover.Transport;
 /// <summary>The network implementation of the cluster port. Thread-safe.</summary>
 internal sealed class ClusterPort : IClusterPort
 {
+    /// <summary>The limit per <see cref="LogThrottle.Window"/>, so that a peer cannot flood the log by varying its requests.</summary>
+    private const int MaxLoggedRejections = 10;
+
     /// <summary>The retry interval for binding a port that an earlier process still holds.</summary>
     private static readonly TimeSpan BindInterval = TimeSpan.FromMilliseconds(50);
 
@@ -23,7 +26,7 @@ internal sealed class ClusterPort : IClusterPort
     private readonly IEpochRegistry _epochs;
     private readonly TimeProvider _timeProvider;
     private readonly ILogger _logger;
-    private readonly RateLimitedLog _refusals;
+    private readonly LogThrottle _throttle;
     private readonly SessionTable _sessions;
     private readonly AcceptedStreams _streams;
     private readonly PortDialler _dialler;
@@ -57,13 +60,13 @@ internal sealed class ClusterPort : IClusterPort
         _epochs = epochs;
         _timeProvider = timeProvider;
         _logger = logger;
-        _refusals = new RateLimitedLog(timeProvider, logger);
+        _throttle = new LogThrottle(timeProvider, MaxLoggedRejections);
         _sessions = new SessionTable(options, timeProvider, logger);
         var refused = new RefusedMembers(timeProvider);
         _streams = new AcceptedStreams(options, _sessions, refused);
         _dialler = new PortDialler(options, network, epochs, Peers, refused);
         Survey = new PeerStatusProbe(options, _dialler, Peers, timeProvider);
-        _prober = new Prober(options, _dialler, timeProvider, _refusals);
+        _prober = new Prober(options, _dialler, timeProvider, _throttle, logger);
         _closing = new OneRun(CloseStreamsAsync);
         _disposal = new OneRun(DisposeOnceAsync);
     }
@@ -122,7 +125,7 @@ internal sealed class ClusterPort : IClusterPort
         var listener = await BindAsync(address, cancellationToken).ConfigureAwait(false);
         LocalEndPoint = listener.EndPoint;
         _dialler.Port = (listener.EndPoint as IPEndPoint)?.Port ?? 0;
-        _listener = new PortListener(listener, _streams, _options, _raftTerm, _epochs, Peers, _timeProvider, _refusals, _logger)
+        _listener = new PortListener(listener, _streams, _options, _raftTerm, _epochs, Peers, _timeProvider, _throttle, _logger)
         {
             LaterListSeen = LaterListSeen,
         };
@@ -141,8 +144,7 @@ internal sealed class ClusterPort : IClusterPort
         }
         catch (IOException exception) when (exception.InnerException is HandshakeException { Code: not ResponseCode.NotServing } reason)
         {
-            _refusals.Write($"{member} {reason.Message}", (logger, more) =>
-                logger.StreamWasRefused(StreamKind.Raft, member, reason.Message, more));
+            _logger.StreamRejected(_throttle, StreamKind.Raft, member, reason.Message);
             throw;
         }
     }

@@ -2,6 +2,7 @@ using System.Globalization;
 using System.IO.Pipelines;
 using System.Net;
 using System.Net.Sockets;
+using Failover.Diagnostics;
 using Microsoft.AspNetCore.Connections;
 using Microsoft.Extensions.Logging;
 
@@ -25,7 +26,7 @@ internal sealed class PortListener : IAsyncDisposable
     private readonly PeerRegistry _peers;
     private readonly TimeProvider _timeProvider;
     private readonly ILogger _logger;
-    private readonly RateLimitedLog _refusals;
+    private readonly LogThrottle _throttle;
     private readonly CancellationTokenSource _stopping = new();
     private readonly TaskCompletionSource<Exception> _failed = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private readonly Lock _lock = new();
@@ -41,7 +42,7 @@ internal sealed class PortListener : IAsyncDisposable
         IEpochRegistry epochs,
         PeerRegistry peers,
         TimeProvider timeProvider,
-        RateLimitedLog refusals,
+        LogThrottle throttle,
         ILogger logger)
     {
         _listener = listener;
@@ -51,7 +52,7 @@ internal sealed class PortListener : IAsyncDisposable
         _epochs = epochs;
         _peers = peers;
         _timeProvider = timeProvider;
-        _refusals = refusals;
+        _throttle = throttle;
         _logger = logger;
         _accepting = AcceptAllAsync();
     }
@@ -312,6 +313,9 @@ internal sealed class PortListener : IAsyncDisposable
     private void LogRefusal(ConnectionContext connection, string reason)
     {
         var remote = connection.RemoteEndPoint;
-        _refusals.Write($"{(remote as IPEndPoint)?.Address} {reason}", (logger, more) => logger.RefusedConnection(remote, reason, more));
+        if (_throttle.Allows($"{(remote as IPEndPoint)?.Address} {reason}", out var suppressed))
+        {
+            _logger.RefusedConnection(remote, reason, suppressed.Total);
+        }
     }
 }

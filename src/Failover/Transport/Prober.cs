@@ -1,6 +1,8 @@
 using System.Net;
 using System.Net.Sockets;
+using Failover.Diagnostics;
 using Microsoft.AspNetCore.Connections;
+using Microsoft.Extensions.Logging;
 
 namespace Failover.Transport;
 
@@ -10,7 +12,7 @@ namespace Failover.Transport;
 /// closure of that process's idle connection.
 /// </remarks>
 internal sealed class Prober(
-    ClusterPortOptions options, PortDialler dialler, TimeProvider timeProvider, RateLimitedLog log)
+    ClusterPortOptions options, PortDialler dialler, TimeProvider timeProvider, LogThrottle throttle, ILogger logger)
 {
     private static readonly ProbeResult Silent = new(ProbeOutcome.Silent);
 
@@ -114,8 +116,7 @@ internal sealed class Prober(
             }
             catch (HandshakeException exception)
             {
-                log.Write($"{member} {exception.Message}", (logger, more) =>
-                    logger.StreamWasRefused(StreamKind.Probe, member, exception.Message, more));
+                logger.StreamRejected(throttle, StreamKind.Probe, member, exception.Message);
                 return Silent;
             }
             catch (IOException)

@@ -1,5 +1,6 @@
 using System.Net;
 using System.Net.Sockets;
+using Failover.Diagnostics;
 using Microsoft.Extensions.Logging;
 
 namespace Failover.Transport;
@@ -26,6 +27,14 @@ internal static partial class TransportLog
     [LoggerMessage(3011, LogLevel.Warning,
         "Member {Member} rejected a {Kind} stream: {Reason} (and {Suppressed} more since the last message).")]
     public static partial void StreamWasRefused(this ILogger logger, StreamKind kind, string member, string reason, int suppressed);
+
+    public static void StreamRejected(this ILogger logger, LogThrottle throttle, StreamKind kind, string member, string reason)
+    {
+        if (throttle.Allows($"{member} {reason}", out var suppressed))
+        {
+            logger.StreamWasRefused(kind, member, reason, suppressed.Total);
+        }
+    }
 
     [LoggerMessage(3012, LogLevel.Debug, "A connection from {Remote} closed during the handshake: {Reason}.")]
     public static partial void HandshakeBroken(this ILogger logger, EndPoint? remote, string reason);

@@ -33,7 +33,7 @@ public sealed class RepeatedMessageTests
         for (var i = 0; i < 5; i++)
         {
             logger.ConnectedToCoordinator("n1");
-            _clock.Advance(RepeatGate.Quiet);
+            _clock.Advance(LogThrottle.Window);
         }
 
         Assert.Equal(5, _log.Entries.Count);
@@ -55,22 +55,18 @@ public sealed class RepeatedMessageTests
     [Fact]
     public void A_peer_that_varies_what_it_does_wrong_is_logged_ten_times_in_ten_seconds()
     {
-        var log = new RateLimitedLog(_clock, _log);
-        var written = new List<int>();
-        for (var i = 0; i < 25; i++)
-        {
-            log.Write($"reason {i}", (_, suppressed) => written.Add(suppressed));
-        }
+        var throttle = new LogThrottle(_clock, maxPerWindow: 10);
 
-        Assert.Equal(Enumerable.Repeat(0, 10), written);
-        _clock.Advance(RateLimitedLog.Window);
-        log.Write("reason", (_, suppressed) => written.Add(suppressed));
-        Assert.Equal(15, written[^1]);
+        Assert.Equal(Enumerable.Range(0, 10), Enumerable.Range(0, 25).Where(i => throttle.Allows($"reason {i}", out _)).ToList());
+
+        _clock.Advance(LogThrottle.Window);
+        Assert.True(throttle.Allows("reason", out var suppressed));
+        Assert.Equal((0, 15), suppressed);
     }
 
     private ILogger Filtered()
     {
-        using var factory = new RepeatFilter(new OneLogger(_log), _clock);
+        using var factory = new ThrottledLoggerFactory(new OneLogger(_log), _clock);
         return factory.CreateLogger("any");
     }
 

@@ -19,7 +19,7 @@ internal sealed class DotNextLogger(ILogger logger, Func<bool> isLeading, TimePr
     /// <summary>A follower is slower than the majority.</summary>
     private const int SlowMember = 74044;
 
-    private readonly RepeatGate _repetitions = new(time);
+    private readonly LogThrottle _repetitions = new(time);
 
     public IDisposable? BeginScope<TState>(TState state)
         where TState : notnull => null;
