@@ -1,6 +1,5 @@
 using Failover.AspNetCore.Tests.Support;
 using Failover.Testing;
-using Failover.Tests.Shared;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Diagnostics.HealthChecks;
 using Microsoft.Extensions.Logging;

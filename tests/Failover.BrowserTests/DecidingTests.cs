@@ -1,6 +1,5 @@
 using System.Text.RegularExpressions;
 using Failover.BrowserTests.Support;
-using Failover.Tests.Shared;
 using Microsoft.Playwright;
 using static Microsoft.Playwright.Assertions;
 

@@ -1,5 +1,4 @@
 using Failover.BrowserTests.Support;
-using Failover.Tests.Shared;
 using static Microsoft.Playwright.Assertions;
 
 namespace Failover.BrowserTests;

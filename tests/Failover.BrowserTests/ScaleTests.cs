@@ -3,7 +3,6 @@ using System.Text.RegularExpressions;
 using Failover.BrowserTests.Support;
 using Failover.Operations;
 using Failover.Testing;
-using Failover.Tests.Shared;
 using Microsoft.Playwright;
 using static Microsoft.Playwright.Assertions;
 

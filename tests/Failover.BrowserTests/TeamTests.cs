@@ -3,7 +3,6 @@ using Failover.AspNetCore;
 using Failover.BrowserTests.Support;
 using Failover.Operations;
 using Failover.Testing;
-using Failover.Tests.Shared;
 using Microsoft.AspNetCore.Authorization;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;

@@ -1,6 +1,5 @@
 using Failover.BrowserTests.Support;
 using Failover.Testing;
-using Failover.Tests.Shared;
 using static Microsoft.Playwright.Assertions;
 
 namespace Failover.BrowserTests;

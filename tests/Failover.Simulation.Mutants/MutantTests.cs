@@ -1,5 +1,4 @@
 using Failover.Simulation.Runs;
-using Failover.Tests.Shared;
 
 namespace Failover.Simulation.Mutants;
 

@@ -3,7 +3,6 @@ using Failover.Simulation.Engine;
 using Failover.Simulation.Faults;
 using Failover.Simulation.Model;
 using Failover.Simulation.Runs;
-using Failover.Tests.Shared;
 
 namespace Failover.Simulation;
 

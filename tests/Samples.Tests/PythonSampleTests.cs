@@ -2,7 +2,6 @@ using System.Collections.Concurrent;
 using System.Diagnostics;
 using System.Runtime.Versioning;
 using Failover.Testing;
-using Failover.Tests.Shared;
 
 namespace Samples.Tests;
 

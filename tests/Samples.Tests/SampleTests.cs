@@ -1,6 +1,5 @@
 using System.Net;
 using Failover.Testing;
-using Failover.Tests.Shared;
 
 namespace Samples.Tests;
 

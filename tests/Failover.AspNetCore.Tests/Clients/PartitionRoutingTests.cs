@@ -1,5 +1,4 @@
 using Failover.Testing;
-using Failover.Tests.Shared;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Extensions.DependencyInjection;

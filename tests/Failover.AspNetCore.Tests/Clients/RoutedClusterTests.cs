@@ -1,6 +1,5 @@
 using System.Diagnostics;
 using System.Net.Http.Json;
-using Failover.Tests.Shared;
 using static Failover.AspNetCore.Tests.Clients.RoutedCluster;
 
 namespace Failover.AspNetCore.Tests.Clients;

@@ -2,7 +2,6 @@ using System.Net.Http.Json;
 using System.Text.Json;
 using Failover.AspNetCore.Tests.Support;
 using Failover.Testing;
-using Failover.Tests.Shared;
 using Microsoft.AspNetCore.Authentication;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;

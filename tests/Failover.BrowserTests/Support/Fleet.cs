@@ -1,7 +1,6 @@
 using Failover.AspNetCore;
 using Failover.Operations;
 using Failover.Testing;
-using Failover.Tests.Shared;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;
 using Microsoft.Extensions.DependencyInjection;

@@ -1,5 +1,4 @@
 using Failover.Cli.Http;
-using Failover.Tests.Shared;
 
 namespace Failover.Cli.Tests.Http;
 

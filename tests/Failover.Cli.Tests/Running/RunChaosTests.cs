@@ -3,7 +3,6 @@ using System.Net.Http.Json;
 using System.Text.Json;
 using System.Threading.Channels;
 using Failover.Testing;
-using Failover.Tests.Shared;
 
 namespace Failover.Cli.Tests.Running;
 

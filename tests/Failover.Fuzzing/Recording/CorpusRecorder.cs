@@ -2,7 +2,6 @@ using System.Buffers.Binary;
 using System.Text;
 using System.Text.Json;
 using Failover.Testing;
-using Failover.Tests.Shared;
 using Failover.Transport;
 using Microsoft.Extensions.DependencyInjection;
 

@@ -1,6 +1,5 @@
 using System.Diagnostics;
 using System.Net.Http.Json;
-using Failover.Tests.Shared;
 
 namespace Samples.Tests.Aspire;
 

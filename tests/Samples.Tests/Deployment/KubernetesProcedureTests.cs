@@ -1,5 +1,3 @@
-using Failover.Tests.Shared;
-
 namespace Samples.Tests.Deployment;
 
 /// <summary>The procedures of <c>docs/deploy/kubernetes.md</c>, with one pod template and the CLI.</summary>

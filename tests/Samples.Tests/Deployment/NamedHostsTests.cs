@@ -1,6 +1,5 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
-using Failover.Tests.Shared;
 using k8s;
 using k8s.Models;
 

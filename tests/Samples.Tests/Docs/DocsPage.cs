@@ -28,7 +28,10 @@ internal sealed partial class DocsPage
 
     private static readonly CSharpParseOptions Language = new(LanguageVersion.Latest);
     private static readonly MetadataReference[] References = [.. ((string)AppContext.GetData("TRUSTED_PLATFORM_ASSEMBLIES")!)
-        .Split(Path.PathSeparator).Select(file => MetadataReference.CreateFromFile(file))];
+        .Split(Path.PathSeparator)
+        // Of the samples, only Web stands in for the application of the examples.
+        .Where(file => Path.GetFileName(file).Split('.')[0] is not ("Comparison" or "Demo" or "TaskDispatch"))
+        .Select(file => MetadataReference.CreateFromFile(file))];
 
     private readonly List<CSharpCompilation> _examples = [];
 

@@ -3,6 +3,7 @@ using System.Reflection;
 namespace Samples.Tests.Docs;
 
 /// <summary>The C# of the manual compiles as it stands, and what can be run does what the page says.</summary>
+[Collection<RunsAlone>]
 public sealed class ExampleTests
 {
     public static TheoryData<string> Pages() => [.. Directory.EnumerateFiles(Repository.Root, "*.md", SearchOption.AllDirectories)

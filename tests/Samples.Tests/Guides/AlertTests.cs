@@ -2,7 +2,6 @@ using System.Diagnostics;
 using System.Text.Json;
 using System.Text.RegularExpressions;
 using Failover.Testing;
-using Failover.Tests.Shared;
 
 namespace Samples.Tests.Guides;
 

@@ -11,7 +11,7 @@ using OpenTelemetry.Metrics;
 namespace Samples.Tests.Guides;
 
 /// <summary>The rules of <c>deploy/prometheus</c> ask for metrics that there are, and fire when they should.</summary>
-[Collection<WholeProcessCollection>]
+[Collection<RunsAlone>]
 public sealed partial class PrometheusTests
 {
     private const string Rules = "deploy/prometheus/alerts.yaml";

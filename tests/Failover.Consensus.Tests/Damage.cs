@@ -1,9 +1,0 @@
-namespace Failover.Consensus.Tests;
-
-/// <summary>What happened to a file.</summary>
-public enum Damage
-{
-    Deleted,
-    Emptied,
-    Halved,
-}

@@ -1,0 +1,89 @@
+using Failover.Testing;
+using Microsoft.Extensions.DependencyInjection;
+
+namespace Failover.IntegrationTests.Clusters;
+
+/// <summary>Leaderships are spread again after a member came back, on a whole cluster in this process.</summary>
+public sealed class BalanceTests
+{
+    private static readonly string[] Elections = ["e1", "e2", "e3", "e4", "e5", "e6"];
+    private const string Approved = "approved";
+    private const int MostTries = 100;
+
+    private static readonly OperatorNote By = new("ann", "n is back", "balance", "cookie");
+
+    private static CancellationToken Cancelled => TestContext.Current.CancellationToken;
+
+    [Fact]
+    public async Task A_member_that_returned_leads_its_share_again_and_what_was_decided_stays()
+    {
+        var crashes = new CrashWatch();
+        await using var cluster = new TestCluster(
+            3,
+            failover =>
+            {
+                crashes.AddTo(failover);
+                foreach (var election in Elections)
+                {
+                    failover.AddElection(election);
+                }
+
+                failover.AddElection(Approved, election => election.Promotion.Policy = PromotionPolicy.OperatorApprovedName);
+            },
+            TolerantTimings.Apply);
+        await cluster.StartAsync();
+        await WaitForAllAsync(cluster);
+        var gone = cluster.Names.First(name => name != cluster["n1"].Coordinator && name != StatusOf(cluster["n1"], Approved).Leader!.Member);
+        await crashes.CrashAsync(cluster, gone);
+        await cluster.StartAsync(gone);
+        await WaitForAllAsync(cluster);
+        var operations = cluster[gone].Host.Services.GetRequiredService<IFailoverOperations>();
+        await cluster.WaitUntilAsync(() => operations.Status.HasSession && Loads(operations).Values.Sum() == Elections.Length, () => "the member does not see all leaders");
+        Assert.DoesNotContain(gone, Loads(operations).Keys);
+
+        var planned = await operations.BalanceAsync(By, dryRun: true, cancellationToken: Cancelled);
+        Assert.All(planned.Moves, move => Assert.Equal((gone, null), (move.To, move.Outcome)));
+        Assert.DoesNotContain(gone, Loads(operations).Keys);
+
+        // Where the machine is busy, the coordinator may not hear a member for a moment, and leaves out what it would get.
+        List<BalanceMove> made = [];
+        var tries = 0;
+        while (!IsEven(operations))
+        {
+            Assert.True(tries < MostTries, "The leaderships are not spread evenly.");
+            var report = await operations.BalanceAsync(By with { Key = $"balance {++tries}" }, cancellationToken: Cancelled);
+            Assert.Equal([Approved], Assert.Single(report.LeftOut, left => left.Elections.Contains(Approved)).Elections);
+            made.AddRange(report.Moves.Where(move => move.Outcome == OperatorOutcome.Done));
+            await Task.Delay(TimeSpan.FromMilliseconds(100), TimeProvider.System, Cancelled);
+        }
+
+        Assert.Equal([gone, gone], made.Select(move => move.To));
+        Assert.Contains(operations.ReadAudit(0, 1_000), record => record is { Verb: "hand-over-began", Actor: "ann", Reason: "balance: n is back" });
+        Assert.Empty((await operations.BalanceAsync(By, cancellationToken: Cancelled)).Moves);
+    }
+
+    private static ElectionStatus StatusOf(TestMember member, string election) =>
+        member.Host.Services.GetRequiredService<IFailoverOperations>().Status.Elections.Single(found => found.Name == election);
+
+    private static Dictionary<string, int> Loads(IFailoverOperations operations) => operations.Status.Elections
+        .Where(election => election.Name != Approved && election.Leader is not null)
+        .CountBy(election => election.Leader!.Member)
+        .ToDictionary();
+
+    /// <summary>Those that stay where they are count, too.</summary>
+    private static bool IsEven(IFailoverOperations operations)
+    {
+        var elections = operations.Status.Elections;
+        var loads = elections.Select(election => election.Leader).OfType<LeaderInfo>().CountBy(leader => leader.Member).Select(load => load.Value).ToArray();
+        return loads.Sum() == elections.Count && loads.Length == 3 && loads.Max() - loads.Min() <= 1;
+    }
+
+    private static async Task WaitForAllAsync(TestCluster cluster)
+    {
+        foreach (var election in Elections.Append(Approved))
+        {
+            await cluster.WaitForLeaderAsync(election);
+            await cluster.WaitForCandidatesAsync(election);
+        }
+    }
+}

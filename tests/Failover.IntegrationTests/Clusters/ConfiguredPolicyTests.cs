@@ -1,0 +1,50 @@
+using Failover.Testing;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Logging;
+
+namespace Failover.IntegrationTests.Clusters;
+
+/// <summary>A policy follows the settings when every member runs with the same; until then each that is ahead says for whom it waits.</summary>
+public sealed class ConfiguredPolicyTests
+{
+    private const int PolicyDiffers = 1511;
+
+    [Fact]
+    public async Task A_policy_that_is_changed_in_a_rolling_update_counts_when_the_last_member_has_it()
+    {
+        using var log = new EventRecorder();
+        var policy = PromotionPolicy.AutomaticName;
+        await using var cluster = new TestCluster(
+            3,
+            failover =>
+            {
+                failover.AddElection("ledger", election => election.Promotion.Policy = policy);
+                failover.Services.AddLogging(logging => logging.AddProvider(log));
+            },
+            TolerantTimings.Apply);
+        await cluster.StartAsync("n1");
+        await cluster.StartAsync("n2");
+        var leader = await cluster.WaitForLeaderAsync("ledger");
+        Assert.Empty(log.Of(PolicyDiffers));
+
+        policy = PromotionPolicy.OperatorApprovedName;
+        await cluster.StartAsync("n3");
+        await cluster.WaitUntilAsync(() => log.Of(PolicyDiffers).Any(), () => "n3 does not say that its policy differs");
+
+        var said = Assert.Single(log.Of(PolicyDiffers));
+        Assert.Contains("configured with the policy operator-approved, but the cluster uses automatic", said, StringComparison.Ordinal);
+        Assert.Contains("Waiting for n1, n2", said, StringComparison.Ordinal);
+        ElectionStatus Election() => cluster["n3"].Host.Services.GetRequiredService<IFailoverOperations>().Status.Elections.Single();
+        Assert.Equal((PromotionPolicy.AutomaticName, 1), (Election().Policy.Name, Election().PolicyRevision));
+        Assert.Equal((PromotionPolicy.OperatorApprovedName, "n1 n2"), (Election().ConfiguredPolicy?.Name, string.Join(' ', Election().ConfiguredOtherwise)));
+
+        foreach (var member in new[] { "n1", "n2" })
+        {
+            await cluster.StopAsync(member);
+            await cluster.StartAsync(member);
+        }
+
+        await cluster.WaitUntilAsync(() => Election().Policy.Name == policy, () => $"the policy is {Election().Policy.Name}");
+        Assert.Empty(Election().ConfiguredOtherwise);
+    }
+}

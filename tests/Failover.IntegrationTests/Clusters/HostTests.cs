@@ -1,0 +1,305 @@
+using System.Threading.Channels;
+using Failover.Testing;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Hosting;
+using Microsoft.Extensions.Logging;
+
+namespace Failover.IntegrationTests.Clusters;
+
+/// <summary>Hosts as applications and their tests build them, without any settings of Failover, from their start to their end.</summary>
+public sealed class HostTests : IDisposable
+{
+    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(60);
+
+    private readonly string _application = $"failover-host-tests-{Guid.NewGuid():N}";
+    private readonly LogKeeper _logs = new();
+    private readonly Runs _runs = new();
+
+    private string DefaultDirectory => Path.Combine(
+        Environment.GetFolderPath(Environment.SpecialFolder.LocalApplicationData, Environment.SpecialFolderOption.DoNotVerify), "Failover", _application);
+
+    public void Dispose()
+    {
+        if (Directory.Exists(DefaultDirectory))
+        {
+            Directory.Delete(DefaultDirectory, recursive: true);
+        }
+    }
+
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task A_host_that_is_only_disposed_of_leads_no_longer_and_the_next_one_starts(bool isAsync)
+    {
+        for (var term = 1; term <= 2; term++)
+        {
+            var host = Build();
+            await host.StartAsync(TestContext.Current.CancellationToken);
+            var leadership = await LeadAsync(host);
+            await _runs.StartedAsync();
+            Assert.Equal(term, leadership.Term);
+            _logs.Forget();
+
+            if (isAsync)
+            {
+                await ((IAsyncDisposable)host).DisposeAsync();
+            }
+            else
+            {
+                host.Dispose();
+            }
+
+            Assert.False(leadership.IsHeld);
+            Assert.Equal(0, _runs.Count);
+            Assert.Empty(_logs.Alarming);
+        }
+    }
+
+    [Fact]
+    public async Task Two_hosts_without_settings_run_beside_each_other_in_one_process()
+    {
+        using var one = Build();
+        using var other = Build();
+        await one.StartAsync(TestContext.Current.CancellationToken);
+        await other.StartAsync(TestContext.Current.CancellationToken);
+
+        Assert.True((await LeadAsync(one)).IsHeld);
+        Assert.True((await LeadAsync(other)).IsHeld);
+        Assert.Contains(_logs.Alarming, line => line.Contains("already has a host without Failover settings", StringComparison.Ordinal));
+    }
+
+    [Fact]
+    public async Task A_host_that_stops_says_nothing_alarming()
+    {
+        using var host = Build(services => services.AddFailover().AddLeadershipHandler<Silent>("jobs"));
+        await host.StartAsync(TestContext.Current.CancellationToken);
+        await LeadAsync(host);
+        _logs.Forget();
+
+        await host.StopAsync(TestContext.Current.CancellationToken);
+
+        Assert.Equal(0, _runs.Count);
+        Assert.Empty(_logs.Alarming);
+    }
+
+    [Fact]
+    public async Task A_host_that_is_stopped_twice_at_the_same_time_has_ended_for_both()
+    {
+        var isEarly = false;
+        using var hasReturned = new ManualResetEventSlim();
+
+        // Time for the other to return too soon.
+        _logs.When("has stopped listening", () => isEarly = hasReturned.Wait(TimeSpan.FromMilliseconds(200)));
+        using var host = Build();
+        await host.StartAsync(TestContext.Current.CancellationToken);
+        await LeadAsync(host);
+
+        // As where a test stops an application whose Main waits for the shutdown, and then stops the host as well.
+        var main = host.WaitForShutdownAsync(TestContext.Current.CancellationToken);
+        var test = host.StopAsync(TestContext.Current.CancellationToken);
+        await Task.WhenAny(main, test);
+        hasReturned.Set();
+        await Task.WhenAll(main, test);
+
+        Assert.False(isEarly);
+        Assert.Empty(_logs.Alarming);
+    }
+
+    [Fact]
+    public async Task No_service_stops_under_a_leader_service_when_the_host_is_stopped_twice_at_the_same_time()
+    {
+        _runs.Ending = TimeSpan.FromMilliseconds(200);
+        using var host = Build(services => services.AddHostedService<Database>());
+        await host.StartAsync(TestContext.Current.CancellationToken);
+        await _runs.StartedAsync();
+
+        await Task.WhenAll(host.StopAsync(TestContext.Current.CancellationToken), host.StopAsync(TestContext.Current.CancellationToken));
+
+        Assert.Equal(0, _runs.CountWhenDatabaseStopped);
+        Assert.Empty(_logs.Alarming);
+    }
+
+    [Fact]
+    public async Task A_leader_service_may_stop_the_host_that_stops()
+    {
+        using var host = Build(services => services.AddFailover().AddLeaderService<Last>("jobs"));
+        await host.StartAsync(TestContext.Current.CancellationToken);
+        await LeadAsync(host);
+
+        await host.StopAsync(TestContext.Current.CancellationToken);
+
+        Assert.Empty(_logs.Alarming);
+    }
+
+    [Fact]
+    public async Task The_default_directory_belongs_to_the_next_host_once_the_earlier_one_has_stopped()
+    {
+        var earlier = Build();
+        await earlier.StartAsync(TestContext.Current.CancellationToken);
+        await earlier.StopAsync(TestContext.Current.CancellationToken);
+        using var next = Build();
+        await next.StartAsync(TestContext.Current.CancellationToken);
+
+        // Only now, as at the end of a block with "using".
+        earlier.Dispose();
+        using var third = Build();
+        await third.StartAsync(TestContext.Current.CancellationToken);
+
+        Assert.True((await LeadAsync(third)).IsHeld);
+    }
+
+    [Theory]
+    [InlineData("listens on")]
+    [InlineData("The log is open")]
+    public async Task A_host_that_is_asked_to_stop_while_it_starts_ends_in_good_order(string moment)
+    {
+        var host = Build();
+        var lifetime = host.Services.GetRequiredService<IHostApplicationLifetime>();
+        _logs.When(moment, lifetime.StopApplication);
+
+        await host.RunAsync(TestContext.Current.CancellationToken).WaitAsync(Patience, TestContext.Current.CancellationToken);
+
+        Assert.True(lifetime.ApplicationStopping.IsCancellationRequested);
+        Assert.Empty(_logs.Alarming);
+    }
+
+    [Fact]
+    public async Task A_hosted_service_that_waits_for_leadership_in_its_start_is_told_what_to_do_instead()
+    {
+        using var host = Build(services => services.AddHostedService<Impatient>());
+
+        var error = await Assert.ThrowsAsync<FailoverException>(
+            () => host.StartAsync(TestContext.Current.CancellationToken).WaitAsync(Patience, TestContext.Current.CancellationToken));
+
+        Assert.Contains("AddLeaderService", error.Message, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_position_that_is_reported_from_the_first_moment_on_is_known_when_the_member_has_joined()
+    {
+        using var host = Build(services => services.AddHostedService<Replica>());
+        await host.StartAsync(TestContext.Current.CancellationToken);
+        await LeadAsync(host);
+
+        var operations = host.Services.GetRequiredService<IFailoverOperations>();
+        Explanation? explanation;
+        do
+        {
+            explanation = await operations.ExplainAsync("jobs", TestContext.Current.CancellationToken);
+        }
+        while (explanation?.Candidates is not [{ Position: Replica.Position }]);
+    }
+
+    [Fact]
+    public async Task A_test_cluster_ends_without_alarm()
+    {
+        await using (var cluster = new TestCluster(
+            3,
+            failover =>
+            {
+                failover.Services.AddSingleton(_runs).AddLogging(logging => logging.AddProvider(_logs));
+                failover.AddElection("jobs").AddLeaderService<Job>("jobs").AddLeadershipHandler<Silent>("jobs");
+            },
+            TolerantTimings.Apply))
+        {
+            await cluster.StartAsync();
+            await cluster.WaitForLeaderAsync("jobs");
+            await cluster.WaitForCandidatesAsync("jobs");
+            _logs.Forget();
+        }
+
+        // The log may say meanwhile that the machine is busy: event ids from 4000 on.
+        Assert.DoesNotContain(_logs.Alarming, line => !line.StartsWith('4'));
+    }
+
+    private static Task<Leadership> LeadAsync(IHost host) => host.Services.GetRequiredService<ILeaderElection>()
+        .WaitForLeadershipAsync(TestContext.Current.CancellationToken).WaitAsync(Patience, TestContext.Current.CancellationToken);
+
+    private IHost Build(Action<IServiceCollection>? configure = null)
+    {
+        var builder = Host.CreateApplicationBuilder(new HostApplicationBuilderSettings { ApplicationName = _application, EnvironmentName = Environments.Development });
+        builder.Logging.ClearProviders().AddProvider(_logs);
+        builder.Services.AddSingleton(_runs);
+        builder.Services.AddFailover().AddElection("jobs").AddLeaderService<Job>("jobs");
+        configure?.Invoke(builder.Services);
+        return builder.Build();
+    }
+
+    /// <summary>How many leader services run.</summary>
+    private sealed class Runs
+    {
+        private readonly Channel<bool> _started = Channel.CreateUnbounded<bool>();
+        private int _count;
+
+        public int Count => Volatile.Read(ref _count);
+
+        /// <summary>How long a leader service needs to end.</summary>
+        public TimeSpan Ending { get; set; }
+
+        public int? CountWhenDatabaseStopped { get; set; }
+
+        public Task<bool> StartedAsync() => _started.Reader.ReadAsync(TestContext.Current.CancellationToken).AsTask()
+            .WaitAsync(Patience, TestContext.Current.CancellationToken);
+
+        public void Begin()
+        {
+            Interlocked.Increment(ref _count);
+            _started.Writer.TryWrite(true);
+        }
+
+        public void End() => Interlocked.Decrement(ref _count);
+    }
+
+    private sealed class Job(Runs runs) : LeaderService
+    {
+        protected internal override async Task ExecuteAsync(Leadership leadership, CancellationToken lost)
+        {
+            runs.Begin();
+            await Task.Delay(Timeout.InfiniteTimeSpan, TimeProvider.System, lost).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            await Task.Delay(runs.Ending, TimeProvider.System, CancellationToken.None);
+            runs.End();
+        }
+    }
+
+    private sealed class Last(IHost host) : LeaderService
+    {
+        protected internal override async Task ExecuteAsync(Leadership leadership, CancellationToken lost)
+        {
+            await Task.Delay(Timeout.InfiniteTimeSpan, TimeProvider.System, lost).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            await host.StopAsync(CancellationToken.None);
+        }
+    }
+
+    private sealed class Database(Runs runs) : IHostedService
+    {
+        public Task StartAsync(CancellationToken cancellationToken) => Task.CompletedTask;
+
+        public Task StopAsync(CancellationToken cancellationToken)
+        {
+            runs.CountWhenDatabaseStopped ??= runs.Count;
+            return Task.CompletedTask;
+        }
+    }
+
+    private sealed class Silent : ILeadershipHandler;
+
+    private sealed class Impatient(ILeaderElection election) : IHostedService
+    {
+        public async Task StartAsync(CancellationToken cancellationToken) => await election.WaitForLeadershipAsync(cancellationToken);
+
+        public Task StopAsync(CancellationToken cancellationToken) => Task.CompletedTask;
+    }
+
+    private sealed class Replica(ILeaderElection election) : BackgroundService
+    {
+        public const long Position = 1_000;
+
+        public override Task StartAsync(CancellationToken cancellationToken)
+        {
+            election.ReportPosition(Position);
+            return base.StartAsync(cancellationToken);
+        }
+
+        protected override Task ExecuteAsync(CancellationToken stoppingToken) => Task.CompletedTask;
+    }
+}

@@ -1,0 +1,64 @@
+using System.Security.Cryptography.X509Certificates;
+using Failover.Diagnostics;
+using Failover.Transport;
+using Microsoft.Extensions.DependencyInjection;
+
+namespace Failover.IntegrationTests.Clusters;
+
+/// <summary>A member whose certificate the others do not accept.</summary>
+public sealed class RefusedMemberTests(ITestOutputHelper output)
+{
+    private const string Election = "orders";
+    private const string Refused = "n3";
+
+    /// <summary>For all three members. One that nothing holds back makes as many alone.</summary>
+    private const int MostConnections = 100;
+
+    /// <summary>On a busy machine the others may lose each other for a while, and connect anew, too.</summary>
+    private const int Tries = 6;
+
+    private static readonly TimeSpan Time = TimeSpan.FromSeconds(5);
+
+    private readonly TestAuthority _authority = new();
+    private readonly TestAuthority _other = new("Somebody else");
+    private volatile bool _isRefused;
+
+    [MoreFact]
+    public async Task It_does_not_keep_the_others_busy_and_joins_when_it_has_a_good_one()
+    {
+        await using var cluster = new TappedCluster(failover => failover.AddElection(Election), Certify);
+        await cluster.Members.StartAsync();
+        await cluster.Members.WaitForLeaderAsync(Election);
+        await cluster.Members.StopAsync(Refused);
+        _isRefused = true;
+        await cluster.Members.StartAsync(Refused);
+        await cluster.Members.WaitForLeaderAsync(Election);
+        await Task.Delay(Time, TimeProvider.System, TestContext.Current.CancellationToken);
+
+        var counts = new List<int>();
+        while (counts.Count < Tries && (counts.Count == 0 || counts[^1] > MostConnections))
+        {
+            var before = cluster.Connections.Count();
+            await Task.Delay(Time, TimeProvider.System, TestContext.Current.CancellationToken);
+            counts.Add(cluster.Connections.Count() - before);
+        }
+
+        output.WriteLine($"connections in {Time.TotalSeconds} s: {string.Join(", ", counts)}");
+        Assert.InRange(counts[^1], 1, MostConnections);
+
+        _isRefused = false;
+        await ((CertificateStore)cluster.Members[Refused].Host.Services.GetRequiredService<FailoverMetrics>().Certificates!)
+            .RefreshAsync((_, _) => Task.FromResult<string?>(null), TestContext.Current.CancellationToken);
+        await cluster.Members.WaitForCandidatesAsync(Election);
+    }
+
+    private void Certify(FailoverOptions options)
+    {
+        var (good, bad) = (_authority.Issue(options.Member!), _other.Issue(options.Member!));
+        options.Tls.UseCertificates(
+            () => options.Member == Refused && _isRefused ? bad : good,
+            () => options.Member == Refused
+                ? new X509Certificate2Collection { _authority.Root, _other.Root }
+                : new X509Certificate2Collection { _authority.Root });
+    }
+}

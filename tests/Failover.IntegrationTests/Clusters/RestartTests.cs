@@ -1,0 +1,91 @@
+using System.Collections.Concurrent;
+using Failover.Testing;
+using Microsoft.Extensions.DependencyInjection;
+
+namespace Failover.IntegrationTests.Clusters;
+
+/// <summary>What a member tells its application when it comes back.</summary>
+public sealed class RestartTests
+{
+    private const string Election = "desk";
+
+    [Fact]
+    public async Task A_restarted_member_tells_who_leads_now_and_not_who_led_before()
+    {
+        ConcurrentQueue<Listener> listeners = new();
+        await using var cluster = new TestCluster(
+            3,
+            failover =>
+            {
+                failover.Services.AddSingleton(listeners);
+                failover.AddElection(Election).AddLeadershipHandler<Listener>(Election);
+            },
+            TolerantTimings.Apply);
+        await cluster.StartAsync();
+        await cluster.WaitForCandidatesAsync(Election);
+        for (var term = 1; term <= 10; term++)
+        {
+            var leader = await cluster.WaitForLeaderAsync(Election, term - 1);
+            await leader.Election(Election).HandOverAsync(cancellationToken: TestContext.Current.CancellationToken);
+        }
+
+        var last = await cluster.WaitForLeaderAsync(Election, 10);
+        var restarted = cluster.Names.First(name => name != last.Name && name != last.Coordinator);
+        await cluster.CrashAsync(restarted);
+
+        await cluster.StartAsync(restarted);
+        await cluster.WaitUntilAsync(() => cluster[restarted].Election(Election).Current.Term == 11, () => "the restarted member does not know who leads");
+        var told = listeners.Last().Told;
+        await cluster.WaitUntilAsync(() => !told.IsEmpty, () => "nothing was told");
+        Assert.All(told, snapshot => Assert.Equal(11, snapshot.Term));
+    }
+
+    [Fact]
+    public async Task A_member_that_comes_back_before_the_others_does_not_tell_what_it_knew_when_it_ended()
+    {
+        ConcurrentQueue<Listener> listeners = new();
+        Action<FailoverOptions>? timings = TolerantTimings.Apply;
+        await using var cluster = new TestCluster(
+            3,
+            failover =>
+            {
+                failover.Services.AddSingleton(listeners);
+                failover.AddElection(Election).AddLeadershipHandler<Listener>(Election);
+            },
+            options => timings?.Invoke(options));
+        await cluster.StartAsync();
+        await cluster.WaitForCandidatesAsync(Election);
+        var first = await cluster.WaitForLeaderAsync(Election);
+        var early = cluster.Names.First(name => name != first.Name && name != first.Coordinator);
+        await cluster.WaitUntilAsync(() => cluster[early].Election(Election).Current.Term == 1, () => "a member does not know who leads");
+        await cluster.CrashAsync(early);
+        await first.Election(Election).HandOverAsync(cancellationToken: TestContext.Current.CancellationToken);
+        await cluster.WaitForLeaderAsync(Election, 1);
+        var others = cluster.Names.Where(name => name != early).ToArray();
+        await Task.WhenAll(others.Select(cluster.CrashAsync));
+
+        timings = null; // The default lease keeps the following wait short.
+        await cluster.StartAsync(early);
+        var told = listeners.Last().Told;
+        await Task.Delay(new FailoverOptions().LeaseDuration * 1.5, TimeProvider.System, TestContext.Current.CancellationToken);
+        await Task.WhenAll(others.Select(cluster.StartAsync));
+
+        await cluster.WaitForLeaderAsync(Election, 2);
+        await cluster.WaitUntilAsync(() => told.Any(snapshot => snapshot.Term > 2), () => "nothing new was told");
+        Assert.DoesNotContain(told, snapshot => snapshot.Term < 2);
+    }
+
+    /// <summary>One for each life of a member.</summary>
+    private sealed class Listener : ILeadershipHandler
+    {
+        public Listener(ConcurrentQueue<Listener> all) => all.Enqueue(this);
+
+        public ConcurrentQueue<ElectionSnapshot> Told { get; } = new();
+
+        public Task OnLeaderChangedAsync(ElectionSnapshot snapshot, CancellationToken cancellationToken)
+        {
+            Told.Enqueue(snapshot);
+            return Task.CompletedTask;
+        }
+    }
+}

@@ -1,0 +1,131 @@
+using System.Runtime.Versioning;
+using Failover.Testing;
+using TaskDispatch;
+using TaskDispatch.Cluster;
+using TaskDispatch.Records;
+
+namespace Failover.IntegrationTests.Processes;
+
+/// <summary>Three processes without code that only vote, and others that join them, lead, and wait for an operator's approval.</summary>
+[UnsupportedOSPlatform("windows")]
+[Collection<MemberProcesses>]
+public sealed class JoinedMemberTests : IAsyncDisposable
+{
+    private const string LongLease = "--Failover:LeaseDuration=00:00:20";
+
+    private static readonly TimeSpan Patience = TimeSpan.FromMinutes(5);
+
+    private readonly DispatchCluster _cluster = new(
+        3, LongLease, $"--Failover:Elections:{TaskDispatchOptions.Election}:Promotion:Policy=operator-approved");
+
+    private readonly Dictionary<string, MemberProcess> _voters = [];
+    private readonly Dictionary<string, MemberProcess> _joined = [];
+    private readonly List<ReservedPort> _ports = [];
+    private readonly HttpClient _http = ToolProcess.CreateClient();
+
+    [MoreFact]
+    public async Task They_lead_come_and_go_and_outlive_the_members_that_they_follow()
+    {
+        Directory.CreateDirectory(_cluster.RecordDirectory);
+        foreach (var voter in _cluster.Names)
+        {
+            _voters[voter] = ToolProcess.Serve(_cluster, voter, LongLease);
+        }
+
+        foreach (var name in new[] { "x1", "x2", "x3" })
+        {
+            Join(name);
+        }
+
+        var leader = await LeaderAfterAsync(null);
+        await SeesAsync(["n1", "n2", "n3", "x1", "x2", "x3"]);
+
+        // Among them are the coordinator and the one whose state the leader follows.
+        foreach (var voter in _cluster.Names)
+        {
+            await EndAsync(_voters, voter, ProcessSignal.Kill);
+            _voters[voter] = ToolProcess.Serve(_cluster, voter, LongLease);
+            await SeesAsync(["n1", "n2", "n3", "x1", "x2", "x3"]);
+        }
+
+        _cluster.Records.Read();
+        Assert.DoesNotContain(_cluster.Records.Lines, line => line.Kind == RecordKind.LeadershipEnded);
+
+        // A crash, and another one under a new name instead, as it is where processes are scaled.
+        await EndAsync(_joined, leader.Member, ProcessSignal.Kill);
+        Join("x4");
+        await ApproveAsync();
+        var next = await LeaderAfterAsync(leader.Term);
+        Assert.NotEqual(leader.Member, next.Member);
+        await SeesAsync(["n1", "n2", "n3", .. _joined.Keys]);
+
+        await EndAsync(_joined, next.Member, ProcessSignal.Terminate);
+        await ApproveAsync();
+        var last = await LeaderAfterAsync(next.Term);
+        var ended = Assert.Single(_cluster.Records.Lines, line => line.Kind == RecordKind.LeadershipEnded && line.Term == next.Term);
+        Assert.True(ended.AtNanoseconds < last.AtNanoseconds);
+        await SeesAsync(["n1", "n2", "n3", .. _joined.Keys]);
+        Assert.Empty(RecordChecker.Check(TaskDispatchOptions.Election, _cluster.Records.Lines).Violations);
+    }
+
+    public async ValueTask DisposeAsync()
+    {
+        _cluster.KeepFiles |= TestContext.Current.TestState?.Result == TestResult.Failed;
+        foreach (var process in _joined.Values.Concat(_voters.Values))
+        {
+            await process.DisposeAsync();
+        }
+
+        await _cluster.DisposeAsync();
+        _ports.ForEach(port => port.Dispose());
+        _http.Dispose();
+    }
+
+    private void Join(string name)
+    {
+        var port = new ReservedPort();
+        _ports.Add(port);
+        string[] own = ["--Failover:Members:", "--Failover:DataDirectory="];
+        string[] arguments =
+        [
+            .. _cluster.Arguments("n1").Where(argument => !own.Any(argument.StartsWith)),
+            .. _cluster.Names.Select((voter, number) => $"--Failover:Join:{number}={_cluster.Place(voter).ClusterAddress}"),
+            $"--TaskDispatch:Member={name}",
+            $"--TaskDispatch:Address=http://127.0.0.1:{port.Number}",
+            $"--TaskDispatch:LogFile={Path.Combine(_cluster.Directory, $"{name}-.clef")}",
+        ];
+        _joined[name] = _cluster.Start("n1", $"{name}.out", arguments);
+    }
+
+    private static async Task EndAsync(Dictionary<string, MemberProcess> processes, string name, ProcessSignal signal)
+    {
+        processes[name].Send(signal);
+        await processes[name].Exited.WaitAsync(Patience, TestContext.Current.CancellationToken);
+        await processes[name].DisposeAsync();
+        processes.Remove(name);
+    }
+
+    /// <summary>As an operator does it. What the request rests on may change meanwhile, and then it is looked at again.</summary>
+    private async Task ApproveAsync()
+    {
+        const int Stale = 4;
+        Assert.Equal(0, await ToolProcess.RunAsync(_cluster, "n1", "wait", TaskDispatchOptions.Election, "--for", "request"));
+        int code;
+        do
+        {
+            code = await ToolProcess.RunAsync(_cluster, "n2", "approve", TaskDispatchOptions.Election, "--yes");
+        }
+        while (code == Stale);
+
+        Assert.Equal(0, code);
+    }
+
+    private async Task<RecordLine> LeaderAfterAsync(long? term)
+    {
+        var began = await _cluster.Records.WaitForAsync(line => line.Kind == RecordKind.LeadershipBegan && !(line.Term <= term), 0, Patience);
+        Assert.NotNull(began);
+        return began;
+    }
+
+    private Task SeesAsync(IEnumerable<string> members) => _http.SeesAsync(_cluster, _cluster.Names, members);
+}

@@ -1,0 +1,129 @@
+using System.Runtime.Versioning;
+using Demo.Faults;
+using Failover.Testing;
+using TaskDispatch.Cluster;
+using TaskDispatch.Records;
+
+namespace Failover.IntegrationTests.Processes;
+
+/// <summary>
+/// Real member processes under signals. Whatever the fault, the members' own records, stamped with one monotonic clock, must show one
+/// leader at a time and rising terms, and no acknowledged task may be lost or recorded twice.
+/// </summary>
+[UnsupportedOSPlatform("windows")]
+[Collection<MemberProcesses>]
+public sealed class ProcessFaultTests(WorkingCluster shared) : IClassFixture<WorkingCluster>, IAsyncLifetime
+{
+    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(60);
+
+    private readonly DispatchCluster _cluster = shared.Members;
+    private readonly FaultInjector _faults = shared.Faults;
+
+    public async ValueTask InitializeAsync() => await shared.ReadyAsync();
+
+    public ValueTask DisposeAsync()
+    {
+        _cluster.KeepFiles |= TestContext.Current.TestState?.Result == TestResult.Failed;
+        return ValueTask.CompletedTask;
+    }
+
+    [Fact]
+    public async Task A_killed_leader_is_replaced()
+    {
+        var outcome = await _faults.KillLeaderAsync();
+
+        Assert.NotEqual(outcome.From, outcome.To);
+        await shared.CheckAsync(Patience);
+    }
+
+    [Fact]
+    public async Task A_leader_that_hangs_is_replaced_and_does_no_harm_when_it_goes_on()
+    {
+        var outcome = await _faults.PauseLeaderAsync();
+
+        // It joins again as another session, and sees the term that came meanwhile.
+        var back = await _cluster.Records.WaitForAsync(
+            line => line.Member == outcome.From && line.Kind == RecordKind.LeaderSeen && line.Term >= outcome.Term, 0, Patience);
+        Assert.NotNull(back);
+        Assert.NotEqual(outcome.From, outcome.To);
+        await shared.CheckAsync(Patience);
+    }
+
+    [MoreFact]
+    public async Task A_leader_that_is_terminated_stops_its_service_before_the_next_begins()
+    {
+        var outcome = await _faults.StopLeaderAsync();
+
+        var ended = Assert.Single(_cluster.Records.Lines, line => line.Kind == RecordKind.LeadershipEnded && line.Term == outcome.Term - 1);
+        var began = Assert.Single(_cluster.Records.Lines, line => line.Kind == RecordKind.LeadershipBegan && line.Term == outcome.Term);
+        Assert.True(ended.AtNanoseconds < began.AtNanoseconds);
+        await shared.CheckAsync(Patience);
+    }
+
+    [MoreFact]
+    public async Task A_killed_coordinator_changes_no_leadership()
+    {
+        await PartLeaderFromCoordinatorAsync();
+        var outcome = await _faults.KillCoordinatorAsync();
+
+        Assert.Null(outcome.WithoutLeader);
+        await shared.CheckAsync(Patience);
+    }
+
+    [MoreFact]
+    public async Task Terms_go_on_after_all_are_killed_and_started_again()
+    {
+        var before = await _faults.LeaderAsync();
+        foreach (var name in _cluster.Names)
+        {
+            _cluster.Member(name).Send(ProcessSignal.Kill);
+        }
+
+        var from = _cluster.Records.Lines.Count;
+        foreach (var name in _cluster.Names)
+        {
+            await _cluster.EndAsync(name);
+            _cluster.Start(name);
+        }
+
+        var next = await _cluster.Records.WaitForAsync(line => line.Kind == RecordKind.LeadershipBegan && line.Term > before.Term, from, Patience);
+        Assert.NotNull(next);
+        await shared.CheckAsync(Patience);
+    }
+
+    [MoreFact]
+    public async Task Without_a_majority_nobody_leads_until_it_is_back()
+    {
+        var leader = await _faults.LeaderAsync();
+        var others = _cluster.Names.Where(name => name != leader.Member).ToArray();
+        foreach (var name in others)
+        {
+            _cluster.Member(name).Send(ProcessSignal.Kill);
+        }
+
+        var ended = await _cluster.Records.WaitForAsync(line => line.Kind == RecordKind.LeadershipEnded && line.Term == leader.Term, 0, Patience);
+        Assert.NotNull(ended);
+
+        var from = _cluster.Records.Lines.Count;
+        foreach (var name in others)
+        {
+            await _cluster.EndAsync(name);
+            _cluster.Start(name);
+        }
+
+        var next = await _cluster.Records.WaitForAsync(line => line.Kind == RecordKind.LeadershipBegan && line.Term > leader.Term, from, Patience);
+        Assert.NotNull(next);
+        await shared.CheckAsync(Patience);
+    }
+
+    /// <summary>Lets somebody lead who does not coordinate. If that is refused the cluster does it by itself, after ten seconds at least.</summary>
+    private async Task PartLeaderFromCoordinatorAsync()
+    {
+        var leader = (await _faults.LeaderAsync()).Member;
+        if (await _cluster.FindCoordinatorAsync() == leader)
+        {
+            using var client = new HttpClient();
+            using var answer = await client.PostAsync(new Uri(_cluster.HttpAddress(leader), "leadership/hand-over"), content: null, TestContext.Current.CancellationToken);
+        }
+    }
+}

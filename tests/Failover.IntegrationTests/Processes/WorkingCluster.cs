@@ -1,0 +1,97 @@
+using System.Net.Http.Json;
+using System.Runtime.Versioning;
+using System.Text.Json.Nodes;
+using Demo;
+using Demo.Faults;
+using Spectre.Console;
+using TaskDispatch;
+using TaskDispatch.Cluster;
+using TaskDispatch.Records;
+
+namespace Failover.IntegrationTests.Processes;
+
+/// <summary>Three members that work for a client. The tests of a class do harm to them one after the other; the history goes on.</summary>
+[UnsupportedOSPlatform("windows")]
+public sealed class WorkingCluster : IAsyncDisposable
+{
+    private static readonly TimeSpan Glance = TimeSpan.FromMilliseconds(50);
+
+    private readonly TaskFeed _feed;
+    private bool _isStarted;
+    private TaskVerdict? _before;
+
+    public WorkingCluster()
+    {
+        var silent = AnsiConsole.Create(new AnsiConsoleSettings { Out = new AnsiConsoleOutput(TextWriter.Null) });
+        Faults = new FaultInjector(Members, new Narrator(silent));
+        _feed = new TaskFeed(Members.Store, tasksPerSecond: 50, rounds: 1_000);
+    }
+
+    /// <summary>With a lease that a busy machine does not end.</summary>
+    internal DispatchCluster Members { get; } = new(3, "--Failover:LeaseDuration=00:00:06");
+
+    internal FaultInjector Faults { get; }
+
+    /// <summary>Waits until all members have joined and somebody leads, whatever the test before did to them; then there is work.</summary>
+    public async Task ReadyAsync()
+    {
+        if (_isStarted)
+        {
+            // A test that failed has left the client working.
+            await _feed.FinishAsync(TimeSpan.Zero);
+            foreach (var name in Members.Names.Except(Members.Running).ToArray())
+            {
+                Members.Start(name);
+            }
+        }
+        else
+        {
+            await Members.Store.InitializeAsync(CancellationToken.None);
+            Members.StartAll();
+            _isStarted = true;
+        }
+
+        foreach (var name in Members.Names)
+        {
+            while (!await HasJoinedAsync(name))
+            {
+                await Task.Delay(Glance, TimeProvider.System, TestContext.Current.CancellationToken);
+            }
+        }
+
+        await Faults.LeaderAsync();
+        _feed.Start();
+    }
+
+    /// <summary>The promises, on everything that has happened so far.</summary>
+    public async Task CheckAsync(TimeSpan patience)
+    {
+        var verdict = await _feed.FinishAsync(patience);
+        var (acknowledged, before) = (verdict.Acknowledged, _before?.Acknowledged ?? 0);
+        _before = verdict;
+        Members.Records.Read();
+        Assert.Empty(RecordChecker.Check(TaskDispatchOptions.Election, Members.Records.Lines).Violations);
+        Assert.True(acknowledged > before, "No task was enqueued.");
+        Assert.Equal(0, verdict.Lost);
+        Assert.Equal(0, verdict.Counts.RecordedTwice);
+    }
+
+    public async ValueTask DisposeAsync()
+    {
+        await _feed.DisposeAsync();
+        await Members.DisposeAsync();
+    }
+
+    private async Task<bool> HasJoinedAsync(string name)
+    {
+        try
+        {
+            return (bool)(await Members.Http(name).GetFromJsonAsync<JsonNode>("failover/status", TestContext.Current.CancellationToken))!["hasSession"]!;
+        }
+        catch (Exception error) when (error is HttpRequestException or TaskCanceledException && !TestContext.Current.CancellationToken.IsCancellationRequested)
+        {
+            // It starts.
+            return false;
+        }
+    }
+}

@@ -1,0 +1,83 @@
+using System.Collections.Concurrent;
+using Failover.IntegrationTests.RaftModel.Clusters;
+using Failover.Raft;
+
+namespace Failover.IntegrationTests.RaftModel;
+
+/// <summary>Rule 10: committed means on a majority, and an answer to a part of the log counts for that part only (docs/design/raft.md).</summary>
+public sealed class CountingTests
+{
+    private const string Late = "b";
+
+    /// <summary>Nothing happens by itself in such a time, so each round is one that the test began.</summary>
+    private static readonly TimeSpan Never = TimeSpan.FromMinutes(30);
+
+    /// <summary>
+    /// All but a bare majority are silent, and of that majority one member lacks more than it is sent at once. Its first answers are for a part of the log.
+    /// </summary>
+    [Theory]
+    [InlineData(3)]
+    [InlineData(4)]
+    [InlineData(5)]
+    [InlineData(7)]
+    public async Task What_a_leader_says_is_committed_is_on_a_majority_while_one_of_them_catches_up(int size)
+    {
+        await using var cluster = new DotNextCluster(size, Never);
+        var leader = await LeadWithOneBehindAsync(cluster);
+        cluster.CutOff([.. cluster.Members.Skip((size / 2) + 1)]);
+        var storage = cluster.LogOf(leader.Name).Storage;
+        var (spread, copies, counted) = (storage.Committed!, new ConcurrentQueue<int>(), new Signal());
+        storage.Committed = () =>
+        {
+            // Before the leader sends anything more.
+            copies.Enqueue(cluster.Members.Count(member => cluster.LogOf(member).Storage.LastEntryIndex >= storage.LastCommittedEntryIndex));
+            counted.Raise();
+            spread();
+        };
+
+        var promotion = cluster.Propose(leader.Name, "promotion", leader.RaftTerm);
+        while (promotion.Value is null)
+        {
+            Assert.True(await cluster.ConfirmAsync(leader.Name, leader.RaftTerm));
+        }
+
+        Assert.True(promotion.Value);
+
+        // The promotion is applied on another thread, which may be the first.
+        await counted.UntilAsync(() => !copies.IsEmpty, "the leader says that something is committed");
+        Assert.All(copies, count => Assert.True(count > size / 2, $"Committed with {count} copies of {size}."));
+    }
+
+    /// <summary>The answer that makes the majority may come after DotNext has counted, and here no heartbeat follows.</summary>
+    [Theory]
+    [InlineData(4)]
+    [InlineData(5)]
+    [InlineData(7)]
+    public async Task While_one_member_catches_up_the_others_commit_without_waiting_for_it(int size)
+    {
+        await using var cluster = new DotNextCluster(size, Never);
+        var leader = await LeadWithOneBehindAsync(cluster);
+
+        for (var number = 1; number <= 6; number++)
+        {
+            Assert.True(await cluster.ProposeAsync(leader, $"{number}"));
+        }
+
+        await cluster.UntilAsync(() => cluster.View(Late).Contents.Length > 0, "the late member has caught up");
+    }
+
+    /// <summary>Has a member lead that needs several rounds until the late one has everything.</summary>
+    private static async Task<(string Name, long RaftTerm)> LeadWithOneBehindAsync(DotNextCluster cluster)
+    {
+        await cluster.StartAllAsync();
+        var leader = await cluster.ElectAsync("a");
+        await cluster.CrashAsync(Late);
+        for (var number = 1; number <= 3; number++)
+        {
+            Assert.True(await cluster.ProposeAsync(leader, number + new string('x', EntryEnvelope.MaxEntryLength - 1)));
+        }
+
+        await cluster.StartAsync(Late);
+        return leader;
+    }
+}

@@ -1,0 +1,59 @@
+using Failover.Operations;
+
+namespace Failover.ReleaseTests.Compatibility;
+
+/// <summary>How the last release without data format 3 behaves before and after the first removal of an election.</summary>
+public sealed class DataFormatTests
+{
+    private static readonly OperatorCommand Removal =
+        new OperatorCommand.RemoveElection("reports", new OperatorNote("test", "renamed", "replaced"));
+
+    [MoreFact]
+    public async Task A_removal_waits_for_the_upgrade_and_then_excludes_the_earlier_release()
+    {
+        Assert.SkipWhen(OperatingSystem.IsWindows(), "sends signals to processes, as Linux and macOS have them");
+        var released = await ReleasedMember.BuildAsync(UpdateTests.Third);
+        await using var cluster = new MixedCluster();
+        foreach (var voter in MixedCluster.InitialVoters)
+        {
+            cluster.Start(voter, released);
+        }
+
+        cluster.Start("worker", UpdateTests.Today, "--ExtraElection=reports");
+        await cluster.AskAsync("worker", "lead reports");
+        await cluster.EndAsync("worker", crash: false);
+
+        // The member repeats the command until it succeeds. At first, the coordinator does not know the command either.
+        cluster.Start("admin", UpdateTests.Today);
+        var removal = cluster.ExecuteAsync("admin", Removal);
+        await cluster.WaitForLogAsync("admin", "rejected: n1, n2, n3 run a release that does not support data format 3");
+        await UpgradeAsync(cluster, "n1");
+        await UpgradeAsync(cluster, "n2");
+        await cluster.WaitForLogAsync("admin", "rejected: n3 runs a release that does not support data format 3");
+        await cluster.EndAsync("n3", crash: false);
+        await removal;
+
+        await cluster.AskAsync("n1", "load 2");
+        await cluster.AskAsync("n2", "load 2");
+        cluster.Start("n3", released);
+        await cluster.WaitForLogAsync("n3", "protocol version 3");
+        await cluster.WaitForLogAsync("n1", "The cluster uses data format 3, so upgrade the peer");
+        await UpgradeAsync(cluster, "n3");
+
+        await cluster.EndAsync("n1", crash: false);
+        cluster.Start("n1", released);
+        Assert.NotEqual(0, await cluster.WaitForExitAsync("n1"));
+        await cluster.WaitForLogAsync("n1", "this version");
+
+        // The failed downgrade has not damaged the directory.
+        cluster.Start("n1", UpdateTests.Today);
+        await cluster.AskAsync("n1", "lead orders");
+    }
+
+    private static async Task UpgradeAsync(MixedCluster cluster, string member)
+    {
+        await cluster.EndAsync(member, crash: false);
+        cluster.Start(member, UpdateTests.Today);
+        await cluster.AskAsync(member, "lead orders");
+    }
+}

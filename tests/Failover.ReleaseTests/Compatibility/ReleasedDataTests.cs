@@ -1,0 +1,65 @@
+using System.IO.Compression;
+using System.Text.Json;
+using Failover.Audit;
+using Failover.Operations;
+using Failover.Serialization;
+using Failover.Testing;
+using Microsoft.Extensions.DependencyInjection;
+
+namespace Failover.ReleaseTests.Compatibility;
+
+/// <summary>Whole members open the format 2 data directories that a release wrote (released.md describes the archives).</summary>
+public sealed class ReleasedDataTests
+{
+    private const string Election = "dispatcher";
+
+    private static CancellationToken Token => TestContext.Current.CancellationToken;
+
+    [Theory]
+    [InlineData("f416d8c", "n1", "n2", "n4")]
+    [InlineData("f416d8c-recovered", "n1")]
+    public async Task Members_continue_with_everything_that_a_release_stored(string archive, params string[] voters)
+    {
+        await using var cluster = CreateCluster();
+        var root = Path.GetDirectoryName(cluster.DataDirectory("n1"))!;
+        await ZipFile.ExtractToDirectoryAsync(Path.Combine(AppContext.BaseDirectory, "Fixtures", $"released-{archive}.zip"), root, Token);
+        var stored = JsonSerializer.Deserialize(
+            await File.ReadAllTextAsync(Path.Combine(root, "status.json"), Token), FailoverJson.Default.ClusterStatus)!;
+
+        // The in-memory network assigns addresses in the order of first use, and the archives record them.
+        Array.ForEach(["n1", "n2", "n3", "n4"], name => cluster.Network.AddressOf(name));
+
+        await Task.WhenAll(voters.Select(name => cluster.Names.Contains(name) ? cluster.StartAsync(name) : cluster.JoinAsync(name)));
+
+        await cluster.WaitForLeaderAsync(Election, afterTerm: stored.Elections.Single(election => election.Name == Election).Term);
+        foreach (var member in cluster.Running)
+        {
+            var operations = member.Host.Services.GetRequiredService<IFailoverOperations>();
+            await cluster.WaitUntilAsync(() => operations.Status.AuditCount > stored.AuditCount, () => $"{member.Name} has not caught up");
+            var (status, records) = (operations.Status, operations.ReadAudit(after: 0, most: (int)stored.AuditCount));
+
+            Assert.Equal(voters, status.Members.Where(voter => !voter.IsJoined).Select(voter => voter.Name));
+            Assert.Equal(Drains(stored), Drains(status));
+            Assert.Equal(Settings(stored), Settings(status));
+            Assert.Equal((stored.AuditCount, stored.AuditHead), (records.Count, records[^1].Hash));
+            Assert.Null(AuditChain.FirstBroken(records));
+            Assert.Contains(records, record => record is { Actor: "ann", Reason: "round 3, Grüße" });
+        }
+    }
+
+    /// <summary>The same settings as when the archives were written.</summary>
+    private static TestCluster CreateCluster()
+    {
+        TestCluster? cluster = null;
+        return cluster = new TestCluster(
+            3,
+            failover => failover.AddElection(Election).AddElection("billing"),
+            options => (options.ClusterId, options.DataDirectory) = ("shop", cluster!.DataDirectory(options.Member!)));
+    }
+
+    private static IEnumerable<(string, OperatorNote?)> Drains(ClusterStatus status) =>
+        status.Members.Where(member => member.Drained is not null).Select(member => (member.Name, member.Drained));
+
+    private static IEnumerable<(string, PromotionPolicy, OperatorNote?)> Settings(ClusterStatus status) =>
+        status.Elections.Select(election => (election.Name, election.Policy, election.Pause?.By));
+}

@@ -1,0 +1,176 @@
+using Failover.Audit;
+using Failover.Operations;
+
+namespace Failover.ReleaseTests.Compatibility;
+
+/// <summary>
+/// A cluster of an earlier release gets today's code, and goes back again: all members at once, or one after the other where the releases work
+/// together.
+/// </summary>
+public sealed class UpdateTests
+{
+    private const string First = "8f1816d7789b2b43ecd286801f0bebc4df6acedb";
+    private const string Second = "79e273c3ef8732ebad6fbdd8bbd91c65d1a57d20";
+
+    /// <summary>The first release that can form a cluster with later ones.</summary>
+    internal const string Third = "f416d8cf269f6973a771e8e2e3b73786d537a563";
+
+    internal static readonly string Today = Path.Combine(AppContext.BaseDirectory, "Failover.CompatibilityTests.Member.dll");
+
+    private static readonly OperatorNote Note = new("test", "members of two releases", "replaced by the member");
+
+    // More entries than these members keep before they write a snapshot: so each release opens one that the other wrote.
+    private const int EntriesForSnapshot = 100;
+
+    [OptInTheory(OptIn.Packages)]
+    [InlineData(First)]
+    [InlineData(Second)]
+    public async Task All_members_are_updated_at_once_and_back_again(string release)
+    {
+        Assert.SkipWhen(OperatingSystem.IsWindows(), "sends signals to processes, as Linux and macOS have them");
+        var released = await ReleasedMember.BuildAsync(release);
+        await using var cluster = new MixedCluster();
+        foreach (var program in new[] { released, Today, released })
+        {
+            foreach (var member in MixedCluster.InitialVoters)
+            {
+                cluster.Start(member, program);
+            }
+
+            await cluster.AskAsync("n1", $"load {EntriesForSnapshot}");
+            foreach (var member in MixedCluster.InitialVoters)
+            {
+                await ExerciseAsync(cluster, member);
+            }
+
+            // One of them crashes, the others are stopped in good order.
+            await Task.WhenAll(MixedCluster.InitialVoters.Select(member => cluster.EndAsync(member, crash: member == "n2")));
+        }
+
+        foreach (var member in MixedCluster.InitialVoters)
+        {
+            cluster.Start(member, Today);
+        }
+
+        AssertOneLeader(cluster.HeldTimes);
+        AssertSameTrail(await cluster.ReadAuditAsync());
+    }
+
+    [Fact]
+    public async Task Voters_and_a_non_voting_member_are_upgraded_and_downgraded_one_by_one()
+    {
+        Assert.SkipWhen(OperatingSystem.IsWindows(), "sends signals to processes, as Linux and macOS have them");
+        var released = await ReleasedMember.BuildAsync(Third);
+        await using var cluster = new MixedCluster();
+
+        // The non-voting member goes first both times, so each of its releases runs against voters of the other.
+        string[] members = ["worker", .. MixedCluster.InitialVoters];
+        foreach (var member in members)
+        {
+            cluster.Start(member, released);
+        }
+
+        await cluster.AskAsync("worker", $"load {EntriesForSnapshot}");
+        foreach (var program in new[] { Today, released })
+        {
+            foreach (var member in members)
+            {
+                await RestartAsync(cluster, member, program);
+            }
+        }
+
+        await ExerciseAsync(cluster, "worker");
+        AssertOneLeader(cluster.HeldTimes);
+        AssertSameTrail(await cluster.ReadAuditAsync());
+    }
+
+    [Fact]
+    public async Task The_voters_are_changed_while_two_releases_run_and_the_cluster_is_downgraded_afterwards()
+    {
+        Assert.SkipWhen(OperatingSystem.IsWindows(), "sends signals to processes, as Linux and macOS have them");
+        var released = await ReleasedMember.BuildAsync(Third);
+        await using var cluster = new MixedCluster();
+        foreach (var member in MixedCluster.InitialVoters)
+        {
+            cluster.Start(member, released);
+        }
+
+        // A coordinator of the release adds a current member.
+        cluster.Start("n4", Today);
+        await ExerciseAsync(cluster, "n4");
+        await cluster.ExecuteAsync("n1", new OperatorCommand.AddMember("n4", Note));
+        foreach (var member in MixedCluster.InitialVoters)
+        {
+            await RestartAsync(cluster, member, Today);
+        }
+
+        // A current coordinator adds a member of the release.
+        cluster.Start("n5", released);
+        await ExerciseAsync(cluster, "n5");
+        await cluster.EndAsync("n3", crash: false);
+        await cluster.ExecuteAsync("n1", new OperatorCommand.ReplaceMember("n3", "n5", Note));
+
+        // With voters of both releases.
+        await cluster.ExecuteAsync("n5", new OperatorCommand.RemoveMember("n1", Note));
+        await cluster.EndAsync("n1", crash: false);
+        await cluster.AskAsync("n4", $"load {EntriesForSnapshot}");
+        await RestartAsync(cluster, "n2", released);
+        await RestartAsync(cluster, "n4", released);
+
+        AssertOneLeader(cluster.HeldTimes);
+        AssertSameTrail(await cluster.ReadAuditAsync());
+    }
+
+    [OptInTheory(OptIn.Packages)]
+    [InlineData(First)]
+    [InlineData(Second)]
+    public async Task Members_that_cannot_work_together_say_so(string release)
+    {
+        var released = await ReleasedMember.BuildAsync(release);
+        await using var cluster = new MixedCluster();
+        cluster.Start("n1", released);
+        cluster.Start("n2", Today);
+        await cluster.WaitForLogAsync("n1", "protocol version");
+        await cluster.WaitForLogAsync("n2", "docs/operations/upgrading.md");
+    }
+
+    /// <summary>n2 crashes; the others stop gracefully.</summary>
+    private static async Task RestartAsync(MixedCluster cluster, string member, string program)
+    {
+        await cluster.EndAsync(member, crash: member == "n2");
+        cluster.Start(member, program);
+        await ExerciseAsync(cluster, member);
+    }
+
+    /// <summary>Makes the member lead under both promotion policies, and write to the log.</summary>
+    private static async Task ExerciseAsync(MixedCluster cluster, string member)
+    {
+        await cluster.AskAsync(member, "lead orders");
+        await cluster.AskAsync(member, "lead stock");
+        await cluster.AskAsync(member, "load 10");
+    }
+
+    private static void AssertOneLeader(IEnumerable<HeldTime> times)
+    {
+        foreach (var election in times.GroupBy(time => time.Election))
+        {
+            var ended = 0L;
+            foreach (var term in election.GroupBy(time => time.Term).OrderBy(term => term.Key))
+            {
+                Assert.Single(term.Select(time => time.Member).Distinct());
+                Assert.True(term.Min(time => time.After) > ended, $"{election.Key}: term {term.Key} began while the one before was held");
+                ended = term.Max(time => time.Before);
+            }
+        }
+    }
+
+    private static void AssertSameTrail(IReadOnlyDictionary<string, IReadOnlyList<AuditRecord>> trails)
+    {
+        var hashes = new Dictionary<long, string>();
+        foreach (var (member, trail) in trails)
+        {
+            Assert.True(AuditChain.FirstBroken(trail) is not { } broken, $"{member}: record {AuditChain.FirstBroken(trail)} does not follow");
+            Assert.All(trail, record => Assert.Equal(hashes.TryAdd(record.Number, record.Hash) ? record.Hash : hashes[record.Number], record.Hash));
+        }
+    }
+}

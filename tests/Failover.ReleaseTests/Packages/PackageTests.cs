@@ -1,0 +1,118 @@
+using System.IO.Compression;
+using System.Reflection.PortableExecutable;
+using System.Text.RegularExpressions;
+
+namespace Failover.ReleaseTests.Packages;
+
+/// <summary>The packages as a user gets them: packed, then restored, built and run by a project that knows nothing else of ours.</summary>
+[Collection<PackedFeed>]
+public sealed partial class PackageTests(PackedFeed packages)
+{
+    private static CancellationToken Token => TestContext.Current.CancellationToken;
+
+    [Fact]
+    public void One_command_makes_the_five_packages_and_nothing_else() => Assert.Equal(
+        PackedFeed.Libraries.Append("Failover.Cli").Select(name => $"{name}.{packages.Version}.nupkg").Order(),
+        Directory.EnumerateFiles(packages.Feed, "*.nupkg").Select(file => Path.GetFileName(file)).Order());
+
+    [Fact]
+    public void Packages_are_complete() => Assert.All(PackedFeed.Libraries, AssertComplete);
+
+    [Theory]
+    [InlineData("Failover", "Failover.Core")]
+    [InlineData("Failover.Testing", "Failover")]
+    public void A_package_requires_the_exact_version_of_one_whose_internals_it_uses(string project, string dependency)
+    {
+        using var package = Open(project);
+
+        Assert.Contains($"id=\"{dependency}\" version=\"[{packages.Version}]\"", Read(package, $"{project}.nuspec"), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void Each_package_has_its_own_README_with_an_install_command() => Assert.All(PackedFeed.Libraries.Append("Failover.Cli"), project =>
+    {
+        using var package = Open(project);
+        var readme = Read(package, "README.md");
+
+        Assert.Matches($@"(?m)^dotnet (add package|tool install --global) {Regex.Escape(project)}\r?$", readme);
+        Assert.Contains($"]({PackedFeed.Address}/blob/HEAD/README.md)", readme, StringComparison.Ordinal);
+
+        // The package's page has no other file that a link or an image could refer to.
+        Assert.DoesNotMatch(@"\]\((?!https?:)|!\[", readme);
+    });
+
+    [OptInTheory(OptIn.Packages)]
+    [InlineData("Failover", "Microsoft.NET.Sdk")]
+    [InlineData("Failover.AspNetCore", "Microsoft.NET.Sdk.Web")]
+    [InlineData("Failover.Testing", "Microsoft.NET.Sdk")]
+    public async Task The_sample_in_a_README_compiles_without_a_warning(string project, string sdk)
+    {
+        using var package = Open(project);
+        var consumer = packages.CreateConsumer($"readme-{project}");
+        var projectFile = Path.Combine(consumer, "Consumer.csproj");
+        var settings = (await File.ReadAllTextAsync(projectFile, Token))
+            .Replace("\"Microsoft.NET.Sdk\"", $"\"{sdk}\"", StringComparison.Ordinal)
+            .Replace("\"Failover\"", $"\"{project}\"", StringComparison.Ordinal);
+        await File.WriteAllTextAsync(projectFile, ExtensionsReference().Replace(settings, ""), Token);
+        await File.WriteAllTextAsync(Path.Combine(consumer, "Program.cs"), Sample().Match(Read(package, "README.md")).Groups[1].Value, Token);
+
+        Assert.DoesNotContain("warning ", await DotNet.RunAsync(consumer, "build"), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_consumer_builds_and_runs_with_them()
+    {
+        var consumer = packages.CreateConsumer("consumer");
+
+        var printed = await DotNet.RunAsync(consumer, "run", "--", $"--Failover:DataDirectory={Path.Combine(consumer, "data")}");
+
+        Assert.Contains("leading dispatcher, held: True", printed, StringComparison.Ordinal);
+
+        // Editors find it there: "$schema": "./obj/failover.schema.json".
+        Assert.Equal(
+            await File.ReadAllTextAsync(Path.Combine(Repository.Root, "src", "Failover", "Editors", "failover.schema.json"), Token),
+            await File.ReadAllTextAsync(Path.Combine(consumer, "obj", "failover.schema.json"), Token));
+    }
+
+    private void AssertComplete(string project)
+    {
+        using var package = Open(project);
+        string[] entries = [.. package.Entries.Select(entry => entry.FullName)];
+        Assert.Contains($"lib/net10.0/{project}.dll", entries);
+        Assert.Contains($"lib/net10.0/{project}.xml", entries);
+        Assert.True(HasEmbeddedSymbols(package, $"lib/net10.0/{project}.dll"), $"{project} has no embedded symbols.");
+
+        Assert.Contains("icon.png", entries);
+        Assert.Contains("<icon>icon.png</icon>", Read(package, $"{project}.nuspec"), StringComparison.Ordinal);
+
+        Assert.Contains($"url=\"{PackedFeed.Address}.git\"", Read(package, $"{project}.nuspec"), StringComparison.Ordinal);
+        Assert.Contains("<license type=\"expression\">MIT</license>", Read(package, $"{project}.nuspec"), StringComparison.Ordinal);
+    }
+
+    private ZipArchive Open(string project) => ZipFile.OpenRead(Path.Combine(packages.Feed, $"{project}.{packages.Version}.nupkg"));
+
+    private static bool HasEmbeddedSymbols(ZipArchive package, string entry)
+    {
+        using var assembly = new MemoryStream();
+        using (var content = package.GetEntry(entry)!.Open())
+        {
+            content.CopyTo(assembly);
+        }
+
+        assembly.Position = 0;
+        using var reader = new PEReader(assembly);
+        return reader.ReadDebugDirectory().Any(debug => debug.Type == DebugDirectoryEntryType.EmbeddedPortablePdb);
+    }
+
+    private static string Read(ZipArchive package, string entry)
+    {
+        using var reader = new StreamReader(package.GetEntry(entry)!.Open());
+        return reader.ReadToEnd();
+    }
+
+    [GeneratedRegex("```csharp(.*?)```", RegexOptions.Singleline)]
+    private static partial Regex Sample();
+
+    [GeneratedRegex("""<PackageReference Include="Microsoft\.Extensions\.[^>]*>""")]
+    private static partial Regex ExtensionsReference();
+}

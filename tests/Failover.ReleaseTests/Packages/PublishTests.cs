@@ -1,0 +1,33 @@
+namespace Failover.ReleaseTests.Packages;
+
+/// <summary>Every setting works in every form in which an application may be published.</summary>
+[Collection<PackedFeed>]
+public sealed class PublishTests(PackedFeed packages)
+{
+    /// <summary>Natively, or both trimmed and ReadyToRun: to publish is most of the work, and one program shows both.</summary>
+    [OptInTheory(OptIn.Packages)]
+    [InlineData("PublishAot")]
+    [InlineData("PublishTrimmed", "PublishReadyToRun")]
+    public async Task A_published_program_reads_every_setting(params string[] forms)
+    {
+        Assert.SkipUnless(HasLinker || !forms.Contains("PublishAot"), "needs clang or gcc, to link what is compiled natively");
+        var consumer = packages.CreateConsumer(forms[0]);
+        var output = Path.Combine(consumer, "published");
+
+        var log = await DotNet.RunAsync(
+            consumer,
+            ["publish", "-c", "Release", "--use-current-runtime", "--self-contained", "-o", output, "-p:TrimmerSingleWarn=false", .. forms.Select(form => $"-p:{form}=true")]);
+        var printed = await DotNet.RunProgramAsync(
+            Path.Combine(output, OperatingSystem.IsWindows() ? "Consumer.exe" : "Consumer"),
+            consumer,
+            $"--Failover:DataDirectory={Path.Combine(consumer, "data")}");
+
+        Assert.DoesNotContain("warning", log, StringComparison.Ordinal);
+        Assert.Contains("leading dispatcher, held: True", printed, StringComparison.Ordinal);
+    }
+
+    /// <summary>The SDK says itself what it misses on Windows, where it looks for Visual Studio.</summary>
+    private static bool HasLinker => OperatingSystem.IsWindows() || (Environment.GetEnvironmentVariable("PATH") ?? "")
+        .Split(Path.PathSeparator)
+        .Any(directory => File.Exists(Path.Combine(directory, "clang")) || File.Exists(Path.Combine(directory, "gcc")));
+}

@@ -1,0 +1,47 @@
+using System.Text.RegularExpressions;
+
+namespace Failover.ReleaseTests.Packages;
+
+/// <summary>Whoever wrote a program for an earlier release keeps it: the samples of that release are such programs.</summary>
+[Collection<PackedFeed>]
+public sealed partial class ReleasedSamplesTests(PackedFeed packages)
+{
+    [OptInTheory(OptIn.Packages)]
+    [InlineData("8f1816d7789b2b43ecd286801f0bebc4df6acedb")]
+    [InlineData("79e273c3ef8732ebad6fbdd8bbd91c65d1a57d20")]
+    [InlineData("f416d8cf269f6973a771e8e2e3b73786d537a563")]
+    public async Task The_demo_of_a_release_builds_and_runs_with_the_packages(string commit)
+    {
+        Assert.SkipWhen(OperatingSystem.IsWindows(), "sends signals to processes, as Linux and macOS have them");
+        var release = packages.PathOf(commit);
+        await ReleasedSources.CheckOutAsync(
+            Repository.Root, commit, release, "samples", "Directory.Build.props", "Directory.Packages.props", "BannedSymbols.txt", "global.json");
+        foreach (var project in Directory.EnumerateFiles(release, "*.csproj", SearchOption.AllDirectories))
+        {
+            await EditAsync(project, text => LibraryProject().Replace(text, "<PackageReference Include=\"$1\" />"));
+        }
+
+        await EditAsync(Path.Combine(release, "Directory.Packages.props"), text => text.Replace("</Project>", $"{TodaysPackages()}</Project>", StringComparison.Ordinal));
+        packages.WriteSources(release);
+
+        // Three processes under its faults; it fails when a promise is broken. A member that is obsolete since then is a warning to its author.
+        await DotNet.RunAsync(release, "run", "-c", "Release", "--project", "samples/Demo", "-p:RunAnalyzers=false", "-p:TreatWarningsAsErrors=false");
+    }
+
+    private static async Task EditAsync(string path, Func<string, string> edit) => await File.WriteAllTextAsync(
+        path, edit(await File.ReadAllTextAsync(path, TestContext.Current.CancellationToken)), TestContext.Current.CancellationToken);
+
+    private string TodaysPackages() => $"""
+          <ItemGroup>
+            {string.Concat(PackedFeed.Libraries.Select(library => $"""<PackageVersion Include="{library}" Version="{packages.Version}" />"""))}
+          </ItemGroup>
+          <PropertyGroup>
+            <RestorePackagesPath>$(MSBuildThisFileDirectory)packages</RestorePackagesPath>
+            <RestoreFallbackFolders>{PackedFeed.MachinePackages}</RestoreFallbackFolders>
+          </PropertyGroup>
+
+        """;
+
+    [GeneratedRegex("""<ProjectReference Include="\.\./\.\./src/([\w.]+)/\1\.csproj" />""")]
+    private static partial Regex LibraryProject();
+}

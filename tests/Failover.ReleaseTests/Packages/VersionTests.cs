@@ -1,0 +1,66 @@
+using System.Text.Json;
+
+namespace Failover.ReleaseTests.Packages;
+
+/// <summary>Versions rise with the history, wherever the packages are made.</summary>
+public sealed class VersionTests : IDisposable
+{
+    private static readonly DateTimeOffset Zero = new(2026, 1, 1, 0, 0, 0, TimeSpan.Zero);
+
+    private readonly string _directory = Directory.CreateTempSubdirectory("failover-version-").FullName;
+
+    private string Origin => Path.Combine(_directory, "repository");
+
+    [Fact]
+    public async Task The_time_of_the_commit_counts_also_in_a_shallow_clone()
+    {
+        await CommitAsync("first", Zero.AddSeconds(1_000));
+        await CommitAsync("second", Zero.AddSeconds(2_000));
+        await GitAsync(_directory, "clone", "--quiet", "--depth", "1", new Uri(Origin).AbsoluteUri, "clone");
+
+        Assert.Equal(2_000, await ReadAsync("repository"));
+        Assert.Equal(2_000, await ReadAsync("clone"));
+    }
+
+    [Fact]
+    public async Task The_present_counts_where_there_are_changes_or_no_history()
+    {
+        await CommitAsync("first", Zero.AddSeconds(1_000));
+        await File.WriteAllTextAsync(Path.Combine(Origin, "first"), "changed", TestContext.Current.CancellationToken);
+        var copy = Directory.CreateDirectory(Path.Combine(_directory, "copy")).FullName;
+        File.Copy(Path.Combine(Origin, "Version.proj"), Path.Combine(copy, "Version.proj"));
+
+        var before = Math.Floor((TimeProvider.System.GetUtcNow() - Zero).TotalSeconds);
+        Assert.True(await ReadAsync("repository") >= before);
+        Assert.True(await ReadAsync("copy") >= before);
+    }
+
+    public void Dispose() => Directory.Delete(_directory, recursive: true);
+
+    private async Task CommitAsync(string file, DateTimeOffset time)
+    {
+        if (!Directory.Exists(Origin))
+        {
+            Directory.CreateDirectory(Origin);
+            await GitAsync(Origin, "init", "--quiet");
+            File.Copy(Path.Combine(Repository.Root, "src", "Version.proj"), Path.Combine(Origin, "Version.proj"));
+        }
+
+        await File.WriteAllTextAsync(Path.Combine(Origin, file), file, TestContext.Current.CancellationToken);
+        await GitAsync(Origin, "add", ".");
+        // The committer's time, which rises, and not the author's.
+        await DotNet.RunProgramAsync(
+            "env", Origin, $"GIT_COMMITTER_DATE={time.ToUnixTimeSeconds()} +0000",
+            "git", "-c", "user.name=Test", "-c", "user.email=test@example.org", "commit", "--quiet", "-m", file);
+    }
+
+    private async Task<long> ReadAsync(string folder)
+    {
+        const string Target = "GetVersionNumber";
+        using var answer = JsonDocument.Parse(await DotNet.RunAsync(Path.Combine(_directory, folder), "msbuild", "Version.proj", $"-t:{Target}", $"-getTargetResult:{Target}"));
+        var number = answer.RootElement.GetProperty("TargetResults").GetProperty(Target).GetProperty("Items")[0].GetProperty("Identity").GetString()!;
+        return long.Parse(number, System.Globalization.CultureInfo.InvariantCulture);
+    }
+
+    private static Task<string> GitAsync(string folder, params string[] arguments) => DotNet.RunProgramAsync("git", folder, arguments);
+}

@@ -1,0 +1,151 @@
+using Failover.Administration;
+using Failover.Operations;
+
+namespace Failover.Tests.Administration;
+
+/// <summary>Which member tells what, and when.</summary>
+public sealed class AlertWatchTests
+{
+    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(30);
+
+    private readonly AlertWatch _watch = new(Patience);
+
+    [Fact]
+    public void The_coordinator_tells_a_vacancy_once_when_it_has_lasted()
+    {
+        Assert.Empty(Look(0, coordinator: "n1"));
+        Assert.Empty(Look(29, coordinator: "n1"));
+        var told = Assert.Single(Look(30, coordinator: "n1"));
+        Assert.Equal("shop/orders-after-term-4-1000", told.Id);
+        Assert.Empty(Look(31, coordinator: "n1"));
+
+        // It is told, too, that somebody leads again, and what is over with that. The next vacancy is another event.
+        var over = Assert.Single(Look(32, coordinator: "n1", leader: "n2"));
+        Assert.Equal((Alert.LeadsAgain, "n2 leads orders again, in term 4."), (over.Event, over.Text));
+        Assert.Equal([told.Id], over.Ends);
+        Assert.Empty(Look(32.5, coordinator: "n1", leader: "n2"));
+        Assert.Empty(Look(33, coordinator: "n1"));
+        Assert.Single(Look(63, coordinator: "n1"));
+    }
+
+    [Fact]
+    public void An_abandoned_voter_alerts_at_once_and_only_once()
+    {
+        var status = new ClusterStatus
+        {
+            ClusterId = "shop",
+            Member = "n2",
+            HasSession = false,
+            Index = 7,
+            Members = [],
+            Elections = [],
+            AuditCount = 0,
+            AuditHead = "",
+        };
+
+        var alert = Assert.Single(_watch.Look(status, TimeSpan.Zero, "The cluster was recovered."));
+
+        Assert.Equal((Alert.HistoryAbandoned, "The cluster was recovered."), (alert.Event, alert.Text));
+        Assert.Empty(_watch.Look(status, 10 * Patience, "The cluster was recovered."));
+    }
+
+    [Fact]
+    public void The_next_coordinator_tells_what_the_last_had_no_time_for()
+    {
+        Assert.Empty(Look(0, coordinator: "n2"));
+        Assert.Empty(Look(35, coordinator: "n2"));
+        Assert.Single(Look(40, coordinator: "n1"));
+    }
+
+    [Fact]
+    public void The_next_coordinator_leaves_alone_what_the_last_had_time_for()
+    {
+        Assert.Empty(Look(0, coordinator: "n2"));
+        Assert.Empty(Look(30 + AlertWatch.Window.TotalSeconds, coordinator: "n2"));
+        Assert.Empty(Look(200, coordinator: "n1"));
+    }
+
+    [Fact]
+    public void What_nobody_was_told_of_does_not_end_either()
+    {
+        Assert.Empty(Look(0, coordinator: "n1"));
+        Assert.Empty(Look(29, coordinator: "n1", leader: "n2"));
+    }
+
+    [Fact]
+    public void Only_the_coordinator_tells_that_somebody_leads_again()
+    {
+        Assert.Empty(Look(0, coordinator: "n2"));
+        Assert.Empty(Look(31, coordinator: "n2"));
+        Assert.Empty(Look(32, coordinator: "n2", leader: "n2"));
+    }
+
+    [Fact]
+    public void The_alert_of_a_removed_election_is_resolved()
+    {
+        Assert.Empty(Look(0, coordinator: "n1"));
+        var sent = Assert.Single(Look(30, coordinator: "n1"));
+        var status = new ClusterStatus
+        {
+            ClusterId = "shop",
+            Member = "n1",
+            Coordinator = "n1",
+            HasSession = true,
+            Index = 8,
+            Members = [],
+            AuditCount = 0,
+            AuditHead = "",
+            Elections = [],
+        };
+
+        Assert.Equal([sent.Id], Assert.Single(_watch.Look(status, TimeSpan.FromSeconds(31))).Ends);
+        Assert.Empty(_watch.Look(status, TimeSpan.FromSeconds(90)));
+    }
+
+    [Fact]
+    public void Without_a_majority_a_member_speaks_for_itself_and_of_nothing_else()
+    {
+        Assert.Empty(Look(0, coordinator: "n1"));
+        Assert.Single(Look(30, coordinator: "n1"));
+        Assert.Empty(Look(40, coordinator: null, hasSession: false));
+        var told = Assert.Single(Look(70, coordinator: null, hasSession: false));
+        Assert.Equal("shop/no-majority-after-7", told.Id);
+
+        // The vacancy is the same as before.
+        var over = Assert.Single(Look(80, coordinator: "n2"));
+        Assert.Equal(Alert.MajorityAgain, over.Event);
+        Assert.Equal([told.Id], over.Ends);
+
+        // Another loss is another event: a receiver that knows the first must not drop it.
+        Assert.Empty(Look(90, coordinator: null, hasSession: false, index: 9));
+        Assert.Equal("shop/no-majority-after-9", Assert.Single(Look(120, coordinator: null, hasSession: false, index: 9)).Id);
+    }
+
+    private IReadOnlyList<Alert> Look(double seconds, string? coordinator, string? leader = null, bool hasSession = true, long index = 7) => _watch.Look(
+        new ClusterStatus
+        {
+            ClusterId = "shop",
+            Member = "n1",
+            Coordinator = coordinator,
+            HasSession = hasSession,
+            Index = index,
+            Members = [],
+            AuditCount = 0,
+            AuditHead = "",
+            Elections =
+            [
+                new ElectionStatus
+                {
+                    Name = "orders",
+                    Term = 4,
+                    Leader = leader is null ? null : new LeaderInfo(leader, 1, null, new Dictionary<string, string>()),
+                    Cause = VacancyCause.CrashConfirmed,
+                    Since = DateTimeOffset.FromUnixTimeSeconds(1000),
+                    Policy = new PromotionPolicy(),
+                    Candidates = [],
+                    History = [],
+                },
+            ],
+        },
+        TimeSpan.FromSeconds(seconds));
+}

@@ -1,0 +1,147 @@
+using System.Net;
+using System.Net.Sockets;
+using System.Security.Cryptography;
+using System.Security.Cryptography.X509Certificates;
+using System.Text;
+using System.Text.Json;
+using Failover.Administration;
+using Failover.Diagnostics;
+using Microsoft.Extensions.Logging;
+using Microsoft.Extensions.Time.Testing;
+
+namespace Failover.Tests.Administration;
+
+/// <summary>What is posted, and what becomes of each answer.</summary>
+public sealed class WebhookReceiverTests
+{
+    private const string Taken = "200 OK\r\nContent-Length: 0\r\nConnection: close\r\n\r\n";
+
+    private static readonly Alert Alert = new("shop/test", Alert.Test, "shop", null, "n1", "Nobody leads");
+
+    private static CancellationToken Cancelled => TestContext.Current.CancellationToken;
+
+    [Fact]
+    public async Task Name_and_password_of_the_address_sign_in_and_are_not_shown()
+    {
+        await using var server = new CannedServer(null, Taken);
+        using var webhook = new WebhookReceiver(new Uri($"http://ops:s%40cret@{server.Authority}/hook"));
+
+        Assert.Null(await webhook.TellAsync(Alert, Cancelled));
+
+        var basic = Convert.ToBase64String(Encoding.UTF8.GetBytes("ops:s@cret"));
+        Assert.Contains($"Authorization: Basic {basic}", await server.NextAsync(), StringComparison.Ordinal);
+        Assert.Equal($"The webhook at {server.Authority}", webhook.Name);
+    }
+
+    [Theory]
+    [InlineData("400 Bad Request\r\nContent-Length: 15\r\n\r\ninvalid_payload", false, null, "it returned HTTP 400 (invalid_payload)")]
+    [InlineData("401 Unauthorized\r\nContent-Length: 0\r\n\r\n", false, null, "https://NAME:PASSWORD@")]
+    [InlineData("308 Moved\r\nLocation: http://other.test/secret\r\nContent-Length: 0\r\n\r\n", false, null, "at other.test. Redirects")]
+    [InlineData("429 Busy\r\nRetry-After: 3\r\nContent-Length: 0\r\n\r\n", true, 3, "it returned HTTP 429")]
+    [InlineData("503 Down\r\nContent-Type: text/html\r\nContent-Length: 6\r\n\r\n<html>", true, null, "it returned HTTP 503")]
+    public async Task What_the_receiver_says_decides_whether_and_when_it_is_tried_again(
+        string answer, bool mayPass, int? seconds, string reason)
+    {
+        await using var server = new CannedServer(null, answer);
+        using var webhook = new WebhookReceiver(new Uri($"http://{server.Authority}/hook"));
+
+        var problem = await webhook.TellAsync(Alert, Cancelled);
+
+        Assert.Contains(reason, problem!.Text, StringComparison.Ordinal);
+        Assert.DoesNotContain("secret", problem.Text, StringComparison.Ordinal);
+        Assert.Equal((mayPass, seconds), (problem.MayPass, (int?)problem.RetryAfter?.TotalSeconds));
+    }
+
+    [Fact]
+    public async Task The_check_at_the_start_connects_and_sends_nothing()
+    {
+        await using var server = new CannedServer(null);
+        using var webhook = new WebhookReceiver(new Uri($"http://{server.Authority}/hook"));
+
+        Assert.Null(await webhook.CheckAsync(Cancelled));
+        Assert.Equal("", await server.NextAsync());
+    }
+
+    [Fact]
+    public async Task The_check_at_the_start_finds_what_would_be_in_the_way()
+    {
+        using var key = ECDsa.Create(ECCurve.NamedCurves.nistP256);
+        var request = new CertificateRequest("CN=company", key, HashAlgorithmName.SHA256);
+        using var own = request.CreateSelfSigned(DateTimeOffset.UnixEpoch, DateTimeOffset.UnixEpoch.AddYears(200));
+        using var certificate = X509CertificateLoader.LoadPkcs12(own.Export(X509ContentType.Pfx), null);
+        await using var server = new CannedServer(certificate);
+        using var webhook = new WebhookReceiver(new Uri($"https://{server.Authority}/hook"));
+        Assert.Contains("its certificate was rejected", (await webhook.CheckAsync(Cancelled))!.Text, StringComparison.Ordinal);
+
+        // A port that is taken, and on which nobody listens.
+        using var silent = new Socket(SocketType.Stream, ProtocolType.Tcp);
+        silent.Bind(new IPEndPoint(IPAddress.Loopback, 0));
+        using var nobody = new WebhookReceiver(new Uri($"http://{silent.LocalEndPoint}/hook"));
+        Assert.Contains("refused", (await nobody.CheckAsync(Cancelled))!.Text, StringComparison.OrdinalIgnoreCase);
+    }
+
+    [Fact]
+    public async Task A_receiver_that_asks_for_a_pause_gets_it_and_the_next_alert_waits_behind()
+    {
+        await using var server = new CannedServer(null, "429 Busy\r\nRetry-After: 30\r\nContent-Length: 0\r\nConnection: close\r\n\r\n", Taken, Taken);
+        var options = new FailoverOptions();
+        options.Alerts.Webhook = $"http://{server.Authority}/hook";
+        var time = new FakeTimeProvider();
+        var log = new WaitingLogger();
+        using var metrics = new FailoverMetrics(() => null);
+        using var receivers = new AlertReceivers(Microsoft.Extensions.Options.Options.Create(options), metrics, time);
+        using var stopping = CancellationTokenSource.CreateLinkedTokenSource(Cancelled);
+        var delivery = new AlertDelivery(receivers, receivers.All.Single(), time, log);
+        var running = delivery.RunAsync(stopping.Token);
+
+        delivery.Post(Alert);
+        delivery.Post(Alert with { Text = "over" });
+        Assert.Contains("Nobody leads", await server.NextAsync(), StringComparison.Ordinal);
+        await log.WaitForAsync(1531);
+
+        // The pause begins a moment after the message.
+        while (!server.HasReceived)
+        {
+            time.Advance(TimeSpan.FromSeconds(1));
+            await Task.Delay(TimeSpan.FromMilliseconds(5), TimeProvider.System, Cancelled);
+        }
+
+        Assert.True(time.GetUtcNow() - time.Start >= TimeSpan.FromSeconds(30));
+        Assert.Contains("Nobody leads", await server.NextAsync(), StringComparison.Ordinal);
+        Assert.Contains("over", await server.NextAsync(), StringComparison.Ordinal);
+        await stopping.CancelAsync();
+        await Assert.ThrowsAnyAsync<OperationCanceledException>(() => running);
+    }
+
+    [Theory]
+    [InlineData("https://chat.googleapis.com/v1/spaces/x/messages?key=k", "text")]
+    [InlineData("https://discord.com/api/webhooks/1/x", "content")]
+    [InlineData("https://prod-15.uksouth.logic.azure.com/workflows/x", "attachments")]
+    [InlineData("https://default1.2.environment.api.powerplatform.com/workflows/x", "attachments")]
+    [InlineData("https://hooks.slack.com/services/x", "text")]
+    public void Each_service_gets_the_message_that_it_takes(string address, string field)
+    {
+        using var body = JsonDocument.Parse(WebhookBody.Create(new Uri(address), Alert));
+
+        Assert.Contains(Alert.Text, body.RootElement.GetProperty(field).ToString(), StringComparison.Ordinal);
+
+        // Google refuses what it does not know.
+        Assert.Equal(address.Contains("google", StringComparison.Ordinal), body.RootElement.EnumerateObject().Count() == 1);
+    }
+
+    private sealed class WaitingLogger : ILogger
+    {
+        private readonly TaskCompletionSource<int> _first = new(TaskCreationOptions.RunContinuationsAsynchronously);
+
+        public async Task WaitForAsync(int id) => Assert.Equal(id, await _first.Task.WaitAsync(Cancelled));
+
+        public IDisposable? BeginScope<TState>(TState state)
+            where TState : notnull => null;
+
+        public bool IsEnabled(LogLevel logLevel) => true;
+
+        public void Log<TState>(
+            LogLevel logLevel, EventId eventId, TState state, Exception? exception, Func<TState, Exception?, string> formatter) =>
+            _first.TrySetResult(eventId.Id);
+    }
+}

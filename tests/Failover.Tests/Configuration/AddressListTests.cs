@@ -1,0 +1,88 @@
+using System.Net;
+using System.Text;
+using Microsoft.Extensions.Configuration;
+using Microsoft.Extensions.DependencyInjection;
+
+namespace Failover.Tests.Configuration;
+
+/// <summary>The forms in which people write <c>Join</c> and <c>Members</c>.</summary>
+public sealed class AddressListTests
+{
+    private const string EmptyJoin = "Failover:Join = '': contains no usable address, so every replica would form a cluster of one";
+
+    [Theory]
+    [InlineData("Join", "127.0.0.1:7101,127.0.0.1:7102")]
+    [InlineData("JOIN", " n1=127.0.0.1:7101 ; n2=localhost:7102, ")]
+    [InlineData("Join:0", "127.0.0.1:7101, 127.0.0.1:7102")]
+    public void One_value_of_Join_may_hold_several_addresses(string key, string value) => Assert.Equal(
+        [new IPEndPoint(IPAddress.Loopback, 7101), new IPEndPoint(IPAddress.Loopback, 7102)], OptionsTester.Accept((key, value)).Join);
+
+    [Theory]
+    [InlineData("Members")]
+    [InlineData("Members:0")]
+    public void One_value_of_Members_may_hold_several_voters(string key)
+    {
+        var settings = OptionsTester.Accept(("Member", "n2"), (key, "n1=127.0.0.1:7101,n2=[::1]:7102, n3=localhost:7103"));
+
+        Assert.Equal(["n1", "n2", "n3"], settings.Members.Keys.Order());
+        Assert.Empty(settings.Advice);
+    }
+
+    [Theory]
+    [InlineData("Join", "")]
+    [InlineData("Join", " ")]
+    [InlineData("Join", ",")]
+    [InlineData("Join", null)]
+    public void An_empty_Join_is_rejected(string key, string? value) =>
+        Assert.StartsWith(EmptyJoin, Assert.Single(OptionsTester.Refuse((key, value))), StringComparison.Ordinal);
+
+    [Theory]
+    [InlineData("[]")]
+    [InlineData("{}")]
+    [InlineData("[ null ]")]
+    public void An_empty_Join_in_a_file_is_rejected(string json)
+    {
+        using var stream = new MemoryStream(Encoding.UTF8.GetBytes($$"""{ "Failover": { "Join": {{json}} } }"""));
+        var services = new ServiceCollection();
+        services.AddFailover(new ConfigurationBuilder().AddJsonStream(stream).Build());
+        using var provider = services.BuildServiceProvider();
+
+        Assert.StartsWith(EmptyJoin, Assert.Single(OptionsTester.Refusal(provider)), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void Other_lists_accept_a_single_value_as_well() => Assert.Contains(
+        "Tls:JoiningMembers = 'n 5'", Assert.Single(OptionsTester.Refuse(("Tls:JoiningMembers", "n4,n 5"))), StringComparison.Ordinal);
+
+    [Fact]
+    public void An_empty_list_is_harmless_if_the_other_one_is_set()
+    {
+        Assert.False(OptionsTester.Accept(("Join", ""), ("Member", "n1"), ("Members:n1", "127.0.0.1:7101")).IsJoined);
+        Assert.True(OptionsTester.Accept(("Join", "127.0.0.1:7101"), ("Members", "")).IsJoined);
+        Assert.True(OptionsTester.Accept(("Join", ""), ("Join:0", "127.0.0.1:7101")).IsJoined);
+    }
+
+    [Fact]
+    public void A_single_value_alongside_list_entries_is_ignored_with_a_warning()
+    {
+        var settings = OptionsTester.Accept(("Join", "127.0.0.1:7109"), ("Join:0", "127.0.0.1:7101"));
+
+        Assert.Equal([new IPEndPoint(IPAddress.Loopback, 7101)], settings.Join);
+        Assert.StartsWith("Failover:Join = '127.0.0.1:7109' is ignored", Assert.Single(settings.Advice), StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("Join:0", "", "must be host:port")]
+    [InlineData("Join", "http://n1:8080/failover", "is a URL, but members do not use HTTP between them")]
+    [InlineData("Join", "tcp://[fd00::1]:7101", "for example '[fd00::1]:7101'")]
+    [InlineData("Join", "n1:7101 n2:7101", "contains several addresses")]
+    [InlineData("Join", "[\"n1:7101\", \"n2:7101\"]", "cannot contain a JSON or YAML list")]
+    [InlineData("Join", "\"n1:7101,n2:7101\"", "the quotes are part of the value")]
+    [InlineData("Members", "host1:7101,host2:7101", "every voter needs a name")]
+    [InlineData("Members:n1", "host1:7101,host2:7101", "contains several addresses")]
+    [InlineData("ListenAddress", "http://*:7101", "for example '*:7101'")]
+    [InlineData("ListenAddress", "7101", "use '*:7101'")]
+    [InlineData("ListenAddress", "+:7101", "use '*:7101'")]
+    public void Other_forms_are_rejected_with_the_cause(string key, string value, string cause) =>
+        Assert.Contains(cause, OptionsTester.Refuse((key, value)).First(), StringComparison.Ordinal);
+}

@@ -1,0 +1,196 @@
+using System.Diagnostics.Metrics;
+using Failover.Diagnostics;
+using Failover.Driver;
+using Failover.Elections;
+using Failover.Leases;
+using Failover.Membership;
+using Failover.Operations;
+using Failover.Sessions;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Logging.Abstractions;
+using Microsoft.Extensions.Time.Testing;
+
+namespace Failover.Tests.Diagnostics;
+
+/// <summary>The meter "Failover": names, units, values and tags.</summary>
+public sealed class MetricsTests : IDisposable
+{
+    private readonly ServiceProvider _provider = new ServiceCollection().AddMetrics().BuildServiceProvider();
+    private readonly CurrentLease _lease = new();
+    private readonly ClusterFeed _feed = new();
+    private readonly FailoverMetrics _metrics;
+    private readonly List<string> _measurements = [];
+    private readonly MeterListener _listener = new();
+
+    public MetricsTests()
+    {
+        var factory = _provider.GetRequiredService<IMeterFactory>();
+        _metrics = new FailoverMetrics(() => _lease.Value?.Remaining, factory, "shop", () => _feed.State, () => new VoterHealth(5, ["n5"]));
+        _listener.InstrumentPublished = (instrument, listener) =>
+        {
+            if (instrument.Meter.Name == FailoverMetrics.MeterName && instrument.Meter.Scope == factory)
+            {
+                listener.EnableMeasurementEvents(instrument);
+            }
+        };
+        _listener.SetMeasurementEventCallback<long>((instrument, value, tags, _) => Note(instrument, value, tags));
+        _listener.SetMeasurementEventCallback<int>((instrument, value, tags, _) => Note(instrument, value, tags));
+        _listener.SetMeasurementEventCallback<double>((instrument, value, tags, _) => Note(instrument, value, tags));
+        _listener.Start();
+    }
+
+    [Fact]
+    public void A_late_renewal_is_counted_once_as_failed()
+    {
+        var time = new FakeTimeProvider();
+        using var watchdog = new LeaseWatchdog(time);
+        var keeper = new SessionLeaseKeeper(Timing.Default, time, watchdog, _lease, _metrics, NullLogger.Instance, _ => { });
+        var (session, lease) = (new SessionId("a", 1), TimeSpan.FromSeconds(2));
+
+        keeper.Extend(session, time.GetElapsedTime(0) + lease);
+        keeper.Extend(session, time.GetElapsedTime(0) + lease);
+        time.Advance(2 * lease);
+        keeper.Extend(session, time.GetElapsedTime(0) + lease);
+
+        Assert.Collection(_measurements, Result("confirmed"), Result("confirmed"), Result("failed"));
+
+        static Action<string> Result(string result) =>
+            measurement => Assert.Contains($"failover.renewal.result={result}", measurement, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void Everything_is_measured_with_its_unit_and_tags()
+    {
+        _metrics.Renewed(confirmed: true);
+        _metrics.Promoted(VacancyCause.CrashConfirmed, TimeSpan.FromMilliseconds(250));
+        _metrics.SessionsCounted(3);
+        _metrics.CoordinatorChanged();
+        _metrics.LeadershipBegan("orders");
+        _metrics.LeadershipEnded("orders");
+        _metrics.SnapshotSized(512);
+        _metrics.HandlerFailed("orders", "Audit");
+        _metrics.ServiceStuck("orders");
+        _metrics.StuckServiceEnded("orders");
+
+        Assert.Equal(
+            [
+                "failover.renewals {renewal} 1 failover.renewal.result=confirmed",
+                "failover.promotions {promotion} 1 failover.cause=crash_confirmed",
+                "failover.vacancy.duration s 0.25 failover.cause=crash_confirmed",
+                "failover.sessions {session} 3 ",
+                "failover.coordinator.changes {change} 1 ",
+                "failover.leadership.held {leadership} 1 failover.election=orders",
+                "failover.leadership.held {leadership} -1 failover.election=orders",
+                "failover.snapshot.size By 512 ",
+                "failover.handler.errors {error} 1 failover.election=orders,failover.handler=Audit",
+                "failover.service.stuck {service} 1 failover.election=orders",
+                "failover.service.stuck {service} -1 failover.election=orders",
+            ],
+            _measurements);
+    }
+
+    [Fact]
+    public void The_remaining_lease_is_observed_while_there_is_one()
+    {
+        _listener.RecordObservableInstruments();
+        Assert.Empty(_measurements);
+
+        var time = new ManualTime();
+        _lease.Value = new SessionLease(time, time.GetTimestampIn(TimeSpan.FromSeconds(2)), TimeSpan.FromSeconds(0.5));
+        _listener.RecordObservableInstruments();
+
+        Assert.Equal(["failover.lease.remaining s 1.5 "], _measurements);
+    }
+
+    [Fact]
+    public void Voters_are_counted_as_up_only_while_this_member_has_a_valid_lease()
+    {
+        var time = new ManualTime();
+        _metrics.Started([]);
+        _lease.Value = new SessionLease(time, time.GetTimestampIn(TimeSpan.FromSeconds(2)), TimeSpan.FromSeconds(0.5));
+        _listener.RecordObservableInstruments();
+        _lease.Value = null;
+        _listener.RecordObservableInstruments();
+
+        Assert.Equal(
+            [
+                "failover.voters {voter} 5 ", "failover.voters.up {voter} 4 ", "failover.voters.failure_tolerance {voter} 1 ",
+                "failover.voters {voter} 5 ", "failover.voters.up {voter} 0 ", "failover.voters.failure_tolerance {voter} 0 ",
+            ],
+            _measurements.Where(line => line.StartsWith("failover.voters", StringComparison.Ordinal)));
+    }
+
+    [Fact]
+    public void The_size_of_the_log_is_measured_when_it_is_collected()
+    {
+        var size = 4096L;
+        _metrics.LogSize = () => size;
+        _listener.RecordObservableInstruments();
+        size = 8192;
+        _listener.RecordObservableInstruments();
+
+        Assert.Equal(["failover.log.size By 4096 ", "failover.log.size By 8192 "], _measurements);
+    }
+
+    [Fact]
+    public void A_request_is_counted_as_open_while_it_waits_and_this_member_has_a_valid_lease()
+    {
+        var (time, session) = (new ManualTime(), new SessionId("n1", 1));
+        var lease = new SessionLease(time, time.GetTimestampIn(TimeSpan.FromSeconds(2)), TimeSpan.FromSeconds(0.5));
+        var evidence = new Evidence
+        {
+            Cause = VacancyCause.FirstElection,
+            LeaseHasRunOut = true,
+            Candidates = [],
+            Connected = 1,
+            Quorum = 1,
+            Members = 1,
+        };
+        Apply(new Command.OpenSession(new SessionState { Id = session, Process = Guid.Empty }));
+        Apply(new Command.Enrol(session, [new Enrolment("orders", 0, new PromotionPolicy { Name = PromotionPolicy.OperatorApprovedName })]));
+        Apply(new Command.OpenRequest("orders", 0, _feed.State.Elections["orders"].PolicyRevision, session, "asked", evidence));
+
+        _lease.Value = lease;
+        Assert.Equal("failover.requests.open {request} 1 failover.election=orders", Observe());
+        _lease.Value = null;
+        Assert.Equal("failover.requests.open {request} 0 failover.election=orders", Observe());
+        _lease.Value = lease;
+        Apply(new Command.CloseRequest("orders", 1, "no longer needed"));
+        Assert.Equal("failover.requests.open {request} 0 failover.election=orders", Observe());
+
+        // The series of a removed election ends, but not at 1, which an exporter could repeat.
+        Apply(new Command.OpenRequest("orders", 0, _feed.State.Elections["orders"].PolicyRevision, session, "asked", evidence));
+        Assert.Equal("failover.requests.open {request} 1 failover.election=orders", Observe());
+        Apply(new Command.CloseSession(session, VacancyCause.Goodbye, "stopped"));
+        Apply(new Command.Remove("orders", new OperatorNote("ann", "renamed", "key")));
+        Assert.Equal("failover.requests.open {request} 0 failover.election=orders", Observe());
+        _measurements.Clear();
+        _listener.RecordObservableInstruments();
+        Assert.DoesNotContain(_measurements, line => line.Contains("orders", StringComparison.Ordinal));
+
+        void Apply(Command command) =>
+            _feed.State = StateMachine.Apply(_feed.State, _feed.State.Index + 1, 1, new LogEntry("n1", default, [command])).State;
+
+        string Observe()
+        {
+            _measurements.Clear();
+            _listener.RecordObservableInstruments();
+            return Assert.Single(_measurements, line => line.StartsWith("failover.requests.open", StringComparison.Ordinal));
+        }
+    }
+
+    public void Dispose()
+    {
+        _listener.Dispose();
+        _metrics.Dispose();
+        _provider.Dispose();
+    }
+
+    private void Note<T>(Instrument instrument, T value, ReadOnlySpan<KeyValuePair<string, object?>> tags)
+        where T : struct, IFormattable
+    {
+        Assert.Equal(new KeyValuePair<string, object?>("failover.cluster", "shop"), tags[0]);
+        var list = string.Join(",", tags[1..].ToArray().Select(tag => $"{tag.Key}={tag.Value}"));
+        _measurements.Add(FormattableString.Invariant($"{instrument.Name} {instrument.Unit} {value} {list}"));
+    }
+}

@@ -1,0 +1,65 @@
+using Failover.Driver;
+using Failover.Serialization;
+using Failover.Sessions;
+using Failover.Transport;
+
+namespace Failover.Tests.Driver;
+
+/// <summary>What other members send waits for the driver's loop, and only so much of it.</summary>
+public sealed class ChannelTableTests
+{
+    [Fact]
+    public async Task A_member_that_sends_faster_than_the_loop_takes_it_has_to_wait()
+    {
+        const int Messages = 20_000;
+        var inbox = new Inbox(TimeProvider.System);
+        var channel = new EagerChannel(Messages);
+        var (received, closed) = (0, false);
+        new ChannelTable(inbox).Add(channel, (_, _, _) => received++, (_, _, _, _) => closed = true);
+
+        // The loop is busy: what it takes is not done yet. One input more than there are messages is the wait for it, or the end.
+        List<Input> inputs = [];
+        while (inputs.Count <= channel.Read)
+        {
+            inbox.Take(inputs, timeout: null);
+        }
+
+        Assert.InRange(channel.Read, 1, Messages / 10);
+        inputs.ForEach(input => input.Handle(default));
+        while (!closed)
+        {
+            inputs.Clear();
+            inbox.Take(inputs, timeout: null);
+            inputs.ForEach(input => input.Handle(default));
+        }
+
+        Assert.Equal(Messages, received);
+    }
+
+    /// <summary>Has the next message at once, always.</summary>
+    private sealed class EagerChannel(int messages) : IFrameChannel
+    {
+        private int _read;
+
+        public int Read => Volatile.Read(ref _read);
+
+        public PeerIdentity Remote { get; } = new("n2", Guid.NewGuid());
+
+        public string? CloseReason => null;
+
+        public bool TrySend(ReadOnlyMemory<byte> frame) => true;
+
+        public async IAsyncEnumerable<ReadOnlyMemory<byte>> ReadAllAsync([System.Runtime.CompilerServices.EnumeratorCancellation] CancellationToken cancellationToken)
+        {
+            await Task.CompletedTask;
+            var frame = CoreCodec.Encode(new SessionMessage.Query("why", "orders", 1));
+            for (var message = 0; message < messages; message++)
+            {
+                Interlocked.Increment(ref _read);
+                yield return frame;
+            }
+        }
+
+        public ValueTask DisposeAsync() => ValueTask.CompletedTask;
+    }
+}

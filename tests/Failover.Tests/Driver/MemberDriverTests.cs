@@ -1,0 +1,322 @@
+using System.Net;
+using System.Security.Cryptography;
+using System.Threading.Channels;
+using Failover.Coordination;
+using Failover.Diagnostics;
+using Failover.Driver;
+using Failover.Elections;
+using Failover.Leases;
+using Failover.Membership;
+using Failover.Operations;
+using Failover.Raft;
+using Failover.Serialization;
+using Failover.Sessions;
+using Failover.Storage;
+using Failover.Transport;
+using Microsoft.AspNetCore.Connections;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Logging.Abstractions;
+using Microsoft.Extensions.Time.Testing;
+
+namespace Failover.Tests.Driver;
+
+public sealed class MemberDriverTests
+{
+    private static readonly Guid OwnProcess = Guid.NewGuid();
+
+    [Fact]
+    public async Task An_entry_that_could_not_even_be_appended_does_not_end_the_coordinators_decisions()
+    {
+        await using var port = new ClusterPort(
+            new ClusterPortOptions
+            {
+                ClusterId = "test",
+                Self = "a",
+                Process = OwnProcess,
+                Members = new Dictionary<string, EndPoint> { ["a"] = new IPEndPoint(IPAddress.Loopback, 1) },
+            },
+            new NoNetwork(),
+            () => 1,
+            new NullEpochRegistry(),
+            TimeProvider.System,
+            NullLogger.Instance);
+        await using var parts = new Parts(port, TimeProvider.System, "a");
+        var driver = parts.Driver;
+        await using var log = new TooNarrowLog();
+        driver.Start(log);
+
+        driver.OnCoordinatorChanged("a");
+        driver.OnBecameCoordinator(1);
+
+        await log.SecondTry.WaitAsync(TimeSpan.FromSeconds(60), TimeProvider.System, TestContext.Current.CancellationToken);
+        await driver.CloseAsync();
+    }
+
+    [Fact]
+    public async Task A_dial_that_is_not_answered_is_given_up_before_the_lease_runs_out_and_the_next_is_given_longer()
+    {
+        var time = new FakeTimeProvider();
+        await using var port = new SilentPort();
+        await using var parts = new Parts(port, time, "a", "b");
+        await using var log = new TooNarrowLog();
+        parts.Driver.Start(log);
+        parts.Driver.OnCoordinatorChanged("b");
+
+        foreach (var limit in new[] { 250, 500, 1_000, 1_000 })
+        {
+            var dial = await port.Dials.ReadAsync(TestContext.Current.CancellationToken);
+            time.Advance(TimeSpan.FromMilliseconds(limit - 1));
+            Assert.False(dial.IsCancellationRequested);
+            time.Advance(TimeSpan.FromMilliseconds(1));
+            Assert.True(dial.IsCancellationRequested);
+        }
+
+        await parts.Driver.CloseAsync();
+    }
+
+    [Fact]
+    public async Task A_session_handshake_may_take_half_the_lease()
+    {
+        var time = new FakeTimeProvider();
+        await using var port = new SilentPort { AcceptsConnections = true };
+        await using var parts = new Parts(port, time, "a", "b");
+        await using var log = new TooNarrowLog();
+        parts.Driver.Start(log);
+        parts.Driver.OnCoordinatorChanged("b");
+
+        var attempt = await port.Dials.ReadAsync(TestContext.Current.CancellationToken);
+        time.Advance(TimeSpan.FromMilliseconds(999));
+        Assert.False(attempt.IsCancellationRequested);
+        time.Advance(TimeSpan.FromMilliseconds(1));
+        Assert.True(attempt.IsCancellationRequested);
+
+        await parts.Driver.CloseAsync();
+    }
+
+    [Fact]
+    public async Task The_coordinator_is_dialled_again_whatever_went_wrong()
+    {
+        await using var port = new SilentPort { Error = new CryptographicException("Something is wrong with a certificate.") };
+        await using var parts = new Parts(port, TimeProvider.System, "a", "b");
+        await using var log = new TooNarrowLog();
+        parts.Driver.Start(log);
+        parts.Driver.OnCoordinatorChanged("b");
+
+        for (var dial = 1; dial <= 3; dial++)
+        {
+            await port.Dials.ReadAsync(TestContext.Current.CancellationToken).AsTask().Soon();
+        }
+
+        await parts.Driver.CloseAsync();
+    }
+
+    [Fact]
+    public async Task What_is_asked_of_a_driver_that_has_stopped_or_stops_is_answered_at_once()
+    {
+        await using var port = new SilentPort();
+        await using var parts = new Parts(port, TimeProvider.System, "a", "b");
+        await using var log = new TooNarrowLog();
+        parts.Driver.Start(log);
+        var (calls, cancellation) = (parts.Driver.Calls, TestContext.Current.CancellationToken);
+        var command = new OperatorCommand.ResumeElection("e", new OperatorNote("ann", null, "key"));
+        var (waiting, asking) = (calls.ExecuteAsync(command, cancellation), calls.ExplainAsync("e", cancellation));
+
+        await parts.Driver.CloseAsync();
+
+        Assert.Equal(default, await waiting.Soon());
+        await Assert.ThrowsAsync<FailoverException>(asking.Soon);
+        Assert.Equal(default, await calls.ExecuteAsync(command, cancellation).Soon());
+        await Assert.ThrowsAsync<FailoverException>(() => calls.ExplainAsync("e", cancellation).Soon());
+        Assert.False(await calls.ConfirmAsync("e", 1, cancellation).Soon());
+    }
+
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task A_session_does_not_expire_while_its_renewal_waits_in_the_inbox(bool renews)
+    {
+        var time = new FakeTimeProvider();
+        var accepted = Channel.CreateUnbounded<IFrameChannel>();
+        await using var port = new SilentPort { AcceptedSessions = accepted.Reader };
+        await using var parts = new Parts(port, time, "a", "b");
+        await using var log = new TooNarrowLog();
+        var driver = parts.Driver;
+        driver.Start(log);
+        var session = OpenSessionOfB(driver);
+        driver.OnBecameCoordinator(1);
+        await using var channel = new ScriptedChannel(new PeerIdentity("b", session.Process));
+        accepted.Writer.TryWrite(channel);
+        await channel.DeliverAsync(new SessionMessage.Hello(session));
+
+        using (await BlockAsync(driver))
+        {
+            await channel.DeliverAsync(new SessionMessage.Seen("a", Reachability.Answers, HeardMsAgo: null));
+            await (renews ? channel.DeliverAsync(new SessionMessage.Renew(1, 0, null, false, false)) : Task.CompletedTask);
+            time.Advance(TimeSpan.FromSeconds(2.1));
+        }
+
+        await driver.CloseAsync();
+        Assert.Equal(!renews, log.Proposed.Any(command => command is Command.CloseSession));
+    }
+
+    [Fact]
+    public async Task The_driver_is_busy_since_its_oldest_input_arrived()
+    {
+        var time = new FakeTimeProvider();
+        await using var port = new SilentPort();
+        await using var parts = new Parts(port, time, "a", "b");
+        await using var log = new TooNarrowLog();
+        parts.Driver.Start(log);
+        TimeSpan arrivedAt;
+        Task<IDisposable> later;
+        using (await BlockAsync(parts.Driver))
+        {
+            time.Advance(TimeSpan.FromSeconds(1));
+            arrivedAt = time.GetElapsedTime(0);
+            parts.Driver.OnCeasedCoordinator(1);
+            time.Advance(TimeSpan.FromSeconds(1));
+            later = BlockAsync(parts.Driver);
+        }
+
+        using (await later)
+        {
+            Assert.Equal(arrivedAt, parts.Driver.BusySince);
+        }
+
+        await parts.Driver.CloseAsync();
+    }
+
+    [Fact]
+    public async Task A_closed_driver_stops_watching_its_peers()
+    {
+        await using var port = new SilentPort();
+        await using var parts = new Parts(port, new FakeTimeProvider(), "a", "b");
+        await using var log = new TooNarrowLog();
+        parts.Driver.Start(log);
+        OpenSessionOfB(parts.Driver);
+        await parts.Driver.SettleAsync();
+
+        await parts.Driver.CloseAsync();
+
+        Assert.True(Assert.Single(port.Watches).IsCancellationRequested);
+    }
+
+    private static SessionState OpenSessionOfB(MemberDriver driver)
+    {
+        var session = new SessionState { Id = new SessionId("b", 1), Process = Guid.NewGuid(), EndPoint = "127.0.0.1:2" };
+        var entry = new LogEntry("a", DateTimeOffset.UnixEpoch, [new Command.OpenSession(session)]);
+        driver.StateMachine.Apply(new LogPosition(1, 1), CoreCodec.Encode(entry));
+        return session;
+    }
+
+    /// <summary>Keeps the driver's thread in one input, its failure callback, until the result is disposed.</summary>
+    private static async Task<IDisposable> BlockAsync(MemberDriver driver)
+    {
+        var entered = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        var block = new Block();
+        driver.Failed = _ =>
+        {
+            entered.SetResult();
+            block.Wait();
+        };
+        driver.OnFailed(new IOException("a test"));
+        await entered.Task.Soon();
+        return block;
+    }
+
+    private sealed class Block : IDisposable
+    {
+        private readonly TaskCompletionSource _ended = new();
+
+        public void Wait() => _ended.Task.GetAwaiter().GetResult();
+
+        public void Dispose() => _ended.SetResult();
+    }
+
+    /// <summary>A driver of member "a", with a lease of 2 s and no pause between dials.</summary>
+    private sealed class Parts : IAsyncDisposable
+    {
+        private readonly LeaseWatchdog _watchdog = new(TimeProvider.System);
+        private readonly CurrentLease _lease = new();
+        private readonly FailoverMetrics _metrics;
+        private readonly ServiceProvider _services = new ServiceCollection().BuildServiceProvider();
+
+        public Parts(IClusterPort port, TimeProvider time, params string[] members)
+        {
+            _metrics = new FailoverMetrics(() => _lease.Value?.Remaining);
+            Driver = new MemberDriver(
+                new DriverSettings(
+                    new MemberSettings { Member = "a", Process = OwnProcess, Timing = Timing.Default, RetryDelay = TimeSpan.Zero },
+                    new CoordinatorSettings { Self = "a", Members = members, Timing = Timing.Default }),
+                port,
+                time,
+                _watchdog,
+                _lease,
+                _metrics,
+                new ClusterFeed(),
+                new PromotionPolicyInvoker(_services, TimeSpan.FromSeconds(1), TimeProvider.System, NullLogger.Instance),
+                NullLogger.Instance);
+        }
+
+        public MemberDriver Driver { get; }
+
+        public async ValueTask DisposeAsync()
+        {
+            _watchdog.Dispose();
+            _metrics.Dispose();
+            await _services.DisposeAsync();
+        }
+    }
+
+    /// <summary>A log for which every entry is too long.</summary>
+    private sealed class TooNarrowLog : IReplicatedLog
+    {
+        private readonly TaskCompletionSource _second = new(TaskCreationOptions.RunContinuationsAsynchronously);
+        private int _tries;
+
+        public Task SecondTry => _second.Task;
+
+        /// <summary>Written by the driver's thread: read it after the driver has closed.</summary>
+        public List<Command> Proposed { get; } = [];
+
+        public long RaftTerm => 0;
+
+        public Task StartAsync(CancellationToken cancellationToken) => Task.CompletedTask;
+
+        public Task<long> ProposeAsync(ReadOnlyMemory<byte> entry, long raftTerm, CancellationToken cancellationToken)
+        {
+            Proposed.AddRange(CoreCodec.DecodeEntry(entry.Span).Commands);
+            if (Interlocked.Increment(ref _tries) == 2)
+            {
+                _second.SetResult();
+            }
+
+            throw new ArgumentOutOfRangeException(nameof(entry));
+        }
+
+        public Task<bool> ConfirmLeadershipAsync(long raftTerm, bool isUrgent, CancellationToken cancellationToken) => Task.FromResult(true);
+
+        public Task ResignAsync(CancellationToken cancellationToken) => Task.CompletedTask;
+
+        public void ReplaceCoordinator(string coordinator, long? raftTerm, int rank) => throw new NotSupportedException();
+
+        public ValueTask DisposeAsync() => ValueTask.CompletedTask;
+    }
+
+    /// <summary>A member that is alone never uses it.</summary>
+    private sealed class NoNetwork : IClusterNetwork
+    {
+        public ValueTask<ConnectionContext> ConnectAsync(EndPoint endpoint, CancellationToken cancellationToken = default) => throw new NotSupportedException();
+
+        public ValueTask<IConnectionListener> BindAsync(EndPoint endpoint, CancellationToken cancellationToken = default) => throw new NotSupportedException();
+    }
+
+    private sealed class NullEpochRegistry : IEpochRegistry
+    {
+        public ValueTask<SenderCheckResult> CheckSenderAsync(PeerIdentity sender, bool wait, CancellationToken cancellationToken) => new(SenderCheckResult.Itself);
+
+        public EpochExchange For(string member) => default;
+
+        public EpochVerdict Hear(string member, EpochExchange marks) => EpochVerdict.Fits;
+    }
+}

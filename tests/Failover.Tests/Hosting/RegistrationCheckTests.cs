@@ -1,0 +1,132 @@
+using Failover.Hosting;
+using Failover.Leaderships;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Hosting;
+using Microsoft.Extensions.Logging;
+
+namespace Failover.Tests.Hosting;
+
+/// <summary>What is found when the host starts and everything that the application registered is known.</summary>
+public sealed class RegistrationCheckTests : IDisposable
+{
+    private readonly LogRecorder _logs = new();
+
+    public static TheoryData<string, Action<IServiceCollection>> OtherRegistrations { get; } = new()
+    {
+        { nameof(Mailer), services => services.AddHostedService<Mailer>() },
+        { nameof(Mailer), services => services.AddSingleton<Mailer>().AddHostedService(provider => provider.GetRequiredService<Mailer>()) },
+        { nameof(Mailer), services => services.AddSingleton<IHostedService>(_ => new Mailer()) },
+        { nameof(Mailer), services => services.AddSingleton<IHostedService>(new Mailer()) },
+        { nameof(Mailer), services => services.AddTransient<IHostedService, Mailer>() },
+        { nameof(FastMailer), services => services.AddHostedService<FastMailer>() },
+    };
+
+    public void Dispose() => _logs.Dispose();
+
+    [Theory]
+    [MemberData(nameof(OtherRegistrations), DisableDiscoveryEnumeration = true)]
+    public async Task A_job_of_the_leader_that_would_run_on_every_member_is_refused_however_it_is_registered(
+        string type, Action<IServiceCollection> register)
+    {
+        using var before = Build(services =>
+        {
+            register(services);
+            Add(services);
+        });
+        using var after = Build(services =>
+        {
+            Add(services);
+            register(services);
+        });
+
+        foreach (var host in new[] { before, after })
+        {
+            var error = await Assert.ThrowsAsync<FailoverException>(() => host.StartAsync(TestContext.Current.CancellationToken));
+            Assert.StartsWith("AddLeaderHostedService<Mailer>(\"mail\") runs Mailer on the leader only, but ", error.Message, StringComparison.Ordinal);
+            Assert.Contains($"AddHostedService<{type}>() was also called", error.Message, StringComparison.Ordinal);
+            Assert.EndsWith($"or whatever else registers {type} as an IHostedService.", error.Message, StringComparison.Ordinal);
+        }
+
+        // The one registration that is refused where it is made.
+        static void Add(IServiceCollection services)
+        {
+            var isFirst = !services.Any(service => service.ImplementationType == typeof(Mailer) && service.ServiceType == typeof(IHostedService));
+            var failover = services.AddFailover().AddElection("mail");
+            if (isFirst)
+            {
+                failover.AddLeaderHostedService<Mailer>("mail");
+            }
+            else
+            {
+                Assert.Throws<ArgumentException>(() => failover.AddLeaderHostedService<Mailer>("mail"));
+                failover.AddLeaderService<HostedLeaderService<Mailer>>("mail");
+            }
+        }
+    }
+
+    [Fact]
+    public async Task Other_hosted_services_do_not_matter()
+    {
+        using var host = Build(services => services
+            .AddHostedService<Other>()
+            .AddFailover(options => options.Witness = false).AddElection("mail").AddLeaderHostedService<Mailer>("mail"));
+
+        host.Services.GetRequiredService<RegistrationCheck>().Run();
+
+        Assert.Empty(_logs.TakeIds());
+    }
+
+    [Fact]
+    public async Task A_leader_service_that_cannot_be_created_is_named_before_anybody_leads()
+    {
+        using var host = Build(services => services
+            .AddSingleton<Catalogue>()
+            .AddFailover()
+            .AddElection("mail")
+            .AddLeaderService<Importer>("mail")
+            .AddLeaderHostedService<Mailer>("mail"));
+
+        host.Services.GetRequiredService<RegistrationCheck>().Run();
+
+        Assert.Equal(
+            (LogLevel.Error, "AddLeaderService<Importer>(\"mail\"): Importer will fail whenever this member leads, because no service of type " +
+                "IShelf is registered. Register one."),
+            await _logs.NextAsync(1211));
+        Assert.Empty(_logs.TakeIds());
+    }
+
+    private IHost Build(Action<IServiceCollection> configure)
+    {
+        var builder = Host.CreateEmptyApplicationBuilder(new HostApplicationBuilderSettings { EnvironmentName = "Production" });
+        builder.Services.AddSingleton<ILoggerProvider>(_logs);
+        builder.Logging.AddFilter("Microsoft", LogLevel.None);
+        configure(builder.Services);
+        return builder.Build();
+    }
+
+    private class Mailer : BackgroundService
+    {
+        protected override Task ExecuteAsync(CancellationToken stoppingToken) => Task.CompletedTask;
+    }
+
+    private sealed class FastMailer : Mailer;
+
+    private sealed class Other : BackgroundService
+    {
+        protected override Task ExecuteAsync(CancellationToken stoppingToken) => Task.CompletedTask;
+    }
+
+    private sealed class Importer(ILogger<Importer> logger, IServiceProvider provider, IEnumerable<Catalogue> all, Catalogue catalogue, int size = 1)
+        : LeaderService
+    {
+        protected internal override Task ExecuteAsync(Leadership leadership, CancellationToken lost) =>
+            Task.FromResult((logger, provider, all, catalogue, size));
+    }
+
+    private sealed class Catalogue(Catalogue.IShelf shelf)
+    {
+        internal interface IShelf;
+
+        public IShelf Shelf { get; } = shelf;
+    }
+}

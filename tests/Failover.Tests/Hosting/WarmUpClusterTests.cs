@@ -1,0 +1,51 @@
+using System.Collections.Concurrent;
+using System.Diagnostics;
+using System.Diagnostics.Metrics;
+using Failover.Hosting;
+
+namespace Failover.Tests.Hosting;
+
+public sealed class WarmUpClusterTests
+{
+    /// <summary>It compiles the right code only if one leader crashes there, another stops, and each is followed.</summary>
+    [Fact]
+    public async Task Goes_through_a_crash_and_a_stop_of_which_nobody_hears()
+    {
+        var heard = new ConcurrentBag<string>();
+        using var traces = new ActivityListener
+        {
+            ShouldListenTo = source => source.Name == "Failover",
+            Sample = (ref ActivityCreationOptions<ActivityContext> _) => ActivitySamplingResult.AllData,
+            ActivityStopped = activity => Hear(activity.OperationName, activity.TagObjects),
+        };
+        ActivitySource.AddActivityListener(traces);
+        using var metrics = new MeterListener
+        {
+            InstrumentPublished = (instrument, listener) =>
+            {
+                if (instrument.Meter.Name == "Failover")
+                {
+                    listener.EnableMeasurementEvents(instrument);
+                }
+            },
+        };
+        metrics.SetMeasurementEventCallback<long>((instrument, _, tags, _) => Hear(instrument.Name, tags.ToArray()));
+        metrics.SetMeasurementEventCallback<double>((instrument, _, tags, _) => Hear(instrument.Name, tags.ToArray()));
+        metrics.Start();
+
+        await using (var cluster = new WarmUpCluster())
+        {
+            await cluster.RunAsync(TestContext.Current.CancellationToken);
+        }
+
+        Assert.Empty(heard);
+
+        void Hear(string name, IEnumerable<KeyValuePair<string, object?>> tags)
+        {
+            if (tags.Any(tag => tag is { Key: "failover.election", Value: WarmUpCluster.Election }))
+            {
+                heard.Add(name);
+            }
+        }
+    }
+}

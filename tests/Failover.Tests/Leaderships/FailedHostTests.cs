@@ -1,0 +1,86 @@
+using Failover.Leaderships;
+using Microsoft.Extensions.Hosting;
+
+namespace Failover.Tests.Leaderships;
+
+/// <summary>A host that ends after a failure is started again by whatever watches over it.</summary>
+[Collection<RunsAlone>]
+public sealed class FailedHostTests : IDisposable
+{
+    private readonly int _exitCode = Environment.ExitCode;
+    private readonly Lifetime _lifetime = new();
+    private readonly RecordingTerminator _terminator = new(new ManualTime());
+
+    public void Dispose()
+    {
+        Environment.ExitCode = _exitCode;
+        _lifetime.Dispose();
+    }
+
+    [Theory]
+    [InlineData(0, 1)]
+    [InlineData(3, 3)]
+    public void The_exit_code_tells_of_the_failure_unless_the_application_chose_one(int chosen, int expected)
+    {
+        Environment.ExitCode = chosen;
+
+        new FailedHost(_terminator, new ConsoleLifetime(), _lifetime).Stop("The disk is gone.");
+        _lifetime.End();
+
+        Assert.Equal(expected, Environment.ExitCode);
+        Assert.True(_lifetime.IsStopping);
+        Assert.False(_terminator.Terminated.IsCompleted);
+    }
+
+    [Fact]
+    public void A_member_that_only_warms_up_leaves_the_exit_code_alone()
+    {
+        Environment.ExitCode = 0;
+
+        new FailedHost(_terminator).Stop("The temporary directory is full.");
+
+        Assert.Equal(0, Environment.ExitCode);
+    }
+
+    [Fact]
+    public async Task A_windows_service_ends_when_everything_has_stopped_and_before_windows_is_told()
+    {
+        new FailedHost(_terminator, new ServiceOfTheApplication(), _lifetime).Stop("The disk is gone.");
+        Assert.False(_terminator.Terminated.IsCompleted);
+
+        _lifetime.End();
+
+        Assert.StartsWith("The disk is gone. Terminating the process without", await _terminator.Terminated.Soon(), StringComparison.Ordinal);
+    }
+
+    private class ConsoleLifetime : IHostLifetime
+    {
+        public Task WaitForStartAsync(CancellationToken cancellationToken) => Task.CompletedTask;
+
+        public Task StopAsync(CancellationToken cancellationToken) => Task.CompletedTask;
+    }
+
+    /// <summary>Named like the one of Microsoft.Extensions.Hosting.WindowsServices, which applications derive from.</summary>
+    private class WindowsServiceLifetime : ConsoleLifetime;
+
+    private sealed class ServiceOfTheApplication : WindowsServiceLifetime;
+
+    private sealed class Lifetime : IHostApplicationLifetime, IDisposable
+    {
+        private readonly CancellationTokenSource _stopped = new();
+
+        public bool IsStopping { get; private set; }
+
+        public CancellationToken ApplicationStarted => CancellationToken.None;
+
+        public CancellationToken ApplicationStopping => CancellationToken.None;
+
+        public CancellationToken ApplicationStopped => _stopped.Token;
+
+        public void StopApplication() => IsStopping = true;
+
+        public void End() => _stopped.Cancel();
+
+        public void Dispose() => _stopped.Dispose();
+    }
+}

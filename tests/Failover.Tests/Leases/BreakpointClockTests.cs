@@ -1,0 +1,92 @@
+using Failover.Leases;
+
+namespace Failover.Tests.Leases;
+
+/// <summary>A debugger that holds the process does not end the leadership whose work is looked at.</summary>
+public sealed class BreakpointClockTests
+{
+    private static readonly TimeSpan Lease = TimeSpan.FromSeconds(2);
+
+    private readonly PausedTime _time = new();
+    private bool _isDebugged;
+
+    [Fact]
+    public void A_lease_outlives_a_breakpoint_also_where_the_debugger_was_attached_later()
+    {
+        var clock = new BreakpointClock(_time, () => _isDebugged);
+        var lease = new SessionLease(clock, clock.GetTimestamp() + clock.ToTimestampTicks(Lease), TimeSpan.Zero);
+        _isDebugged = true;
+        Assert.True(lease.IsRunning);
+
+        _time.Pass(TimeSpan.FromMinutes(5));
+
+        Assert.True(lease.IsRunning);
+        Assert.Equal(Lease, lease.Remaining);
+        for (var looks = 0; looks < 20; looks++)
+        {
+            Assert.True(lease.IsRunning);
+            _time.PassAndLook(TimeSpan.FromMilliseconds(100));
+        }
+
+        Assert.False(lease.IsRunning);
+    }
+
+    [Fact]
+    public void Without_a_debugger_a_pause_counts()
+    {
+        var clock = new BreakpointClock(_time, () => _isDebugged);
+        var lease = new SessionLease(clock, clock.GetTimestamp() + clock.ToTimestampTicks(Lease), TimeSpan.Zero);
+
+        _time.Pass(Lease);
+
+        Assert.False(lease.IsRunning);
+    }
+
+    [Fact]
+    public void Time_never_goes_back_when_the_debugger_is_attached_or_detached()
+    {
+        var clock = new BreakpointClock(_time, () => _isDebugged);
+        var last = clock.GetTimestamp();
+        for (var step = 0; step < 8; step++)
+        {
+            _isDebugged = !_isDebugged;
+            _time.PassAndLook(TimeSpan.FromMilliseconds(step % 3 == 0 ? 5_000 : 50));
+            Assert.InRange(clock.GetTimestamp(), last, long.MaxValue);
+            last = clock.GetTimestamp();
+        }
+    }
+
+    /// <summary>Time during which timers may stand still, as at a breakpoint.</summary>
+    private sealed class PausedTime : TimeProvider
+    {
+        private long _now = 1;
+        private TimerCallback? _look;
+
+        public override long TimestampFrequency => TimeSpan.TicksPerSecond;
+
+        public override long GetTimestamp() => _now;
+
+        public void Pass(TimeSpan time) => _now += time.Ticks;
+
+        public void PassAndLook(TimeSpan time)
+        {
+            Pass(time);
+            _look?.Invoke(null);
+        }
+
+        public override ITimer CreateTimer(TimerCallback callback, object? state, TimeSpan dueTime, TimeSpan period)
+        {
+            _look = callback;
+            return new Handle(this);
+        }
+
+        private sealed class Handle(PausedTime time) : ITimer
+        {
+            public bool Change(TimeSpan dueTime, TimeSpan period) => true;
+
+            public void Dispose() => time._look = null;
+
+            public ValueTask DisposeAsync() => ValueTask.CompletedTask;
+        }
+    }
+}

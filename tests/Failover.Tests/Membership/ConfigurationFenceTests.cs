@@ -1,0 +1,51 @@
+using System.Collections.Immutable;
+using Failover.Elections;
+using Failover.Membership;
+using Failover.Operations;
+using Failover.Serialization;
+using Failover.Storage;
+
+namespace Failover.Tests.Membership;
+
+/// <summary>See docs/design/membership.md: what follows the end of a list of members in its log counts for nothing.</summary>
+public sealed class ConfigurationFenceTests
+{
+    private readonly ClusterStateMachine _machine = new((_, _) => { }, _ => { });
+    private readonly List<FinalSnapshot> _ended = [];
+
+    [Fact]
+    public void Nothing_is_applied_after_the_end_of_a_list_whether_it_comes_as_an_entry_or_a_snapshot()
+    {
+        var listed = new ConfigurationFence(_machine, next => next.Generation > VoterList.First, _ended.Add);
+        listed.Apply(new LogPosition(1, 1), Change(2, "a", "b"));
+        Assert.True(listed.IsOver);
+
+        listed.Apply(new LogPosition(2, 1), Change(3, "a"));
+        listed.Restore(new LogPosition(9, 1), CoreCodec.Encode(ClusterState.Initial with { Index = 9 }));
+
+        var taken = Assert.Single(_ended);
+        Assert.Equal(new LogPosition(1, 1), taken.Position);
+        Assert.Equal(["a", "b"], taken.Voters.Names);
+        Assert.Equal(1, CoreCodec.DecodeState(taken.State.Span).Index);
+        Assert.Equal(1, _machine.State.Index);
+    }
+
+    [Fact]
+    public void The_next_log_begins_at_the_index_of_the_state_even_if_a_snapshot_claims_a_later_one()
+    {
+        var sender = new ClusterStateMachine((_, _) => { }, _ => { });
+        sender.Apply(new LogPosition(4, 1), Change(2, "a", "b"));
+
+        new ConfigurationFence(_machine, next => next.Generation > VoterList.First, _ended.Add).Restore(
+            new LogPosition(6, 1), sender.CreateSnapshot());
+
+        Assert.Equal(new LogPosition(4, 1), Assert.Single(_ended).Position);
+    }
+
+    private static byte[] Change(long generation, params ImmutableArray<string> members)
+    {
+        var by = new OperatorNote("ann", "a test", $"to {generation}", "password");
+        var next = new VoterList(generation, [.. members.Select(member => new Voter(member, $"{member}:1"))], by);
+        return CoreCodec.Encode(new LogEntry("a", DateTimeOffset.UnixEpoch, [new Command.ChangeVoters(["a", "b", "c"], next)]));
+    }
+}

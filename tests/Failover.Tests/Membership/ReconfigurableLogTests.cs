@@ -1,0 +1,100 @@
+using Failover.Diagnostics;
+using Failover.Elections;
+using Failover.Hosting;
+using Failover.Membership;
+using Failover.Operations;
+using Failover.Raft;
+using Failover.Serialization;
+using Failover.Transport;
+using Microsoft.Extensions.Logging.Abstractions;
+
+namespace Failover.Tests.Membership;
+
+/// <summary>A member's log goes on when the list of those that vote is another.</summary>
+[Collection<RunsAlone>]
+public sealed class ReconfigurableLogTests : IDisposable
+{
+    private readonly DirectoryInfo _directory = Directory.CreateTempSubdirectory("failover-member-log-");
+    private readonly MemberNetwork.Port _port = new MemberNetwork().Join("a");
+    private readonly RecordingObserver _observer = new();
+
+    private static CancellationToken Token => TestContext.Current.CancellationToken;
+
+    public void Dispose()
+    {
+        _port.Dispose();
+        _directory.Delete(recursive: true);
+    }
+
+    /// <summary>
+    /// See docs/design/membership.md, rule 3. The next list may have a coordinator already, while the log in which this member coordinates is about to close.
+    /// </summary>
+    [Fact]
+    public async Task Once_its_list_has_ended_a_coordinator_confirms_no_renewal_and_decides_nothing()
+    {
+        await using var log = Create();
+        using var closes = new ManualResetEventSlim();
+        var hasEnded = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        Failpoints.Reached = step =>
+        {
+            if (step == Failpoint.ListEnded)
+            {
+                hasEnded.SetResult();
+                closes.Wait(Token);
+            }
+        };
+        try
+        {
+            log.Open();
+            await log.StartAsync(Token);
+            var before = await LeadsAfterAsync(0);
+            Assert.True(await log.ConfirmLeadershipAsync(before, isUrgent: true, Token));
+            await log.ProposeAsync(MoveTo(2), before, Token);
+            await hasEnded.Task.WaitAsync(Token);
+
+            Assert.Equal(before, _observer.LeadsIn);
+            Assert.False(await log.ConfirmLeadershipAsync(before, isUrgent: true, Token));
+            await Assert.ThrowsAsync<NotCoordinatorException>(() => log.ProposeAsync(MoveTo(3), before, Token));
+
+            closes.Set();
+            var after = await LeadsAfterAsync(before);
+            Assert.True(await log.ConfirmLeadershipAsync(after, isUrgent: true, Token));
+            Assert.Equal(2, log.Membership.Generation);
+        }
+        finally
+        {
+            closes.Set();
+            Failpoints.Reached = null;
+        }
+    }
+
+    private async Task<long> LeadsAfterAsync(long raftTerm)
+    {
+        await _observer.Changed.UntilAsync(() => _observer.LeadsIn > raftTerm, $"it leads after Raft term {raftTerm}");
+        return _observer.LeadsIn!.Value;
+    }
+
+    private static byte[] MoveTo(long generation)
+    {
+        var by = new OperatorNote("ann", "a test", $"to {generation}", "password");
+        var next = new VoterList(generation, [new Voter("a", $"127.0.0.1:{generation}")], by);
+        return CoreCodec.Encode(new LogEntry("a", DateTimeOffset.UnixEpoch, [new Command.ChangeVoters(["a"], next)]));
+    }
+
+    private ReconfigurableLog Create()
+    {
+        var options = new FailoverOptions { ClusterId = "test", Member = "a", Members = { ["a"] = "127.0.0.1:1" }, DataDirectory = _directory.FullName };
+        var settings = ClusterSettingsFactory.Create(options, "test");
+        return new ReconfigurableLog(
+            settings, new ClusterStateMachine((_, _) => { }, _ => { }), new HistoryGuard(), _observer, TimeProvider.System,
+            NullLogger<ReconfigurableLog>.Instance)
+        {
+            CreateOwn = (consensus, machine) => new RaftLog(
+                consensus, machine, _observer, _port, (_, _) => Task.CompletedTask, TestEpochs.Create(), NullLogger<RaftLog>.Instance,
+                TimeProvider.System),
+            CreateFollowed = (_, _) => throw new InvalidOperationException("It votes."),
+            CatchUp = null!,
+            Recovery = null!,
+        };
+    }
+}

@@ -1,0 +1,135 @@
+using System.Collections.Concurrent;
+using System.Net;
+using System.Net.Sockets;
+using Failover.Configuration;
+using Failover.Following;
+using Failover.Membership;
+using Failover.Transport;
+using Microsoft.Extensions.Time.Testing;
+
+namespace Failover.Tests.Membership;
+
+/// <summary>Which voter a non-voting member connects to. The lease is so long that no attempt times out.</summary>
+public sealed class VoterConnectorTests
+{
+    private static readonly DnsEndPoint Name = new("members", 7101);
+    private static readonly StateNews Ready = new() { Coordinator = "n1" };
+
+    private readonly ConcurrentDictionary<EndPoint, Func<FakeVoter>> _listening = new();
+    private readonly ConcurrentQueue<EndPoint> _tried = new();
+    private int[] _dns = [];
+
+    [Fact]
+    public async Task A_current_voter_is_tried_before_the_join_addresses()
+    {
+        var voters = Book(At(1), At(2), At(3));
+        voters.Replace(new Dictionary<string, string> { ["n4"] = At(4).ToString() });
+        _listening[At(4)] = () => new FakeVoter("n4", Ready);
+
+        await using var connection = await ConnectAsync(Connector(voters, new FakeTimeProvider()));
+
+        Assert.Equal([At(4)], _tried);
+        Assert.False(connection!.IsFreshJoinAddress);
+    }
+
+    [Fact]
+    public async Task Voters_that_hang_do_not_delay_the_next_address_until_they_time_out()
+    {
+        var voters = Book(At(3));
+        voters.Replace(new Dictionary<string, string> { ["n1"] = At(1).ToString(), ["n2"] = At(2).ToString() });
+        _listening[At(3)] = () => new FakeVoter("n3", Ready);
+
+        await using var connection = await ConnectAsync(Connector(voters));
+
+        Assert.Equal(("n3", true), (connection!.Channel.Remote.Member, connection.IsFreshJoinAddress));
+    }
+
+    [Fact]
+    public async Task Every_address_of_a_name_is_tried()
+    {
+        _dns = [1, 2, 3, 4];
+        _listening[At(2)] = () => new FakeVoter("self", new StateNews { IsJoined = true });
+        _listening[At(4)] = () => new FakeVoter("n4", Ready);
+
+        await using var connection = await ConnectAsync(Connector(Book(Name)));
+
+        Assert.Equal(("n4", Name), (connection!.Channel.Remote.Member, connection.Address));
+    }
+
+    [Fact]
+    public async Task The_first_voter_to_learn_the_coordinator_wins_and_the_others_are_closed()
+    {
+        var (partitioned, healthy) = (new FakeVoter("n1", new StateNews()), new FakeVoter("n2", new StateNews()));
+        healthy.Publish(Ready);
+        var voters = Book(At(2));
+        voters.Replace(new Dictionary<string, string> { ["n1"] = At(1).ToString() });
+        (_listening[At(1)], _listening[At(2)]) = (() => partitioned, () => healthy);
+
+        await using var connection = await ConnectAsync(Connector(voters));
+
+        Assert.Same(healthy, connection!.Channel);
+        await partitioned.Closed.WaitAsync(TestContext.Current.CancellationToken);
+    }
+
+    [Fact]
+    public async Task Only_a_DNS_answer_of_the_current_search_is_fresh()
+    {
+        var time = new FakeTimeProvider();
+        var connector = Connector(Book(Name), time);
+        _dns = [1];
+        _listening[At(1)] = () => new FakeVoter("n1", Ready);
+        await using var fresh = await ConnectAsync(connector, RequireFresh);
+
+        _dns = [];
+        time.Advance(DnsCache.Fresh);
+        await using var cached = await ConnectAsync(connector, RequireFresh);
+
+        Assert.NotNull(fresh);
+        Assert.Null(cached);
+        Assert.Equal("cached", connector.Problem);
+
+        static VoterRating RequireFresh(VoterConnection connection) =>
+            connection.IsFreshJoinAddress ? VoterRating.LastResort : throw new IOException("cached");
+    }
+
+    [Fact]
+    public void The_address_at_which_a_voter_responded_is_forgotten_when_it_moves()
+    {
+        var voters = Book(At(1));
+        voters.Replace(new Dictionary<string, string> { ["n1"] = At(1).ToString() });
+        voters.Answered("n1", At(1));
+
+        voters.Replace(new Dictionary<string, string> { ["n1"] = At(2).ToString() });
+
+        Assert.Equal(At(2), voters["n1"]);
+    }
+
+    private static IPEndPoint At(int host) => new(new IPAddress([127, 0, 0, (byte)host]), Name.Port);
+
+    private static VoterRegistry Book(params EndPoint[] join) => new(join, new Dictionary<string, EndPoint>());
+
+    private static VoterRating Rate(VoterConnection connection) =>
+        connection.News.IsJoined ? throw new IOException("not a voter")
+        : connection.News.Coordinator is null ? VoterRating.Waiting
+        : VoterRating.Ready;
+
+    private static Task<VoterConnection?> ConnectAsync(VoterConnector connector, Func<VoterConnection, VoterRating>? rate = null) =>
+        connector.ConnectAsync(new StateQuery(null, 0, 1), rate ?? Rate, TestContext.Current.CancellationToken)
+            .WaitAsync(TimeSpan.FromMinutes(1), TimeProvider.System);
+
+    private VoterConnector Connector(VoterRegistry voters, TimeProvider? time = null) => new(
+        voters, new TcpClusterNetwork(time ?? TimeProvider.System, LookUpAsync), OpenAsync, TimeSpan.FromHours(1), time ?? TimeProvider.System);
+
+    private Task<IPAddress[]> LookUpAsync(DnsEndPoint name) => _dns.Length == 0
+        ? Task.FromException<IPAddress[]>(new SocketException((int)SocketError.HostNotFound))
+        : Task.FromResult(_dns.Select(host => At(host).Address).ToArray());
+
+    private async Task<IFrameChannel> OpenAsync(EndPoint address, CancellationToken cancellationToken)
+    {
+        var target = (address as ResolvedEndPoint)?.Target ?? address;
+        _tried.Enqueue(target);
+        return _listening.TryGetValue(target, out var accept)
+            ? accept()
+            : await new TaskCompletionSource<IFrameChannel>().Task.WaitAsync(cancellationToken);
+    }
+}

@@ -1,0 +1,136 @@
+using System.Net;
+using Failover.Configuration;
+using Failover.Raft;
+using Failover.Sessions;
+using Failover.Transport;
+using Microsoft.AspNetCore.Connections;
+using Microsoft.Extensions.Logging.Abstractions;
+
+namespace Failover.Tests.Raft;
+
+/// <summary>Members know each other by name. How a host writes the others' addresses is its own business (docs/design/raft.md).</summary>
+public sealed class AddressSpellingTests
+{
+    private static readonly string[] Names = ["n1", "n2", "n3"];
+
+    [Fact]
+    public async Task Members_that_write_each_others_addresses_differently_elect_and_replicate()
+    {
+        var token = TestContext.Current.CancellationToken;
+        var root = Directory.CreateTempSubdirectory("failover-spelling-").FullName;
+        var addresses = Names.ToDictionary(name => name, _ => new IPEndPoint(IPAddress.Loopback, LoopbackPorts.Reserve().Port));
+        Dictionary<string, EndPoint>[] lists =
+        [
+            Names.ToDictionary(name => name, name => (EndPoint)addresses[name]),
+            Names.ToDictionary(name => name, name => (EndPoint)new DnsEndPoint($"{name}.test", addresses[name].Port)),
+            Names.ToDictionary(name => name, name => (EndPoint)new DnsEndPoint($"{name}.test".ToUpperInvariant(), addresses[name].Port)),
+        ];
+        List<Member> members = [];
+        try
+        {
+            for (var place = 0; place < Names.Length; place++)
+            {
+                members.Add(new Member(Names[place], lists[place], Path.Combine(root, Names[place])));
+                await members[place].StartAsync(token);
+            }
+
+            // Whoever leads, all three apply what it commits.
+            for (var entry = 1; members.Any(member => member.Machine.Entries.Length == 0); entry++)
+            {
+                var leader = await await Task.WhenAny(members.Select(async member =>
+                {
+                    await member.Observer.Changed.UntilAsync(() => member.Observer.LeadsIn is not null, "leads");
+                    return member;
+                }));
+                try
+                {
+                    await leader.Log.ProposeAsync(new byte[] { (byte)entry }, leader.Observer.LeadsIn ?? 0, token);
+                    await Task.WhenAll(members.Select(member => member.Machine.UntilCountAsync(1)));
+                }
+                catch (NotCoordinatorException)
+                {
+                    // Another one leads by now.
+                }
+            }
+
+            Assert.All(members, member => Assert.Contains(member.Observer.Coordinator, Names));
+        }
+        finally
+        {
+            foreach (var member in members)
+            {
+                await member.DisposeAsync();
+            }
+
+            Directory.Delete(root, recursive: true);
+        }
+    }
+
+    /// <summary>A member with its port, as in a process of its own.</summary>
+    private sealed class Member : IAsyncDisposable
+    {
+        private readonly ClusterPort _port;
+
+        public Member(string name, Dictionary<string, EndPoint> addresses, string directory)
+        {
+            var options = new ClusterPortOptions { ClusterId = "test", Self = name, Process = Guid.NewGuid(), Members = addresses };
+            var marks = TestEpochs.Create();
+            _port = new ClusterPort(options, new NamesNetwork(), () => Log!.RaftTerm, marks, TimeProvider.System, NullLogger.Instance);
+            var settings = new ConsensusSettings
+            {
+                ClusterId = "test",
+                Self = name,
+                Members = addresses,
+                DataDirectory = directory,
+                Timing = new Timing
+                {
+                    LowerElectionTimeout = TimeSpan.FromMilliseconds(600),
+                    UpperElectionTimeout = TimeSpan.FromMilliseconds(1_000),
+                    RequestTimeout = TimeSpan.FromMilliseconds(200),
+                    ConnectTimeout = TimeSpan.FromMilliseconds(200),
+                },
+            };
+            Log = new RaftLog(
+                settings,
+                Machine,
+                Observer,
+                _port,
+                _port.ProbeAsync,
+                marks,
+                NullLogger<RaftLog>.Instance,
+                TimeProvider.System);
+        }
+
+        public RaftLog Log { get; }
+
+        public ListMachine Machine { get; } = new();
+
+        public RecordingObserver Observer { get; } = new();
+
+        public async Task StartAsync(CancellationToken token)
+        {
+            await _port.StartAsync(token);
+            await Log.StartAsync(token);
+        }
+
+        public async ValueTask DisposeAsync()
+        {
+            await Log.DisposeAsync();
+            await _port.DisposeAsync();
+        }
+    }
+
+    /// <summary>TCP on loopback, where every name stands for this host.</summary>
+    private sealed class NamesNetwork : IClusterNetwork
+    {
+        private readonly TcpClusterNetwork _tcp = new(TimeProvider.System);
+
+        public ValueTask<ConnectionContext> ConnectAsync(EndPoint endpoint, CancellationToken cancellationToken = default) =>
+            _tcp.ConnectAsync(Resolve(endpoint), cancellationToken);
+
+        public ValueTask<IConnectionListener> BindAsync(EndPoint endpoint, CancellationToken cancellationToken = default) =>
+            _tcp.BindAsync(Resolve(endpoint), cancellationToken);
+
+        private static EndPoint Resolve(EndPoint endpoint) => endpoint is DnsEndPoint name ? new IPEndPoint(IPAddress.Loopback, name.Port) : endpoint;
+    }
+}

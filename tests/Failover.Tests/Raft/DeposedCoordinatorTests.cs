@@ -1,0 +1,91 @@
+using DotNext.Net.Cluster.Consensus.Raft;
+using Failover.Raft;
+
+namespace Failover.Tests.Raft;
+
+public sealed class DeposedCoordinatorTests
+{
+    private static CancellationToken Token => TestContext.Current.CancellationToken;
+
+    /// <summary>DotNext sees neither the response to a heartbeat nor one that arrives after the majority's.</summary>
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task Any_response_with_a_later_Raft_term_deposes_the_coordinator(bool isHeartbeat)
+    {
+        await using var cluster = await ManualCluster.StartAsync(3);
+        var (coordinator, ahead) = (cluster.Member("m1"), cluster.Member("m3"));
+        var term = coordinator.Log.RaftTerm;
+        using var mayRespond = new ManualResetEventSlim(isHeartbeat);
+        cluster.Network.Loses = (from, to, frame) =>
+        {
+            if (from == "m3" && ManualCluster.ResponseIn(frame)?.RaftTerm == term + 1)
+            {
+                mayRespond.Wait(Token);
+            }
+
+            return to == "m3" && ManualCluster.RequestIn(frame) is RaftRequest.Append append
+                && append.RaftTerm == term && append.Entries.Count == 0 != isHeartbeat;
+        };
+        await ((IPersistentState)ahead.Log.Storage).UpdateTermAsync(term + 1, resetLastVote: true, Token);
+
+        if (isHeartbeat)
+        {
+            await ManualCluster.UntilAsync(() =>
+            {
+                coordinator.Log.Node.Beat();
+                return !coordinator.Log.Node.Leads;
+            });
+        }
+        else
+        {
+            await coordinator.ProposeAsync("b");
+            mayRespond.Set();
+        }
+
+        await coordinator.Observer.Changed.UntilAsync(() => coordinator.Observer.LeadsIn is null, "steps down");
+        await ManualCluster.UntilAsync(() => coordinator.Log.RaftTerm == term + 1);
+        var successor = cluster.Member("m2");
+        successor.Log.ReplaceCoordinator("m1", term, rank: 0);
+        await ManualCluster.UntilAsync(() =>
+        {
+            // DotNext grants no vote for 10 ms after a round, and this cluster has no election timer to repeat a failed campaign.
+            successor.Log.Node.Campaign();
+            return successor.Observer.LeadsIn is not null;
+        });
+        await cluster.ProposeAsync("c");
+        await ahead.Machine.UntilAsync(isHeartbeat ? ["a", "c"] : ["a", "b", "c"]);
+    }
+
+    /// <summary>DotNext may depose it without a resignation, and it must then vote for a successor at once.</summary>
+    [Fact]
+    public async Task A_coordinator_denies_votes_only_while_it_leads()
+    {
+        await using var cluster = await ManualCluster.StartAsync(3);
+        var coordinator = cluster.Member("m1").Log;
+
+        Assert.True(coordinator.Node.HearsLeader);
+        Assert.False(coordinator.Clock.HearsLeader);
+    }
+
+    [Fact]
+    public async Task A_coordinator_to_which_no_voter_can_connect_steps_down_and_names_its_address()
+    {
+        await using var cluster = await RaftTestCluster.StartAsync(3);
+        await cluster.ProposeAsync("a");
+        var unreachable = await cluster.CoordinatorAsync();
+
+        cluster.Network.RefuseConnectionsTo(unreachable.Name);
+        await unreachable.Observer.Changed.UntilAsync(() => unreachable.Observer.LeadsIn is null, "steps down");
+        var warning = await unreachable.Logger.UntilAsync(3103);
+
+        Assert.Contains(unreachable.Settings.Members[unreachable.Name].ToString()!, warning, StringComparison.Ordinal);
+        Assert.False(unreachable.Log.Node.MayCampaign);
+        Assert.NotEqual(unreachable.Name, (await cluster.CoordinatorAsync()).Name);
+
+        cluster.Network.RefuseConnectionsTo(null);
+        await cluster.ProposeAsync("b");
+        await unreachable.Machine.UntilAsync("a", "b");
+        Assert.True(unreachable.Log.Node.MayCampaign);
+    }
+}

@@ -1,0 +1,96 @@
+using DotNext.Net.Cluster.Consensus.Raft;
+using Failover.Configuration;
+using Failover.Raft;
+
+namespace Failover.Tests.Raft;
+
+public sealed class ElectionHoleTests
+{
+    private static CancellationToken Token => TestContext.Current.CancellationToken;
+
+    [Fact]
+    public async Task Of_two_members_the_one_with_the_better_log_leads_though_the_other_has_the_higher_Raft_term()
+    {
+        await using var cluster = await RaftTestCluster.StartAsync(3);
+        var coordinator = await cluster.CoordinatorAsync();
+        var (better, worse) = (coordinator.Name, cluster.Names.First(name => name != coordinator.Name));
+        await cluster.ProposeAsync("a");
+        await cluster.StopAsync(worse);
+        await cluster.ProposeAsync("b");
+        await cluster.StopAllAsync();
+        var raftTerm = await RaiseRaftTermAsync(cluster.SettingsOf(worse));
+
+        // The third stays away. Neither of the two gives the other its pre-vote.
+        await Task.WhenAll(cluster.StartAsync(worse), cluster.StartAsync(better));
+        var elected = await cluster.CoordinatorAsync();
+
+        Assert.Equal(better, elected.Name);
+        Assert.True(elected.Observer.LeadsIn > raftTerm);
+        await cluster.Member(worse).Machine.UntilAsync("a", "b");
+    }
+
+    /// <summary>m3 votes for m1, and m1 for m2, before m1 has heard of that. So m2 leads, and m1 was elected, too, in a Raft term that it gave away.</summary>
+    [Fact]
+    public async Task Who_was_elected_and_has_voted_for_another_leaves_it_at_that()
+    {
+        await using var cluster = new RaftTestCluster(3) { LowerElectionTimeout = TimeSpan.FromMinutes(2) };
+        using var hasVoted = new ManualResetEventSlim();
+        var hasAsked = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        var hasVotes = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        cluster.Network.Loses = (from, to, frame) =>
+        {
+            var (kind, _, content) = RaftFrame.Read(frame);
+            if (kind == RaftFrame.Kind.Answer)
+            {
+                var isVote = RaftFrame.ReadResponse(frame).Answer is { RaftTerm: 1, Verdict: RaftVerdict.Yes };
+                if (isVote && (from, to) == ("m1", "m2"))
+                {
+                    hasVoted.Set();
+                }
+                else if (isVote && (from, to) == ("m3", "m1"))
+                {
+                    hasVoted.Wait(Token);
+                    hasVotes.TrySetResult();
+                }
+
+                return false;
+            }
+
+            var isBinding = RaftRequest.Decode(content) is RaftRequest.Vote { IsBinding: true };
+            if (isBinding && (from, to) == ("m1", "m3"))
+            {
+                hasAsked.TrySetResult();
+            }
+
+            return isBinding && (from, to) is ("m1", "m2") or ("m2", "m3");
+        };
+        await cluster.StartAllAsync();
+        var first = cluster.Member("m1");
+
+        first.Log.Node.Campaign();
+        await hasAsked.Task.WaitAsync(Token);
+        cluster.Member("m2").Log.Node.Campaign();
+        await first.Observer.Changed.UntilAsync(() => first.Observer.Coordinator == "m2", "follows m2");
+        await hasVotes.Task.WaitAsync(Token);
+        cluster.Network.Loses = null;
+        await cluster.ProposeAsync("a");
+        await first.Machine.UntilAsync("a");
+
+        // DotNext asks a hundred times a second whether this member wants to campaign.
+        await Task.Delay(TimeSpan.FromSeconds(1), TimeProvider.System, Token);
+        Assert.Equal(["coordinator m2"], first.Observer.Events);
+    }
+
+    private static async Task<long> RaiseRaftTermAsync(ConsensusSettings settings)
+    {
+        await using var log = await OpenLog.OpenAsync(
+            settings, new ListMachine(), TestEpochs.Create(), () => long.MaxValue, _ => { }, Token);
+        for (var count = 0; count < 10; count++)
+        {
+            await ((IPersistentState)log.Storage).IncrementTermAsync(RaftMember.IdOf(settings.Self), Token);
+        }
+
+        await log.Storage.PersistHardStateAsync(Token);
+        return log.Storage.RaftTerm;
+    }
+}

@@ -1,0 +1,48 @@
+using System.Net;
+using Failover.Configuration;
+using Failover.Raft;
+using Microsoft.Extensions.Time.Testing;
+
+namespace Failover.Tests.Raft;
+
+public sealed class ElectionTimerTests
+{
+    private static readonly ConsensusSettings ShortLease = new()
+    {
+        ClusterId = "test",
+        Self = "m1",
+        Members = new Dictionary<string, EndPoint>(),
+        DataDirectory = "",
+        Timing = new TimingSettings().For(TimeSpan.FromMilliseconds(500)),
+    };
+
+    private readonly FakeTimeProvider _time = new();
+
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public void A_voter_with_a_short_lease_waits_for_the_heartbeats_of_a_slower_coordinator(bool isSlower)
+    {
+        var timer = CreateTimer(isSlower);
+
+        timer.Heard(raftTerm: 1);
+        _time.Advance(TimeSpan.FromMilliseconds(140));
+
+        Assert.Equal((isSlower, isSlower), (timer.HearsLeader, timer.UntilCampaign > TimeSpan.Zero));
+    }
+
+    [Fact]
+    public void The_first_campaign_after_a_crash_waits_for_a_slow_voter()
+    {
+        var timer = CreateTimer(isLeaderSlower: false);
+
+        timer.Lost(raftTerm: 1, rank: 0);
+        Assert.Equal(ShortLease.Timing.UpperElectionTimeout, timer.VoteLimit);
+
+        timer.Campaigned(timer.Schedule);
+        Assert.Equal(ShortLease.Timing.RequestTimeout, timer.VoteLimit);
+    }
+
+    private ElectionTimer CreateTimer(bool isLeaderSlower) =>
+        new(ShortLease, new ElectionBackoff(ShortLease), () => TimeSpan.Zero, _time) { MayHaveSlowerLeader = () => isLeaderSlower };
+}

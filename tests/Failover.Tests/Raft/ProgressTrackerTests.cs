@@ -1,0 +1,112 @@
+using Failover.Raft;
+using Failover.Sessions;
+
+namespace Failover.Tests.Raft;
+
+/// <summary>Rule 10: committed means on a majority, and an answer to a part of the log counts for that part only (docs/design/raft.md).</summary>
+public sealed class ProgressTrackerTests
+{
+    [Fact]
+    public void Of_five_members_the_leader_and_one_other_are_no_majority()
+    {
+        var followers = Create(5);
+        followers.Stored("b", 9);
+        followers.Stored("c", 4);
+
+        Assert.Equal(4, followers.Limit(9));
+    }
+
+    [Fact]
+    public void What_a_majority_lacked_is_committed_as_soon_as_it_has_it()
+    {
+        var followers = Create(5);
+        followers.Stored("b", 9);
+        followers.Stored("c", 4);
+        Assert.Equal(4, followers.Limit(9));
+
+        Assert.False(followers.Stored("c", 4));
+        Assert.True(followers.Stored("d", 9));
+        Assert.Equal(9, followers.Limit(followers.Wanted));
+        Assert.False(followers.Stored("e", 9));
+    }
+
+    /// <summary>It came back with an empty data directory, or with entries of another leader.</summary>
+    [Fact]
+    public void A_follower_that_has_less_than_before_counts_for_that()
+    {
+        var followers = Create(3);
+        followers.Stored("b", 9);
+        followers.Stored("b", 0);
+
+        Assert.Equal(0, followers.Limit(9));
+    }
+
+    [Fact]
+    public void A_cluster_of_one_is_its_own_majority() => Assert.Equal(9, Create(1).Limit(9));
+
+    [Theory]
+    [InlineData(2)]
+    [InlineData(3)]
+    [InlineData(4)]
+    [InlineData(5)]
+    [InlineData(6)]
+    [InlineData(7)]
+    public void Whatever_is_answered_in_whatever_order_all_that_a_majority_has_is_committed_and_no_more(int memberCount)
+    {
+        for (var seed = 1; seed <= 200; seed++)
+        {
+            var random = new Random(seed);
+            var followers = Create(memberCount);
+            var names = Enumerable.Range(1, memberCount - 1).Select(NameOf).ToArray();
+            var stored = new long[memberCount - 1];
+            var committed = 0L;
+            var last = 0L;
+            for (var step = 0; step < 50; step++)
+            {
+                if (random.Next(3) == 0)
+                {
+                    last += random.Next(3);
+                    committed = Math.Max(committed, followers.Limit(last));
+                }
+
+                var follower = random.Next(stored.Length);
+                stored[follower] = random.NextInt64(stored[follower], last + 1);
+                if (followers.Stored(names[follower], stored[follower]))
+                {
+                    committed = Math.Max(committed, followers.Limit(followers.Wanted));
+                }
+
+                var onMajority = Enumerable.Range(0, (int)last + 1).Last(index => 1 + stored.Count(end => end >= index) > memberCount / 2);
+                Assert.True(
+                    committed == Math.Min(followers.Wanted, onMajority),
+                    $"Seed {seed}, step {step}: {committed} of {followers.Wanted} is committed, and a majority has {onMajority}.");
+            }
+        }
+    }
+
+    /// <summary>Rule 2: what was asked before the question proves nothing, and neither does one answer of five.</summary>
+    [Fact]
+    public void Rule2_a_leadership_is_proved_by_answers_to_later_questions_of_a_majority()
+    {
+        var followers = Create(5);
+        var before = followers.NextQuestion();
+        var proof = followers.ProveAsync();
+        followers.Answered("b", before);
+        followers.Answered("c", before);
+        Assert.False(proof.IsCompleted);
+
+        var after = followers.NextQuestion();
+        followers.Answered("b", after);
+        followers.Answered("b", followers.NextQuestion());
+        Assert.False(proof.IsCompleted);
+
+        followers.Answered("d", after);
+        Assert.True(proof.IsCompletedSuccessfully);
+        Assert.True(Create(1).ProveAsync().IsCompletedSuccessfully);
+    }
+
+    private static ProgressTracker Create(int members) =>
+        new(new VoterSet("a", [.. Enumerable.Range(0, members).Select(NameOf)]), raftTerm: 1, TimeProvider.System);
+
+    private static string NameOf(int place) => ((char)('a' + place)).ToString();
+}

@@ -1,0 +1,65 @@
+using DotNext.Net.Cluster.Consensus.Raft;
+using Failover.Raft;
+using Failover.Storage;
+
+namespace Failover.Tests.Raft;
+
+/// <summary>Raft takes over every later term. After the last possible one nobody could be elected.</summary>
+public sealed class RaftTermTests
+{
+    private static CancellationToken Token => TestContext.Current.CancellationToken;
+
+    [Theory]
+    [InlineData(0, RaftTermGuard.MaxLead, false)]
+    [InlineData(0, RaftTermGuard.MaxLead + 1, true)]
+    [InlineData(7, RaftTermGuard.MaxLead + 7, false)]
+    [InlineData(7, RaftTermGuard.MaxLead + 8, true)]
+    [InlineData(7, long.MaxValue, true)]
+    [InlineData(long.MaxValue - 1, long.MaxValue, false)]
+    [InlineData(7, long.MinValue, false)]
+    [InlineData(7, 1, false)]
+    public void A_term_far_ahead_is_refused_and_reported(long own, long theirs, bool isRefused)
+    {
+        List<(string, long)> refused = [];
+        var guard = new RaftTermGuard(() => own, (member, raftTerm) => refused.Add((member, raftTerm)));
+
+        if (isRefused)
+        {
+            Assert.Throws<InvalidDataException>(() => guard.Check("m3", theirs));
+            Assert.Equal([("m3", theirs)], refused);
+        }
+        else
+        {
+            guard.Check("m3", theirs);
+            Assert.Empty(refused);
+        }
+    }
+
+    /// <summary>It answers the coordinator's entries, asks for votes, and tries to teach the others its Raft term.</summary>
+    [Fact]
+    public async Task A_member_at_the_last_Raft_terms_changes_nothing_for_the_others_who_report_it()
+    {
+        const long LastTerms = long.MaxValue - 1_000;
+        await using var cluster = await RaftTestCluster.StartAsync(3);
+        await cluster.ProposeAsync("a");
+        var broken = cluster.Names.First(name => name != cluster.Running.First(member => member.Observer.LeadsIn is not null).Name);
+        await cluster.StopAsync(broken);
+        await using (var log = await OpenLog.OpenAsync(
+            cluster.SettingsOf(broken), new ListMachine(), TestEpochs.Create(), () => long.MaxValue, _ => { }, Token))
+        {
+            await ((IPersistentState)log.Storage).UpdateTermAsync(LastTerms, resetLastVote: true, Token);
+            await log.Storage.PersistHardStateAsync(Token);
+        }
+
+        await cluster.StartAsync(broken);
+        RaftTestMember[] others = [.. cluster.Running.Where(member => member.Name != broken)];
+        await Task.WhenAll(others.Select(other => other.Observer.Changed.UntilAsync(() => !other.Observer.RefusedTerms.IsEmpty, "a report")));
+
+        Assert.All(others, other => Assert.All(other.Observer.RefusedTerms, name => Assert.Equal(broken, name)));
+
+        await cluster.ProposeAsync("b");
+        await Task.WhenAll(others.Select(other => other.Machine.UntilAsync("a", "b")));
+        Assert.All(others, other => Assert.InRange(other.Log.RaftTerm, 1, 1_000));
+        Assert.DoesNotContain("b", cluster.Member(broken).Machine.Entries);
+    }
+}

@@ -1,0 +1,137 @@
+using System.Text;
+using Failover.Raft;
+using Failover.Storage;
+
+namespace Failover.Tests.Raft;
+
+public sealed class ReplicationTests
+{
+    private static CancellationToken Token => TestContext.Current.CancellationToken;
+
+    [Theory]
+    [InlineData(1)]
+    [InlineData(3)]
+    public async Task Entries_are_applied_in_the_same_order_by_all(int size)
+    {
+        await using var cluster = await RaftTestCluster.StartAsync(size);
+        var coordinator = await cluster.CoordinatorAsync();
+
+        var indices = await Task.WhenAll(Enumerable.Range(0, 100).Select(number => coordinator.ProposeAsync($"e{number}")));
+
+        Assert.Equal(100, indices.Distinct().Count());
+        await Task.WhenAll(cluster.Running.Select(member => member.Machine.UntilCountAsync(100)));
+        Assert.All(cluster.Running, member => Assert.Equal(coordinator.Machine.Entries, member.Machine.Entries));
+    }
+
+    [Fact]
+    public async Task A_proposal_has_been_applied_when_it_completes()
+    {
+        await using var cluster = await RaftTestCluster.StartAsync(3);
+        var completed = 0;
+        for (var number = 0; completed < 20; number++)
+        {
+            var coordinator = await cluster.CoordinatorAsync();
+            try
+            {
+                await coordinator.ProposeAsync($"e{number}");
+            }
+            catch (NotCoordinatorException)
+            {
+                // A machine that is busy with something else may cost a coordinator its leadership. Then nothing was promised.
+                continue;
+            }
+
+            Assert.Equal($"e{number}", coordinator.Machine.Entries.Last());
+            completed++;
+        }
+    }
+
+    [Fact]
+    public async Task Only_the_coordinator_appends_and_only_in_its_Raft_term()
+    {
+        await using var cluster = await RaftTestCluster.StartAsync(3);
+        var coordinator = await cluster.CoordinatorAsync();
+        var raftTerm = coordinator.Observer.LeadsIn!.Value;
+        var follower = cluster.Running.First(member => member != coordinator);
+        var entry = Encoding.UTF8.GetBytes("x");
+
+        await Assert.ThrowsAsync<NotCoordinatorException>(() => follower.Log.ProposeAsync(entry, raftTerm, Token));
+        await Assert.ThrowsAsync<NotCoordinatorException>(() => coordinator.Log.ProposeAsync(entry, raftTerm - 1, Token));
+        await Assert.ThrowsAsync<NotCoordinatorException>(() => coordinator.Log.ProposeAsync(entry, raftTerm + 1, Token));
+        await cluster.ProposeAsync("y");
+
+        await Task.WhenAll(cluster.Running.Select(member => member.Machine.UntilAsync("y")));
+    }
+
+    [Fact]
+    public async Task An_entry_may_be_four_MiB_long_and_no_longer()
+    {
+        await using var cluster = await RaftTestCluster.StartAsync(1);
+        var coordinator = await cluster.CoordinatorAsync();
+        var longest = new string('x', EntryEnvelope.MaxEntryLength);
+
+        await coordinator.ProposeAsync(longest);
+        await coordinator.ProposeAsync("");
+
+        Assert.Equal([longest, ""], coordinator.Machine.Entries);
+        await Assert.ThrowsAsync<ArgumentOutOfRangeException>(() => coordinator.ProposeAsync(longest + "x"));
+    }
+
+    [Theory]
+    [InlineData(1)]
+    [InlineData(3)]
+    public async Task Leadership_is_confirmed_to_the_coordinator_for_its_own_Raft_term(int size)
+    {
+        await using var cluster = await RaftTestCluster.StartAsync(size);
+        var coordinator = await cluster.CoordinatorAsync();
+        var raftTerm = coordinator.Observer.LeadsIn!.Value;
+
+        Assert.True(await coordinator.Log.ConfirmLeadershipAsync(raftTerm, true, Token));
+        Assert.False(await coordinator.Log.ConfirmLeadershipAsync(raftTerm + 1, true, Token));
+        Assert.All(
+            await Task.WhenAll(cluster.Running.Where(member => member != coordinator).Select(member => member.Log.ConfirmLeadershipAsync(raftTerm, true, Token))),
+            Assert.False);
+    }
+
+    /// <summary>It answers heartbeats, so it is there, and yet nothing may wait for it that a majority can do without it.</summary>
+    [Fact]
+    public async Task A_disk_that_hangs_delays_no_commit_while_another_member_catches_up()
+    {
+        await using var cluster = new RaftTestCluster(3) { SnapshotTimeout = TimeSpan.FromMinutes(5) };
+        using var goesOn = new ManualResetEventSlim();
+        var hangs = new TaskCompletionSource();
+        string? hung = null;
+        await Task.WhenAll(cluster.Names.Select(name => cluster.StartAsync(name, freeSpace: path =>
+        {
+            if (Volatile.Read(ref hung) == name)
+            {
+                hangs.TrySetResult();
+                goesOn.Wait(Token);
+            }
+
+            return DiskSpace.Free(path);
+        })));
+        var coordinator = await cluster.CoordinatorAsync();
+        string[] others = [.. cluster.Names.Where(name => name != coordinator.Name)];
+        await cluster.StopAsync(others[1]);
+
+        // Far more than it is sent at once.
+        foreach (var letter in "abcdef")
+        {
+            await cluster.ProposeAsync(new string(letter, EntryEnvelope.MaxEntryLength));
+        }
+
+        Volatile.Write(ref hung, others[0]);
+        var proposal = cluster.ProposeAsync("g");
+        await hangs.Task.WaitAsync(Token);
+        await cluster.StartAsync(others[1]);
+        try
+        {
+            await proposal.WaitAsync(TimeSpan.FromMinutes(1), Token);
+        }
+        finally
+        {
+            goesOn.Set();
+        }
+    }
+}

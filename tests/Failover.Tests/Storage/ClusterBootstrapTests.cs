@@ -1,0 +1,172 @@
+using System.Net;
+using DotNext.Net.Cluster;
+using Failover.Configuration;
+using Failover.Sessions;
+using Failover.Storage;
+using Failover.Transport;
+
+namespace Failover.Tests.Storage;
+
+/// <summary>From one member to several (docs/design/membership.md): the cluster goes on with the history of the member that was alone, or begins without any.</summary>
+public sealed class ClusterBootstrapTests : IDisposable
+{
+    private static readonly string[] Names = ["n1", "n2", "n3"];
+    private static readonly BootstrapReport New = new(BootstrapState.New);
+
+    private readonly string _root = Directory.CreateTempSubdirectory("failover-founding-").FullName;
+    private readonly List<DataDirectory> _open = [];
+
+    public void Dispose()
+    {
+        _open.ForEach(directory => directory.Dispose());
+        Directory.Delete(_root, recursive: true);
+    }
+
+    [Fact]
+    public void A_member_that_was_alone_brings_its_history_along_and_the_new_ones_take_it_over()
+    {
+        var first = Found(OpenLone("n1"));
+        var (second, third) = (Found(Open("n2")), Found(Open("n3")));
+
+        // What they began now would end with each other's votes, once both have heard of the history.
+        Assert.Equal([true, false, false], [first.MayCampaign, second.MayCampaign, third.MayCampaign]);
+        Assert.Equal((BootstrapState.UnderWay, 7), (first.Own.State, first.Own.Index));
+        Assert.False(first.Accepts("n2", second.Own));
+        Assert.True(second.Accepts("n1", first.Own));
+        Assert.True(third.Accepts("n2", second.Own));
+
+        Assert.Equal([first.Own, first.Own], [second.Own, third.Own]);
+        Assert.True(first.Accepts("n2", second.Own));
+        Assert.True(second.Accepts("n3", third.Own));
+        Assert.Equal([true, false, false], [first.MayCampaign, second.MayCampaign, third.MayCampaign]);
+    }
+
+    [Fact]
+    public void What_was_taken_over_is_remembered_after_a_restart()
+    {
+        var first = Found(OpenLone("n1"));
+        var directory = Open("n2");
+        Assert.True(Found(directory).Accepts("n1", first.Own));
+
+        directory.Dispose();
+        var second = Found(Open("n2"));
+
+        Assert.Equal(first.Own, second.Own);
+        Assert.False(second.MayCampaign);
+        Assert.False(second.Accepts("n3", New));
+    }
+
+    [Fact]
+    public void New_members_deal_with_each_other_when_all_have_spoken()
+    {
+        var member = Found(Open("n2"));
+
+        Assert.False(member.Accepts("n3", New));
+        Assert.False(member.Accepts("n1", default));
+        Assert.False(member.MayCampaign);
+        Assert.True(member.Accepts("n1", New));
+        Assert.True(member.MayCampaign);
+        Assert.Equal(BootstrapState.Settled, member.Own.State);
+    }
+
+    [Fact]
+    public void Nobody_is_passed_over_however_often_the_others_speak()
+    {
+        var member = Found(Open("n2"));
+        Assert.Equal(["n1", "n3"], member.Awaited);
+        for (var i = 0; i < 100; i++)
+        {
+            Assert.False(member.Accepts("n3", New));
+        }
+
+        Assert.Equal(["n1"], member.Awaited);
+        Assert.Equal(BootstrapState.New, member.Own.State);
+    }
+
+    [Fact]
+    public void Who_has_said_that_he_is_new_begins_with_no_other_list()
+    {
+        Open("n2").Dispose();
+        var error = Assert.Throws<DataDirectoryException>(() => DataDirectory.Open(SettingsOf("n2", ["n2"])));
+        Assert.Contains("has not bootstrapped yet", error.Message, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void Who_led_alone_is_not_new_even_before_his_first_entry()
+    {
+        var lone = DataDirectory.Open(SettingsOf("n1", ["n1"]));
+        Directory.CreateDirectory(lone.RaftPath);
+        File.WriteAllBytes(lone.RaftStatePath, RaftStateOf(1));
+        lone.Keep(record => record with { RaftTerm = 1 });
+        lone.Dispose();
+
+        Assert.Equal(BootstrapState.UnderWay, Found(Open("n1")).Own.State);
+    }
+
+    [Fact]
+    public void A_member_with_a_history_and_a_cluster_that_began_without_it_do_not_meet()
+    {
+        var first = Found(OpenLone("n1"));
+        var second = Found(Open("n2"));
+        Assert.True(second.Accepts("n3", BootstrapReport.Unspoken));
+
+        Assert.False(second.Accepts("n1", first.Own));
+        Assert.False(first.Accepts("n2", second.Own));
+        Assert.Null(first.BegunWithoutThis);
+        Assert.False(first.Accepts("n3", BootstrapReport.Unspoken));
+        Assert.Equal(["n2", "n3"], first.BegunWithoutThis!.Order());
+    }
+
+    [Fact]
+    public void A_member_that_was_told_no_name_keeps_its_log_under_its_new_one()
+    {
+        var lone = Path.Combine(_root, "local");
+        OpenLone("local").Dispose();
+
+        var first = Open("n1", lone);
+        var second = Open("n2", lone);
+
+        Assert.Equal(7, first.Record.History!.Index);
+        Assert.Equal(("n1", 7), (first.Record.Member, first.Progress.Current.LastIndex));
+        Assert.Equal(Names, first.Record.Members);
+        Assert.Null(second.Record.History);
+        Assert.False(Directory.Exists(lone));
+    }
+
+    private ClusterBootstrap Found(DataDirectory directory) => new(directory, asksOthers: true);
+
+    /// <summary>A directory with seven entries of a member that was alone; opened with three members, unless that is the one without a name.</summary>
+    private DataDirectory OpenLone(string name)
+    {
+        var directory = DataDirectory.Open(SettingsOf(name, [name]));
+        Directory.CreateDirectory(directory.RaftPath);
+        RaftCheckpointFile.Write(Path.Combine(directory.RaftPath, "checkpoint"), 7, 7);
+        directory.Progress.Write(new LogProgress(7, 6, 0));
+        directory.Dispose();
+        return name == "local" ? DataDirectory.Open(SettingsOf(name, [name])) : Open(name);
+    }
+
+    private DataDirectory Open(string name, string? earlier = null)
+    {
+        var directory = DataDirectory.Open(SettingsOf(name, Names) with { PreviousDirectory = earlier, StandaloneMember = "local" });
+        _open.Add(directory);
+        return directory;
+    }
+
+    /// <summary>DotNext's file: no vote, and the Raft term at its end.</summary>
+    private static byte[] RaftStateOf(byte raftTerm)
+    {
+        var state = new byte[1 + ClusterMemberId.Size + sizeof(long)];
+        state[^sizeof(long)] = raftTerm;
+        return state;
+    }
+
+    private ConsensusSettings SettingsOf(string name, string[] members) => new()
+    {
+        ClusterId = "test",
+        Self = name,
+        Members = members.ToDictionary(member => member, _ => (EndPoint)new IPEndPoint(IPAddress.Loopback, 0)),
+        DataDirectory = Path.Combine(_root, name),
+        Timing = Timing.Default,
+    };
+}

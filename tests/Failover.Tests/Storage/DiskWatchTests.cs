@@ -1,0 +1,135 @@
+using Failover.Storage;
+using Microsoft.Extensions.Logging;
+using Microsoft.Extensions.Time.Testing;
+
+namespace Failover.Tests.Storage;
+
+/// <summary>A disk that neither writes nor fails is noticed, and named.</summary>
+public sealed class DiskWatchTests
+{
+    private readonly FakeTimeProvider _clock = new();
+    private readonly EventLog _log = new();
+
+    [Fact]
+    public async Task A_write_that_does_not_end_is_warned_of_once_after_a_second_with_disk_and_directory()
+    {
+        await using var watch = Create(_ => { });
+        var write = watch.Begin();
+
+        Look(watch);
+        Assert.Null(watch.Problem);
+        Look(watch);
+        Look(watch);
+
+        var (id, text) = Assert.Single(_log.Events);
+        Assert.Equal(4020, id);
+        Assert.Contains("/data/n1", text, StringComparison.Ordinal);
+        Assert.Contains("has not finished a write for 1 s", text, StringComparison.Ordinal);
+        Assert.StartsWith("its disk (", watch.Problem, StringComparison.Ordinal);
+        Assert.EndsWith("has not finished a write for 3 s", watch.Problem, StringComparison.Ordinal);
+
+        write.Dispose();
+        Look(watch);
+        Assert.Null(watch.Problem);
+        Assert.Equal(4021, _log.Events[^1].Id);
+    }
+
+    [Fact]
+    public async Task Writes_that_follow_each_other_are_no_hang()
+    {
+        await using var watch = Create(_ => { });
+        var write = watch.Begin();
+        for (var i = 0; i < 10; i++)
+        {
+            Look(watch);
+            var next = watch.Begin();
+            write.Dispose();
+            write = next;
+        }
+
+        Assert.Empty(_log.Events);
+    }
+
+    [Theory]
+    [InlineData(true, 1)]
+    [InlineData(false, DiskWatch.CalmLooks)]
+    public async Task A_member_that_writes_nothing_tries_its_disk(bool isAlone, int looks)
+    {
+        using var ends = new ManualResetEventSlim();
+        var tried = new TaskCompletionSource<string>();
+        await using var watch = Create(directory =>
+        {
+            tried.SetResult(directory);
+            ends.Wait(TestContext.Current.CancellationToken);
+        });
+
+        for (var i = 1; i < looks; i++)
+        {
+            Look(watch, isAlone);
+        }
+
+        Assert.False(tried.Task.IsCompleted);
+        Look(watch, isAlone);
+        Assert.Equal("/data/n1", await tried.Task);
+
+        Look(watch, isAlone);
+        Look(watch, isAlone);
+        Assert.NotNull(watch.Problem);
+        ends.Set();
+    }
+
+    [Fact]
+    public void The_disk_is_the_one_that_is_mounted_closest_to_the_directory()
+    {
+        string[] mounts =
+        [
+            "/dev/vda / ext4 rw 0 0",
+            "/dev/vdb /data ext4 rw 0 0",
+            @"nas:/export/my\040shop /data nfs4 rw,hard 0 0",
+            "/dev/vdc /data/n11 ext4 rw 0 0",
+        ];
+
+        Assert.Equal("nas:/export/my shop at /data", Volume.FindIn(mounts, "/data/n1"));
+        Assert.Equal("/dev/vdc at /data/n11", Volume.FindIn(mounts, "/data/n11"));
+        Assert.Equal("/dev/vda at /", Volume.FindIn(mounts, "/database"));
+    }
+
+    [Fact]
+    public void Links_to_another_disk_are_followed()
+    {
+        var root = Directory.CreateTempSubdirectory("failover-disk-");
+        try
+        {
+            var real = Volume.Follow(root.CreateSubdirectory("real/n1").FullName);
+            Directory.CreateSymbolicLink(Path.Combine(root.FullName, "link"), Path.Combine(root.FullName, "real"));
+
+            Assert.Equal(real, Volume.Follow(Path.Combine(root.FullName, "link", "n1")));
+        }
+        finally
+        {
+            root.Delete(recursive: true);
+        }
+    }
+
+    private DiskWatch Create(Action<string> attempt) => new("/data/n1", _clock, _log) { Try = attempt };
+
+    private void Look(DiskWatch watch, bool isAlone = false)
+    {
+        watch.Look(isAlone);
+        _clock.Advance(TimeSpan.FromSeconds(1));
+    }
+
+    private sealed class EventLog : ILogger
+    {
+        public List<(int Id, string Text)> Events { get; } = [];
+
+        public IDisposable? BeginScope<TState>(TState state)
+            where TState : notnull => null;
+
+        public bool IsEnabled(LogLevel logLevel) => true;
+
+        public void Log<TState>(
+            LogLevel logLevel, EventId eventId, TState state, Exception? exception, Func<TState, Exception?, string> formatter) =>
+            Events.Add((eventId.Id, formatter(state, exception)));
+    }
+}

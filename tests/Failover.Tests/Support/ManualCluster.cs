@@ -1,0 +1,45 @@
+using Failover.Raft;
+
+namespace Failover.Tests;
+
+/// <summary>Clusters whose timeouts are longer than a test waits, so that only the test starts a campaign.</summary>
+internal static class ManualCluster
+{
+    public static RaftTestCluster Create(int size, int entriesPerSnapshot = 2_000) =>
+        new(size) { LowerElectionTimeout = TimeSpan.FromMinutes(30), EntriesPerSnapshot = entriesPerSnapshot };
+
+    /// <summary>Starts a cluster in which m1 coordinates, and all members have applied "a" as entry 2.</summary>
+    /// <remarks>The Raft term may be above 1: on a busy machine DotNext discards a victory, and m1 then wins the next term.</remarks>
+    public static async Task<RaftTestCluster> StartAsync(int size, int entriesPerSnapshot = 2_000)
+    {
+        var cluster = Create(size, entriesPerSnapshot);
+        await cluster.StartAllAsync();
+        cluster.Member("m1").Log.Node.Campaign();
+        await cluster.ProposeAsync("a");
+        await Task.WhenAll(cluster.Running.Select(member => member.Machine.UntilAsync("a")));
+        return cluster;
+    }
+
+    /// <summary>The request in a frame; null for a response.</summary>
+    public static RaftRequest? RequestIn(ReadOnlyMemory<byte> frame) =>
+        RaftFrame.Read(frame) is (RaftFrame.Kind.Question, _, var content) ? RaftRequest.Decode(content) : null;
+
+    /// <summary>The response in a frame; null for a request.</summary>
+    public static RaftResponse? ResponseIn(ReadOnlyMemory<byte> frame) =>
+        RaftFrame.Read(frame).Kind == RaftFrame.Kind.Answer ? RaftFrame.ReadResponse(frame).Answer : null;
+
+    /// <summary>Polls for a condition that raises no signal.</summary>
+    public static async Task UntilAsync(Func<bool> condition)
+    {
+        using var limit = CancellationTokenSource.CreateLinkedTokenSource(TestContext.Current.CancellationToken);
+        limit.CancelAfter(TimeSpan.FromMinutes(1));
+        while (!condition())
+        {
+            await Task.Delay(TimeSpan.FromMilliseconds(5), TimeProvider.System, limit.Token);
+        }
+    }
+
+    /// <summary>Waits until DotNext's timer has expired, and it waits for this member's turn.</summary>
+    public static Task UntilReadyToCampaignAsync(this RaftTestMember member) =>
+        UntilAsync(() => !member.Log.Node.Candidacy.Turn.CurrentWait.Task.IsCompleted);
+}

@@ -1,0 +1,145 @@
+using System.Collections.Concurrent;
+using System.Net;
+using Failover.Configuration;
+using Failover.Raft;
+using Failover.Sessions;
+
+namespace Failover.Tests;
+
+/// <summary>A cluster in one process, with data directories below one that is deleted at the end.</summary>
+internal sealed class RaftTestCluster : IAsyncDisposable
+{
+    private readonly string _root;
+    private readonly Dictionary<string, EndPoint> _addresses;
+    private readonly ConcurrentDictionary<string, RaftTestMember> _running = new();
+
+    public RaftTestCluster(int size)
+        : this(Directory.CreateTempSubdirectory("failover-consensus-").FullName, size)
+    {
+    }
+
+    public RaftTestCluster(string root, int size)
+        : this(
+            root,
+            Enumerable.Range(1, size).ToDictionary(number => $"m{number}", number => (EndPoint)new IPEndPoint(IPAddress.Loopback, number)))
+    {
+    }
+
+    public RaftTestCluster(string root, Dictionary<string, EndPoint> addresses)
+    {
+        _root = root;
+        _addresses = addresses;
+    }
+
+    public string Root => _root;
+
+    public MemberNetwork Network { get; } = new();
+
+    public int EntriesPerSnapshot { get; init; } = 2_000;
+
+    /// <summary>Slower than the defaults: these tests share few processors with each other.</summary>
+    public TimeSpan LowerElectionTimeout { get; init; } = TimeSpan.FromMilliseconds(450);
+
+    /// <summary>How long a member may take over a question while it answers heartbeats.</summary>
+    public TimeSpan SnapshotTimeout { get; init; } = TimeSpan.FromSeconds(30);
+
+    public IEnumerable<string> Names => _addresses.Keys;
+
+    public IEnumerable<RaftTestMember> Running => _running.Values;
+
+    public static async Task<RaftTestCluster> StartAsync(int size, int entriesPerSnapshot = 2_000)
+    {
+        var cluster = new RaftTestCluster(size) { EntriesPerSnapshot = entriesPerSnapshot };
+        await cluster.StartAllAsync();
+        return cluster;
+    }
+
+    public Task StartAllAsync() => Task.WhenAll(Names.Select(name => StartAsync(name)));
+
+    public async Task<RaftTestMember> StartAsync(string name, ListMachine? machine = null, Func<string, long>? freeSpace = null)
+    {
+        var member = new RaftTestMember(this, SettingsOf(name), machine, freeSpace);
+        _running[name] = member;
+        try
+        {
+            await member.Log.StartAsync(TestContext.Current.CancellationToken);
+        }
+        catch
+        {
+            _running.TryRemove(name, out _);
+            await member.DisposeAsync();
+            throw;
+        }
+
+        return member;
+    }
+
+    public async Task StopAsync(string name)
+    {
+        if (_running.TryRemove(name, out var member))
+        {
+            await member.DisposeAsync();
+        }
+    }
+
+    public Task StopAllAsync() => Task.WhenAll(Names.Select(StopAsync));
+
+    public RaftTestMember Member(string name) => _running[name];
+
+    public ConsensusSettings SettingsOf(string name) => new()
+    {
+        ClusterId = "test",
+        Self = name,
+        Members = _addresses,
+        DataDirectory = Path.Combine(_root, name),
+        EntriesPerSnapshot = EntriesPerSnapshot,
+        SnapshotTimeout = SnapshotTimeout,
+        Timing = new Timing
+        {
+            LowerElectionTimeout = LowerElectionTimeout,
+            UpperElectionTimeout = LowerElectionTimeout * 5 / 3,
+            RequestTimeout = LowerElectionTimeout / 3,
+            ConnectTimeout = LowerElectionTimeout / 3,
+        },
+    };
+
+    /// <summary>Waits until one of the running members leads.</summary>
+    public async Task<RaftTestMember> CoordinatorAsync()
+    {
+        // Polled, because a member that starts meanwhile may be the one that wins.
+        RaftTestMember? coordinator = null;
+        await ManualCluster.UntilAsync(() => (coordinator = Running.FirstOrDefault(member => member.Observer.LeadsIn is not null)) is not null);
+        return coordinator!;
+    }
+
+    /// <summary>Proposes a new entry to whoever leads, until it is committed, and so once only.</summary>
+    public async Task ProposeAsync(string entry)
+    {
+        while (true)
+        {
+            var coordinator = await CoordinatorAsync();
+            var raftTerm = coordinator.Observer.LeadsIn;
+            try
+            {
+                // Who leads has applied all that was committed before, so it tells whether an earlier attempt was.
+                if (!coordinator.Machine.Entries.Contains(entry))
+                {
+                    await coordinator.ProposeAsync(entry);
+                }
+
+                return;
+            }
+            catch (NotCoordinatorException)
+            {
+                await coordinator.Observer.Changed.UntilAsync(
+                    () => coordinator.Observer.LeadsIn is null || coordinator.Observer.LeadsIn != raftTerm, $"{coordinator.Name} leads no longer");
+            }
+        }
+    }
+
+    public async ValueTask DisposeAsync()
+    {
+        await StopAllAsync();
+        Directory.Delete(_root, recursive: true);
+    }
+}

@@ -1,0 +1,72 @@
+using System.Threading.Channels;
+using Failover.Transport;
+
+namespace Failover.Tests;
+
+/// <summary>A port whose dials are never answered, unless there is an answer.</summary>
+internal sealed class SilentPort : IClusterPort
+{
+    private readonly Channel<CancellationToken> _dials = Channel.CreateUnbounded<CancellationToken>();
+
+    public ChannelReader<CancellationToken> Dials => _dials.Reader;
+
+    /// <summary>The token of each watch that was started.</summary>
+    public List<CancellationToken> Watches { get; } = [];
+
+    /// <summary>What each dial gets.</summary>
+    public IFrameChannel? Answer { get; init; }
+
+    /// <summary>What each dial fails with at once.</summary>
+    public Exception? Error { get; init; }
+
+    /// <summary>Whether a dial hangs in the handshake rather than in the connect.</summary>
+    public bool AcceptsConnections { get; init; }
+
+    /// <summary>What each probe gets.</summary>
+    public ProbeResult Probed { get; init; } = new(ProbeOutcome.Silent);
+
+    public ChannelReader<IFrameChannel> AcceptedSessions { get; init; } = Channel.CreateUnbounded<IFrameChannel>().Reader;
+
+    public ChannelReader<IFrameChannel> AcceptedRaft { get; } = Channel.CreateUnbounded<IFrameChannel>().Reader;
+
+    public Task<Exception> ListenerFailed { get; } = new TaskCompletionSource<Exception>().Task;
+
+    public Task StartAsync(CancellationToken cancellationToken) => Task.CompletedTask;
+
+    public async Task<IFrameChannel> DialSessionAsync(string member, CancellationToken cancellationToken, Action? connected = null)
+    {
+        if (Answer is { } channel)
+        {
+            return channel;
+        }
+
+        if (AcceptsConnections)
+        {
+            connected?.Invoke();
+        }
+
+        _dials.Writer.TryWrite(cancellationToken);
+        if (Error is not null)
+        {
+            throw Error;
+        }
+
+        await Task.Delay(Timeout.InfiniteTimeSpan, TimeProvider.System, cancellationToken);
+        throw new NotSupportedException();
+    }
+
+    public Task<IFrameChannel> DialRaftAsync(string member, CancellationToken cancellationToken, Action? connected = null) =>
+        throw new NotSupportedException();
+
+    public Task<ProbeResult> ProbeAsync(string member, CancellationToken cancellationToken) => Task.FromResult(Probed);
+
+    public Task WatchAsync(PeerIdentity process, string endPoint, Action ended, CancellationToken cancellationToken)
+    {
+        Watches.Add(cancellationToken);
+        return Task.CompletedTask;
+    }
+
+    public Task<ProbeResult> ProbeAsync(string member, string? endPoint, CancellationToken cancellationToken) => Task.FromResult(Probed);
+
+    public ValueTask DisposeAsync() => ValueTask.CompletedTask;
+}

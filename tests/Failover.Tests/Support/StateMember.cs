@@ -1,0 +1,43 @@
+using Failover.Configuration;
+using Failover.Elections;
+using Failover.Membership;
+using Failover.Raft;
+using Microsoft.Extensions.Logging.Abstractions;
+
+namespace Failover.Tests;
+
+/// <summary>A member's log with the real state machine.</summary>
+internal sealed class StateMember
+{
+    private volatile ClusterState _state = ClusterState.Initial;
+
+    public StateMember(MemberNetwork network, ConsensusSettings settings)
+    {
+        Name = settings.Self;
+        Log = new RaftLog(
+            settings,
+            new ClusterStateMachine(Take, _ => { }),
+            Observer,
+            network.Join(Name),
+            (_, _) => Task.CompletedTask,
+            TestEpochs.Create(),
+            NullLogger<RaftLog>.Instance,
+            TimeProvider.System);
+    }
+
+    public string Name { get; }
+
+    public RaftLog Log { get; }
+
+    public RecordingObserver Observer { get; } = new();
+
+    public Signal Applied { get; } = new();
+
+    public ClusterState State => _state;
+
+    private void Take(ClusterState state, IReadOnlyList<ClusterEvent>? events)
+    {
+        _state = state;
+        Applied.Raise();
+    }
+}

@@ -1,0 +1,123 @@
+using System.Net;
+using System.Net.Sockets;
+using Failover.Transport;
+using Microsoft.AspNetCore.Connections;
+
+namespace Failover.Tests.Transport;
+
+/// <summary>Rule 6: where a refusal proves that a process has ended, and where it does not.</summary>
+public sealed class EndPointTests
+{
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
+
+    [Fact]
+    public async Task A_refusal_counts_where_the_process_had_answered()
+    {
+        await using var cluster = new PortCluster();
+        var a = await cluster.StartAsync("a");
+        var b = await cluster.StartAsync("b");
+        var endPoint = (await a.ProbeAsync("b", Cancellation)).EndPoint;
+        Assert.Equal(ProbeOutcome.Answered, (await a.ProbeAsync("b", endPoint, Cancellation)).Outcome);
+
+        await b.DisposeAsync();
+        Assert.Equal(ProbeOutcome.Refused, (await a.ProbeAsync("b", endPoint, Cancellation)).Outcome);
+    }
+
+    [Fact]
+    public async Task The_configured_address_is_not_dialled_instead()
+    {
+        await using var cluster = new PortCluster();
+        var a = await cluster.StartAsync("a");
+        await cluster.StartAsync("b");
+        var endPoint = (await a.ProbeAsync("b", Cancellation)).EndPoint;
+
+        cluster.Members["b"] = new IPEndPoint(IPAddress.Loopback, FindFreePort());
+        Assert.Equal(ProbeOutcome.Answered, (await a.ProbeAsync("b", endPoint, Cancellation)).Outcome);
+    }
+
+    [Fact]
+    public async Task A_member_behind_a_proxy_is_reached_and_its_end_is_never_concluded_from_a_refusal()
+    {
+        await using var cluster = new PortCluster();
+        var a = await cluster.StartAsync("a");
+        await cluster.StartAsync("b");
+        using var proxy = new TcpListener(IPAddress.Loopback, 0);
+        proxy.Start();
+        var forwarding = ForwardAsync(proxy, (IPEndPoint)cluster.Members["b"]);
+        cluster.Members["b"] = proxy.LocalEndpoint;
+
+        var result = await a.ProbeAsync("b", Cancellation);
+        Assert.Equal((ProbeOutcome.Answered, null), (result.Outcome, result.EndPoint));
+        await forwarding.SoonAsync();
+    }
+
+    /// <summary>Many a host knows its own name by 127.0.1.1: elsewhere, that is another machine.</summary>
+    [Fact]
+    public async Task A_loopback_address_behind_a_name_is_kept_by_nobody()
+    {
+        await using var cluster = new PortCluster();
+        await cluster.StartAsync("b");
+        var options = cluster.OptionsOf("a") with
+        {
+            Members = new Dictionary<string, EndPoint>(cluster.Addresses) { ["b"] = new DnsEndPoint("host-b", ((IPEndPoint)cluster.Members["b"]).Port) },
+        };
+        await using var a = new ClusterPort(options, new LoopbackNames(), () => 7, cluster.Marks["a"], TimeProvider.System, cluster.Log);
+
+        var result = await a.ProbeAsync("b", Cancellation);
+        Assert.Equal((ProbeOutcome.Answered, null), (result.Outcome, result.EndPoint));
+    }
+
+    [Fact]
+    public async Task A_proxy_that_refuses_only_for_the_dead_may_be_trusted()
+    {
+        await using var cluster = new PortCluster();
+        var a = await cluster.StartAsync("a", options => options with { TrustsProxies = true });
+        await cluster.StartAsync("b");
+        using var proxy = new TcpListener(IPAddress.Loopback, 0);
+        proxy.Start();
+        var forwarding = ForwardAsync(proxy, (IPEndPoint)cluster.Members["b"]);
+        cluster.Members["b"] = proxy.LocalEndpoint;
+
+        Assert.Equal(proxy.LocalEndpoint.ToString(), (await a.ProbeAsync("b", Cancellation)).EndPoint);
+        await forwarding.SoonAsync();
+    }
+
+    [Fact]
+    public void An_answer_of_the_first_version_says_nothing_of_the_route()
+    {
+        var marks = new EpochExchange { Bootstrap = BootstrapReport.Unspoken };
+        var answer = new HandshakeResponse(
+            ProtocolVersions.Current, ResponseCode.Accepted, new PeerIdentity("b", Guid.NewGuid()), 42, marks);
+        Assert.Equal(answer, HandshakeResponse.Decode(answer.Versions, answer.Encode().AsSpan(WireHeader.Size)));
+
+        var said = answer with { Route = "10.0.0.1:40001 10.0.0.2:7400" };
+        Assert.Equal(said, HandshakeResponse.Decode(said.Versions, said.Encode().AsSpan(WireHeader.Size)));
+    }
+
+    /// <summary>A port that the system does not give out again while a test runs, and at which nobody listens.</summary>
+    private static int FindFreePort()
+    {
+        using var socket = new Socket(AddressFamily.InterNetwork, SocketType.Stream, ProtocolType.Tcp);
+        socket.Bind(new IPEndPoint(IPAddress.Loopback, 0));
+        return ((IPEndPoint)socket.LocalEndPoint!).Port;
+    }
+
+    private static async Task ForwardAsync(TcpListener proxy, IPEndPoint target)
+    {
+        using var outer = await proxy.AcceptTcpClientAsync(Cancellation);
+        using var inner = new TcpClient();
+        await inner.ConnectAsync(target, Cancellation);
+        await Task.WhenAny(outer.GetStream().CopyToAsync(inner.GetStream(), Cancellation), inner.GetStream().CopyToAsync(outer.GetStream(), Cancellation));
+    }
+
+    /// <summary>Every name stands for this host.</summary>
+    private sealed class LoopbackNames : IClusterNetwork
+    {
+        private readonly TcpClusterNetwork _tcp = new(TimeProvider.System);
+
+        public ValueTask<ConnectionContext> ConnectAsync(EndPoint endpoint, CancellationToken cancellationToken = default) =>
+            _tcp.ConnectAsync(endpoint is DnsEndPoint { Port: var port } ? new IPEndPoint(IPAddress.Loopback, port) : endpoint, cancellationToken);
+
+        public ValueTask<IConnectionListener> BindAsync(EndPoint endpoint, CancellationToken cancellationToken = default) => _tcp.BindAsync(endpoint, cancellationToken);
+    }
+}

@@ -1,0 +1,119 @@
+using System.Net.Sockets;
+using Failover.Transport;
+using Microsoft.Extensions.Time.Testing;
+
+namespace Failover.Tests.Transport;
+
+/// <summary>What a noisy or silent peer may use up.</summary>
+public sealed class LimitTests
+{
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
+
+    [Fact]
+    public async Task A_peer_that_does_not_finish_its_handshake_is_closed_at_the_time_out()
+    {
+        var clock = new FakeTimeProvider();
+        await using var cluster = new PortCluster(timeProvider: clock);
+        var port = await cluster.StartAsync("a");
+        using var silent = await RawPeer.ConnectAsync(port);
+        using var slow = await RawPeer.ConnectAsync(port);
+        await slow.SendAsync(0x46, 0x4F);
+        await Eventually.TrueAsync(() => port.OpenConnections == 2);
+
+        await clock.DoneAsync(Task.WhenAll(silent.ReadEndAsync(), slow.ReadEndAsync()), TimeSpan.FromMilliseconds(500));
+
+        await cluster.Log.WaitForAsync(3010, "took longer than 2 s");
+        await Eventually.TrueAsync(() => port.OpenConnections == 0);
+    }
+
+    [Fact]
+    public async Task Too_many_silent_connections_evict_the_oldest_and_honest_ones_get_through()
+    {
+        await using var cluster = new PortCluster();
+        var a = await cluster.StartAsync("a", options => options with { MaxHandshakes = 3, HandshakeTimeout = TimeSpan.FromMinutes(5) });
+        var b = await cluster.StartAsync("b");
+        var idle = new List<RawPeer>();
+        for (var i = 0; i < 50; i++)
+        {
+            idle.Add(await RawPeer.ConnectAsync(a));
+        }
+
+        foreach (var evicted in idle.Take(47))
+        {
+            await evicted.ReadEndAsync();
+        }
+
+        Assert.Equal(3, a.OpenConnections);
+        Assert.Equal(ProbeOutcome.Answered, (await b.ProbeAsync("a", Cancellation)).Outcome);
+        var (dialled, _) = await b.OpenSessionAsync("a", a);
+        Assert.Null(dialled.CloseReason);
+        Assert.Single(cluster.Log.Entries, entry => entry.Id == 3010);
+        idle.ForEach(peer => peer.Dispose());
+    }
+
+    [Fact]
+    public async Task Two_thousand_idle_connections_are_closed_while_members_talk_on()
+    {
+        await using var cluster = new PortCluster();
+        var a = await cluster.StartAsync("a");
+        var b = await cluster.StartAsync("b");
+        var (dialled, accepted) = await b.OpenSessionAsync("a", a);
+
+        var idle = (await Task.WhenAll(Enumerable.Range(0, 2_000).Select(_ => TryConnectAsync(a)))).OfType<RawPeer>().ToArray();
+        Assert.True(dialled.TrySend("still here"));
+        Assert.Equal("still here", await accepted.ReadOneAsync().SoonAsync());
+        await Task.WhenAll(idle.Select(peer => peer.ReadEndAsync()));
+
+        Assert.Null(dialled.CloseReason);
+        Assert.Equal(ProbeOutcome.Answered, (await b.ProbeAsync("a", Cancellation)).Outcome);
+        Array.ForEach(idle, peer => peer.Dispose());
+    }
+
+    [Fact]
+    public async Task Idle_connections_take_the_place_of_nobody()
+    {
+        await using var cluster = new PortCluster();
+        var a = await cluster.StartAsync("a", options => options with { MaxConnections = 1 });
+        var b = await cluster.StartAsync("b");
+        using var stranger = await RawPeer.ConnectAsync(a);
+        await stranger.SendAsync(new HandshakeRequest(ProtocolVersions.Current, StreamKind.Idle, "test", new("b", Guid.NewGuid()), "a"));
+        Assert.Equal(ResponseCode.Accepted, (await stranger.ReadResponseAsync()).Code);
+
+        var (dialled, _) = await b.OpenSessionAsync("a", a);
+
+        Assert.Null(dialled.CloseReason);
+    }
+
+    [Fact]
+    public async Task No_more_streams_than_allowed_are_open_but_probes_are_answered()
+    {
+        await using var cluster = new PortCluster();
+        var a = await cluster.StartAsync("a", options => options with { MaxConnections = 1 });
+        var b = await cluster.StartAsync("b");
+        var (first, accepted) = await b.OpenSessionAsync("a", a);
+        var reading = accepted.ReadToEndAsync();
+
+        var error = await Assert.ThrowsAsync<IOException>(() => b.DialSessionAsync("a", Cancellation));
+        Assert.Contains("reached its connection limit", error.Message, StringComparison.Ordinal);
+        Assert.Equal(ProbeOutcome.Answered, (await b.ProbeAsync("a", Cancellation)).Outcome);
+
+        await first.DisposeAsync();
+        Assert.Empty(await reading.SoonAsync());
+        await Eventually.TrueAsync(() => a.OpenConnections == 0);
+        var (next, _) = await b.OpenSessionAsync("a", a);
+        Assert.Null(next.CloseReason);
+    }
+
+    /// <summary>Null where the port had closed the connection again before this side knew of it.</summary>
+    private static async Task<RawPeer?> TryConnectAsync(ClusterPort port)
+    {
+        try
+        {
+            return await RawPeer.ConnectAsync(port);
+        }
+        catch (SocketException error) when (error.SocketErrorCode == SocketError.ConnectionReset)
+        {
+            return null;
+        }
+    }
+}

@@ -1,0 +1,39 @@
+using Failover.Transport;
+
+namespace Failover.Tests.Transport;
+
+/// <summary>What processes say about their configuration does not get in the way of those that say nothing.</summary>
+public sealed class IntroductionTests
+{
+    private static readonly PeerIdentity Sender = new(new string('m', 100), Guid.NewGuid());
+
+    [Fact]
+    public void An_introduction_arrives_in_both_messages()
+    {
+        var configuration = new PeerConfiguration("Orders", "n1.test:7101", "[::1]:7102");
+
+        Assert.Equal(configuration, Read(new HandshakeRequest(new(1, 1), StreamKind.Probe, "test", Sender, "b", Configuration: configuration).Encode()).Configuration);
+        var answer = new HandshakeResponse(new(1, 1), ResponseCode.Accepted, Sender, 7, Configuration: configuration).Encode();
+        Assert.Equal(configuration, HandshakeResponse.Decode(new(1, 1), answer.AsSpan(WireHeader.Size)).Configuration);
+    }
+
+    [Fact]
+    public void A_message_of_a_version_without_it_is_read_as_one_that_says_nothing()
+    {
+        Assert.Null(Read(new HandshakeRequest(new(1, 1), StreamKind.Probe, "test", Sender, "b").Encode()).Configuration);
+    }
+
+    [Fact]
+    public void The_longest_fits_a_handshake_and_is_cut_between_characters()
+    {
+        var text = "\n" + string.Concat(Enumerable.Repeat("\ud83d\ude00", 300));
+
+        var message = new HandshakeRequest(
+            new(1, 1), StreamKind.Probe, new string('c', 100), Sender, new string('t', 100), 1, default, new(text, text, text)).Encode();
+
+        Assert.InRange(message.Length, 1, WireHeader.Size + WireHeader.MaxBodyBytes);
+        Assert.Equal(string.Concat(Enumerable.Repeat("\ud83d\ude00", 45)), Read(message).Configuration!.Value.Application);
+    }
+
+    private static HandshakeRequest Read(byte[] message) => HandshakeRequest.Decode(new(1, 1), message.AsSpan(WireHeader.Size));
+}

@@ -1,0 +1,91 @@
+using Failover.Testing;
+using Failover.Transport;
+
+namespace Failover.Tests.Transport;
+
+/// <summary>Raft's channels, apart from sessions and probes on the same port.</summary>
+public sealed class RaftStreamTests
+{
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
+
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task Raft_gets_its_channels_and_only_those(bool memory)
+    {
+        await using var cluster = new PortCluster(memory ? new InMemoryNetwork() : null);
+        var a = await cluster.StartAsync("a");
+        var b = await cluster.StartAsync("b");
+
+        await a.OpenSessionAsync("b", b);
+        await a.ProbeAsync("b", Cancellation);
+        var (dialled, accepted) = await a.OpenRaftAsync("b", b);
+        dialled.TrySend("question");
+        Assert.Equal("question", await accepted.ReadOneAsync().SoonAsync());
+        accepted.TrySend("answer");
+        Assert.Equal("answer", await dialled.ReadOneAsync().SoonAsync());
+
+        Assert.Equal(("b", "a"), (dialled.Remote.Member, accepted.Remote.Member));
+        Assert.False(b.AcceptedSessions.TryRead(out _));
+        Assert.False(b.AcceptedRaft.TryRead(out _));
+    }
+
+    [Fact]
+    public async Task A_refusal_says_why_and_is_logged()
+    {
+        await using var cluster = new PortCluster();
+        var a = await cluster.StartAsync("a");
+        await cluster.StartAsync("b", options => options with { ClusterId = "other" });
+
+        var refused = await Assert.ThrowsAsync<IOException>(() => a.DialRaftAsync("b", Cancellation).SoonAsync());
+
+        Assert.Equal(ResponseCode.WrongCluster, Assert.IsType<HandshakeException>(refused.InnerException).Code);
+        await cluster.Log.WaitForAsync(3011, "a cluster other than");
+    }
+
+    /// <summary>See docs/design/membership.md: it neither votes for the other nor vouches for it.</summary>
+    [Theory]
+    [InlineData(1, 2)]
+    [InlineData(2, 1)]
+    [InlineData(2, 2)]
+    public async Task A_member_that_goes_by_another_list_gets_no_channel_for_Raft(long list, long other)
+    {
+        await using var cluster = new PortCluster();
+        var a = await cluster.StartAsync("a", options => options with { FindMembership = () => Under(list, "one") });
+        await cluster.StartAsync("b", options => options with { FindMembership = () => Under(other, "another") });
+
+        var refused = await Assert.ThrowsAsync<IOException>(() => a.DialRaftAsync("b", Cancellation).SoonAsync());
+
+        var code = Assert.IsType<HandshakeException>(refused.InnerException).Code;
+        Assert.Equal(list == other ? ResponseCode.WrongMembers : ResponseCode.NotServing, code);
+
+        static MembershipInfo Under(long list, string id) => new(HasVote: true, list, list == MembershipInfo.First ? null : id);
+    }
+
+    /// <summary>Streams between members change with their protocol. Both sides say so, and where to read on.</summary>
+    [Fact]
+    public async Task A_member_that_meets_an_earlier_release_says_so_and_names_the_way_out()
+    {
+        await using var cluster = new PortCluster();
+        var a = await cluster.StartAsync("a");
+        var old = await cluster.StartAsync("b", options => options with { Versions = new ProtocolVersions(1, 1) });
+
+        var refused = await Assert.ThrowsAsync<IOException>(() => a.DialRaftAsync("b", Cancellation).SoonAsync());
+        Assert.Contains("protocol version 1, but this process uses versions 2 to 3", refused.Message, StringComparison.Ordinal);
+        Assert.Contains("docs/operations/upgrading.md", refused.Message, StringComparison.Ordinal);
+        await cluster.Log.WaitForAsync(3011, "docs/operations/upgrading.md");
+
+        // What it is answered names the protocol for the other side, too.
+        var answered = await Assert.ThrowsAsync<IOException>(() => old.DialSessionAsync("a", Cancellation).SoonAsync());
+        Assert.Contains("protocol versions 2 to 3, but this process uses version 1", answered.Message, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Nobody_of_another_name_can_be_dialled()
+    {
+        await using var cluster = new PortCluster();
+        var a = await cluster.StartAsync("a");
+
+        await Assert.ThrowsAsync<IOException>(() => a.DialRaftAsync("d", Cancellation));
+    }
+}

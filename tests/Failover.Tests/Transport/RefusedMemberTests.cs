@@ -1,0 +1,51 @@
+using Failover.Testing;
+using Failover.Transport;
+using Microsoft.Extensions.Time.Testing;
+
+namespace Failover.Tests.Transport;
+
+/// <summary>A member that is refused for what somebody has to change does not dial as if it were a matter of milliseconds.</summary>
+public sealed class RefusedMemberTests
+{
+    private static readonly TimeSpan RetryDelay = TimeSpan.FromMilliseconds(50);
+
+    private readonly FakeTimeProvider _clock = new();
+
+    [Fact]
+    public async Task It_dials_about_once_a_second_and_knows_why_all_the_time()
+    {
+        await using var cluster = new PortCluster(new InMemoryNetwork(), _clock);
+        var refused = await cluster.StartAsync("a", options => options with { ClusterId = "other" });
+        await cluster.StartAsync("b");
+
+        await DialInVainAsync(refused, "b", TimeSpan.FromSeconds(10));
+
+        Assert.InRange(cluster.Marks["a"].Asked, 8, 20);
+    }
+
+    [Fact]
+    public async Task It_is_dialled_at_once_when_it_comes_back_with_what_was_missing()
+    {
+        await using var cluster = new PortCluster(new InMemoryNetwork(), _clock);
+        var a = await cluster.StartAsync("a");
+        await using (await cluster.StartAsync("b", options => options with { ClusterId = "other" }))
+        {
+            await DialInVainAsync(a, "b", TimeSpan.FromSeconds(5));
+        }
+
+        var b = await cluster.StartAsync("b");
+        await b.OpenSessionAsync("a", a);
+
+        await a.OpenSessionAsync("b", b);
+    }
+
+    private async Task DialInVainAsync(ClusterPort port, string member, TimeSpan time)
+    {
+        for (var waited = TimeSpan.Zero; waited < time; waited += RetryDelay)
+        {
+            var error = await Assert.ThrowsAsync<IOException>(() => port.DialSessionAsync(member, TestContext.Current.CancellationToken).SoonAsync());
+            Assert.Contains("it belongs to a cluster other than", error.Message, StringComparison.Ordinal);
+            _clock.Advance(RetryDelay);
+        }
+    }
+}

@@ -1,0 +1,63 @@
+using System.Net;
+using Failover.Transport;
+
+namespace Failover.Tests.Transport.Reports;
+
+/// <summary>Two applications with a copied list of members are told apart.</summary>
+public sealed class ApplicationReporterTests
+{
+    private readonly PeerRegistry _peers = new();
+    private readonly RecordingLogger _log = new();
+    private readonly List<string[]> _elections = [["a"], ["b"]];
+
+    [Fact]
+    public void Another_application_without_a_common_election_is_warned_of_once()
+    {
+        var reporter = Create();
+        _peers.Note(new("b", Guid.NewGuid()), new("Billing", "", ""));
+
+        reporter.Check();
+        reporter.Check();
+
+        var (id, text) = Assert.Single(_log.Entries);
+        Assert.Equal(3032, id);
+        Assert.Contains("Member b runs the application Billing, this member runs Orders", text, StringComparison.Ordinal);
+        Assert.Contains("Failover:ClusterId", text, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("Billing", true)]
+    [InlineData("Orders", false)]
+    [InlineData("", false)]
+    public void One_that_belongs_here_is_not(string application, bool shares)
+    {
+        if (shares)
+        {
+            _elections.Add(["a", "b"]);
+        }
+
+        _peers.Note(new("b", Guid.NewGuid()), new(application, "", ""));
+        Create().Check();
+
+        Assert.Empty(_log.Entries);
+    }
+
+    [Fact]
+    public void A_witness_is_not()
+    {
+        _elections.RemoveAt(1);
+        _peers.Note(new("b", Guid.NewGuid()), new("Witness", "", ""));
+
+        Create().Check();
+
+        Assert.Empty(_log.Entries);
+    }
+
+    private ApplicationReporter Create()
+    {
+        EndPoint address = new IPEndPoint(IPAddress.Loopback, 1);
+        var members = new Dictionary<string, EndPoint> { ["a"] = address, ["b"] = address };
+        var options = new ClusterPortOptions { ClusterId = "test", Self = "a", Process = Guid.NewGuid(), Members = members, Application = "Orders" };
+        return new ApplicationReporter(options, _peers, () => _elections, _log);
+    }
+}

@@ -1,0 +1,33 @@
+using Failover.Hosting;
+using Failover.Transport;
+
+namespace Failover.Tests.Transport.Reports;
+
+/// <summary>Who looks at a cluster without a majority reads whom to start.</summary>
+public sealed class OutageTests
+{
+    [Theory]
+    [InlineData("n2 n3", null)]
+    [InlineData("n2", null)]
+    [InlineData("", "No majority: n2 and n3 are not responding. No member can lead or be promoted. Start one of them.")]
+    public void Of_three(string answering, string? expected) => AssertOutage(["n2", "n3"], answering, expected);
+
+    [Theory]
+    [InlineData("", "No majority: n2 is not responding. No member can lead or be promoted. Start it.")]
+    [InlineData("n2", null)]
+    public void Of_two(string answering, string? expected) => AssertOutage(["n2"], answering, expected);
+
+    [Fact]
+    public void Of_five() => AssertOutage(
+        ["n2", "n3", "n4", "n5"], "",
+        "No majority: n2, n3, n4 and n5 are not responding. No member can lead or be promoted. Start 2 of them.");
+
+    [Fact]
+    public void Before_a_cluster_begins_a_majority_is_not_enough() => Assert.Equal(
+        "This cluster has not bootstrapped: it is waiting for n3. It bootstraps when all its voters are running with the same voter set.",
+        OutageWatch.Describe([new PeerFinding("n2", true, ""), new PeerFinding("n3", false, "")], ["n3"]));
+
+    private static void AssertOutage(string[] others, string answering, string? expected) => Assert.Equal(
+        expected,
+        OutageWatch.Describe([.. others.Select(member => new PeerFinding(member, answering.Contains(member, StringComparison.Ordinal), ""))], []));
+}

@@ -1,0 +1,75 @@
+using System.Net;
+using System.Net.Sockets;
+using Failover.Transport;
+
+namespace Failover.Tests.Transport.Reports;
+
+/// <summary>What the other members' addresses answer, in words.</summary>
+public sealed class PeerStatusProbeTests
+{
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
+
+    [Fact]
+    public async Task Each_member_is_named_with_its_address_and_its_answer()
+    {
+        await using var cluster = new PortCluster();
+        var a = await cluster.StartAsync("a");
+        await cluster.StartAsync("b");
+        var c = await cluster.StartAsync("c");
+        await c.DisposeAsync();
+
+        var findings = await a.Survey.AskAllAsync(Cancellation);
+
+        Assert.Collection(
+            findings,
+            b =>
+            {
+                Assert.True(b.Answers);
+                Assert.StartsWith($"b at {cluster.Members["b"]} (responded in ", b.Description, StringComparison.Ordinal);
+            },
+            gone => Assert.Equal(
+                new PeerFinding("c", false, $"c at {cluster.Members["c"]} (connection refused: no process is listening)"), gone));
+    }
+
+    [Fact]
+    public async Task A_wrong_address_in_either_list_is_told_with_both_addresses()
+    {
+        await using var cluster = new PortCluster();
+        var a = await cluster.StartAsync("a");
+        var wrong = new Dictionary<string, EndPoint>(cluster.Members) { ["a"] = new DnsEndPoint("old-host.test", 7101) };
+        var b = await cluster.StartAsync("b", options => options with { Members = wrong });
+        var right = cluster.Members["b"];
+        wrong["b"] = right;
+        Assert.Equal(ProbeOutcome.Answered, (await a.ProbeAsync("b", Cancellation)).Outcome);
+
+        var whoHasIt = Assert.Single(await a.Survey.AskAllAsync(Cancellation), finding => finding.Member == "b");
+        cluster.Members["b"] = new IPEndPoint(IPAddress.Loopback, 1);
+        var whoIsElsewhere = Assert.Single(await a.Survey.AskAllAsync(Cancellation), finding => finding.Member == "b");
+
+        Assert.Contains(
+            $"; it expects this member at old-host.test:7101, but this member is configured as {cluster.Members["a"]})",
+            whoHasIt.Description,
+            StringComparison.Ordinal);
+        Assert.Contains(
+            $"b at 127.0.0.1:1 (connection refused: no process is listening; it has its own address configured as {right}",
+            whoIsElsewhere.Description,
+            StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Who_answers_as_somebody_else_or_not_at_all_is_told_so()
+    {
+        await using var cluster = new PortCluster();
+        using var silent = new TcpListener(IPAddress.Loopback, 0);
+        silent.Start();
+        var a = await cluster.StartAsync("a", options => options with { HandshakeTimeout = TimeSpan.FromSeconds(1) });
+        await cluster.StartAsync("b", options => options with { ClusterId = "other" });
+        cluster.Members["c"] = silent.LocalEndpoint;
+
+        var findings = await a.Survey.AskAllAsync(Cancellation);
+
+        Assert.All(findings, finding => Assert.False(finding.Answers));
+        Assert.Contains("it belongs to a cluster other than 'test'", findings[0].Description, StringComparison.Ordinal);
+        Assert.Contains("the connection was accepted, but the handshake timed out", findings[1].Description, StringComparison.Ordinal);
+    }
+}

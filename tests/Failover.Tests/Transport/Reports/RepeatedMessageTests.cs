@@ -1,0 +1,86 @@
+using Failover.Diagnostics;
+using Failover.Transport;
+using Microsoft.Extensions.Logging;
+using Microsoft.Extensions.Time.Testing;
+
+namespace Failover.Tests.Transport.Reports;
+
+/// <summary>What goes wrong many times a second is logged rarely.</summary>
+public sealed class RepeatedMessageTests
+{
+    private readonly FakeTimeProvider _clock = new();
+    private readonly RecordingLogger _log = new();
+
+    [Fact]
+    public void A_message_that_keeps_coming_is_written_every_five_minutes_with_its_count()
+    {
+        var logger = Filtered();
+        for (var i = 0; i < 20 * 301; i++)
+        {
+            logger.SessionRefused("it is not there");
+            _clock.Advance(TimeSpan.FromMilliseconds(50));
+        }
+
+        Assert.Collection(
+            _log.Entries,
+            first => Assert.Equal("The coordinator rejected this member's request to open a session: it is not there.", first.Text),
+            second => Assert.EndsWith("it is not there. (Repeated 5999 more times since it was last logged.)", second.Text, StringComparison.Ordinal));
+    }
+
+    [Fact]
+    public void A_message_that_comes_now_and_then_is_always_written()
+    {
+        var logger = Filtered();
+        for (var i = 0; i < 5; i++)
+        {
+            logger.ConnectedToCoordinator("n1");
+            _clock.Advance(LogThrottle.Window);
+        }
+
+        Assert.Equal(5, _log.Entries.Count);
+    }
+
+    [Fact]
+    public void Other_texts_and_debug_messages_are_not_held_back()
+    {
+        var logger = Filtered();
+        for (var i = 0; i < 5_000; i++)
+        {
+            logger.Promoted($"election-{i}", "n1", 1, VacancyCause.FirstElection, 0);
+            logger.DialFailed("n1", "refused");
+        }
+
+        Assert.Equal(10_000, _log.Entries.Count);
+    }
+
+    [Fact]
+    public void A_peer_that_varies_what_it_does_wrong_is_logged_ten_times_in_ten_seconds()
+    {
+        var throttle = new LogThrottle(_clock, maxPerWindow: 10);
+
+        Assert.Equal(Enumerable.Range(0, 10), Enumerable.Range(0, 25).Where(i => throttle.Allows($"reason {i}", out _)).ToList());
+
+        _clock.Advance(LogThrottle.Window);
+        Assert.True(throttle.Allows("reason", out var suppressed));
+        Assert.Equal((0, 15), suppressed);
+    }
+
+    private ILogger Filtered()
+    {
+        using var factory = new ThrottledLoggerFactory(new OneLogger(_log), _clock);
+        return factory.CreateLogger("any");
+    }
+
+    private sealed class OneLogger(ILogger logger) : ILoggerFactory
+    {
+        public ILogger CreateLogger(string categoryName) => logger;
+
+        public void AddProvider(ILoggerProvider provider)
+        {
+        }
+
+        public void Dispose()
+        {
+        }
+    }
+}

@@ -1,0 +1,101 @@
+using Failover.Transport;
+using Microsoft.Extensions.Time.Testing;
+
+namespace Failover.Tests.Transport.Security;
+
+/// <summary>What becomes of certificates over time.</summary>
+public sealed class CertificateStoreTests
+{
+    private readonly FakeTimeProvider _clock = new(TimeProvider.System.GetUtcNow());
+    private readonly RecordingLogger _log = new();
+    private readonly TestAuthority _authority = new();
+
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
+
+    /// <summary>One of 24 hours is not warned of from its first minute on, nor one of ten years on its last day.</summary>
+    [Fact]
+    public async Task A_certificate_is_warned_of_when_a_tenth_and_a_fiftieth_of_its_life_are_left_and_at_its_end()
+    {
+        var credentials = new Credentials(_authority.Issue(TimeSpan.FromDays(45), "a"), [], [_authority.Root]); // 100 days in all
+        var store = new CertificateStore(() => credentials, _clock, _log);
+        List<int> warnings = [];
+        for (var day = 0; day < 50; day++)
+        {
+            await store.RefreshAsync(Accept, Cancellation);
+            warnings.Add(_log.Entries.Count(entry => entry.Id == 3052));
+            _clock.Advance(TimeSpan.FromDays(1));
+        }
+
+        Assert.Equal([35, 43, 45], [warnings.IndexOf(1), warnings.IndexOf(2), warnings.IndexOf(3)]);
+        Assert.Equal(3, warnings[^1]);
+    }
+
+    [Fact]
+    public async Task Files_that_are_no_good_are_named_at_the_second_look_and_the_certificate_before_stays()
+    {
+        var present = new Credentials(_authority.Issue("a"), [], [_authority.Root]);
+        string? problem = null;
+        var store = new CertificateStore(
+            () => problem is null ? present : throw new CredentialsException("Tls:Key", "/a.key", problem), _clock, _log);
+
+        problem = "this key does not belong to the certificate.";
+        await store.RefreshAsync(Accept, Cancellation);
+        Assert.DoesNotContain(_log.Entries, entry => entry.Id == 3051);
+        await store.RefreshAsync(Accept, Cancellation);
+
+        await _log.WaitForAsync(3051, "Tls:Key = '/a.key': this key does not belong to the certificate.");
+        Assert.Same(present, store.Current);
+    }
+
+    [Fact]
+    public async Task A_certificate_that_others_refuse_is_used_once_the_present_one_has_expired()
+    {
+        var present = new Credentials(_authority.Issue(TimeSpan.FromDays(1), "a"), [], [_authority.Root]);
+        var store = new CertificateStore(() => present, _clock, _log);
+        var before = present;
+
+        present = new Credentials(new TestAuthority("Next").Issue("a"), [], [_authority.Root]);
+        await store.RefreshAsync(Refuse, Cancellation);
+        Assert.Equal(before.Certificate, store.Current.Certificate);
+        _clock.Advance(TimeSpan.FromDays(2));
+        await store.RefreshAsync(Refuse, Cancellation);
+
+        Assert.Equal(present.Certificate, store.Current.Certificate);
+    }
+
+    [Fact]
+    public async Task An_authority_that_is_removed_is_believed_no_longer()
+    {
+        var (removed, certificate) = (new TestAuthority("Removed"), _authority.Issue("a"));
+        var present = new Credentials(certificate, [], [_authority.Root, removed.Root]);
+        var store = new CertificateStore(() => present, _clock, _log);
+        Assert.Null(store.Current.Authorities.FindProblem(removed.Issue("b"), []));
+
+        present = new Credentials(certificate, [], [_authority.Root]);
+        await store.RefreshAsync(Refuse, Cancellation);
+
+        Assert.NotNull(store.Current.Authorities.FindProblem(removed.Issue("b"), []));
+    }
+
+    /// <summary>A file that lacked them may be completed, or spoiled, without a new certificate in it.</summary>
+    [Fact]
+    public async Task Other_intermediates_are_shown_to_others_and_used_once_they_accept_them()
+    {
+        var issuer = _authority.Certify("Issuer");
+        var certificate = issuer.Issue("a");
+        var present = new Credentials(certificate, [], [_authority.Root]);
+        var store = new CertificateStore(() => present, _clock, _log);
+
+        present = new Credentials(certificate, [issuer.Root], [_authority.Root]);
+        await store.RefreshAsync(Refuse, Cancellation);
+        Assert.Empty(store.Current.Intermediates);
+        await store.RefreshAsync(Accept, Cancellation);
+
+        Assert.Equal(issuer.Root, Assert.Single(store.Current.Intermediates));
+    }
+
+    private static Task<string?> Accept(Credentials credentials, CancellationToken cancellationToken) => Task.FromResult<string?>(null);
+
+    private static Task<string?> Refuse(Credentials credentials, CancellationToken cancellationToken) =>
+        Task.FromResult<string?>("b would refuse it.");
+}

@@ -1,0 +1,85 @@
+using System.Net;
+using Failover.Transport;
+
+namespace Failover.Tests.Transport.Security;
+
+/// <summary>Which certificates are a member's.</summary>
+public sealed class MemberNamesTests
+{
+    private static readonly TestAuthority Authority = new();
+
+    private readonly MemberNames _names = new("shop", new Dictionary<string, EndPoint>
+    {
+        ["n1"] = new DnsEndPoint("Shop1.example.", 7101),
+        ["n2"] = new DnsEndPoint("bücher.example", 7101),
+        ["n3"] = new DnsEndPoint("shared.example", 7101),
+        ["n4"] = new DnsEndPoint("shared.example.", 7102),
+        ["n1."] = new IPEndPoint(IPAddress.Loopback, 7101),
+    });
+
+    [Theory]
+    [InlineData("n1", "n1")]
+    [InlineData("n1", "N1")]
+    [InlineData("n1", "shop1.example")]
+    [InlineData("n1", "failover://shop/n1")]
+    [InlineData("n2", "xn--bcher-kva.example")]
+    public void Spellings_of_one_name_are_one(string member, string name) =>
+        Assert.Null(_names.FindProblem(Authority.Issue(name), member));
+
+    [Fact]
+    public void Who_joins_never_speaks_as_a_member_that_votes()
+    {
+        var joined = Authority.Issue("failover://shop/~joined", "n1");
+
+        Assert.Null(_names.FindProblemOfJoined(joined, "x"));
+        Assert.NotNull(_names.FindProblem(joined, "n1"));
+        Assert.NotNull(_names.FindProblem(joined, HandshakeRequest.AnyMember, new DnsEndPoint("n1", 7101)));
+        Assert.NotNull(_names.FindProblemOfJoined(Authority.Issue("n9"), "n9"));
+        Assert.NotNull(_names.FindProblemOfJoined(Authority.Issue("failover://other/~joined"), "x"));
+    }
+
+    [Fact]
+    public void Who_is_to_get_a_vote_joins_with_a_certificate_of_its_own()
+    {
+        var own = Authority.Issue("failover://shop/n4");
+
+        Assert.Null(_names.JudgeOf("n4", isJoined: true, canVote: true)(own));
+        Assert.Null(_names.FindProblemOfJoined(own, "n4"));
+        Assert.NotNull(_names.FindProblemOfJoined(own, "n5"));
+        Assert.Null(_names.FindProblem(own, "n4"));
+        Assert.Contains(
+            "a certificate of member 'n4' must be for n4 or failover://shop/n4",
+            _names.JudgeOf("n4", isJoined: true, canVote: true)(Authority.Issue("failover://shop/~joined")),
+            StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("n9", "n9", true)]
+    [InlineData("n9", "shop9.example", true)]
+    [InlineData("n9", "shop8.example", false)]
+    [InlineData("n8", "n8", false)]
+    public void A_former_voter_may_keep_a_certificate_for_its_name_or_host(string member, string name, bool isAccepted)
+    {
+        var names = new MemberNames("shop", new Dictionary<string, EndPoint>()) { FindKnownHost = known => known == "n9" ? "shop9.example" : null };
+
+        Assert.Equal(isAccepted, names.FindProblemOfJoined(Authority.Issue(name), member) is null);
+    }
+
+    [Theory]
+    [InlineData("shop1.example", true)]
+    [InlineData("failover://shop/n9", true)]
+    [InlineData("failover://other/n9", false)]
+    [InlineData("Voter.example", true)]
+    [InlineData("n1", true)]
+    [InlineData("n9", false)]
+    public void Who_joins_believes_only_a_member_that_votes(string name, bool isBelieved) => Assert.Equal(
+        isBelieved, _names.FindProblem(Authority.Issue(name), HandshakeRequest.AnyMember, new DnsEndPoint("voter.example", 7101)) is null);
+
+    [Theory]
+    [InlineData("n1.", "n1")]
+    [InlineData("n1", "shop2.example")]
+    [InlineData("n1", "failover://other/n1")]
+    [InlineData("n3", "shared.example")]
+    public void Another_members_name_is_none(string member, string name) =>
+        Assert.StartsWith("the certificate is for ", _names.FindProblem(Authority.Issue(name), member), StringComparison.Ordinal);
+}

@@ -1,0 +1,344 @@
+using System.Net;
+using System.Net.Sockets;
+using System.Security.Cryptography;
+using System.Text;
+using Failover.Transport;
+
+namespace Failover.Tests.Transport.Security;
+
+/// <summary>Members that encrypt and prove who they are.</summary>
+public sealed class TlsTests
+{
+    private readonly TestAuthority _authority = new();
+
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
+
+    [Fact]
+    public async Task Members_with_certificates_talk_to_each_other()
+    {
+        await using var cluster = new PortCluster();
+        var a = await StartAsync(cluster, "a", CredentialsFor("a"));
+        var b = await StartAsync(cluster, "b", CredentialsFor("failover://test/b"));
+
+        var (dialled, accepted) = await a.OpenSessionAsync("b", b);
+
+        Assert.True(dialled.TrySend("to b"));
+        Assert.Equal("to b", await accepted.ReadOneAsync().SoonAsync());
+        Assert.True(accepted.TrySend(new string('x', 300_000)));
+        Assert.Equal(300_000, (await dialled.ReadOneAsync().SoonAsync()).Length);
+        Assert.Equal(ProbeOutcome.Answered, (await b.ProbeAsync("a", Cancellation).SoonAsync()).Outcome);
+        await dialled.DisposeAsync();
+        Assert.Empty(await accepted.ReadToEndAsync().SoonAsync());
+    }
+
+    [Fact]
+    public async Task A_member_cannot_speak_as_another()
+    {
+        await using var cluster = new PortCluster();
+        var a = await StartAsync(cluster, "a", CredentialsFor("c"));
+        await StartAsync(cluster, "b", CredentialsFor("b"));
+
+        var error = await Assert.ThrowsAsync<IOException>(() => a.DialSessionAsync("b", Cancellation).SoonAsync());
+
+        Assert.Contains("does not accept this member's certificate", error.Message, StringComparison.Ordinal);
+        await cluster.Log.WaitForAsync(
+            3010, "it claims to be 'a', but the certificate is for c; a certificate of member 'a' must be for a or failover://test/a");
+    }
+
+    /// <summary>One that lost its vote while it was away asks for the state, and so learns of it. Its certificate must be of the cluster.</summary>
+    [Theory]
+    [InlineData("gone", false)]
+    [InlineData("failover://test/gone", true)]
+    public async Task Only_somebody_of_the_cluster_is_told_the_state(string name, bool isTold)
+    {
+        await using var cluster = new PortCluster();
+        await StartAsync(cluster, "b", CredentialsFor("failover://test/b"));
+        var store = new CertificateStore(() => CredentialsFor(name), TimeProvider.System, cluster.Log);
+        var gone = await cluster.StartAsync("c", options => Secure(options, store, TlsMode.Required) with { Self = "gone" });
+
+        var dial = gone.DialStateAsync(cluster.Addresses["b"], Cancellation).SoonAsync();
+
+        if (isTold)
+        {
+            Assert.Equal("b", (await dial).Remote.Member);
+        }
+        else
+        {
+            var error = await Assert.ThrowsAsync<IOException>(() => dial);
+            Assert.Contains("does not accept this member's certificate", error.Message, StringComparison.Ordinal);
+        }
+    }
+
+    [Fact]
+    public async Task Nobody_talks_to_a_port_that_is_not_the_wanted_member()
+    {
+        await using var cluster = new PortCluster();
+        var a = await StartAsync(cluster, "a", CredentialsFor("a"));
+        await StartAsync(cluster, "b", CredentialsFor("c"));
+
+        var error = await Assert.ThrowsAsync<IOException>(() => a.DialSessionAsync("b", Cancellation).SoonAsync());
+
+        Assert.Contains("the certificate is for c", error.Message, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData(false, -1)]
+    [InlineData(true, 50)]
+    public async Task An_expired_certificate_and_one_of_another_authority_prove_nothing(bool isOfAnother, int days)
+    {
+        await using var cluster = new PortCluster();
+        var issuer = isOfAnother ? new TestAuthority("Somebody else") : _authority;
+        var a = await StartAsync(cluster, "a", new Credentials(issuer.Issue(TimeSpan.FromDays(days), "a"), [], [_authority.Root]));
+        await StartAsync(cluster, "b", CredentialsFor("b"));
+
+        var error = await Assert.ThrowsAsync<IOException>(() => a.DialSessionAsync("b", Cancellation).SoonAsync());
+
+        Assert.Contains("does not accept this member's certificate", error.Message, StringComparison.Ordinal);
+        await cluster.Log.WaitForAsync(3010, "it claims to be 'a', but");
+    }
+
+    [Fact]
+    public async Task Who_does_not_encrypt_is_told_to()
+    {
+        await using var cluster = new PortCluster();
+        var a = await cluster.StartAsync("a");
+        await StartAsync(cluster, "b", CredentialsFor("b"));
+
+        var error = await Assert.ThrowsAsync<IOException>(() => a.DialSessionAsync("b", Cancellation).SoonAsync());
+
+        Assert.Contains("it requires TLS", error.Message, StringComparison.Ordinal);
+        await cluster.Log.WaitForAsync(3010, "'a' does not use TLS");
+    }
+
+    [Fact]
+    public async Task While_a_cluster_goes_over_plain_and_encrypting_members_work_together()
+    {
+        await using var cluster = new PortCluster();
+        var plain = await cluster.StartAsync("a");
+        var either = await StartAsync(cluster, "b", CredentialsFor("b"), TlsMode.Optional);
+        var strict = await StartAsync(cluster, "c", CredentialsFor("c"));
+
+        await plain.OpenSessionAsync("b", either);
+        while ((await either.ProbeAsync("a", Cancellation).SoonAsync()).Outcome != ProbeOutcome.Answered)
+        {
+            // The first connection shows that member a does not encrypt yet.
+        }
+
+        await either.OpenSessionAsync("a", plain);
+        await strict.OpenSessionAsync("b", either);
+        await either.OpenSessionAsync("c", strict);
+    }
+
+    [Fact]
+    public async Task New_certificates_are_used_for_new_connections_and_open_ones_stay()
+    {
+        await using var cluster = new PortCluster();
+        var next = new TestAuthority("Next authority");
+        var present = CredentialsFor("a");
+        var store = new CertificateStore(() => present, TimeProvider.System, cluster.Log);
+        var a = await cluster.StartAsync("a", options => Secure(options, store, TlsMode.Required));
+        var b = await StartAsync(cluster, "b", new Credentials(_authority.Issue("b"), [], [_authority.Root, next.Root]));
+        var (dialled, accepted) = await a.OpenSessionAsync("b", b);
+
+        present = new Credentials(next.Issue("a"), [], [_authority.Root, next.Root]);
+        await store.RefreshAsync(NobodyRefuses, Cancellation);
+        await a.OpenSessionAsync("b", b);
+
+        await cluster.Log.WaitForAsync(3050, "CN=a");
+        Assert.True(dialled.TrySend("still here"));
+        Assert.Equal("still here", await accepted.ReadOneAsync().SoonAsync());
+    }
+
+    [Fact]
+    public async Task Nothing_that_members_say_can_be_read_on_the_way()
+    {
+        var pair = await MemoryPair.ConnectAsync();
+        var wire = new RecordingConnection(pair.A);
+        await using var a = new TlsConnection(wire, CredentialsFor("a"), _ => null, TimeProvider.System);
+        await using var b = new TlsConnection(pair.B, CredentialsFor("b"), judge: null, TimeProvider.System);
+
+        await a.Transport.Output.WriteAsync("election dispatcher"u8.ToArray(), Cancellation);
+        var read = await b.Transport.Input.ReadAtLeastAsync(19, Cancellation).SoonAsync();
+
+        Assert.Equal("election dispatcher", Encoding.ASCII.GetString(read.Buffer));
+        Assert.True(wire.Sent.Length > 19);
+        Assert.DoesNotContain("dispatcher", Encoding.Latin1.GetString(wire.Sent), StringComparison.Ordinal);
+    }
+
+    /// <summary>
+    /// TLS has a message for the end, which OpenSSL makes only while nothing else is done with the connection: beside a read it has damaged
+    /// the heap.
+    /// </summary>
+    [Fact]
+    public async Task One_side_ends_in_order_without_a_message_of_TLS_while_the_other_goes_on()
+    {
+        var pair = await MemoryPair.ConnectAsync();
+        var wire = new RecordingConnection(pair.A);
+        await using var a = new TlsConnection(wire, CredentialsFor("a"), _ => null, TimeProvider.System);
+        await using var b = new TlsConnection(pair.B, CredentialsFor("b"), judge: null, TimeProvider.System);
+        await a.Transport.Output.WriteAsync("last words"u8.ToArray(), Cancellation);
+        b.Transport.Input.AdvanceTo((await b.Transport.Input.ReadAtLeastAsync(10, Cancellation).SoonAsync()).Buffer.End);
+        var sent = wire.Sent.Length;
+
+        await a.Transport.Output.CompleteAsync();
+
+        Assert.True((await b.Transport.Input.ReadAsync(Cancellation).SoonAsync()).IsCompleted);
+        Assert.Equal(sent, wire.Sent.Length);
+        await b.Transport.Output.WriteAsync("answer"u8.ToArray(), Cancellation);
+        Assert.Equal(6, (await a.Transport.Input.ReadAtLeastAsync(6, Cancellation).SoonAsync()).Buffer.Length);
+    }
+
+    /// <summary>Companies' authorities write where their own certificate can be had.</summary>
+    [Fact]
+    public async Task Nothing_is_fetched_that_a_certificate_names()
+    {
+        using var publisher = new TcpListener(IPAddress.Loopback, 0);
+        publisher.Start();
+        var authority = new TestAuthority { PublishedAt = new Uri($"http://{publisher.LocalEndpoint}/ca.crt") };
+        await using var cluster = new PortCluster();
+        var a = await StartAsync(cluster, "a", new Credentials(authority.Issue("a"), [], [authority.Root]));
+        var b = await StartAsync(cluster, "b", new Credentials(authority.Issue("b"), [], [authority.Root]));
+        var stranger = await StartAsync(cluster, "c", new Credentials(authority.Issue("c"), [], [_authority.Root]));
+
+        await a.OpenSessionAsync("b", b);
+        await Assert.ThrowsAsync<IOException>(() => stranger.DialSessionAsync("a", Cancellation).SoonAsync());
+
+        Assert.False(publisher.Pending());
+    }
+
+    [Fact]
+    public async Task A_certificate_of_an_authority_that_others_do_not_know_waits_until_they_do()
+    {
+        await using var cluster = new PortCluster();
+        var next = new TestAuthority("Next authority");
+        var a = await Renewing.StartAsync(cluster, "a", CredentialsFor("a"));
+        var b = await Renewing.StartAsync(cluster, "b", CredentialsFor("b"));
+
+        a.Files = new Credentials(next.Issue("a"), [], [next.Root]);
+        await a.RefreshAsync();
+        await a.RefreshAsync();
+
+        await cluster.Log.WaitForAsync(3051, "b would reject the new certificate");
+        await a.Port.OpenSessionAsync("b", b.Port);
+        await b.Port.OpenSessionAsync("a", a.Port);
+
+        b.Files = new Credentials(b.Files.Certificate, [], [_authority.Root, next.Root]);
+        await b.RefreshAsync();
+        await a.RefreshAsync();
+
+        Assert.Equal(next.Root.Subject, a.Store.Current.Certificate.Issuer);
+        await a.Port.OpenSessionAsync("b", b.Port);
+    }
+
+    /// <summary>As cert-manager does it when it renews an authority.</summary>
+    [Fact]
+    public async Task Where_all_get_a_new_authority_at_once_they_can_talk_at_any_time()
+    {
+        await using var cluster = new PortCluster();
+        var next = new TestAuthority();
+        var a = await Renewing.StartAsync(cluster, "a", CredentialsFor("a"));
+        var b = await Renewing.StartAsync(cluster, "b", CredentialsFor("b"));
+        var joined = await Renewing.StartAsync(cluster, "joined", CredentialsFor("failover://test/~joined"));
+        Renewing[] members = [a, b, joined];
+        foreach (var member in members)
+        {
+            var name = member == joined ? "failover://test/~joined" : member.Port.Options.Self;
+            member.Files = new Credentials(next.Issue(name), [], [next.Root]);
+            member.Joined = member == joined ? [] : [KeyValuePair.Create("joined", joined.Port.LocalEndPoint!)];
+        }
+
+        // Each looks once a minute, and the second look of each comes after the first of all.
+        foreach (var member in members.Concat(members).Concat(members))
+        {
+            await member.RefreshAsync();
+            await a.Port.OpenSessionAsync("b", b.Port);
+            await b.Port.OpenSessionAsync("a", a.Port);
+            await joined.Port.OpenSessionAsync("a", a.Port);
+            Assert.Equal(
+                ProbeOutcome.Answered,
+                (await b.Port.ProbeAsync("joined", joined.Port.LocalEndPoint!.ToString(), Cancellation).SoonAsync()).Outcome);
+        }
+
+        Assert.All(members, member => Assert.Same(member.Files, member.Store.Current));
+    }
+
+    [Fact]
+    public async Task A_connection_that_was_damaged_on_the_way_is_disposed_of_like_any_other()
+    {
+        var pair = await MemoryPair.ConnectAsync();
+        await using var a = new TlsConnection(pair.A, CredentialsFor("a"), _ => null, TimeProvider.System);
+        var b = new TlsConnection(pair.B, CredentialsFor("b"), judge: null, TimeProvider.System);
+        await a.Transport.Output.WriteAsync("sound"u8.ToArray(), Cancellation);
+        var read = await b.Transport.Input.ReadAtLeastAsync(5, Cancellation).SoonAsync();
+        b.Transport.Input.AdvanceTo(read.Buffer.End);
+
+        await pair.A.Transport.Output.WriteAsync(new byte[] { 23, 3, 3, 0, 20, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16, 17, 18, 19, 20 }, Cancellation);
+        await Assert.ThrowsAnyAsync<IOException>(() => b.Transport.Input.ReadAsync(Cancellation).AsTask().SoonAsync());
+
+        await b.DisposeAsync();
+    }
+
+    [Fact]
+    public async Task Whoever_waits_for_a_connection_hears_of_whatever_went_wrong_with_a_certificate()
+    {
+        var pair = await MemoryPair.ConnectAsync();
+        var a = new TlsConnection(pair.A, CredentialsFor("a"), _ => throw new CryptographicException("It cannot be read."), TimeProvider.System);
+        await using var b = new TlsConnection(pair.B, CredentialsFor("b"), judge: null, TimeProvider.System);
+
+        var error = await Assert.ThrowsAnyAsync<IOException>(() => a.Transport.Input.ReadAsync(Cancellation).AsTask().SoonAsync());
+
+        Assert.Equal("It cannot be read.", error.Message);
+        await a.DisposeAsync();
+    }
+
+    private static Task<string?> NobodyRefuses(Credentials credentials, CancellationToken cancellationToken) =>
+        Task.FromResult<string?>(null);
+
+    private Credentials CredentialsFor(string name) => new(_authority.Issue(name), [], [_authority.Root]);
+
+    private static Task<ClusterPort> StartAsync(PortCluster cluster, string member, Credentials credentials, TlsMode mode = TlsMode.Required)
+    {
+        var store = new CertificateStore(() => credentials, TimeProvider.System, cluster.Log);
+        return cluster.StartAsync(member, options => Secure(options, store, mode));
+    }
+
+    private static ClusterPortOptions Secure(ClusterPortOptions options, CertificateStore store, TlsMode mode) =>
+        options with { Security = new TlsConnections(new MemberNames("test", options.Members), mode, () => store.Current, TimeProvider.System) };
+
+    /// <summary>A member whose files can be replaced.</summary>
+    private sealed class Renewing(ClusterPort port, CertificateStore store, CertificateTrial trial)
+    {
+        public ClusterPort Port => port;
+
+        public CertificateStore Store => store;
+
+        public Credentials Files { get; set; } = store.Current;
+
+        /// <summary>The members without a vote that this one knows.</summary>
+        public KeyValuePair<string, EndPoint>[] Joined { get; set; } = [];
+
+        public static async Task<Renewing> StartAsync(PortCluster cluster, string member, Credentials files)
+        {
+            Renewing? renewing = null;
+            var store = new CertificateStore(() => renewing?.Files ?? files, TimeProvider.System, cluster.Log);
+            var port = member == "joined"
+                ? await cluster.JoinAsync(member, options => Secure(options, store, TlsMode.Required))
+                : await cluster.StartAsync(member, options => Secure(options, store, TlsMode.Required));
+            var names = new MemberNames("test", cluster.Addresses);
+            var trial = new CertificateTrial(
+                port.Options,
+                new TcpClusterNetwork(TimeProvider.System),
+                cluster.Marks[member],
+                port.Peers,
+                names,
+                TlsMode.Required,
+                TimeProvider.System)
+            {
+                Joined = () => renewing!.Joined,
+            };
+            return renewing = new Renewing(port, store, trial);
+        }
+
+        public Task RefreshAsync() => store.RefreshAsync(trial.FindRefusalAsync, Cancellation);
+    }
+}

@@ -1,0 +1,69 @@
+using Failover.Transport;
+
+namespace Failover.Tests.Transport;
+
+/// <summary>Members tell each other in the handshake what they remember of each other.</summary>
+public sealed class StorageEpochTests
+{
+    private static readonly EpochExchange OfA = new(
+        new StorageEpoch(7, Guid.NewGuid()), new StorageEpoch(3, Guid.NewGuid()), new StorageEpoch(5, Guid.NewGuid()));
+    private static readonly EpochExchange OfB = new(
+        new StorageEpoch(4, Guid.NewGuid()), new StorageEpoch(6, Guid.NewGuid()), new StorageEpoch(2, Guid.NewGuid()));
+
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
+
+    [Fact]
+    public async Task Each_side_hears_what_the_other_says()
+    {
+        await using var cluster = new PortCluster();
+        var a = await cluster.StartAsync("a");
+        await cluster.StartAsync("b");
+        cluster.Marks["a"].Says = OfA;
+        cluster.Marks["b"].Says = OfB;
+
+        Assert.Equal(ProbeOutcome.Answered, (await a.ProbeAsync("b", Cancellation)).Outcome);
+
+        Assert.Equal(("a", OfA), Assert.Single(cluster.Marks["b"].Heard));
+        Assert.Equal(("b", OfB), Assert.Single(cluster.Marks["a"].Heard));
+    }
+
+    [Fact]
+    public async Task Who_finds_itself_outdated_by_an_answer_opens_no_session()
+    {
+        await using var cluster = new PortCluster();
+        var a = await cluster.StartAsync("a");
+        await cluster.StartAsync("b");
+        cluster.Marks["a"].IsOutdated = true;
+
+        var error = await Assert.ThrowsAsync<IOException>(() => a.DialSessionAsync("b", Cancellation));
+
+        Assert.Contains("this member's data directory has been rolled back", error.Message, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Who_finds_itself_outdated_by_a_preamble_takes_no_session_but_answers_probes()
+    {
+        await using var cluster = new PortCluster();
+        var a = await cluster.StartAsync("a");
+        var b = await cluster.StartAsync("b");
+        cluster.Marks["b"].IsOutdated = true;
+
+        await Assert.ThrowsAsync<IOException>(() => a.DialSessionAsync("b", Cancellation));
+
+        Assert.False(b.AcceptedSessions.TryRead(out _));
+        Assert.Equal(ProbeOutcome.Answered, (await a.ProbeAsync("b", Cancellation)).Outcome);
+    }
+
+    [Fact]
+    public async Task A_stranger_is_told_nothing_and_not_listened_to()
+    {
+        await using var cluster = new PortCluster();
+        using var peer = await RawPeer.ConnectAsync(await cluster.StartAsync("a"));
+        cluster.Marks["a"].Says = OfA;
+
+        await peer.SendAsync(new HandshakeRequest(ProtocolVersions.Current, StreamKind.Probe, "other", new("b", Guid.NewGuid()), "a", Marks: OfB));
+
+        Assert.Equal(default, (await peer.ReadResponseAsync()).Marks);
+        Assert.Empty(cluster.Marks["a"].Heard);
+    }
+}

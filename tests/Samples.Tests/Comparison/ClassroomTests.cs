@@ -1,0 +1,98 @@
+using System.Net;
+using Comparison.Phones;
+using TaskDispatch.Records;
+
+namespace Samples.Tests.Comparison;
+
+/// <summary>Who may do what with a phone.</summary>
+public sealed class ClassroomTests
+{
+    private static readonly IPAddress Here = IPAddress.Parse("192.0.2.1");
+    private static readonly Ballot Question = new("approval", Request: 1, Revision: 1);
+
+    private readonly Classroom _classroom = new();
+
+    [Fact]
+    public void More_than_half_of_those_who_are_there_decide_and_each_has_one_vote()
+    {
+        var phones = Enumerable.Range(0, 4).Select(_ => Join()).ToArray();
+        var visits = phones.Select(phone => _classroom.Enter(phone)!).ToArray();
+        Assert.Equal(4, _classroom.Present);
+
+        Assert.True(Vote(phones[0], true));
+        Assert.True(Vote(phones[1], true));
+        Assert.False(Vote(phones[1], true));
+        Assert.Null(_classroom.Count(Question).Decision);
+        Assert.True(Vote(phones[2], true));
+        Assert.True(_classroom.Count(Question).Decision);
+        Assert.Null(_classroom.Count(Question with { Revision = 2 }).Decision);
+        Assert.True(_classroom.TryBeginToCarryOut(Question));
+        Assert.False(_classroom.TryBeginToCarryOut(Question));
+        Assert.Equal(3, _classroom.Reactions.Count);
+
+        Array.ForEach(visits, visit => visit.Dispose());
+        Assert.Equal(0, _classroom.Present);
+    }
+
+    [Fact]
+    public void Equal_votes_are_a_tie_once_every_phone_has_voted()
+    {
+        var phones = Enumerable.Range(0, 3).Select(_ => Join()).ToArray();
+        var visits = phones.Select(phone => _classroom.Enter(phone)!).ToArray();
+        Assert.False(_classroom.Count(Question).IsTie);
+
+        Vote(phones[0], true);
+        Vote(phones[1], false);
+        Assert.Equal((false, 2), (_classroom.Count(Question).IsTie, _classroom.Count(Question).Needed));
+
+        visits[2].Dispose();
+        Assert.Equal((true, null), (_classroom.Count(Question).IsTie, _classroom.Count(Question).Decision));
+    }
+
+    [Fact]
+    public void A_phone_that_leaves_counts_only_if_it_has_voted()
+    {
+        var phones = Enumerable.Range(0, 2).Select(_ => Join()).ToArray();
+        var visits = phones.Select(phone => _classroom.Enter(phone)!).ToArray();
+        Vote(phones[0], true);
+
+        visits[0].Dispose();
+        Assert.Null(_classroom.Count(Question).Decision);
+
+        visits[1].Dispose();
+        Assert.True(_classroom.Count(Question).Decision);
+    }
+
+    [Fact]
+    public void Who_is_asked_again_on_a_request_has_one_verdict()
+    {
+        var (steady, doubtful) = (Join(), Join());
+        Assert.True(Vote(steady, true));
+        Assert.True(Vote(doubtful, true));
+        Assert.True(_classroom.TryVote(steady, Question with { Revision = 2 }, approves: true, BootClock.NowNanoseconds));
+        Assert.True(_classroom.TryVote(doubtful, Question with { Revision = 2 }, approves: false, BootClock.NowNanoseconds));
+        Assert.Equal([false, true], _classroom.Verdicts().Select(vote => vote.Approves).Order());
+
+        Assert.True(_classroom.TryVote(steady, Question with { Request = 2 }, approves: true, BootClock.NowNanoseconds));
+        Assert.Equal([false, true, true], _classroom.Verdicts().Select(vote => vote.Approves).Order());
+    }
+
+    [Fact]
+    public void Without_the_code_a_phone_can_do_nothing()
+    {
+        Assert.False(Vote("somebody", true));
+        Assert.Null(_classroom.Enter("somebody"));
+        for (var attempt = 0; attempt < 10; attempt++)
+        {
+            Assert.Equal((null, "That is not the code on the projector."), _classroom.Join("no code", Here));
+        }
+
+        // Who guesses has to wait, and the others do not.
+        Assert.Equal((null, "Too many wrong codes. Wait a minute."), _classroom.Join(_classroom.Code, Here));
+        Assert.NotNull(_classroom.Join($" {_classroom.Code} ", IPAddress.Loopback).Phone);
+    }
+
+    private string Join() => _classroom.Join(_classroom.Code, Here).Phone!;
+
+    private bool Vote(string phone, bool approves) => _classroom.TryVote(phone, Question, approves, BootClock.NowNanoseconds);
+}

@@ -1,0 +1,47 @@
+using System.Text.Json;
+using Comparison.Columns;
+
+namespace Samples.Tests.Comparison;
+
+/// <summary>When a cluster is in good order, by what its members answer.</summary>
+public sealed class ClusterStandingTests
+{
+    private const string Whole = """{ "hasSession": true, "coordinator": "n2", "elections": [{ "term": 3, "leader": { "member": "n1" } }] }""";
+
+    [Fact]
+    public void All_members_have_a_session_and_agree() =>
+        Assert.Equal(new ClusterStanding("n1", 3, "n2"), Of(Whole, Whole, Whole));
+
+    [Fact]
+    public void A_member_that_does_not_answer() => Assert.Null(Of(Whole, Whole));
+
+    [Theory]
+    [InlineData("""{ "hasSession": false, "coordinator": "n2", "elections": [{ "term": 3, "leader": { "member": "n1" } }] }""")]
+    [InlineData("""{ "hasSession": true, "elections": [{ "term": 3, "leader": { "member": "n1" } }] }""")]
+    [InlineData("""{ "hasSession": true, "coordinator": "n3", "elections": [{ "term": 3, "leader": { "member": "n1" } }] }""")]
+    [InlineData("""{ "hasSession": true, "coordinator": "n2", "elections": [{ "term": 2, "leader": { "member": "n1" } }] }""")]
+    [InlineData("""{ "hasSession": true, "coordinator": "n2", "elections": [{ "term": 3 }] }""")]
+    [InlineData("""{ "hasSession": true, "coordinator": "n2", "elections": [] }""")]
+    public void A_member_without_a_session_or_of_another_opinion(string answer) => Assert.Null(Of(Whole, Whole, answer));
+
+    [Fact]
+    public void A_leader_that_coordinates_is_as_good()
+    {
+        var answer = Whole.Replace("n2", "n1", StringComparison.Ordinal);
+
+        Assert.Equal(new ClusterStanding("n1", 3, "n1"), Of(answer, answer, answer));
+    }
+
+    [Theory]
+    [InlineData("", Whole, Whole, Whole)]
+    [InlineData("2 of 3 members respond", Whole, Whole)]
+    [InlineData("2 of 3 members have joined", Whole, Whole, """{ "hasSession": false, "elections": [] }""")]
+    [InlineData("no leader has been elected yet", Whole, Whole, """{ "hasSession": true, "coordinator": "n2", "elections": [{ "term": 3 }] }""")]
+    [InlineData("the members do not agree on the leader and the coordinator yet", Whole, Whole, """{ "hasSession": true, "coordinator": "n3", "elections": [{ "term": 3, "leader": { "member": "n1" } }] }""")]
+    public void What_is_missing_is_said(string lacks, params string[] answers) =>
+        Assert.Equal(lacks, ClusterStanding.Lacks(Parse(answers), members: 3));
+
+    private static ClusterStanding? Of(params string[] answers) => ClusterStanding.Of(Parse(answers), members: 3);
+
+    private static JsonElement[] Parse(string[] answers) => [.. answers.Select(answer => JsonSerializer.Deserialize<JsonElement>(answer))];
+}

@@ -1,0 +1,36 @@
+using System.Text.Json;
+using Comparison.Columns;
+
+namespace Samples.Tests.Comparison;
+
+/// <summary>Whom the page offers when a class has rejected everybody.</summary>
+public sealed class EmptySeatTests
+{
+    private const string Rejected = """{ "session": { "member": "n3", "incarnation": 1 } }, { "session": { "member": "n2", "incarnation": 4 } }""";
+
+    [Fact]
+    public void Those_who_were_rejected_may_be_promoted_all_the_same() =>
+        Assert.Equal(["n2", "n3"], EmptySeat.Of(Status("promote dispatcher n2 --reason TEXT", Rejected)));
+
+    [Fact]
+    public void Nobody_else_since_who_has_just_come_back_cannot_lead_yet() =>
+        Assert.Equal(["n2"], EmptySeat.Of(Status("promote dispatcher n2 --reason TEXT", Rejected.Replace("1 }", "0 }", StringComparison.Ordinal))));
+
+    [Theory]
+    [InlineData("approve dispatcher")]
+    [InlineData("explain dispatcher")]
+    [InlineData(null)]
+    public void While_the_cluster_advises_anything_else_there_is_none(string? nextStep) => Assert.Null(EmptySeat.Of(Status(nextStep, Rejected)));
+
+    private static JsonElement Status(string? nextStep, string passedOver) => JsonSerializer.Deserialize<JsonElement>($$"""
+        {
+          "members": [
+            { "name": "n1", "session": { "member": "n1", "incarnation": 2 } },
+            { "name": "n2", "session": { "member": "n2", "incarnation": 4 } },
+            { "name": "n3", "session": { "member": "n3", "incarnation": 1 } },
+            { "name": "n4" }
+          ],
+          "elections": [{ {{(nextStep is null ? "" : $"\"nextStep\": \"{nextStep}\",")}} "passedOver": [{{passedOver}}] }]
+        }
+        """);
+}

@@ -1,0 +1,42 @@
+using System.Runtime.Versioning;
+using Comparison.Columns;
+using Comparison.Faults;
+using Comparison.Modes;
+
+namespace Samples.Tests.Comparison;
+
+/// <summary>The same freeze with the fence and without it: the frozen leader still has a result to write when it goes on.</summary>
+[UnsupportedOSPlatform("windows")]
+public sealed class FenceSwitchTests
+{
+    private static readonly TimeSpan Patience = TimeSpan.FromMinutes(2);
+
+    private readonly CancellationToken _cancellation = TestContext.Current.CancellationToken;
+
+    [MoreFact]
+    public async Task A_replaced_leader_is_refused_with_the_fence_and_records_without_it()
+    {
+        Assert.SkipWhen(OperatingSystem.IsWindows(), "Freezing is a POSIX signal.");
+        await using var column = new Column(PromotionMode.Automatic, new Workload(TasksPerSecond: 20, HashRounds: 2_000));
+        await column.StartAsync(Patience, _cancellation);
+        column.StartWork();
+        await FreezeUntilAsync(column, () => column.LateWrites.Rejected > 0);
+        Assert.Equal(0, column.LateWrites.Accepted);
+
+        await column.SetFenceAsync(isOn: false, _cancellation);
+        var refused = column.LateWrites.Rejected;
+        await FreezeUntilAsync(column, () => column.LateWrites.Accepted > 0);
+        Assert.Equal(refused, column.LateWrites.Rejected);
+    }
+
+    /// <summary>On a busy machine the next leader may be late, or the freeze hits another write: then the same is done again.</summary>
+    private async Task FreezeUntilAsync(Column column, Func<bool> isSeen)
+    {
+        while (!isSeen())
+        {
+            await column.WaitForOrderAsync(Patience, _cancellation);
+            await column.Faults.ApplyAsync(FaultKind.HangLeader, TimeSpan.FromSeconds(6), _cancellation);
+            await Task.Delay(TimeSpan.FromSeconds(1), TimeProvider.System, _cancellation);
+        }
+    }
+}

@@ -1,0 +1,62 @@
+using System.Runtime.Versioning;
+using Failover.Testing;
+using TaskDispatch.Cluster;
+using TaskDispatch.Store;
+
+namespace Samples.Tests.Comparison;
+
+/// <summary>Whether a frozen leader stops everybody who shares its database is decided by who freezes it, not by chance.</summary>
+[UnsupportedOSPlatform("windows")]
+public sealed class MemberFreezerTests : IAsyncLifetime
+{
+    private const int Freezes = 15;
+
+    private readonly DispatchCluster _cluster = new(size: 1);
+    private readonly CancellationToken _cancellation = TestContext.Current.CancellationToken;
+
+    public async ValueTask InitializeAsync()
+    {
+        Assert.SkipWhen(OperatingSystem.IsWindows(), "Freezing is a POSIX signal.");
+        await _cluster.Store.InitializeAsync(_cancellation);
+        _cluster.StartAll();
+        Assert.NotNull(await _cluster.Records.WaitForAsync(line => line.Kind == global::TaskDispatch.Records.RecordKind.Act, 0, TimeSpan.FromMinutes(2)));
+    }
+
+    public ValueTask DisposeAsync() => _cluster.DisposeAsync();
+
+    [Fact]
+    public async Task A_busy_leader_is_frozen_with_the_database_free_or_locked_as_wanted()
+    {
+        await using var feed = new TaskFeed(_cluster.Store, tasksPerSecond: 50, rounds: 10);
+        feed.Start();
+        var freezer = new MemberFreezer(_cluster);
+        for (var freeze = 0; freeze < Freezes; freeze++)
+        {
+            await freezer.FreezeAsync("n1", _cancellation);
+            await _cluster.Store.EnqueueAsync(new NewTask($"freeze {freeze}", "", 1), _cancellation);
+            Continue();
+
+            // At another moment of its work each time.
+            await Task.Delay(TimeSpan.FromMilliseconds(30 + (10 * freeze)), TimeProvider.System, _cancellation);
+        }
+
+        Assert.True((await freezer.FreezeWritingAsync("n1", _cancellation)).HasLock);
+        var locked = Task.Run(() => _cluster.Store.EnqueueAsync(new NewTask("locked", "", 1), _cancellation));
+        await Task.Delay(TimeSpan.FromSeconds(1), TimeProvider.System, _cancellation);
+        Assert.False(locked.IsCompleted);
+
+        // The clients make up for what they could not bring, and nothing is lost.
+        var brought = feed.Brought;
+        Continue();
+        await locked;
+        while (feed.Acknowledged < brought)
+        {
+            await Task.Delay(TimeSpan.FromMilliseconds(50), TimeProvider.System, _cancellation);
+        }
+
+        var verdict = await feed.FinishAsync(TimeSpan.FromMinutes(2));
+        Assert.Equal((0, 0), (verdict.Lost, verdict.Counts.RecordedTwice));
+    }
+
+    private void Continue() => _cluster.Member("n1").Send(ProcessSignal.Continue);
+}

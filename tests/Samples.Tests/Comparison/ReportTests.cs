@@ -1,0 +1,98 @@
+using System.Globalization;
+using System.Text.RegularExpressions;
+using Comparison.Modes;
+using Comparison.Reporting;
+using Comparison.Scripting;
+
+namespace Samples.Tests.Comparison;
+
+/// <summary>What a reader of the report sees, on figures that can be checked by hand.</summary>
+public sealed partial class ReportTests
+{
+    private static readonly YearSettings Year = new(NightShare: 0.25, MorningMinutes: 120, FalseWithinSeconds: 30, MinutesPerFalsePromotion: 10, ReactionMinutes: [1, 60]);
+
+    /// <summary>A freeze of 5 s: automatic was false after 2 s; under approval the old leader came back. And a crash.</summary>
+    private static readonly Report Report = new(
+        new ScenarioFile(new global::Comparison.Columns.Workload(10, 100), new OperatorSettings(7, 0), Year, []),
+        PromotionMode.All,
+        Seed: 1,
+        "A machine.",
+        [
+            Outcomes.Of("Crash", 60, new VacancyFigure(VacancyEnd.Automatic, 0.5), new VacancyFigure(VacancyEnd.Approved, 6.5) { AskedAfterSeconds = 0.2, OperatorSeconds = 6 }),
+            Outcomes.Of("Freeze", 120, new VacancyFigure(VacancyEnd.Automatic, 2) { IsFalse = true, OldLeaderBackAfterSeconds = 5 }, new VacancyFigure(VacancyEnd.Returned, 5) { AskedAfterSeconds = 2 }),
+        ]);
+
+    [Fact]
+    public void The_verdict_begins_with_the_price_at_which_approval_pays()
+    {
+        // Automatic: 60 x 0.5 s + 120 x 2 s = 4.5 min, and 120 mistakes. Approval: 60 x 7.5 s + 120 x 5 s = 17.5 min. 13 min / 120 = 6.5 s.
+        Assert.Equal(
+            "With an operator reaction time of 7 s, approval pays off if a false promotion costs more than 6.5 s of lost service. " +
+            "Yearly downtime: 4.50 minutes with automatic, 17.5 with operator-approved; false promotions: 120 and 0.",
+            Report.Verdict());
+        Assert.StartsWith("The loss is the time without a leader plus a cost for each false promotion, which replaces a leader that was alive and back within 30 s.", Report.WhatIsLost(), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void An_operator_who_is_as_quick_as_a_machine_avoids_nothing()
+    {
+        var quick = Report with { Script = Report.Script with { Operator = new OperatorSettings(0.5, 0) } };
+
+        Assert.StartsWith("With an operator reaction time of 0.5 s, approval prevents no false promotions here, so automatic is better at any cost.", quick.Verdict(), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void The_reader_says_how_long_freezes_last()
+    {
+        var freeze = Report.Outcomes[1] with { Fault = "hang-leader", PerYear = 30 };
+        var longFreeze = Outcomes.Of("Long", 10, new VacancyFigure(VacancyEnd.Automatic, 2), new VacancyFigure(VacancyEnd.Approved, 9) { AskedAfterSeconds = 2, OperatorSeconds = 6 })
+            with
+        { Fault = "hang-leader", FaultSeconds = 60 };
+        var report = Report with { Outcomes = [Report.Outcomes[0], longFreeze, freeze] };
+
+        Assert.Equal(["mixed", "5 s", "1 min"], report.FreezeChoices.Select(choice => choice.Length));
+        Assert.Equal([30, 40, 0], report.FreezeChoices.Select(choice => choice.Year.Of("automatic", 7).FalsePromotions));
+
+        // 60 crashes of 7.5 s, and 40 freezes that wait for the operator: 3 s, and his 7 s.
+        Assert.Equal(((60 * 7.5) + (40 * 10)) / 60, report.FreezeChoices[2].Year.Of("approval", 7).DowntimeMinutes, precision: 6);
+        Assert.Contains("id=\"freeze\"", HtmlReport.Write(report), StringComparison.Ordinal);
+        Assert.DoesNotContain("id=\"freeze\"", HtmlReport.Write(Report), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void Figures_of_a_busy_machine_come_with_a_warning()
+    {
+        var late = Report.Outcomes[0] with { Modes = [.. Report.Outcomes[0].Modes.Select(mode => mode with { MostLateSeconds = 1.25 })] };
+
+        Assert.Null(Report.Busy());
+        Assert.Contains("late by up to 1.25 s in “Crash”.", HtmlReport.Write(Report with { Outcomes = [late, Report.Outcomes[1]] }), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void A_vacancy_after_a_coordinator_crash_is_reported_as_disturbed()
+    {
+        var report = Report with { Outcomes = [Report.Outcomes[0] with { Fault = "kill-coordinator" }] };
+
+        Assert.Empty(Report.Warnings);
+        Assert.Contains("“Crash” was disturbed", MarkdownReport.Write(report), StringComparison.Ordinal);
+        Assert.Contains("“Crash” was disturbed", HtmlReport.Write(report), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void Lines_leave_the_picture_at_its_top_and_its_axis_has_round_numbers()
+    {
+        var plot = HtmlReport.Write(Report).Split("<svg")[1];
+        var heights = Points().Matches(plot).SelectMany(match => match.Groups[1].Value.Split(' ')).Select(point => double.Parse(point.Split(',')[1], CultureInfo.InvariantCulture)).ToArray();
+
+        Assert.NotEmpty(heights);
+        Assert.All(heights, height => Assert.InRange(height, 16, 256));
+        Assert.True(heights.Count(height => height == 16) <= 2, "A line that is too high does not run along the top.");
+        foreach (var tick in new[] { 0, 1000, 2000, 3000, 4000 })
+        {
+            Assert.Contains($">{tick}</text>", plot, StringComparison.Ordinal);
+        }
+    }
+
+    [GeneratedRegex("points=\"([^\"]+)\"")]
+    private static partial Regex Points();
+}

@@ -1,0 +1,14 @@
+namespace Failover.TestSupport;
+
+/// <summary>The environment variables that add tests to the default run.</summary>
+internal static class OptIn
+{
+    /// <summary>Adds slow variations of scenarios that the default run already covers. Set by <c>.ci/long</c>.</summary>
+    public const string MoreCases = "FAILOVER_TEST_CASES";
+
+    /// <summary>Adds the tests that publish applications or build older releases. Set by <c>.ci/run</c>.</summary>
+    public const string Packages = "FAILOVER_TEST_PACKAGES";
+
+    /// <summary>Whether the variable has a value other than 0.</summary>
+    public static bool IsSet(string variable) => Environment.GetEnvironmentVariable(variable) is not (null or "" or "0");
+}

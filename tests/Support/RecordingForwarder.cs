@@ -1,0 +1,81 @@
+using System.Collections.Concurrent;
+using System.Net;
+using System.Net.Sockets;
+
+namespace Failover.TestSupport;
+
+/// <summary>Stands before a port on loopback, passes everything on, and keeps it, as anybody on the network could.</summary>
+internal sealed class RecordingForwarder : IAsyncDisposable
+{
+    private readonly int _target;
+    private readonly TcpListener _listener = new(IPAddress.Loopback, 0);
+    private readonly CancellationTokenSource _ending = new();
+    private readonly ConcurrentQueue<RecordedConnection> _connections = new();
+    private readonly Task _accepting;
+
+    /// <param name="target">The port, on loopback.</param>
+    public RecordingForwarder(int target)
+    {
+        _target = target;
+        _listener.Start();
+        _accepting = AcceptAsync();
+    }
+
+    /// <summary>Where others dial instead.</summary>
+    public EndPoint Address => _listener.LocalEndpoint;
+
+    /// <summary>What has passed so far.</summary>
+    public IReadOnlyCollection<RecordedConnection> Connections => _connections;
+
+    public async ValueTask DisposeAsync()
+    {
+        await _ending.CancelAsync();
+        _listener.Dispose();
+        await _accepting.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+    }
+
+    private async Task AcceptAsync()
+    {
+        while (true)
+        {
+            _ = ForwardAsync(await _listener.AcceptTcpClientAsync(_ending.Token));
+        }
+    }
+
+    private async Task ForwardAsync(TcpClient dialler)
+    {
+        using (dialler)
+        using (var target = new TcpClient { NoDelay = true })
+        {
+            dialler.NoDelay = true;
+            try
+            {
+                await target.ConnectAsync(IPAddress.Loopback, _target, _ending.Token);
+                var seen = new RecordedConnection();
+                _connections.Enqueue(seen);
+                await Task.WhenAny(PumpAsync(dialler, target, seen.Requests), PumpAsync(target, dialler, seen.Answers));
+            }
+            catch (Exception error) when (error is SocketException or OperationCanceledException)
+            {
+                // Nobody listens there, or the test is over.
+            }
+        }
+    }
+
+    private async Task PumpAsync(TcpClient from, TcpClient to, RecordedBytes seen)
+    {
+        var buffer = new byte[16 * 1024];
+        try
+        {
+            while (await from.GetStream().ReadAsync(buffer, _ending.Token) is > 0 and var count)
+            {
+                seen.Add(buffer.AsSpan(0, count));
+                await to.GetStream().WriteAsync(buffer.AsMemory(0, count), _ending.Token);
+            }
+        }
+        catch (Exception error) when (error is IOException or OperationCanceledException or ObjectDisposedException or InvalidOperationException)
+        {
+            // Either side has ended.
+        }
+    }
+}

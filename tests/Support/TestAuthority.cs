@@ -1,0 +1,75 @@
+using System.Security.Cryptography;
+using System.Security.Cryptography.X509Certificates;
+
+namespace Failover.TestSupport;
+
+/// <summary>
+/// An authority that issues certificates to members for as long as a test runs. Nothing but their keys tells two of one name apart.
+/// </summary>
+internal sealed class TestAuthority
+{
+    private static readonly DateTimeOffset Now = TimeProvider.System.GetUtcNow();
+
+    private readonly X509Certificate2 _root;
+
+    public TestAuthority(string name = "Test authority")
+    {
+        using var key = ECDsa.Create(ECCurve.NamedCurves.nistP256);
+        _root = RequestFor(name, key).CreateSelfSigned(Now.AddDays(-60), Now.AddDays(60));
+    }
+
+    private TestAuthority(string name, TestAuthority issuer)
+    {
+        using var key = ECDsa.Create(ECCurve.NamedCurves.nistP256);
+        using var issued = RequestFor(name, key).Create(issuer._root, Now.AddDays(-59), Now.AddDays(59), RandomNumberGenerator.GetBytes(8));
+        _root = issued.CopyWithPrivateKey(key);
+    }
+
+    /// <summary>Where its certificates say that its own can be had; null for nowhere.</summary>
+    public Uri? PublishedAt { get; init; }
+
+    public X509Certificate2 Root => X509CertificateLoader.LoadCertificate(_root.RawData);
+
+    /// <summary>An authority that this one certifies.</summary>
+    public TestAuthority Certify(string name) => new(name, this);
+
+    /// <summary>A certificate for these host names or URIs, with its key.</summary>
+    public X509Certificate2 Issue(params string[] names) => Issue(TimeSpan.FromDays(50), names);
+
+    /// <param name="validFor">From now on; negative for one that has expired.</param>
+    /// <param name="names">Host names or URIs.</param>
+    public X509Certificate2 Issue(TimeSpan validFor, params string[] names)
+    {
+        using var key = ECDsa.Create(ECCurve.NamedCurves.nistP256);
+        var request = new CertificateRequest($"CN={names[0]}", key, HashAlgorithmName.SHA256);
+        var alternatives = new SubjectAlternativeNameBuilder();
+        foreach (var name in names)
+        {
+            if (name.Contains("://", StringComparison.Ordinal))
+            {
+                alternatives.AddUri(new Uri(name));
+            }
+            else
+            {
+                alternatives.AddDnsName(name);
+            }
+        }
+
+        request.CertificateExtensions.Add(alternatives.Build());
+        if (PublishedAt is { } address)
+        {
+            request.CertificateExtensions.Add(new X509AuthorityInformationAccessExtension([], [address.AbsoluteUri]));
+        }
+
+        using var issued = request.Create(_root, Now.AddDays(-55), Now + validFor, RandomNumberGenerator.GetBytes(8));
+        using var whole = issued.CopyWithPrivateKey(key);
+        return X509CertificateLoader.LoadPkcs12(whole.Export(X509ContentType.Pkcs12), null, X509KeyStorageFlags.Exportable);
+    }
+
+    private static CertificateRequest RequestFor(string name, ECDsa key)
+    {
+        var request = new CertificateRequest($"CN={name}", key, HashAlgorithmName.SHA256);
+        request.CertificateExtensions.Add(new X509BasicConstraintsExtension(certificateAuthority: true, false, 0, critical: true));
+        return request;
+    }
+}
