@@ -10,8 +10,8 @@ internal static class PolicyLimits
     public const int Promotions = 30;
 
     /// <summary>The minimum for the window and for the request timeout.</summary>
-    public static readonly TimeSpan ShortestTime = TimeSpan.FromSeconds(1);
+    public static readonly TimeSpan MinTime = TimeSpan.FromSeconds(1);
 
     /// <summary>The maximum for the window and for the request timeout.</summary>
-    public static readonly TimeSpan LongestTime = TimeSpan.FromDays(7);
+    public static readonly TimeSpan MaxTime = TimeSpan.FromDays(7);
 }

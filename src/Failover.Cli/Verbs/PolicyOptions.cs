@@ -19,8 +19,8 @@ internal sealed class PolicyOptions
     private readonly Option<TimeSpan?> _requestTimeout = Parsers.Duration(
         "--request-timeout",
         "How long a request waits for a decision, for example 5m; or never.",
-        PolicyLimits.ShortestTime,
-        PolicyLimits.LongestTime,
+        PolicyLimits.MinTime,
+        PolicyLimits.MaxTime,
         Never);
 
     private readonly Option<string?> _onTimeout =
@@ -52,7 +52,7 @@ internal sealed class PolicyOptions
         None);
 
     private readonly Option<TimeSpan?> _window = Parsers.Duration(
-        "--window", "For automatic-within-limits: the window for --most-promotions.", PolicyLimits.ShortestTime, PolicyLimits.LongestTime);
+        "--window", "For automatic-within-limits: the window for --most-promotions.", PolicyLimits.MinTime, PolicyLimits.MaxTime);
 
     private readonly Option<string?> _withinLabel = Parsers.Text(
         "--within-label",

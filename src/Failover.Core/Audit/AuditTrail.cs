@@ -45,10 +45,10 @@ internal sealed class AuditTrail(IReadOnlyList<AuditRecord> older, string head, 
         };
 
     /// <summary>Returns the retained records after the specified number, oldest first.</summary>
-    public IReadOnlyList<AuditRecord> After(long number, int most)
+    public IReadOnlyList<AuditRecord> After(long number, int max)
     {
         var skipped = Records.Count == 0 ? 0 : (int)Math.Clamp(number + 1 - Records[0].Number, 0, Records.Count);
-        return [.. Records.Skip(skipped).Take(most)];
+        return [.. Records.Skip(skipped).Take(max)];
     }
 
     /// <summary>Appends a record and chains its hash to <see cref="Head"/>.</summary>

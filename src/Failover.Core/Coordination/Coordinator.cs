@@ -31,7 +31,7 @@ internal sealed class Coordinator
     public bool IsLeading => _term is not null;
 
     /// <summary>Whether the voter set has changed since this coordinator was elected, so that it is about to step down.</summary>
-    public bool IsOver => _term is { Context.IsOver: true };
+    public bool IsSuperseded => _term is { Context.IsSuperseded: true };
 
     /// <summary>The Raft term in which this member is the coordinator, or null if it is not.</summary>
     public long? RaftTerm => _term?.Context.RaftTerm;
@@ -50,9 +50,9 @@ internal sealed class Coordinator
 
     /// <summary>
     /// Starts coordinating. This member must be the Raft leader in the given term, and the state must include all entries of earlier terms.
-    /// <paramref name="missedSince"/> is when this member lost the previous coordinator, or null if it did not lose one.
+    /// <paramref name="lostSince"/> is when this member lost the previous coordinator, or null if it did not lose one.
     /// </summary>
-    public void StartCoordinating(long raftTerm, ClusterState state, TimeSpan now, TimeSpan? missedSince = null)
+    public void StartCoordinating(long raftTerm, ClusterState state, TimeSpan now, TimeSpan? lostSince = null)
     {
         if (_term is not null)
         {
@@ -61,11 +61,11 @@ internal sealed class Coordinator
         }
 
         _term = new CoordinatorTerm(new TermContext(_settings, _links, _outbox, raftTerm, state, now), _processes);
-        _processes.Follow(state);
-        _stepDown.BeginTerm(now - (missedSince ?? now));
+        _processes.Update(state);
+        _stepDown.BeginTerm(now - (lostSince ?? now));
         foreach (var link in _links.All.ToArray())
         {
-            _term.Admission.Greet(link);
+            _term.Admission.HandleHello(link);
         }
 
         Decide(_term);
@@ -78,7 +78,7 @@ internal sealed class Coordinator
         {
             if (RaftTerm is { } ended)
             {
-                _outbox.Add(new CoordinatorOutput.Send(link.Channel, new SessionMessage.Ceased(ended)));
+                _outbox.Add(new CoordinatorOutput.Send(link.Channel, new SessionMessage.SteppedDown(ended)));
             }
 
             _outbox.Add(new CoordinatorOutput.CloseChannel(link.Channel, reason));
@@ -91,7 +91,7 @@ internal sealed class Coordinator
     /// <summary>Handles an applied entry. Called on every member, not only on the coordinator.</summary>
     public void Applied(ClusterState state, IReadOnlyList<ClusterEvent> events, TimeSpan now)
     {
-        _processes.Follow(state);
+        _processes.Update(state);
         if (At(now) is not { } term)
         {
             return;
@@ -100,12 +100,12 @@ internal sealed class Coordinator
         term.Context.State = state;
         foreach (var change in events)
         {
-            Follow(term, change);
+            HandleEvent(term, change);
         }
 
         foreach (var link in _links.All)
         {
-            term.Explainer.AnswerWaiting(link);
+            term.Explainer.RespondToWaiting(link);
         }
 
         Decide(term);
@@ -123,41 +123,41 @@ internal sealed class Coordinator
     }
 
     /// <summary>Handles the success or failure of a Raft round trip.</summary>
-    public void RoundTripEnded(long id, bool proved, TimeSpan now)
+    public void RoundTripEnded(long id, bool succeeded, TimeSpan now)
     {
-        if (At(now) is { } term && term.Proof.RoundTripEnded(id, proved))
+        if (At(now) is { } term && term.ReadIndex.RoundTripEnded(id, succeeded))
         {
             Decide(term);
         }
     }
 
     /// <summary>Handles the verdict of a custom policy. If the policy failed, the verdict requires approval and gives the cause.</summary>
-    public void Consulted(long id, PromotionVerdict verdict, TimeSpan now)
+    public void PolicyEvaluated(long id, PromotionVerdict verdict, TimeSpan now)
     {
         if (At(now) is { } term)
         {
-            term.Vacancies.Consulted(id, verdict);
-            term.Visits.Learn();
+            term.Vacancies.PolicyEvaluated(id, verdict);
+            term.Scan.Invalidate();
             Decide(term);
         }
     }
 
     /// <summary>Records that a custom policy is unavailable, because this member runs without the application that registers it.</summary>
-    public void MissesPolicy(string policy, TimeSpan now)
+    public void PolicyUnavailable(string policy, TimeSpan now)
     {
         if (At(now) is { } term)
         {
-            term.Vacancies.MissesPolicy(policy);
-            term.Visits.Learn();
+            term.Vacancies.PolicyUnavailable(policy);
+            term.Scan.Invalidate();
             Decide(term);
         }
     }
 
     /// <summary>Handles the result of a probe.</summary>
-    public void Probed(long id, ProbeResponse answer, TimeSpan now)
+    public void Probed(long id, ProbeResponse response, TimeSpan now)
     {
-        var isOfWatch = _processes.Probed(id, answer);
-        if (At(now) is { } term && (isOfWatch || term.Admission.Probed(id, answer)))
+        var isWatchProbe = _processes.Probed(id, response);
+        if (At(now) is { } term && (isWatchProbe || term.Admission.Probed(id, response)))
         {
             Decide(term);
         }
@@ -180,24 +180,24 @@ internal sealed class Coordinator
     {
         if (message is SessionMessage.Hello hello)
         {
-            if (SessionAdmission.FindExcess(hello) is { } excess)
+            if (SessionAdmission.FindLimitViolation(hello) is { } violation)
             {
-                _outbox.Add(new CoordinatorOutput.Send(channel, new SessionMessage.NotWelcome(excess)));
+                _outbox.Add(new CoordinatorOutput.Send(channel, new SessionMessage.Rejected(violation)));
                 Disconnected(channel, now);
                 return;
             }
 
             var address = CommandFields.Address("address", hello.ClusterAddress) is null ? hello.ClusterAddress : null;
-            var greeted = new Link(channel, hello.Session)
+            var added = new Link(channel, hello.Session)
             {
                 Origin = hello.Origin,
                 HasPolicies = hello.HasPolicies,
                 MaxFormat = hello.MaxFormat,
                 ClusterAddress = address,
             };
-            Greeted(greeted, now);
+            AddLink(added, now);
         }
-        else if (At(now) is { } term && _links.Find(channel) is { IsWelcome: true } link && MemberMessages.Take(term, link, message))
+        else if (At(now) is { } term && _links.Find(channel) is { IsAccepted: true } link && MemberMessages.Dispatch(term, link, message))
         {
             Decide(term);
         }
@@ -232,7 +232,7 @@ internal sealed class Coordinator
         return _term;
     }
 
-    private void Greeted(Link link, TimeSpan now)
+    private void AddLink(Link link, TimeSpan now)
     {
         // A process uses one channel at a time. An older one may be dead without either side having noticed.
         var ofProcess = _links.All.Where(other => other.Session.Process == link.Session.Process);
@@ -245,12 +245,12 @@ internal sealed class Coordinator
         _links.Set(link);
         if (At(now) is { } term)
         {
-            term.Admission.Greet(link);
+            term.Admission.HandleHello(link);
             Decide(term);
         }
     }
 
-    private static void Follow(CoordinatorTerm term, ClusterEvent change)
+    private static void HandleEvent(CoordinatorTerm term, ClusterEvent change)
     {
         switch (change)
         {
@@ -278,10 +278,10 @@ internal sealed class Coordinator
                 term.Forget(removed.Elections);
                 break;
             case ClusterEvent.PolicySet:
-                term.Policies.Look();
+                term.Policies.Invalidate();
                 break;
-            case ClusterEvent.OperatorAnswered answered:
-                term.Operators.Answered(answered.Result);
+            case ClusterEvent.CommandCompleted completed:
+                term.Operators.Completed(completed.Result);
                 break;
         }
     }
@@ -291,12 +291,12 @@ internal sealed class Coordinator
     {
         var context = term.Context;
         context.ResetWake();
-        if (context.IsOver)
+        if (context.IsSuperseded)
         {
             return;
         }
 
-        term.Proof.Prove();
+        term.ReadIndex.StartIfNeeded();
         if (term.InFlight is not null)
         {
             return;
@@ -323,12 +323,12 @@ internal sealed class Coordinator
         term.Partitions.Record(plan);
         term.Releases.Record(plan);
         term.Operators.Handle(plan);
-        term.Policies.Follow(plan);
+        term.Policies.Reconcile(plan);
         VisitElections(term, plan);
         term.Balancer.Rebalance(plan);
         if (plan.IsEmpty)
         {
-            _stepDown.StepDownIfUseful(context, term.Candidates, term.Proof.SlowAt);
+            _stepDown.StepDownIfUseful(context, term.Candidates, term.ReadIndex.SlowAt);
             return;
         }
 
@@ -342,19 +342,19 @@ internal sealed class Coordinator
     {
         var state = plan.State;
         var visits = 0;
-        term.Candidates.SetLeaderships(state, term.Agenda.CountLeaderships(state));
-        term.Candidates.SetProposals(term.Agenda.CountProposals(state));
-        term.Visits.Begin(state);
-        foreach (var election in term.Visits.InTurn(term.Agenda.Of(state)))
+        term.Candidates.SetLeaderships(state, term.Worklist.CountLeaderships(state));
+        term.Candidates.SetProposals(term.Worklist.CountProposals(state));
+        term.Scan.Begin(state);
+        foreach (var election in term.Scan.InRoundRobinOrder(term.Worklist.Of(state)))
         {
-            if (!term.Visits.IsDue(election) || WaitsForEnrolments(term, election))
+            if (!term.Scan.IsDue(election) || WaitsForRegistrations(term, election))
             {
                 continue;
             }
 
-            if (plan.IsFull || visits++ == ElectionVisits.MostPerRound)
+            if (plan.IsFull || visits++ == ElectionScan.MaxPerRound)
             {
-                term.Visits.BreakOff(election);
+                term.Scan.Interrupt(election);
                 break;
             }
 
@@ -366,25 +366,25 @@ internal sealed class Coordinator
             }
             else
             {
-                term.Releases.AskIfDue(election.Name);
+                term.Releases.RequestIfDue(election.Name);
             }
 
-            term.Agenda.Visited(election);
+            term.Worklist.Visited(election);
             if (plan.Count == planned)
             {
-                term.Visits.Settle(election);
+                term.Scan.MarkIdle(election);
             }
         }
 
-        term.Visits.End(hasVisited: visits > 0);
+        term.Scan.End(hasVisited: visits > 0);
     }
 
     /// <summary>
     /// A large set of registrations spans several entries. Wait for them, so that the vacancy is filled from all candidates and under their
     /// policy.
     /// </summary>
-    private static bool WaitsForEnrolments(CoordinatorTerm term, ElectionState election) =>
+    private static bool WaitsForRegistrations(CoordinatorTerm term, ElectionState election) =>
         election.IsVacant
-        && term.Reports.HasWaitingEnrolments
-        && (term.Reports.HasWaitingEnrolment(election.Name) || election.Candidates.Values.Any(candidate => candidate.Policy != election.Policy));
+        && term.Reports.HasWaitingRegistrations
+        && (term.Reports.HasWaitingRegistration(election.Name) || election.Candidates.Values.Any(candidate => candidate.Policy != election.Policy));
 }

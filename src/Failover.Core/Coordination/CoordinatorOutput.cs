@@ -48,7 +48,7 @@ internal abstract record CoordinatorOutput
     public sealed record StepDown(long RaftTerm) : CoordinatorOutput;
 
     /// <summary>Invoke the named custom policy, and report its verdict or failure.</summary>
-    public sealed record Consult(long Id, string Policy, PromotionContext Context) : CoordinatorOutput;
+    public sealed record EvaluatePolicy(long Id, string Policy, PromotionContext Context) : CoordinatorOutput;
 
     public sealed record CloseChannel(int Channel, string Reason) : CoordinatorOutput;
 }

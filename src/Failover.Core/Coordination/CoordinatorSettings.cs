@@ -42,10 +42,10 @@ internal sealed record CoordinatorSettings
     /// <summary>
     /// How long to wait for the voters to probe the old leader before a promotion request is opened without their results.
     /// </summary>
-    public TimeSpan LookTimeout { get; init; } = TimeSpan.FromMilliseconds(300);
+    public TimeSpan ProbeTimeout { get; init; } = TimeSpan.FromMilliseconds(300);
 
     /// <summary>How often the voters repeat that probe while a promotion request is open.</summary>
-    public TimeSpan LookInterval { get; init; } = TimeSpan.FromSeconds(1);
+    public TimeSpan ProbeInterval { get; init; } = TimeSpan.FromSeconds(1);
 
     /// <summary>The minimum time between revisions of a promotion request.</summary>
     public TimeSpan RevisionTime { get; init; } = TimeSpan.FromMilliseconds(250);
@@ -57,7 +57,7 @@ internal sealed record CoordinatorSettings
     public TimeSpan FirstStepDownDelay { get; init; } = TimeSpan.FromSeconds(10);
 
     /// <summary>The maximum step-down delay. The delay doubles with each attempt.</summary>
-    public TimeSpan LongestStepDownDelay { get; init; } = TimeSpan.FromMinutes(5);
+    public TimeSpan MaxStepDownDelay { get; init; } = TimeSpan.FromMinutes(5);
 
     /// <summary>How long to wait before proposing again after a proposal failed.</summary>
     public TimeSpan ProposalRetryDelay { get; init; } = TimeSpan.FromMilliseconds(50);

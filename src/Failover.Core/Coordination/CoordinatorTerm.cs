@@ -15,21 +15,21 @@ internal sealed class CoordinatorTerm
         Leases = new LeaseExpiry(context);
         Crashes = new CrashDetector(context, Leases, processes);
         Admission = new SessionAdmission(context, Leases, Crashes);
-        Candidates = new CandidateFacts(context, Crashes);
-        Proof = new ReadIndexRound(context, Admission);
+        Candidates = new CandidateTracker(context, Crashes);
+        ReadIndex = new ReadIndexRound(context, Admission);
         Reports = new MemberReports(context);
         Balancer = new Balancer(context, Candidates);
         Partitions = new PartitionAdmission(context, Balancer);
         Policies = new PolicySettings(context, Reports, Partitions);
         Releases = new LeadershipReleases(context, Candidates);
-        Agenda = new ElectionAgenda(Timers);
-        Visits = new ElectionVisits(context, Timers, Candidates);
+        Worklist = new ElectionWorklist(Timers);
+        Scan = new ElectionScan(context, Timers, Candidates);
         AddressProbes = new AddressProbes(context);
         Operators = new OperatorRequests(context, Candidates, AddressProbes);
         Deadlines = new ElectionDeadlines(context, Timers, Candidates, Operators);
         Evidence = new VacancyEvidence(context, Leases, Candidates);
         Vacancies = new VacancyFilling(context, Timers, Candidates, Evidence);
-        Explainer = new ElectionExplainer(context, Agenda, Candidates, Releases, Vacancies, Evidence);
+        Explainer = new ElectionExplainer(context, Worklist, Candidates, Releases, Vacancies, Evidence);
     }
 
     public TermContext Context { get; }
@@ -42,9 +42,9 @@ internal sealed class CoordinatorTerm
 
     public SessionAdmission Admission { get; }
 
-    public CandidateFacts Candidates { get; }
+    public CandidateTracker Candidates { get; }
 
-    public ReadIndexRound Proof { get; }
+    public ReadIndexRound ReadIndex { get; }
 
     public MemberReports Reports { get; }
 
@@ -56,9 +56,9 @@ internal sealed class CoordinatorTerm
 
     public LeadershipReleases Releases { get; }
 
-    public ElectionAgenda Agenda { get; }
+    public ElectionWorklist Worklist { get; }
 
-    public ElectionVisits Visits { get; }
+    public ElectionScan Scan { get; }
 
     public ElectionDeadlines Deadlines { get; }
 

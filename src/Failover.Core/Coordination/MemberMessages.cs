@@ -7,24 +7,24 @@ namespace Failover.Coordination;
 internal static class MemberMessages
 {
     /// <summary>Dispatches a message. Returns true if it may affect a decision.</summary>
-    public static bool Take(CoordinatorTerm term, Link link, SessionMessage message)
+    public static bool Dispatch(CoordinatorTerm term, Link link, SessionMessage message)
     {
-        if (message is SessionMessage.Enrolments or SessionMessage.Position && term.Admission.MayConfirm(link))
+        if (message is SessionMessage.Registrations or SessionMessage.Position && term.Admission.MayConfirm(link))
         {
             // These arrive in bursts, and the next renewal may be queued behind them in the socket, where the driver cannot see it.
-            term.Leases.Heard(link.Id);
+            term.Leases.RecordContact(link.Id);
         }
 
         switch (message)
         {
             case SessionMessage.Renew renewal:
                 return Renewed(term, link, renewal);
-            case SessionMessage.Enrolments enrolments:
-                Enrol(term, link, enrolments);
+            case SessionMessage.Registrations registrations:
+                Register(term, link, registrations);
                 return true;
-            case SessionMessage.Released { Election: var left } when !term.Reports.IsKnown(left):
-            case SessionMessage.Position { Election: var sought }
-                when !term.Reports.IsKnown(sought) && !term.Partitions.IsPending(link.Id, sought):
+            case SessionMessage.Released { Election: var releasedElection } when !term.Reports.IsKnown(releasedElection):
+            case SessionMessage.Position { Election: var reportedElection }
+                when !term.Reports.IsKnown(reportedElection) && !term.Partitions.IsPending(link.Id, reportedElection):
                 return false;
             case SessionMessage.Began began:
                 term.Releases.Began(began.Election, began.Term);
@@ -34,44 +34,44 @@ internal static class MemberMessages
                 return true;
             case SessionMessage.Position position:
                 term.Candidates.ReportPosition(position.Election, link.Id.Member, position.Value);
-                term.Visits.Learn();
+                term.Scan.Invalidate();
                 return false;
             case SessionMessage.Goodbye:
-                term.Crashes.SaidGoodbye(link.Id);
+                term.Crashes.ReceivedGoodbye(link.Id);
                 return true;
-            case SessionMessage.Seen seen:
-                term.Evidence.Seen(link, seen);
-                term.Visits.Learn();
+            case SessionMessage.ProbeResult result:
+                term.Evidence.Probed(link, result);
+                term.Scan.Invalidate();
                 return true;
-            case SessionMessage.Decided decided when VerdictOf(decided) is { } verdict:
-                term.Vacancies.Consulted(decided.Id, verdict, link);
-                term.Visits.Learn();
+            case SessionMessage.PolicyVerdict decided when VerdictOf(decided) is { } verdict:
+                term.Vacancies.PolicyEvaluated(decided.Id, verdict, link);
+                term.Scan.Invalidate();
                 return true;
             case SessionMessage.Query query:
-                term.Explainer.Ask(link, query);
+                term.Explainer.Query(link, query);
                 return false;
-            case SessionMessage.Ask ask:
-                term.Operators.Add(link, ask.Command);
+            case SessionMessage.CommandRequest request:
+                term.Operators.Add(link, request.Command);
                 return true;
             default:
                 return true;
         }
     }
 
-    private static void Enrol(CoordinatorTerm term, Link link, SessionMessage.Enrolments enrolments)
+    private static void Register(CoordinatorTerm term, Link link, SessionMessage.Registrations registrations)
     {
-        term.Reports.Enrol(link.Id, enrolments.Items);
-        term.Partitions.Enrol(link.Id, enrolments.PartitionSets ?? []);
-        foreach (var enrolment in enrolments.Items.Where(item => item.BalanceDelayMs is not null && term.Reports.IsKnown(item.Election)))
+        term.Reports.Register(link.Id, registrations.Items);
+        term.Partitions.Register(link.Id, registrations.PartitionSets ?? []);
+        foreach (var registration in registrations.Items.Where(item => item.BalanceDelayMs is not null && term.Reports.IsKnown(item.Election)))
         {
-            term.Balancer.RequestForElection(link.Id, enrolment);
+            term.Balancer.RequestForElection(link.Id, registration);
         }
 
-        link.HasEnrolled |= enrolments.IsLast;
-        term.Policies.Look();
+        link.HasRegistered |= registrations.IsLast;
+        term.Policies.Invalidate();
     }
 
-    private static PromotionVerdict? VerdictOf(SessionMessage.Decided decided)
+    private static PromotionVerdict? VerdictOf(SessionMessage.PolicyVerdict decided)
     {
         var reason = MemberLimits.Shorten(decided.Reason) ?? "";
         return decided.Kind switch
@@ -90,10 +90,10 @@ internal static class MemberMessages
             return false;
         }
 
-        term.Leases.Heard(link.Id);
-        var changed = link.NoteConfirmedBack(renewal.LastConfirmed, term.Candidates.HearingSince(link))
+        term.Leases.RecordContact(link.Id);
+        var changed = link.RecordAcknowledgement(renewal.LastConfirmed, term.Candidates.AcknowledgementCutoff(link))
             || link.IsLeaving != renewal.Leaving;
-        term.Proof.Enqueue(link, renewal);
+        term.ReadIndex.Enqueue(link, renewal);
         link.IsLeaving = renewal.Leaving;
         return term.Reports.ReportFitness(link.Id, renewal.Unfit) || changed;
     }

@@ -18,12 +18,12 @@ internal sealed class StepDownPolicy(CoordinatorSettings settings)
     /// After a slow Raft election, stepping down waits this multiple of the time without a coordinator. Voters keep longer timeouts for a
     /// while after failed elections (docs/design/raft.md), so the next election would also be slow.
     /// </summary>
-    private const int CalmPerMissed = 40;
+    private const int CooldownFactor = 40;
 
     /// <summary>The backoff delay. It outlives the Raft term, so that the next attempt waits longer if this member is re-elected.</summary>
     private TimeSpan _delay = TimeSpan.Zero;
 
-    private TimeSpan _calm;
+    private TimeSpan _cooldown;
     private bool _hasSteppedDown;
 
     /// <summary>Since when this coordinator has led an election while the other voters could elect a replacement, or null.</summary>
@@ -33,10 +33,10 @@ internal sealed class StepDownPolicy(CoordinatorSettings settings)
     private TimeSpan SlowElection => settings.Timing.Lease / 4;
 
     /// <summary>Starts a Raft term, given how long there was no coordinator before it.</summary>
-    public void BeginTerm(TimeSpan missed)
+    public void BeginTerm(TimeSpan vacancy)
     {
-        var calm = missed > SlowElection ? missed * CalmPerMissed : TimeSpan.Zero;
-        _calm = Earlier(calm, settings.LongestStepDownDelay);
+        var cooldown = vacancy > SlowElection ? vacancy * CooldownFactor : TimeSpan.Zero;
+        _cooldown = Min(cooldown, settings.MaxStepDownDelay);
         (_hasSteppedDown, _usefulSince) = (false, null);
     }
 
@@ -44,10 +44,10 @@ internal sealed class StepDownPolicy(CoordinatorSettings settings)
     /// <param name="context">The current Raft term.</param>
     /// <param name="candidates">The facts about the other members.</param>
     /// <param name="slowAt">When a Raft round trip was last slow, or null if none was.</param>
-    public void StepDownIfUseful(TermContext context, CandidateFacts candidates, TimeSpan? slowAt)
+    public void StepDownIfUseful(TermContext context, CandidateTracker candidates, TimeSpan? slowAt)
     {
         // A hung member's connection stays open after its session has ended, but that member cannot vote.
-        Link[] alive = [.. context.Links.Welcome.Where(link => context.State.IsOpen(link.Id))];
+        Link[] alive = [.. context.Links.Accepted.Where(link => context.State.IsOpen(link.Id))];
         var others = LinkTable.CountVoters(alive) - 1;
         var isUseful = candidates.LeadershipsOf(settings.Self) > 0 && others >= VoterSet.QuorumOf(context.Voters.Count);
         _usefulSince = isUseful ? _usefulSince ?? context.Now : null;
@@ -56,8 +56,8 @@ internal sealed class StepDownPolicy(CoordinatorSettings settings)
             return;
         }
 
-        var delay = Later(_delay, settings.FirstStepDownDelay);
-        var at = Later(Later(since, slowAt ?? since) + delay, context.Since + _calm);
+        var delay = Max(_delay, settings.FirstStepDownDelay);
+        var at = Max(Max(since, slowAt ?? since) + delay, context.Since + _cooldown);
         if (context.Now < at)
         {
             context.Wake(at);
@@ -65,15 +65,15 @@ internal sealed class StepDownPolicy(CoordinatorSettings settings)
         }
 
         _hasSteppedDown = true;
-        _delay = Earlier(delay * 2, settings.LongestStepDownDelay);
+        _delay = Min(delay * 2, settings.MaxStepDownDelay);
         context.Output(new CoordinatorOutput.StepDown(context.RaftTerm));
     }
 
     /// <summary>Voters that lead nothing start a Raft election first (docs/design/raft.md).</summary>
-    private static bool CouldCoordinate(Link link, CandidateFacts candidates) =>
-        !link.Session.IsJoined && candidates.LeadershipsOf(link.Id.Member) == 0 && candidates.FindUnheard(link.Id) is null;
+    private static bool CouldCoordinate(Link link, CandidateTracker candidates) =>
+        !link.Session.IsJoined && candidates.LeadershipsOf(link.Id.Member) == 0 && candidates.WhyUnavailable(link.Id) is null;
 
-    private static TimeSpan Later(TimeSpan one, TimeSpan other) => one > other ? one : other;
+    private static TimeSpan Max(TimeSpan one, TimeSpan other) => one > other ? one : other;
 
-    private static TimeSpan Earlier(TimeSpan one, TimeSpan other) => one < other ? one : other;
+    private static TimeSpan Min(TimeSpan one, TimeSpan other) => one < other ? one : other;
 }

@@ -29,7 +29,7 @@ internal sealed class TermContext(
     public ClusterState State { get; set; } = state;
 
     /// <summary>Whether the voter set has changed since this coordinator was elected. If so, it makes no more decisions.</summary>
-    public bool IsOver => State.Generation != _generation;
+    public bool IsSuperseded => State.Generation != _generation;
 
     /// <summary>The next scheduled wake-up, or null if there is none.</summary>
     public TimeSpan? WakeAt { get; private set; }

@@ -14,10 +14,10 @@ internal static class ApprovalRules
         WhyNeeded(election, session, allowedBy) is { } why && !IsApproved(election, session.Id) ? why : null;
 
     /// <summary>Whether one operator's decision is sufficient in the election.</summary>
-    public static bool OneOperatorDecides(ElectionState election) => !AsksOperators(election.Policy) || election.Policy.Approvals <= 1;
+    public static bool OneOperatorDecides(ElectionState election) => !MayRequireApproval(election.Policy) || election.Policy.Approvals <= 1;
 
     /// <summary>Whether the policy can require operator approval.</summary>
-    public static bool AsksOperators(PromotionPolicy policy) => policy.Name != PromotionPolicy.AutomaticName;
+    public static bool MayRequireApproval(PromotionPolicy policy) => policy.Name != PromotionPolicy.AutomaticName;
 
     /// <summary>Whether the last leader stopped in an orderly way, and the policy exempts such a vacancy from approval.</summary>
     public static bool IsAutomaticHandover(ElectionState election) =>
@@ -113,7 +113,7 @@ internal static class ApprovalRules
     private static bool IsRequestFor(ElectionState election, SessionId session) =>
         election.Request is { } request
         && ((request.IsTimedOut && request.Candidate == session)
-            || (IsShown(request, session) && ApprovalsOf(request, session.Member) >= election.Policy.Approvals));
+            || (IsListedInEvidence(request, session) && ApprovalsOf(request, session.Member) >= election.Policy.Approvals));
 
     /// <summary>Counts the distinct operators that approved the member. If it is ineligible, only forced approvals count.</summary>
     public static int ApprovalsOf(PromotionRequest request, string member, bool needsForce = false) =>
@@ -125,7 +125,7 @@ internal static class ApprovalRules
     /// <summary>
     /// Whether this is the session that the request's evidence listed for its member. If the member was excluded, any session matches.
     /// </summary>
-    public static bool IsShown(PromotionRequest request, SessionId session) =>
+    public static bool IsListedInEvidence(PromotionRequest request, SessionId session) =>
         request.Evidence.Candidates.FirstOrDefault(candidate => candidate.Member == session.Member)
             is not { Rank: not null, Session: { } shown }
         || shown == session;

@@ -45,7 +45,7 @@ internal abstract record ClusterEvent
     public sealed record VotersSettled(VoterList Voters) : ClusterEvent;
 
     /// <summary>An operator command has a result, which can be returned to callers waiting on its key.</summary>
-    public sealed record OperatorAnswered(OperatorResult Result) : ClusterEvent;
+    public sealed record CommandCompleted(OperatorResult Result) : ClusterEvent;
 
     /// <summary>A command no longer matched the state and had no effect.</summary>
     public sealed record CommandIgnored(Command Command, string Reason) : ClusterEvent;

@@ -15,8 +15,8 @@ namespace Failover.Elections;
 [JsonPolymorphic(TypeDiscriminatorPropertyName = "do")]
 [JsonDerivedType(typeof(OpenSession), "open")]
 [JsonDerivedType(typeof(CloseSession), "close")]
-[JsonDerivedType(typeof(Enrol), "enrol")]
-[JsonDerivedType(typeof(EnrolPartitions), "partitions")]
+[JsonDerivedType(typeof(Register), "enrol")]
+[JsonDerivedType(typeof(RegisterPartitions), "partitions")]
 [JsonDerivedType(typeof(SetFitness), "fitness")]
 [JsonDerivedType(typeof(Depose), "depose")]
 [JsonDerivedType(typeof(Vacate), "vacate")]
@@ -65,7 +65,7 @@ internal abstract record Command
     }
 
     /// <summary>Registers a session's member for elections, or records details discovered since the session opened.</summary>
-    public sealed record Enrol(SessionId Id, ImmutableArray<Enrolment> Enrolments) : Command
+    public sealed record Register(SessionId Id, ImmutableArray<Registration> Enrolments) : Command
     {
         /// <summary>See <see cref="SessionState.EndPoint"/>. Null leaves it unchanged.</summary>
         public string? EndPoint { get; init; }
@@ -73,13 +73,13 @@ internal abstract record Command
         /// <summary>See <see cref="SessionState.Lease"/>. Null leaves it unchanged.</summary>
         public LeaseRules? Lease { get; init; }
 
-        public override string? Apply(Transition transition) => SessionRules.Enrol(transition, this);
+        public override string? Apply(Transition transition) => SessionRules.Register(transition, this);
     }
 
     /// <summary>Registers a session's member for a partition set, and creates the set if it is new. Needs data format 3.</summary>
-    public sealed record EnrolPartitions(SessionId Id, PartitionEnrolment Enrolment) : Command
+    public sealed record RegisterPartitions(SessionId Id, PartitionRegistration Enrolment) : Command
     {
-        public override string? Apply(Transition transition) => PartitionRules.Enrol(transition, this);
+        public override string? Apply(Transition transition) => PartitionRules.Register(transition, this);
     }
 
     /// <summary>Records why a member is unhealthy. A null reason marks it healthy.</summary>
@@ -89,7 +89,7 @@ internal abstract record Command
     }
 
     /// <summary>Stops all coordinators from confirming further renewals of this session (rule 7).</summary>
-    public sealed record Depose(SessionId Id, string? Election, OperatorNote By) : Command, IAnsweredCommand
+    public sealed record Depose(SessionId Id, string? Election, OperatorNote By) : Command, IIdempotentCommand
     {
         public override string? Apply(Transition transition) => SessionRules.Depose(transition, this);
     }
@@ -143,24 +143,24 @@ internal abstract record Command
 
     /// <summary>Records an operator's approval of one revision. The last required approval promotes the candidate.</summary>
     public sealed record ApproveRequest(string Election, long Request, int Revision, SessionId Candidate, bool Force, OperatorNote By)
-        : Command, IAnsweredCommand
+        : Command, IIdempotentCommand
     {
         public override string? Apply(Transition transition) => DecisionRules.Approve(transition, this);
     }
 
-    public sealed record RejectRequest(string Election, long Request, int Revision, OperatorNote By) : Command, IAnsweredCommand
+    public sealed record RejectRequest(string Election, long Request, int Revision, OperatorNote By) : Command, IIdempotentCommand
     {
         public override string? Apply(Transition transition) => DecisionRules.Reject(transition, this);
     }
 
     /// <summary>Fills a vacancy on an operator's command.</summary>
     public sealed record PromoteByOperator(string Election, long ExpectedTerm, SessionId Candidate, bool Force, OperatorNote By)
-        : Command, IAnsweredCommand
+        : Command, IIdempotentCommand
     {
         public override string? Apply(Transition transition) => DecisionRules.Promote(transition, this);
     }
 
-    public sealed record ChangePolicy(string Election, PromotionPolicy Policy, OperatorNote By) : Command, IAnsweredCommand
+    public sealed record ChangePolicy(string Election, PromotionPolicy Policy, OperatorNote By) : Command, IIdempotentCommand
     {
         /// <summary>The revision that the operator observed, or null to match any.</summary>
         public int? ExpectedRevision { get; init; }
@@ -179,7 +179,7 @@ internal abstract record Command
 
     /// <summary>Records the measurements of a failover drill.</summary>
     public sealed record NoteDrill(string Election, string From, string To, ImmutableArray<double> GapsMs, OperatorNote By)
-        : Command, IAnsweredCommand
+        : Command, IIdempotentCommand
     {
         public override string? Apply(Transition transition) => OperatorRules.RecordDrill(transition, this);
     }
@@ -191,7 +191,7 @@ internal abstract record Command
     }
 
     /// <summary>Records that the leader of the specified term is being requested to release.</summary>
-    public sealed record BeginHandOver(string Election, long Term, string? Target, OperatorNote By) : Command, IAnsweredCommand
+    public sealed record BeginHandOver(string Election, long Term, string? Target, OperatorNote By) : Command, IIdempotentCommand
     {
         /// <summary>For a resignation, how long the leader is quarantined; null for a handover.</summary>
         public int? ResignationMs { get; init; }
@@ -211,23 +211,23 @@ internal abstract record Command
         public override string? Apply(Transition transition) => OperatorRules.AbortHandOver(transition, this);
     }
 
-    public sealed record Drain(string Member, OperatorNote By) : Command, IAnsweredCommand
+    public sealed record Drain(string Member, OperatorNote By) : Command, IIdempotentCommand
     {
         public override string? Apply(Transition transition) => OperatorRules.Drain(transition, this);
     }
 
-    public sealed record Undrain(string Member, OperatorNote By) : Command, IAnsweredCommand
+    public sealed record Undrain(string Member, OperatorNote By) : Command, IIdempotentCommand
     {
         public override string? Apply(Transition transition) => OperatorRules.Undrain(transition, this);
     }
 
-    public sealed record SetPause(string Election, OperatorNote By, long? DurationMs) : Command, IAnsweredCommand
+    public sealed record SetPause(string Election, OperatorNote By, long? DurationMs) : Command, IIdempotentCommand
     {
         public override string? Apply(Transition transition) => OperatorRules.Pause(transition, this);
     }
 
     /// <summary>Ends a pause. The operator is null if the pause expired.</summary>
-    public sealed record ClearPause(string Election, OperatorNote? By) : Command, IAnsweredCommand
+    public sealed record ClearPause(string Election, OperatorNote? By) : Command, IIdempotentCommand
     {
         public override string? Apply(Transition transition) => OperatorRules.Resume(transition, this);
     }
@@ -235,7 +235,7 @@ internal abstract record Command
     /// <summary>Changes the voter set.</summary>
     /// <param name="Before">The names of the previous voters.</param>
     /// <param name="Next">The new voter set.</param>
-    public sealed record ChangeVoters(ImmutableArray<string> Before, VoterList Next) : Command, IAnsweredCommand
+    public sealed record ChangeVoters(ImmutableArray<string> Before, VoterList Next) : Command, IIdempotentCommand
     {
         [JsonIgnore]
         public OperatorNote By => Next.By;
@@ -256,7 +256,7 @@ internal abstract record Command
     }
 
     /// <summary>Removes an election or a partition set. Requires data format 3.</summary>
-    public sealed record Remove(string Election, OperatorNote By) : Command, IAnsweredCommand
+    public sealed record Remove(string Election, OperatorNote By) : Command, IIdempotentCommand
     {
         /// <summary>An addition to the result's message, or null.</summary>
         public string? Remark { get; init; }
@@ -265,7 +265,7 @@ internal abstract record Command
     }
 
     /// <summary>Records the rejection of an operator command, for the audit trail and for retries.</summary>
-    public sealed record Refuse(string? Election, OperatorNote By, string Message) : Command, IAnsweredCommand
+    public sealed record Refuse(string? Election, OperatorNote By, string Message) : Command, IIdempotentCommand
     {
         public OperatorOutcome Outcome { get; init; } = OperatorOutcome.Conflict;
 

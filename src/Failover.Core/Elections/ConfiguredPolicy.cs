@@ -17,7 +17,7 @@ internal sealed record ConfiguredPolicy(PromotionPolicy Policy, ImmutableArray<s
         }
 
         var announced = election.Candidates.Values
-            .Where(candidate => candidate.Policy is not null && IsPresent(state, candidate))
+            .Where(candidate => candidate.Policy is not null && IsCurrent(state, candidate))
             .ToArray();
         if (announced.Length == 0)
         {
@@ -34,6 +34,6 @@ internal sealed record ConfiguredPolicy(PromotionPolicy Policy, ImmutableArray<s
     }
 
     /// <summary>False if an earlier process registered the candidate and the member now runs without this election.</summary>
-    private static bool IsPresent(ClusterState state, Candidate candidate) =>
+    private static bool IsCurrent(ClusterState state, Candidate candidate) =>
         state.SessionOf(candidate.Member) is not { } session || session.Process == candidate.Process;
 }

@@ -12,7 +12,7 @@ internal static class DecisionRules
             return refusal;
         }
 
-        if (!ApprovalRules.IsShown(request, command.Candidate))
+        if (!ApprovalRules.IsListedInEvidence(request, command.Candidate))
         {
             return OperatorRules.Reject(
                 transition,
@@ -24,7 +24,7 @@ internal static class DecisionRules
                 request: request.Number);
         }
 
-        if (WhyNoVote(transition, election, request, command) is { } why)
+        if (WhyApprovalIsInvalid(transition, election, request, command) is { } why)
         {
             return OperatorRules.Reject(transition, by, "approve", command.Election, why, request: request.Number);
         }
@@ -38,11 +38,11 @@ internal static class DecisionRules
         {
             ElectionRules.Begin(transition, election, transition.State.Find(command.Candidate)!, by, command.Force);
             var promoted = transition.Election(election.Name)!;
-            transition.Answer(by, OperatorOutcome.Done, Describe(promoted), election.Name, promoted.Term, request.Number);
+            transition.Complete(by, OperatorOutcome.Done, Describe(promoted), election.Name, promoted.Term, request.Number);
         }
         else
         {
-            transition.Answer(
+            transition.Complete(
                 by,
                 OperatorOutcome.Done,
                 $"approved {command.Candidate.Member} for {election.Name}: {given} of {election.Policy.Approvals} approvals; "
@@ -64,7 +64,7 @@ internal static class DecisionRules
         }
 
         RequestRules.PassOver(transition, election, request, "request-rejected", command.By.Reason ?? "rejected", command.By);
-        transition.Answer(
+        transition.Complete(
             command.By,
             OperatorOutcome.Done,
             $"request {request.Number} is rejected: {request.Candidate?.Member ?? "nobody"} is not proposed again during this vacancy",
@@ -93,7 +93,7 @@ internal static class DecisionRules
                 OperatorOutcome.Stale);
         }
 
-        if (!by.IsOperator && ApprovalRules.AsksOperators(election.Policy))
+        if (!by.IsOperator && ApprovalRules.MayRequireApproval(election.Policy))
         {
             return OperatorRules.Reject(
                 transition,
@@ -120,7 +120,7 @@ internal static class DecisionRules
 
         ElectionRules.Begin(transition, election, transition.State.Find(command.Candidate)!, by, command.Force);
         var promoted = transition.Election(election.Name)!;
-        transition.Answer(by, OperatorOutcome.Done, Describe(promoted), election.Name, promoted.Term);
+        transition.Complete(by, OperatorOutcome.Done, Describe(promoted), election.Name, promoted.Term);
         return null;
     }
 
@@ -134,7 +134,7 @@ internal static class DecisionRules
             ? $"vacant after term {election.Term}, with request {request.Number} open in revision {request.Revision}"
             : $"vacant after term {election.Term}";
 
-    private static string? WhyNoVote(
+    private static string? WhyApprovalIsInvalid(
         Transition transition,
         ElectionState election,
         PromotionRequest request,

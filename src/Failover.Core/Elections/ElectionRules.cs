@@ -25,7 +25,7 @@ internal static class ElectionRules
     public static void Vacate(Transition transition, ElectionState election, VacancyCause cause, string? reason)
     {
         var leader = election.Leader!.Value;
-        var resignation = election.HandOver is { IsResignation: true } asked ? asked : null;
+        var resignation = election.HandOver is { IsResignation: true } requested ? requested : null;
         if (resignation is not null)
         {
             // This applies even if the leader crashed before it could release, because the resignation was requested.
@@ -38,7 +38,7 @@ internal static class ElectionRules
         transition.Audit("vacated", election.Name, leader.ToString(), election.Term, cause, resignation?.By, reason);
         if (resignation is not null)
         {
-            transition.Answer(
+            transition.Complete(
                 resignation.By,
                 OperatorOutcome.Done,
                 $"{leader.Member} no longer leads {election.Name}; its term {election.Term} is over",
@@ -118,7 +118,7 @@ internal static class ElectionRules
 
         if (election.HandOver is { } handOver)
         {
-            AnswerHandOver(transition, handOver, election.Name, term, session.Id.Member);
+            CompleteHandOver(transition, handOver, election.Name, term, session.Id.Member);
         }
     }
 
@@ -180,12 +180,12 @@ internal static class ElectionRules
         }
         : election;
 
-    private static void AnswerHandOver(Transition transition, HandOver handOver, string election, long term, string promoted)
+    private static void CompleteHandOver(Transition transition, HandOver handOver, string election, long term, string promoted)
     {
-        var asAsked = promoted == (handOver.Target ?? promoted) && promoted != handOver.From;
-        var message = asAsked
+        var asRequested = promoted == (handOver.Target ?? promoted) && promoted != handOver.From;
+        var message = asRequested
             ? $"{promoted} leads {election} in term {term}"
             : $"{handOver.Target ?? "another member"} could not be promoted any more; {promoted} leads {election} in term {term}";
-        transition.Answer(handOver.By, asAsked ? OperatorOutcome.Done : OperatorOutcome.Conflict, message, election, term);
+        transition.Complete(handOver.By, asRequested ? OperatorOutcome.Done : OperatorOutcome.Conflict, message, election, term);
     }
 }

@@ -56,7 +56,7 @@ internal static class OperatorRules
         transition.Set(election with { HandOver = null });
         transition.Emit(new ClusterEvent.HandOverAborted(command.Election, command.Term, command.Reason));
         transition.Audit("hand-over-aborted", command.Election, handOver.Target, command.Term, by: handOver.By, reason: command.Reason);
-        transition.Answer(handOver.By, OperatorOutcome.Conflict, command.Reason, command.Election, command.Term);
+        transition.Complete(handOver.By, OperatorOutcome.Conflict, command.Reason, command.Election, command.Term);
         return null;
     }
 
@@ -65,7 +65,7 @@ internal static class OperatorRules
         var waiting = LeftVacantBy(transition.State, command.Member);
         transition.Set(transition.Member(command.Member) with { Drained = command.By });
         transition.Audit("drained", member: command.Member, by: command.By);
-        transition.Answer(
+        transition.Complete(
             command.By,
             OperatorOutcome.Done,
             $"{command.Member} is drained{(waiting.Count == 0 ? "" : $"; nobody leads {List(waiting)} until an operator approves")}");
@@ -79,7 +79,7 @@ internal static class OperatorRules
     public static IReadOnlyList<string> LeftVacantBy(ClusterState state, string member) =>
     [
         .. state.Elections.Values.Where(election =>
-                election.Leader?.Member == member && ApprovalRules.AsksOperators(election.Policy) && NeedsApproval(state, election))
+                election.Leader?.Member == member && ApprovalRules.MayRequireApproval(election.Policy) && NeedsApproval(state, election))
             .Select(election => election.Name),
     ];
 
@@ -112,7 +112,7 @@ internal static class OperatorRules
         }
 
         transition.Audit("undrained", member: command.Member, by: command.By);
-        transition.Answer(command.By, OperatorOutcome.Done, $"{command.Member} may lead again");
+        transition.Complete(command.By, OperatorOutcome.Done, $"{command.Member} may lead again");
         return null;
     }
 
@@ -135,7 +135,7 @@ internal static class OperatorRules
 
         transition.Set(election with { Pause = new Pause(command.By, command.DurationMs) });
         transition.Audit("paused", command.Election, term: election.Term, by: command.By);
-        transition.Answer(command.By, OperatorOutcome.Done, $"{command.Election} is paused", command.Election, election.Term);
+        transition.Complete(command.By, OperatorOutcome.Done, $"{command.Election} is paused", command.Election, election.Term);
         return null;
     }
 
@@ -157,7 +157,7 @@ internal static class OperatorRules
             reason: command.By is null ? "its time is over" : null);
         if (command.By is not null)
         {
-            transition.Answer(command.By, OperatorOutcome.Done, $"{command.Election} is resumed", command.Election, election.Term);
+            transition.Complete(command.By, OperatorOutcome.Done, $"{command.Election} is resumed", command.Election, election.Term);
         }
 
         return null;
@@ -199,7 +199,7 @@ internal static class OperatorRules
             term: election.Term,
             by: command.By,
             detail: $"from {election.Policy.Name} to {Describe(command.Policy)}");
-        transition.Answer(
+        transition.Complete(
             command.By, OperatorOutcome.Done, $"{election.Name} is now {Describe(command.Policy)}", election.Name, election.Term);
         return null;
     }
@@ -210,7 +210,7 @@ internal static class OperatorRules
         var gaps = string.Join(" ms, ", command.GapsMs.Select(gap => gap.ToString("0.0", CultureInfo.InvariantCulture)));
         var message = $"{command.Election} went from {command.From} to {command.To} and back, without a leader for {gaps} ms";
         transition.Audit("drill", command.Election, command.To, term, by: command.By, from: command.From, detail: message);
-        transition.Answer(command.By, OperatorOutcome.Done, message, command.Election, term, gapsMs: command.GapsMs);
+        transition.Complete(command.By, OperatorOutcome.Done, message, command.Election, term, gapsMs: command.GapsMs);
         return null;
     }
 
@@ -242,7 +242,7 @@ internal static class OperatorRules
         var found = election is null ? null : transition.Election(election);
         var about = found?.Request?.Number == request ? found.Request : null;
         transition.Audit($"{verb}-refused", election, term: found?.Term ?? 0, by: by, reason: message, refused: true, about: about);
-        transition.Answer(by, outcome, message, election, request: request, field: field);
+        transition.Complete(by, outcome, message, election, request: request, field: field);
         return message;
     }
 

@@ -9,7 +9,7 @@ namespace Failover.Elections;
 internal static class PartitionRules
 {
     /// <summary>Registers a member for all partitions, and creates the set if it is new. Returns why it had no effect, or null.</summary>
-    public static string? Enrol(Transition transition, Command.EnrolPartitions command)
+    public static string? Register(Transition transition, Command.RegisterPartitions command)
     {
         if (transition.State.Find(command.Id) is not { } session)
         {
@@ -33,9 +33,9 @@ internal static class PartitionRules
     }
 
     /// <summary>Returns why no member can register with this name and count, or null.</summary>
-    public static string? FindObstacle(ClusterState state, PartitionEnrolment enrolment)
+    public static string? FindObstacle(ClusterState state, PartitionRegistration registration)
     {
-        var (name, count) = (enrolment.Settings.Election, enrolment.Count);
+        var (name, count) = (registration.Settings.Election, registration.Count);
         if (state.PartitionSets.TryGetValue(name, out var committed))
         {
             return committed.Count == count
@@ -49,7 +49,7 @@ internal static class PartitionRules
             return "the name or the partition count is invalid";
         }
 
-        var names = enrolment.Expand().Select(partition => partition.Election).Prepend(name);
+        var names = registration.Expand().Select(partition => partition.Election).Prepend(name);
         return names.FirstOrDefault(other => state.Elections.ContainsKey(other) || state.PartitionSets.ContainsKey(other)) is { } taken
             ? $"the name {taken} is in use; rename the partition set, or run 'failover remove-election {taken}' if that is obsolete"
             : null;
@@ -60,7 +60,7 @@ internal static class PartitionRules
         state.PartitionSets.ContainsKey(name) || state.FindPartition(name) is not null;
 
     /// <summary>Whether the session's process is a candidate of the set.</summary>
-    public static bool IsEnrolled(ClusterState state, SessionState session, string name) =>
+    public static bool IsRegistered(ClusterState state, SessionState session, string name) =>
         state.PartitionSets.TryGetValue(name, out var set)
         && state.Elections[set[0].Election].Candidates.GetValueOrDefault(session.Id.Member)?.Process == session.Process;
 }

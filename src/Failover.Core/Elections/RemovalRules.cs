@@ -62,7 +62,7 @@ internal static class RemovalRules
         transition.Emit(new ClusterEvent.Removed(name, [.. elections.Select(election => election.Name)], command.By));
         transition.Audit("election-removed", name, term: term, by: command.By, detail: detail);
         var message = $"{name} is removed{(detail is null ? "" : " with all its partitions")}";
-        transition.Answer(command.By, OperatorOutcome.Done, command.Remark is null ? message : $"{message}; {command.Remark}", name, term);
+        transition.Complete(command.By, OperatorOutcome.Done, command.Remark is null ? message : $"{message}; {command.Remark}", name, term);
         return null;
     }
 

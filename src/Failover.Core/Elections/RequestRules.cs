@@ -130,10 +130,10 @@ internal static class RequestRules
             ? request.Evidence.Candidates.Where(candidate => candidate is { Rank: not null, Session: not null })
                 .Select(candidate => candidate.Session!.Value)
             : request.Candidate is { } candidate ? [candidate] : [];
-        var said = by is null ? reason : $"rejected by {by.Actor}: {by.Reason}";
+        var recordedReason = by is null ? reason : $"rejected by {by.Actor}: {by.Reason}";
         var passed = election.PassedOver.AddRange(sessions
             .Where(session => election.PassedOver.All(known => known.Session != session))
-            .Select(session => new PassedOver(session, said)));
+            .Select(session => new PassedOver(session, recordedReason)));
         Close(transition, election with { PassedOver = passed }, request, verb, reason, by);
     }
 

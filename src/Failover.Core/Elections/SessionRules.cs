@@ -41,7 +41,7 @@ internal static class SessionRules
         return null;
     }
 
-    public static string? Enrol(Transition transition, Command.Enrol command)
+    public static string? Register(Transition transition, Command.Register command)
     {
         if (transition.State.Find(command.Id) is not { } session)
         {
@@ -49,7 +49,7 @@ internal static class SessionRules
         }
 
         var state = transition.State;
-        AddCandidate(transition, session, command.Enrolments.Where(enrolment => !PartitionRules.IsReserved(state, enrolment.Election)));
+        AddCandidate(transition, session, command.Enrolments.Where(registration => !PartitionRules.IsReserved(state, registration.Election)));
         if (command.EndPoint is not null || command.Lease is not null)
         {
             var learned = session with { EndPoint = command.EndPoint ?? session.EndPoint, Lease = command.Lease ?? session.Lease };
@@ -75,7 +75,7 @@ internal static class SessionRules
     {
         if (transition.State.Find(command.Id) is not { } session)
         {
-            transition.Answer(command.By, OperatorOutcome.Conflict, $"session {command.Id} has ended already", command.Election);
+            transition.Complete(command.By, OperatorOutcome.Conflict, $"session {command.Id} has ended already", command.Election);
             return $"session {command.Id} is not open";
         }
 
@@ -84,33 +84,33 @@ internal static class SessionRules
         if (command.Election is null || transition.Election(command.Election)?.HandOver?.By.Key != command.By.Key)
         {
             // A forced handover is excluded because it gets its result when the successor is promoted.
-            transition.Answer(command.By, OperatorOutcome.Done, $"session {command.Id} is deposed", command.Election);
+            transition.Complete(command.By, OperatorOutcome.Done, $"session {command.Id} is deposed", command.Election);
         }
 
         return null;
     }
 
-    public static void AddCandidate(Transition transition, SessionState session, IEnumerable<Enrolment> enrolments)
+    public static void AddCandidate(Transition transition, SessionState session, IEnumerable<Registration> registrations)
     {
         Dictionary<string, ElectionState> changed = [];
-        Enrolment? last = null;
+        Registration? last = null;
         var (before, after) = (Ordinal.Empty<Candidate>(), Ordinal.Empty<Candidate>());
-        foreach (var enrolment in enrolments)
+        foreach (var registration in registrations)
         {
-            var election = changed.GetValueOrDefault(enrolment.Election)
-                ?? transition.Election(enrolment.Election)
+            var election = changed.GetValueOrDefault(registration.Election)
+                ?? transition.Election(registration.Election)
                 ?? new ElectionState
                 {
-                    Name = enrolment.Election,
-                    Policy = enrolment.Policy.InFormat(transition.State.Format),
+                    Name = registration.Election,
+                    Policy = registration.Policy.InFormat(transition.State.Format),
                     Since = transition.At,
                 };
 
             // Identically configured elections share one candidate map. Otherwise these maps would dominate a large state.
-            if (election.Candidates != before || enrolment.Priority != last?.Priority || enrolment.Policy != last.Policy)
+            if (election.Candidates != before || registration.Priority != last?.Priority || registration.Policy != last.Policy)
             {
-                var candidate = new Candidate(session.Id.Member, enrolment.Priority, session.Process) { Policy = enrolment.Policy };
-                (last, before, after) = (enrolment, election.Candidates, election.Candidates.SetItem(candidate.Member, candidate));
+                var candidate = new Candidate(session.Id.Member, registration.Priority, session.Process) { Policy = registration.Policy };
+                (last, before, after) = (registration, election.Candidates, election.Candidates.SetItem(candidate.Member, candidate));
             }
 
             changed[election.Name] = election with { Candidates = after };

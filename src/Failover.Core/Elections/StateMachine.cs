@@ -25,7 +25,7 @@ internal static class StateMachine
     }
 
     private static string? Apply(Transition transition, Command command) =>
-        command is IAnsweredCommand { By: { } by } && transition.IsRepetition(by)
+        command is IIdempotentCommand { By: { } by } && transition.IsDuplicate(by)
             ? $"command {by.Key} was answered before"
             : command.Apply(transition);
 }

@@ -4,7 +4,7 @@ namespace Failover.Elections;
 internal static class TermFloor
 {
     /// <summary>Exceeds the number of leaderships that the lost members could have started on their own.</summary>
-    public const long Leap = 1_000_000;
+    public const long Gap = 1_000_000;
 
     /// <summary>
     /// The highest floor. It leaves a trillion terms below 2^53, the limit of exact integers in JavaScript and many JSON readers.
@@ -20,6 +20,6 @@ internal static class TermFloor
     {
         var known = state.Elections.Values.Select(election => election.Term).Append(state.LowestTerm).Append(state.LastRemovedTerm).Max();
         var microseconds = (now - DateTimeOffset.UnixEpoch).Ticks / TimeSpan.TicksPerMicrosecond;
-        return Math.Max(known + Leap, Math.Max(microseconds, minimum));
+        return Math.Max(known + Gap, Math.Max(microseconds, minimum));
     }
 }

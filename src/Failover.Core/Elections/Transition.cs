@@ -107,12 +107,12 @@ internal sealed class Transition(ClusterState state, long index, long raftTerm, 
     }
 
     /// <summary>Whether a command with this key already has a result, in which case it must not take effect again.</summary>
-    public bool IsRepetition(OperatorNote by) => State.Results.ContainsKey(by.Key);
+    public bool IsDuplicate(OperatorNote by) => State.Results.ContainsKey(by.Key);
 
     /// <summary>
     /// Stores the result of an operator command. The first result wins, even if the key was reused for a different command.
     /// </summary>
-    public void Answer(
+    public void Complete(
         OperatorNote by,
         OperatorOutcome outcome,
         string message,
@@ -122,7 +122,7 @@ internal sealed class Transition(ClusterState state, long index, long raftTerm, 
         string? field = null,
         IReadOnlyList<double>? gapsMs = null)
     {
-        if (IsRepetition(by))
+        if (IsDuplicate(by))
         {
             return;
         }
@@ -143,7 +143,7 @@ internal sealed class Transition(ClusterState state, long index, long raftTerm, 
         }
 
         State = State with { Results = results, ResultOrder = order };
-        Emit(new ClusterEvent.OperatorAnswered(result));
+        Emit(new ClusterEvent.CommandCompleted(result));
     }
 
     public ApplyResult Finish() => new(State with { Index = index, Origin = State.Origin ?? entry.Origin }, _events, _records);

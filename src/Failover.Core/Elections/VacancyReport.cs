@@ -8,7 +8,7 @@ namespace Failover.Elections;
 /// <param name="NextStep">The CLI arguments to run, or null if no action is needed.</param>
 internal sealed record VacancyReport(string Why, string? NextStep)
 {
-    private const int MostNamed = 5;
+    private const int MaxNamed = 5;
 
     /// <summary>Returns the report for a vacant election, or null if it has a leader.</summary>
     public static VacancyReport? Of(ClusterState state, ElectionState election)
@@ -63,7 +63,7 @@ internal sealed record VacancyReport(string Why, string? NextStep)
     {
         string[] reasons = [.. members.GroupBy(Describe).Select(group => $"{OperatorRules.List([.. group])}: {group.Key}")];
         return reasons.Length == 0 ? ""
-            : $" ({string.Join("; ", reasons.Take(MostNamed))}{(reasons.Length > MostNamed ? " …" : "")})";
+            : $" ({string.Join("; ", reasons.Take(MaxNamed))}{(reasons.Length > MaxNamed ? " …" : "")})";
 
         string Describe(string member) => Eligibility.Check(state, election, member)! switch
         {

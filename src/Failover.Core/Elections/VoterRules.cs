@@ -34,7 +34,7 @@ internal static class VoterRules
 
         var before = command.Before;
         var (about, change) = Compare(transition.State.Voters, before, next);
-        Take(transition, next, before);
+        ApplyVoters(transition, next, before);
         transition.Emit(new ClusterEvent.VotersChanged(next));
         transition.Audit("members-changed", member: about, by: next.By, detail: $"{change}; {Describe(next.Names)}");
         return null;
@@ -50,7 +50,7 @@ internal static class VoterRules
 
         transition.Set(voters with { IsSettled = true });
         transition.Emit(new ClusterEvent.VotersSettled(voters));
-        transition.Answer(voters.By, OperatorOutcome.Done, $"now {Describe(voters.Names)}");
+        transition.Complete(voters.By, OperatorOutcome.Done, $"now {Describe(voters.Names)}");
         return null;
     }
 
@@ -66,7 +66,7 @@ internal static class VoterRules
         ClusterState state, VoterList next, IReadOnlyCollection<string> before, long raftTerm, LogEntry entry, long floor, string? remark = null)
     {
         var transition = new Transition(state, state.Index + 1, raftTerm, entry);
-        Take(transition, next, before);
+        ApplyVoters(transition, next, before);
         transition.RaiseTerms(floor);
         transition.Audit(
             RecoveredVerb,
@@ -85,27 +85,27 @@ internal static class VoterRules
     };
 
     /// <summary>Returns the member that a change affects and a description of the change.</summary>
-    /// <param name="present">The current voter set, or null if it is the configured one.</param>
+    /// <param name="current">The current voter set, or null if it is the configured one.</param>
     /// <param name="before">The names of the current voters.</param>
     /// <param name="next">The new voter set.</param>
-    private static (string? Member, string Text) Compare(VoterList? present, IReadOnlyCollection<string> before, VoterList next)
+    private static (string? Member, string Text) Compare(VoterList? current, IReadOnlyCollection<string> before, VoterList next)
     {
-        var came = next.Names.Except(before).ToArray();
-        var left = before.Except(next.Names).ToArray();
-        return (came, left) switch
+        var added = next.Names.Except(before).ToArray();
+        var removed = before.Except(next.Names).ToArray();
+        return (added, removed) switch
         {
             ([], []) when next.Voters.FirstOrDefault(voter => voter.RenewedIn == next.Generation) is { } renewed =>
                 (renewed.Name, $"{renewed.Name} begins with another data directory"),
-            ([], []) => next.Voters.FirstOrDefault(voter => present is null ? voter.IsAddressGiven : !present.Voters.Contains(voter)) is { } moved
+            ([], []) => next.Voters.FirstOrDefault(voter => current is null ? voter.IsAddressGiven : !current.Voters.Contains(voter)) is { } moved
                 ? (moved.Name, $"{moved.Name} is at {moved.Address}")
                 : (null, "the list is the same"),
-            ([var first, ..], []) => (first, $"{List(came)} got a vote"),
-            ([], [var first, ..]) => (first, $"{List(left)} lost the vote"),
-            ([var first, ..], _) => (first, $"{List(came)} got the vote of {List(left)}"),
+            ([var first, ..], []) => (first, $"{List(added)} got a vote"),
+            ([], [var first, ..]) => (first, $"{List(removed)} lost the vote"),
+            ([var first, ..], _) => (first, $"{List(added)} got the vote of {List(removed)}"),
         };
     }
 
-    private static void Take(Transition transition, VoterList next, IReadOnlyCollection<string> before)
+    private static void ApplyVoters(Transition transition, VoterList next, IReadOnlyCollection<string> before)
     {
         transition.Set(next);
         foreach (var member in transition.State.Members.Values.ToArray())

@@ -7,8 +7,8 @@ namespace Failover.Following;
 /// A voter's state and the latest entries that produced it, served to non-voting members. It holds only committed data, so all followers
 /// reach the same state regardless of which voter they query. Thread-safe.
 /// </summary>
-/// <param name="mostBytes">The maximum total size of the retained entries. A follower that is further behind gets a snapshot.</param>
-internal sealed class RecentEntries(int mostBytes = 1024 * 1024)
+/// <param name="maxBytes">The maximum total size of the retained entries. A follower that is further behind gets a snapshot.</param>
+internal sealed class RecentEntries(int maxBytes = 1024 * 1024)
 {
     private readonly Lock _lock = new();
     private readonly Queue<CommittedEntry> _entries = new();
@@ -25,7 +25,7 @@ internal sealed class RecentEntries(int mostBytes = 1024 * 1024)
         {
             _entries.Enqueue(entry);
             _bytes += entry.Entry.Length;
-            while (_bytes > mostBytes)
+            while (_bytes > maxBytes)
             {
                 var oldest = _entries.Dequeue();
                 _before = oldest.Index;
@@ -50,7 +50,7 @@ internal sealed class RecentEntries(int mostBytes = 1024 * 1024)
     /// Returns the entries or snapshot that bring a follower up to date. The result is empty if this member is not ahead, because a
     /// follower that moved backward could see an ended leadership as current.
     /// </summary>
-    public StateNews FindNews(StateQuery query)
+    public StateUpdate FindUpdate(StateQuery query)
     {
         ClusterState state;
         long raftTerm;
@@ -60,17 +60,17 @@ internal sealed class RecentEntries(int mostBytes = 1024 * 1024)
             var isSame = query.Origin == state.Origin;
             if (state.Origin is null || (isSame ? query.Index >= state.Index : IsLaterHistory(query.Origin, state.Origin)))
             {
-                return new StateNews { Origin = state.Origin, Index = state.Index };
+                return new StateUpdate { Origin = state.Origin, Index = state.Index };
             }
 
             if (isSame && query.Index >= _before)
             {
-                return new StateNews { Origin = state.Origin, Index = state.Index, Entries = [.. _entries.Where(entry => entry.Index > query.Index)] };
+                return new StateUpdate { Origin = state.Origin, Index = state.Index, Entries = [.. _entries.Where(entry => entry.Index > query.Index)] };
             }
 
             if (_snapshot is { } known)
             {
-                return new StateNews { Origin = state.Origin, Index = state.Index, RaftTerm = raftTerm, Snapshot = known };
+                return new StateUpdate { Origin = state.Origin, Index = state.Index, RaftTerm = raftTerm, Snapshot = known };
             }
         }
 
@@ -81,7 +81,7 @@ internal sealed class RecentEntries(int mostBytes = 1024 * 1024)
             _snapshot = ReferenceEquals(_state, state) ? snapshot : _snapshot;
         }
 
-        return new StateNews { Origin = state.Origin, Index = state.Index, RaftTerm = raftTerm, Snapshot = snapshot };
+        return new StateUpdate { Origin = state.Origin, Index = state.Index, RaftTerm = raftTerm, Snapshot = snapshot };
     }
 
     /// <summary>

@@ -8,7 +8,7 @@ namespace Failover.Operations;
 internal static class CommandFields
 {
     private const string NoPlainText = "without control or bidirectional-formatting characters";
-    private static readonly TimeSpan LongestPause = TimeSpan.FromDays(366);
+    private static readonly TimeSpan MaxPause = TimeSpan.FromDays(366);
 
     public static (string Field, string Message)? CheckActor(string actor) =>
         actor is { Length: > 0 and <= CommandLimits.Actor } && PlainText.IsPlain(actor)
@@ -27,12 +27,12 @@ internal static class CommandFields
     public static (string Field, string Message)? Check(PromotionPolicy policy) =>
         Name("policy.name", policy.Name)
         ?? Range("policy.approvals", policy.Approvals, 1, PolicyLimits.Approvals)
-        ?? Duration("policy.requestTimeoutMs", policy.RequestTimeoutMs, PolicyLimits.LongestTime)
+        ?? Duration("policy.requestTimeoutMs", policy.RequestTimeoutMs, PolicyLimits.MaxTime)
         ?? (Enum.IsDefined(policy.OnRequestTimeout)
                 ? ((string, string)?)null
                 : ("policy.onRequestTimeout", $"must be one of {string.Join(", ", Enum.GetNames<RequestTimeoutAction>())}"))
         ?? Range("policy.mostPromotions", policy.MostPromotions, 1, PolicyLimits.Promotions)
-        ?? Duration("policy.windowMs", policy.WindowMs, PolicyLimits.LongestTime)
+        ?? Duration("policy.windowMs", policy.WindowMs, PolicyLimits.MaxTime)
         ?? OptionalName("policy.withinLabel", policy.WithinLabel)
         ?? (policy is { Name: PromotionPolicy.WithinLimitsName, MostPromotions: null, WithinLabel: null }
             ? ("policy.mostPromotions",
@@ -62,11 +62,11 @@ internal static class CommandFields
         value is not < 0 ? null : (field, "must be 0 or more");
 
     public static (string Field, string Message)? PauseDuration(string field, long? milliseconds) =>
-        Duration(field, milliseconds, LongestPause);
+        Duration(field, milliseconds, MaxPause);
 
     public static (string Field, string Message)? Range(string field, long? value, long lowest, long highest) =>
         value is null || (value >= lowest && value <= highest) ? null : (field, $"must be from {lowest} to {highest}; it is {value}");
 
-    private static (string Field, string Message)? Duration(string field, long? milliseconds, TimeSpan longest) =>
-        Range(field, milliseconds, (long)PolicyLimits.ShortestTime.TotalMilliseconds, (long)longest.TotalMilliseconds);
+    private static (string Field, string Message)? Duration(string field, long? milliseconds, TimeSpan max) =>
+        Range(field, milliseconds, (long)PolicyLimits.MinTime.TotalMilliseconds, (long)max.TotalMilliseconds);
 }

@@ -6,11 +6,11 @@ namespace Failover.Promotion;
 internal static class BalanceRules
 {
     /// <summary>Why the election is excluded from balancing regardless of its leader, or null.</summary>
-    public static string? WhyLeftOut(ClusterState state, ElectionState election) =>
+    public static string? WhyExcluded(ClusterState state, ElectionState election) =>
         election.Pause is not null ? "paused"
         : election.HandOver is not null ? "a handover is in progress"
         : election.ChosenBy is { } actor ? $"{actor} chose the leader"
-        : !ApprovalRules.AsksOperators(election.Policy) || FindAllowed(state, election).Any() ? null
+        : !ApprovalRules.MayRequireApproval(election.Policy) || FindAllowed(state, election).Any() ? null
         : election.Policy.Name is PromotionPolicy.OperatorApprovedName or PromotionPolicy.WithinLimitsName ? "promotions require approval"
         : $"the policy '{election.Policy.Name}' chooses the leader";
 
@@ -21,7 +21,7 @@ internal static class BalanceRules
     {
         if (election.Leader is not { } leader
             || Eligibility.Check(state, election, leader.Member) is not null
-            || WhyLeftOut(state, election) is not null)
+            || WhyExcluded(state, election) is not null)
         {
             return [];
         }

@@ -14,8 +14,8 @@ internal static class Eligibility
     /// <param name="state">The replicated state.</param>
     /// <param name="election">The election.</param>
     /// <param name="member">The member.</param>
-    /// <param name="facts">The coordinator's local facts, or null if every member must reach the same result from the log alone.</param>
-    public static Ineligibility? Check(ClusterState state, ElectionState election, string member, ICandidateFacts? facts = null)
+    /// <param name="tracker">The coordinator's local facts, or null if every member must reach the same result from the log alone.</param>
+    public static Ineligibility? Check(ClusterState state, ElectionState election, string member, ICandidateTracker? tracker = null)
     {
         if (state.SessionOf(member) is not { } session)
         {
@@ -35,12 +35,12 @@ internal static class Eligibility
         // A restarted member may have another partition count, so the log alone must already exclude it.
         if (session.Process != candidate.Process && state.FindPartition(election.Name) is not null)
         {
-            return new Ineligibility(IneligibilityReason.NotEnrolled);
+            return new Ineligibility(IneligibilityReason.NotRegistered);
         }
 
-        if (facts is not null && FindUnheard(session, candidate, facts) is { } unheard)
+        if (tracker is not null && WhyUnavailable(session, candidate, tracker) is { } unavailable)
         {
-            return new Ineligibility(unheard);
+            return new Ineligibility(unavailable);
         }
 
         return session.Unfit is { } unfit ? new Ineligibility(IneligibilityReason.Unfit, unfit)
@@ -50,6 +50,6 @@ internal static class Eligibility
             : null;
     }
 
-    private static IneligibilityReason? FindUnheard(SessionState session, Candidate candidate, ICandidateFacts facts) =>
-        session.Process != candidate.Process ? IneligibilityReason.NotEnrolled : facts.FindUnheard(session.Id);
+    private static IneligibilityReason? WhyUnavailable(SessionState session, Candidate candidate, ICandidateTracker tracker) =>
+        session.Process != candidate.Process ? IneligibilityReason.NotRegistered : tracker.WhyUnavailable(session.Id);
 }

@@ -8,7 +8,7 @@ internal enum IneligibilityReason
     Deposed,
 
     /// <summary>An earlier process of the member registered for the election, but the current one has not yet.</summary>
-    NotEnrolled,
+    NotRegistered,
 
     /// <summary>Its session has no channel to the coordinator.</summary>
     NotConnected,
@@ -19,7 +19,7 @@ internal enum IneligibilityReason
     NotConfirmed,
 
     /// <summary>It has not acknowledged a recent confirmation (rule 8).</summary>
-    NotHearing,
+    NoRecentAcknowledgement,
     Unfit,
     Drained,
     Quarantined,

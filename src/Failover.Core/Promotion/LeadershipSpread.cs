@@ -14,7 +14,7 @@ internal sealed class LeadershipSpread
     private static readonly int[] Costs = [1, 0, -1];
 
     private readonly string[] _members;
-    private readonly IReadOnlyList<LeadershipPlacement> _seats;
+    private readonly IReadOnlyList<LeadershipPlacement> _placements;
 
     /// <summary>The member to which each election is assigned. <c>_home</c> holds its original leader, or -1 if it must move.</summary>
     private readonly int[] _at;
@@ -27,48 +27,48 @@ internal sealed class LeadershipSpread
     /// </summary>
     private readonly Stack<int>[,,] _movable;
 
-    private LeadershipSpread(IReadOnlyList<LeadershipPlacement> seats)
+    private LeadershipSpread(IReadOnlyList<LeadershipPlacement> placements)
     {
-        _seats = seats;
-        _members = [.. seats.SelectMany(seat => seat.Holders.Append(seat.Leader)).Distinct(StringComparer.Ordinal).Order(StringComparer.Ordinal)];
-        var places = _members.Select((member, place) => (member, place)).ToDictionary(pair => pair.member, pair => pair.place, StringComparer.Ordinal);
+        _placements = placements;
+        _members = [.. placements.SelectMany(placement => placement.Holders.Append(placement.Leader)).Distinct(StringComparer.Ordinal).Order(StringComparer.Ordinal)];
+        var indexes = _members.Select((member, slot) => (member, slot)).ToDictionary(pair => pair.member, pair => pair.slot, StringComparer.Ordinal);
         _loads = new int[_members.Length];
         _movable = new Stack<int>[_members.Length, _members.Length, Costs.Length];
-        _holders = [.. seats.Select(seat => seat.Holders.Select(member => places[member]).Order().ToArray())];
-        _home = [.. seats.Select((seat, index) => seat.Holders.Count == 0 || seat.Holders.Contains(seat.Leader) ? places[seat.Leader] : -1)];
-        _at = new int[seats.Count];
-        foreach (var index in Enumerable.Range(0, seats.Count).OrderBy(index => _home[index] < 0))
+        _holders = [.. placements.Select(placement => placement.Holders.Select(member => indexes[member]).Order().ToArray())];
+        _home = [.. placements.Select((placement, index) => placement.Holders.Count == 0 || placement.Holders.Contains(placement.Leader) ? indexes[placement.Leader] : -1)];
+        _at = new int[placements.Count];
+        foreach (var index in Enumerable.Range(0, placements.Count).OrderBy(index => _home[index] < 0))
         {
-            Settle(index, _home[index] >= 0 ? _home[index] : _holders[index].MinBy(place => _loads[place]));
+            Assign(index, _home[index] >= 0 ? _home[index] : _holders[index].MinBy(slot => _loads[slot]));
         }
     }
 
     /// <summary>Returns the moves that produce the most even distribution, in election order. Empty if it is already optimal.</summary>
     /// <remarks>The plan is partial if it needs more than <paramref name="maxSteps"/> improvements.</remarks>
-    public static IReadOnlyList<LeadershipMove> Plan(IReadOnlyList<LeadershipPlacement> seats, int maxSteps = int.MaxValue)
+    public static IReadOnlyList<LeadershipMove> Plan(IReadOnlyList<LeadershipPlacement> placements, int maxSteps = int.MaxValue)
     {
-        var spread = new LeadershipSpread(seats);
+        var spread = new LeadershipSpread(placements);
         while (maxSteps-- > 0 && spread.TryImprove())
         {
         }
 
         return
         [
-            .. seats.Select((seat, index) => new LeadershipMove(seat.Election, seat.Leader, spread._members[spread._at[index]]))
+            .. placements.Select((placement, index) => new LeadershipMove(placement.Election, placement.Leader, spread._members[spread._at[index]]))
                 .Where(move => move.From != move.To),
         ];
     }
 
-    private void Settle(int seat, int place)
+    private void Assign(int election, int slot)
     {
-        _at[seat] = place;
-        _loads[place]++;
-        foreach (var next in _holders[seat])
+        _at[election] = slot;
+        _loads[slot]++;
+        foreach (var next in _holders[election])
         {
-            if (next != place)
+            if (next != slot)
             {
-                var cost = _home[seat] == place ? 0 : _home[seat] == next ? 2 : 1;
-                (_movable[place, next, cost] ??= new Stack<int>()).Push(seat);
+                var cost = _home[election] == slot ? 0 : _home[election] == next ? 2 : 1;
+                (_movable[slot, next, cost] ??= new Stack<int>()).Push(election);
             }
         }
     }
@@ -93,13 +93,13 @@ internal sealed class LeadershipSpread
             }
         }
 
-        for (var place = from; place != to;)
+        for (var slot = from; slot != to;)
         {
-            var following = next[place, to];
-            var seat = Find(place, following)!.Value.Stack.Pop();
-            _loads[place]--;
-            Settle(seat, following);
-            place = following;
+            var following = next[slot, to];
+            var election = Find(slot, following)!.Value.Stack.Pop();
+            _loads[slot]--;
+            Assign(election, following);
+            slot = following;
         }
 
         return best < 0;

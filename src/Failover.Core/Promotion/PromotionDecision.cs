@@ -13,7 +13,7 @@ internal abstract record PromotionDecision
     public sealed record Promote(SessionId Session, int AllowedBy = 0) : PromotionDecision;
 
     /// <summary>Request operator approval to promote this session.</summary>
-    public sealed record Ask(SessionId Session, string Why) : PromotionDecision;
+    public sealed record RequestApproval(SessionId Session, string Why) : PromotionDecision;
 
     /// <summary>Leave the election vacant until something changes.</summary>
     /// <param name="Reason">Why no candidate is promoted.</param>
@@ -21,5 +21,5 @@ internal abstract record PromotionDecision
     public sealed record Wait(string Reason, bool IsFinal = false) : PromotionDecision;
 
     /// <summary>Invoke the custom policy first.</summary>
-    public sealed record Consult : PromotionDecision;
+    public sealed record EvaluatePolicy : PromotionDecision;
 }

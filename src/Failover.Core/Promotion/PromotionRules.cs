@@ -35,7 +35,7 @@ internal static class PromotionRules
             }
         }
 
-        return IsOurs(election.Policy) ? Propose(state, election, candidates, null) : new PromotionDecision.Consult();
+        return IsBuiltIn(election.Policy) ? Propose(state, election, candidates, null) : new PromotionDecision.EvaluatePolicy();
     }
 
     /// <summary>Proposes the best candidate that has not been passed over.</summary>
@@ -51,7 +51,7 @@ internal static class PromotionRules
         {
             var candidate = open.FirstOrDefault(other => RemainsProposed(other, best, election.Request, candidates))
                 ?? FindLeastProposed(open, best);
-            return new PromotionDecision.Ask(
+            return new PromotionDecision.RequestApproval(
                 candidate.Session,
                 why ?? ApprovalRules.WhyNotApproved(election, state.Find(candidate.Session)!) ?? "it needs approval");
         }
@@ -78,6 +78,6 @@ internal static class PromotionRules
         .Where(candidate => (candidate.Priority, candidate.Position) == (best.Priority, best.Position))
         .MinBy(candidate => candidate.ExpectedLoad)!;
 
-    private static bool IsOurs(PromotionPolicy policy) =>
+    private static bool IsBuiltIn(PromotionPolicy policy) =>
         policy.Name is PromotionPolicy.AutomaticName or PromotionPolicy.OperatorApprovedName or PromotionPolicy.WithinLimitsName;
 }

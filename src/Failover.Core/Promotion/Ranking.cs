@@ -10,14 +10,14 @@ namespace Failover.Promotion;
 /// <param name="Excluded">The other candidates, each with its reason.</param>
 internal sealed record Ranking(IReadOnlyList<RankedCandidate> Eligible, IReadOnlyList<Exclusion> Excluded)
 {
-    public static Ranking Of(ClusterState state, ElectionState election, ICandidateFacts facts)
+    public static Ranking Of(ClusterState state, ElectionState election, ICandidateTracker tracker)
     {
         var set = state.FindPartition(election.Name)?.Set;
         List<RankedCandidate> eligible = [];
         List<Exclusion> excluded = [];
         foreach (var candidate in election.Candidates.Values)
         {
-            if (Eligibility.Check(state, election, candidate.Member, facts) is { } why)
+            if (Eligibility.Check(state, election, candidate.Member, tracker) is { } why)
             {
                 excluded.Add(new Exclusion(candidate.Member, why));
                 continue;
@@ -26,28 +26,28 @@ internal sealed record Ranking(IReadOnlyList<RankedCandidate> Eligible, IReadOnl
             eligible.Add(new RankedCandidate(
                 state.SessionOf(candidate.Member)!.Id,
                 candidate.Priority,
-                facts.PositionOf(election.Name, candidate.Member),
-                facts.LeadershipsOf(candidate.Member))
+                tracker.PositionOf(election.Name, candidate.Member),
+                tracker.LeadershipsOf(candidate.Member))
             {
-                ExpectedLoad = (set is null ? facts.LeadershipsOf(candidate.Member) : facts.PartitionsOf(set, candidate.Member))
-                    + facts.ProposalsOf(candidate.Member) - (election.Request?.Candidate?.Member == candidate.Member ? 1 : 0),
+                ExpectedLoad = (set is null ? tracker.LeadershipsOf(candidate.Member) : tracker.PartitionsOf(set, candidate.Member))
+                    + tracker.ProposalsOf(candidate.Member) - (election.Request?.Candidate?.Member == candidate.Member ? 1 : 0),
             });
         }
 
-        eligible.Sort((left, right) => Compare(left, right, set, facts));
+        eligible.Sort((left, right) => Compare(left, right, set, tracker));
         return new Ranking(eligible, excluded);
     }
 
     /// <summary>Lists all candidates for display: the eligible ones by rank, then the others with their reasons.</summary>
-    public IReadOnlyList<CandidateReport> Report(ClusterState state, ElectionState election, ICandidateFacts facts) =>
+    public IReadOnlyList<CandidateReport> Report(ClusterState state, ElectionState election, ICandidateTracker tracker) =>
     [
-        .. Eligible.Select((candidate, index) => Describe(state, election, candidate.Session.Member, facts) with
+        .. Eligible.Select((candidate, index) => Describe(state, election, candidate.Session.Member, tracker) with
         {
             Rank = index + 1,
             Excluded = election.PassedOver.FirstOrDefault(passed => passed.Session == candidate.Session)?.Reason,
         }),
         .. Excluded.Select(exclusion =>
-            Describe(state, election, exclusion.Member, facts) with
+            Describe(state, election, exclusion.Member, tracker) with
             {
                 Excluded = exclusion.Reason,
                 CanForce = exclusion.CanForce,
@@ -60,25 +60,25 @@ internal sealed record Ranking(IReadOnlyList<RankedCandidate> Eligible, IReadOnl
         : Excluded.FirstOrDefault(exclusion => exclusion.Member == member)
             ?? new Exclusion(member, new Ineligibility(IneligibilityReason.NotACandidate));
 
-    private static CandidateReport Describe(ClusterState state, ElectionState election, string member, ICandidateFacts facts) => new()
+    private static CandidateReport Describe(ClusterState state, ElectionState election, string member, ICandidateTracker tracker) => new()
     {
         Member = member,
         Session = state.SessionOf(member)?.Id,
         Priority = election.Candidates[member].Priority,
-        Position = facts.PositionOf(election.Name, member),
-        Leaderships = facts.LeadershipsOf(member),
-        IsCoordinator = member == facts.Coordinator,
+        Position = tracker.PositionOf(election.Name, member),
+        Leaderships = tracker.LeadershipsOf(member),
+        IsCoordinator = member == tracker.Coordinator,
         Labels = state.SessionOf(member)?.Labels ?? ReadOnlyDictionary<string, string>.Empty,
     };
 
-    private static int Compare(RankedCandidate left, RankedCandidate right, string? set, ICandidateFacts facts)
+    private static int Compare(RankedCandidate left, RankedCandidate right, string? set, ICandidateTracker tracker)
     {
-        var coordinator = facts.Coordinator;
+        var coordinator = tracker.Coordinator;
         var order = right.Priority.CompareTo(left.Priority);
         order = order != 0 ? order : right.Position.CompareTo(left.Position);
         order = order != 0 || set is null
             ? order
-            : facts.PartitionsOf(set, left.Session.Member).CompareTo(facts.PartitionsOf(set, right.Session.Member));
+            : tracker.PartitionsOf(set, left.Session.Member).CompareTo(tracker.PartitionsOf(set, right.Session.Member));
         order = order != 0 ? order : left.Leaderships.CompareTo(right.Leaderships);
         order = order != 0 ? order : (left.Session.Member == coordinator).CompareTo(right.Session.Member == coordinator);
         return order != 0 ? order : string.CompareOrdinal(left.Session.Member, right.Session.Member);

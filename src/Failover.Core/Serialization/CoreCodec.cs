@@ -25,14 +25,14 @@ internal static class CoreCodec
 
     public static byte[] Encode(StateQuery query) => JsonSerializer.SerializeToUtf8Bytes(query, CoreJson.Default.StateQuery);
 
-    public static byte[] Encode(StateNews news) => JsonSerializer.SerializeToUtf8Bytes(news, CoreJson.Default.StateNews);
+    public static byte[] Encode(StateUpdate update) => JsonSerializer.SerializeToUtf8Bytes(update, CoreJson.Default.StateUpdate);
 
     public static StateQuery DecodeQuery(ReadOnlySpan<byte> bytes) => Read(bytes, CoreJson.Default.StateQuery);
 
-    public static StateNews DecodeNews(ReadOnlySpan<byte> bytes)
+    public static StateUpdate DecodeUpdate(ReadOnlySpan<byte> bytes)
     {
-        var news = Read(bytes, CoreJson.Default.StateNews);
-        return Complete(news, news.Entries);
+        var update = Read(bytes, CoreJson.Default.StateUpdate);
+        return Complete(update, update.Entries);
     }
 
     public static LogEntry DecodeEntry(ReadOnlySpan<byte> bytes)
@@ -44,13 +44,13 @@ internal static class CoreCodec
     public static SessionMessage DecodeMessage(ReadOnlySpan<byte> bytes)
     {
         var message = Read(bytes, CoreJson.Default.SessionMessage);
-        if (message is SessionMessage.Enrolments enrolments)
+        if (message is SessionMessage.Registrations registrations)
         {
-            Complete(message, enrolments.Items);
-            Complete<SessionMessage, PartitionEnrolment>(message, [.. enrolments.PartitionSets ?? []]);
+            Complete(message, registrations.Items);
+            Complete<SessionMessage, PartitionRegistration>(message, [.. registrations.PartitionSets ?? []]);
         }
 
-        return MessageRules.IsSound(message)
+        return MessageRules.IsValid(message)
             ? message
             : throw new InvalidDataException($"A {message.GetType().Name} contains an invalid time value.");
     }

@@ -18,6 +18,6 @@ namespace Failover.Serialization;
 [JsonSerializable(typeof(SessionMessage))]
 [JsonSerializable(typeof(ClusterSnapshot))]
 [JsonSerializable(typeof(StateQuery))]
-[JsonSerializable(typeof(StateNews))]
+[JsonSerializable(typeof(StateUpdate))]
 [JsonSerializable(typeof(Evidence))]
 internal sealed partial class CoreJson : JsonSerializerContext;

@@ -12,18 +12,18 @@ internal static class MessageRules
     /// <summary>1,000 days, which exceeds any duration that users can specify.</summary>
     private const long MaxMilliseconds = 1_000L * 60 * 60 * 24 * 1_000;
 
-    public static bool IsSound(SessionMessage message) => message switch
+    public static bool IsValid(SessionMessage message) => message switch
     {
         SessionMessage.Hello { Session.Lease: { } lease } => lease.LeaseMs > 0 && double.IsFinite(lease.ClockRateTolerance),
-        SessionMessage.Seen { HeardMsAgo: { } time } => double.IsFinite(time),
-        SessionMessage.Enrolments enrolments => enrolments.Items.Concat(enrolments.PartitionSets?.Select(set => set.Settings) ?? [])
-            .All(item => IsSound(item.Policy) && IsTime(item.BalanceDelayMs)),
-        SessionMessage.Ask { Command: OperatorCommand.PauseElection pause } => IsTime(pause.DurationMs),
-        SessionMessage.Ask { Command: OperatorCommand.SetPolicy change } => IsSound(change.Policy),
+        SessionMessage.ProbeResult { HeardMsAgo: { } time } => double.IsFinite(time),
+        SessionMessage.Registrations registrations => registrations.Items.Concat(registrations.PartitionSets?.Select(set => set.Settings) ?? [])
+            .All(item => IsValid(item.Policy) && IsTime(item.BalanceDelayMs)),
+        SessionMessage.CommandRequest { Command: OperatorCommand.PauseElection pause } => IsTime(pause.DurationMs),
+        SessionMessage.CommandRequest { Command: OperatorCommand.SetPolicy change } => IsValid(change.Policy),
         _ => true,
     };
 
-    private static bool IsSound(PromotionPolicy policy) => IsTime(policy.RequestTimeoutMs) && IsTime(policy.WindowMs);
+    private static bool IsValid(PromotionPolicy policy) => IsTime(policy.RequestTimeoutMs) && IsTime(policy.WindowMs);
 
     private static bool IsTime(long? milliseconds) => milliseconds is null or (>= 0 and <= MaxMilliseconds);
 }

@@ -11,7 +11,7 @@ namespace Failover.Serialization;
 internal sealed class PolicyConverter : JsonConverter<PromotionPolicy>
 {
     /// <summary>The cache size. Elections usually share a few policies; any beyond this number are serialized each time.</summary>
-    private const int MostKept = 100;
+    private const int MaxCached = 100;
 
     private static readonly ConcurrentDictionary<PromotionPolicy, string> Texts = new();
 
@@ -32,7 +32,7 @@ internal sealed class PolicyConverter : JsonConverter<PromotionPolicy>
         var text = "{}";
         if (value != PromotionPolicy.Automatic && !Texts.TryGetValue(value, out text))
         {
-            text = Texts.Count < MostKept ? Texts.GetOrAdd(value, Shorten) : Shorten(value);
+            text = Texts.Count < MaxCached ? Texts.GetOrAdd(value, Shorten) : Shorten(value);
         }
 
         writer.WriteRawValue(text, skipInputValidation: true);

@@ -10,7 +10,7 @@ internal sealed class ActingLeaderships(MemberSettings settings, CoordinatorChan
     private readonly SortedDictionary<string, SessionMessage.Released> _released = new(StringComparer.Ordinal);
 
     /// <summary>Release requests that arrived before this member applied the promotion.</summary>
-    private readonly SortedDictionary<string, SessionMessage.Release> _askedEarly = new(StringComparer.Ordinal);
+    private readonly SortedDictionary<string, SessionMessage.Release> _earlyRequests = new(StringComparer.Ordinal);
 
     /// <summary>Ended leaderships whose services may still be running and must stop before a new session opens.</summary>
     private readonly HashSet<(string Election, long Term)> _finishing = [];
@@ -50,9 +50,9 @@ internal sealed class ActingLeaderships(MemberSettings settings, CoordinatorChan
             channel.SendIfOpen(new SessionMessage.Began(election, term));
         }
 
-        if (_askedEarly.Remove(election, out var release) && release.Term == term)
+        if (_earlyRequests.Remove(election, out var release) && release.Term == term)
         {
-            AskedToRelease(release);
+            ReleaseRequested(release);
         }
     }
 
@@ -92,7 +92,7 @@ internal sealed class ActingLeaderships(MemberSettings settings, CoordinatorChan
     }
 
     /// <summary>Handles a release request from the coordinator.</summary>
-    public void AskedToRelease(SessionMessage.Release release)
+    public void ReleaseRequested(SessionMessage.Release release)
     {
         if (_released.TryGetValue(release.Election, out var released) && released.Term == release.Term)
         {
@@ -100,31 +100,31 @@ internal sealed class ActingLeaderships(MemberSettings settings, CoordinatorChan
         }
         else if (Has(release.Election, release.Term))
         {
-            AskRelease(new SessionMessage.Released(release.Election, release.Term, release.Cause, release.Reason, 0));
+            RequestRelease(new SessionMessage.Released(release.Election, release.Term, release.Cause, release.Reason, 0));
         }
-        else if (settings.AllEnrolments.Any(enrolment => enrolment.Election == release.Election))
+        else if (settings.AllRegistrations.Any(registration => registration.Election == release.Election))
         {
             // This member may not have applied the promotion yet.
-            _askedEarly[release.Election] = release;
+            _earlyRequests[release.Election] = release;
         }
     }
 
     /// <summary>Asks the application to release, and stores the message to send to the coordinator afterwards.</summary>
-    public void AskRelease(SessionMessage.Released release)
+    public void RequestRelease(SessionMessage.Released release)
     {
         if (_acting.TryGetValue(release.Election, out var acting) && acting.Term == release.Term && acting.Release is null)
         {
             _acting[release.Election] = acting with { Release = release };
-            output(new SessionOutput.AskRelease(release.Election, release.Term, release.Reason ?? VacancyText.Of(release.Cause)));
+            output(new SessionOutput.RequestRelease(release.Election, release.Term, release.Reason ?? VacancyText.Of(release.Cause)));
         }
     }
 
     /// <summary>Asks the application to release all leaderships, because the member is stopping.</summary>
-    public void AskReleaseOfAll()
+    public void RequestReleaseOfAll()
     {
         foreach (var (election, acting) in _acting.ToArray())
         {
-            AskRelease(new SessionMessage.Released(election, acting.Term, VacancyCause.HandedOver, "the member stops", 0));
+            RequestRelease(new SessionMessage.Released(election, acting.Term, VacancyCause.HandedOver, "the member stops", 0));
         }
     }
 
@@ -170,7 +170,7 @@ internal sealed class ActingLeaderships(MemberSettings settings, CoordinatorChan
 
         _acting.Clear();
         _released.Clear();
-        _askedEarly.Clear();
+        _earlyRequests.Clear();
     }
 
     private static bool IsNamed(ClusterState state, SessionId session, string election, long term) =>

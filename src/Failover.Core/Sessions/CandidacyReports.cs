@@ -9,7 +9,7 @@ namespace Failover.Sessions;
 /// </summary>
 internal sealed class CandidacyReports(MemberSettings settings, CoordinatorChannel channel, Action<SessionOutput> output)
 {
-    private const int EnrolmentsPerMessage = 250;
+    private const int RegistrationsPerMessage = 250;
 
     private readonly SortedDictionary<string, long> _positions = new(StringComparer.Ordinal);
     private readonly SortedSet<string> _changed = new(StringComparer.Ordinal);
@@ -29,11 +29,11 @@ internal sealed class CandidacyReports(MemberSettings settings, CoordinatorChann
         var sent = 0;
         do
         {
-            var batch = settings.Enrolments.Skip(sent).Take(EnrolmentsPerMessage).ToImmutableArray();
+            var batch = settings.Registrations.Skip(sent).Take(RegistrationsPerMessage).ToImmutableArray();
             sent += batch.Length;
-            channel.SendIfOpen(new SessionMessage.Enrolments(batch) { IsLast = sent == settings.Enrolments.Length });
+            channel.SendIfOpen(new SessionMessage.Registrations(batch) { IsLast = sent == settings.Registrations.Length });
         }
-        while (sent < settings.Enrolments.Length);
+        while (sent < settings.Registrations.Length);
 
         foreach (var (election, position) in _positions)
         {
@@ -57,15 +57,15 @@ internal sealed class CandidacyReports(MemberSettings settings, CoordinatorChann
         {
             foreach (var set in settings.PartitionSets)
             {
-                output(new SessionOutput.EnrolmentRejected(set.Settings.Election, DataFormat.DescribeOlder([channel.Coordinator!])));
+                output(new SessionOutput.RegistrationRejected(set.Settings.Election, DataFormat.DescribeOlder([channel.Coordinator!])));
             }
 
             return;
         }
 
-        foreach (var batch in settings.PartitionSets.Chunk(EnrolmentsPerMessage))
+        foreach (var batch in settings.PartitionSets.Chunk(RegistrationsPerMessage))
         {
-            channel.SendIfOpen(new SessionMessage.Enrolments([]) { PartitionSets = batch });
+            channel.SendIfOpen(new SessionMessage.Registrations([]) { PartitionSets = batch });
         }
     }
 }

@@ -7,15 +7,15 @@ internal sealed class CoordinatorChannel(MemberSettings settings, Action<Session
 {
     private Phase _phase = Phase.Idle;
     private int _number;
-    private TimeSpan _heardAt;
+    private TimeSpan _lastContact;
     private TimeSpan? _retryAt;
     private bool _isClosed;
 
     private enum Phase
     {
         Idle,
-        Dialling,
-        Greeting,
+        Connecting,
+        Handshaking,
         Open,
     }
 
@@ -35,13 +35,13 @@ internal sealed class CoordinatorChannel(MemberSettings settings, Action<Session
     public int MaxFormat { get; private set; }
 
     /// <summary>Whether the channel is connected but the handshake has not completed.</summary>
-    public bool IsGreeting => _phase == Phase.Greeting;
+    public bool IsHandshaking => _phase == Phase.Handshaking;
 
     /// <summary>When to retry the connection, or null if no retry is scheduled.</summary>
     public TimeSpan? RetryAt => _retryAt;
 
     /// <summary>When the channel times out unless a message arrives, or null if there is no channel.</summary>
-    public TimeSpan? SilentAt => IsGreeting || IsOpen ? _heardAt + settings.SilenceLimit : null;
+    public TimeSpan? TimeoutAt => IsHandshaking || IsOpen ? _lastContact + settings.ReceiveTimeout : null;
 
     /// <summary>
     /// When the oldest unprocessed input arrived; null if there is none. It may be a message of the coordinator, so the channel does not
@@ -50,21 +50,21 @@ internal sealed class CoordinatorChannel(MemberSettings settings, Action<Session
     public TimeSpan? UnreadSince { get; set; }
 
     /// <summary>Whether the given channel is the current one to the coordinator.</summary>
-    public bool IsOn(int number) => (IsGreeting || IsOpen) && number == _number;
+    public bool IsOn(int number) => (IsHandshaking || IsOpen) && number == _number;
 
     /// <summary>Switches to a new coordinator, or to none.</summary>
-    public void Follow(string? coordinator, TimeSpan now)
+    public void SwitchTo(string? coordinator, TimeSpan now)
     {
-        NoteLoss(now);
+        RecordLoss(now);
         Drop("the coordinator changed");
         Coordinator = coordinator;
-        Dial();
+        Connect();
     }
 
     /// <summary>Handles a successful connection. Returns false if the channel is no longer needed.</summary>
-    public bool Dialled(string member, int number)
+    public bool Connected(string member, int number)
     {
-        if (_phase != Phase.Dialling || member != Coordinator)
+        if (_phase != Phase.Connecting || member != Coordinator)
         {
             output(new SessionOutput.CloseChannel(number, "no longer needed"));
             return false;
@@ -74,9 +74,9 @@ internal sealed class CoordinatorChannel(MemberSettings settings, Action<Session
         return true;
     }
 
-    public void DialFailed(string member, TimeSpan now)
+    public void ConnectFailed(string member, TimeSpan now)
     {
-        if (_phase == Phase.Dialling && member == Coordinator)
+        if (_phase == Phase.Connecting && member == Coordinator)
         {
             Retry(now);
         }
@@ -87,21 +87,21 @@ internal sealed class CoordinatorChannel(MemberSettings settings, Action<Session
     {
         if (IsOn(number))
         {
-            NoteLoss(now);
+            RecordLoss(now);
             Retry(now);
         }
     }
 
     /// <summary>Records that a message arrived.</summary>
-    public void Heard(TimeSpan now) => _heardAt = now;
+    public void RecordContact(TimeSpan now) => _lastContact = now;
 
     /// <summary>Starts a handshake, on a new channel or for a new session.</summary>
-    public void BeginGreeting(TimeSpan now) => (_phase, _heardAt) = (Phase.Greeting, now);
+    public void BeginHandshake(TimeSpan now) => (_phase, _lastContact) = (Phase.Handshaking, now);
 
     public void Open(int maxFormat) =>
         (_phase, LostSince, MaxFormat) = (Phase.Open, null, Math.Max(maxFormat, DataFormat.WithVoterSet));
 
-    public void Refused(string reason, TimeSpan now)
+    public void Rejected(string reason, TimeSpan now)
     {
         Drop(reason);
         Retry(now);
@@ -110,16 +110,16 @@ internal sealed class CoordinatorChannel(MemberSettings settings, Action<Session
     /// <summary>Replaces a channel that has timed out, and retries the connection when that is due.</summary>
     public void Tick(TimeSpan now)
     {
-        if (now >= SilentAt && !(UnreadSince < SilentAt))
+        if (now >= TimeoutAt && !(UnreadSince < TimeoutAt))
         {
-            NoteLoss(now);
-            Drop($"no message received for {settings.SilenceLimit.TotalMilliseconds:F0} ms");
-            Dial();
+            RecordLoss(now);
+            Drop($"no message received for {settings.ReceiveTimeout.TotalMilliseconds:F0} ms");
+            Connect();
         }
 
         if (now >= _retryAt)
         {
-            Dial();
+            Connect();
         }
     }
 
@@ -143,20 +143,20 @@ internal sealed class CoordinatorChannel(MemberSettings settings, Action<Session
         Drop(reason);
     }
 
-    private void Dial()
+    private void Connect()
     {
         _retryAt = null;
         _phase = Phase.Idle;
         if (Coordinator is not null && !_isClosed)
         {
-            _phase = Phase.Dialling;
-            output(new SessionOutput.Dial(Coordinator));
+            _phase = Phase.Connecting;
+            output(new SessionOutput.Connect(Coordinator));
         }
     }
 
     private void Drop(string reason)
     {
-        if (IsGreeting || IsOpen)
+        if (IsHandshaking || IsOpen)
         {
             output(new SessionOutput.CloseChannel(_number, reason));
         }
@@ -171,7 +171,7 @@ internal sealed class CoordinatorChannel(MemberSettings settings, Action<Session
         _retryAt = now + settings.RetryDelay;
     }
 
-    private void NoteLoss(TimeSpan now)
+    private void RecordLoss(TimeSpan now)
     {
         if (IsOpen)
         {

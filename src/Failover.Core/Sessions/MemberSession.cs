@@ -14,7 +14,7 @@ internal sealed class MemberSession
     private readonly RenewalTracker _lease;
     private readonly CoordinatorChannel _channel;
     private readonly ActingLeaderships _leaderships;
-    private readonly PendingRequests _questions;
+    private readonly PendingRequests _requests;
     private readonly CandidacyReports _candidacy;
 
     private ClusterState _state = ClusterState.Initial;
@@ -31,7 +31,7 @@ internal sealed class MemberSession
         _lease = new RenewalTracker(settings);
         _channel = new CoordinatorChannel(settings, Output);
         _leaderships = new ActingLeaderships(settings, _channel, Output);
-        _questions = new PendingRequests(_channel);
+        _requests = new PendingRequests(_channel);
         _candidacy = new CandidacyReports(settings, _channel, Output);
         Id = new SessionId(settings.Member, 1);
     }
@@ -47,7 +47,7 @@ internal sealed class MemberSession
 
     /// <summary>When to call <see cref="Tick"/> if no other input arrives first, or null if nothing is scheduled.</summary>
     public TimeSpan? WakeAt =>
-        new[] { _lease.StopAt, _channel.RetryAt, IsOpen ? _renewAt : null, _channel.SilentAt }.Min();
+        new[] { _lease.StopAt, _channel.RetryAt, IsOpen ? _renewAt : null, _channel.TimeoutAt }.Min();
 
     /// <inheritdoc cref="CoordinatorChannel.UnreadSince" />
     public TimeSpan? UnreadSince { get => _channel.UnreadSince; set => _channel.UnreadSince = value; }
@@ -66,29 +66,29 @@ internal sealed class MemberSession
     /// <summary>
     /// Rule 5: whether this member may act as leader in the term, because the applied state names its session and its lease is valid.
     /// </summary>
-    public bool ActsIn(string election, long term, TimeSpan now) => _lease.IsRunning(now) && _leaderships.Has(election, term);
+    public bool ActsIn(string election, long term, TimeSpan now) => _lease.IsValid(now) && _leaderships.Has(election, term);
 
     /// <summary>Sets the coordinator that Raft reports, or null if none is known.</summary>
-    public void CoordinatorIs(string? member, TimeSpan now)
+    public void SetCoordinator(string? member, TimeSpan now)
     {
         if (_channel.Coordinator != member)
         {
-            _channel.Follow(member, now);
+            _channel.SwitchTo(member, now);
             Tick(now);
         }
     }
 
     /// <summary>Handles a successful connection, which may no longer be needed.</summary>
-    public void Dialled(string member, int channel, TimeSpan now)
+    public void Connected(string member, int channel, TimeSpan now)
     {
-        if (_channel.Dialled(member, channel))
+        if (_channel.Connected(member, channel))
         {
             _isConfirmed = false;
-            Greet(now);
+            SendHello(now);
         }
     }
 
-    public void DialFailed(string member, TimeSpan now) => _channel.DialFailed(member, now);
+    public void ConnectFailed(string member, TimeSpan now) => _channel.ConnectFailed(member, now);
 
     public void ChannelClosed(int channel, TimeSpan now) => _channel.Lost(channel, now);
 
@@ -100,44 +100,44 @@ internal sealed class MemberSession
             return;
         }
 
-        _channel.Heard(now);
+        _channel.RecordContact(now);
         switch (message)
         {
-            case SessionMessage.Welcome welcome when welcome.Id == Id && _channel.IsGreeting:
+            case SessionMessage.Welcome welcome when welcome.Id == Id && _channel.IsHandshaking:
                 OnWelcome(welcome, now);
                 break;
             case SessionMessage.Outdated outdated when outdated.LastIncarnation >= Id.Incarnation:
                 Id = Id with { Incarnation = outdated.LastIncarnation };
                 EndSession("the coordinator closed the session", now);
                 break;
-            case SessionMessage.NotWelcome refusal:
-                Output(new SessionOutput.Refused(refusal.Reason));
-                _channel.Refused(refusal.Reason, now);
+            case SessionMessage.Rejected rejection:
+                Output(new SessionOutput.Rejected(rejection.Reason));
+                _channel.Rejected(rejection.Reason, now);
                 break;
-            case SessionMessage.EnrolmentRejected rejected:
-                Output(new SessionOutput.EnrolmentRejected(rejected.Name, rejected.Reason));
+            case SessionMessage.RegistrationRejected rejected:
+                Output(new SessionOutput.RegistrationRejected(rejected.Name, rejected.Reason));
                 break;
             case SessionMessage.Confirmed confirmed when IsOpen:
                 OnConfirmed(confirmed.Number, now);
                 break;
             case SessionMessage.Release release:
-                _leaderships.AskedToRelease(release);
+                _leaderships.ReleaseRequested(release);
                 break;
-            case SessionMessage.Look look:
-                Output(new SessionOutput.Look(look.Member, look.EndPoint));
+            case SessionMessage.Probe probe:
+                Output(new SessionOutput.Probe(probe.Member, probe.EndPoint));
                 break;
-            case SessionMessage.Consult consult:
-                Output(new SessionOutput.Consult(channel, consult));
+            case SessionMessage.EvaluatePolicy evaluate:
+                Output(new SessionOutput.EvaluatePolicy(channel, evaluate));
                 break;
-            case SessionMessage.Ceased ceased:
-                Output(new SessionOutput.CoordinatorCeased(_channel.Coordinator!, ceased.RaftTerm));
+            case SessionMessage.SteppedDown steppedDown:
+                Output(new SessionOutput.CoordinatorSteppedDown(_channel.Coordinator!, steppedDown.RaftTerm));
                 break;
             case SessionMessage.Explained explained:
-                _questions.Explained(explained.Key);
+                _requests.Explained(explained.Key);
                 Output(new SessionOutput.Explained(explained.Key, explained.Explanation));
                 break;
-            case SessionMessage.Answer answer when _questions.Answered(answer.Result):
-                Output(new SessionOutput.Answered(answer.Result));
+            case SessionMessage.CommandResponse response when _requests.Complete(response.Result):
+                Output(new SessionOutput.CommandCompleted(response.Result));
                 break;
         }
     }
@@ -145,9 +145,9 @@ internal sealed class MemberSession
     /// <summary>Handles newly applied state. The events are null if a snapshot replaced the state.</summary>
     public void Applied(ClusterState state, IReadOnlyList<ClusterEvent>? events, TimeSpan now)
     {
-        var isAnother = _state.Origin is { } origin && origin != state.Origin;
+        var isOtherHistory = _state.Origin is { } origin && origin != state.Origin;
         _state = state;
-        if (isAnother)
+        if (isOtherHistory)
         {
             // This member's leaderships belong to a cluster that no longer exists.
             EndSession("the cluster was reinitialized", now);
@@ -164,7 +164,7 @@ internal sealed class MemberSession
         {
             foreach (var change in events)
             {
-                Follow(change, now);
+                HandleEvent(change, now);
             }
         }
 
@@ -174,7 +174,7 @@ internal sealed class MemberSession
     /// <summary>Processes the deadlines that are due.</summary>
     public void Tick(TimeSpan now)
     {
-        if (_lease.HasLapsed(now))
+        if (_lease.HasExpired(now))
         {
             EndSession("the lease expired", now);
         }
@@ -201,14 +201,14 @@ internal sealed class MemberSession
 
     /// <summary>Asks the application to release a leadership, and then the coordinator to promote a successor.</summary>
     public void Resign(string election, long term, VacancyCause cause, string? reason, int quarantineMs) =>
-        _leaderships.AskRelease(new SessionMessage.Released(election, term, cause, reason, quarantineMs));
+        _leaderships.RequestRelease(new SessionMessage.Released(election, term, cause, reason, quarantineMs));
 
     /// <summary>Records that the application has stopped acting in the term.</summary>
     public void Released(string election, long term, TimeSpan now)
     {
-        if (_leaderships.Finished(election, term) && _channel.IsGreeting)
+        if (_leaderships.Finished(election, term) && _channel.IsHandshaking)
         {
-            Greet(now);
+            SendHello(now);
         }
 
         if (_leaderships.Released(election, term))
@@ -224,7 +224,7 @@ internal sealed class MemberSession
         {
             _stopping = StoppingPhase.Releasing;
             Renew(now);
-            _leaderships.AskReleaseOfAll();
+            _leaderships.RequestReleaseOfAll();
             ContinueStopping();
         }
     }
@@ -244,27 +244,27 @@ internal sealed class MemberSession
     }
 
     /// <summary>Sends an operator command, and resends it after every reconnection until it completes or is canceled.</summary>
-    public void Ask(OperatorCommand command) => _questions.Add(command);
+    public void Submit(OperatorCommand command) => _requests.Add(command);
 
     /// <summary>
     /// Requests an explanation of an election, and resends the query after every reconnection until it completes or is canceled.
     /// </summary>
-    public void Ask(SessionMessage.Query query) => _questions.Add(query);
+    public void Submit(SessionMessage.Query query) => _requests.Add(query);
 
-    public void Forget(string key) => _questions.Forget(key);
+    public void Forget(string key) => _requests.Forget(key);
 
     /// <summary>Reports the result of probing another member.</summary>
-    public void Saw(string member, Reachability address, Guid? process) =>
-        _channel.SendIfOpen(new SessionMessage.Seen(member, address, HeardMsAgo: null) { Process = process });
+    public void Probed(string member, Reachability address, Guid? process) =>
+        _channel.SendIfOpen(new SessionMessage.ProbeResult(member, address, HeardMsAgo: null) { Process = process });
 
     /// <summary>
     /// Sends a custom policy's verdict, but only on the requesting channel, because another coordinator would not know the id.
     /// </summary>
-    public void Decided(int channel, long id, PromotionVerdict verdict)
+    public void PolicyEvaluated(int channel, long id, PromotionVerdict verdict)
     {
         if (IsOn(channel))
         {
-            _channel.SendIfOpen(new SessionMessage.Decided(id, verdict.Kind, verdict.Member, verdict.Reason));
+            _channel.SendIfOpen(new SessionMessage.PolicyVerdict(id, verdict.Kind, verdict.Member, verdict.Reason));
         }
     }
 
@@ -277,9 +277,9 @@ internal sealed class MemberSession
 
     private void Output(SessionOutput output) => _outputs.Add(output);
 
-    private void Greet(TimeSpan now)
+    private void SendHello(TimeSpan now)
     {
-        _channel.BeginGreeting(now);
+        _channel.BeginHandshake(now);
         if (_leaderships.IsFinishing)
         {
             // A new session would close the previous one immediately, and a successor could be promoted while the services still run.
@@ -309,8 +309,8 @@ internal sealed class MemberSession
         Renew(now);
         _candidacy.SendAll();
         _leaderships.SendReleased();
-        _questions.SendAll();
-        if (_stopping == StoppingPhase.SaidGoodbye)
+        _requests.SendAll();
+        if (_stopping == StoppingPhase.SentGoodbye)
         {
             // The goodbye message was lost with the previous channel; otherwise the session would be closed.
             _channel.SendIfOpen(new SessionMessage.Goodbye());
@@ -353,7 +353,7 @@ internal sealed class MemberSession
         }
     }
 
-    private void Follow(ClusterEvent change, TimeSpan now)
+    private void HandleEvent(ClusterEvent change, TimeSpan now)
     {
         switch (change)
         {
@@ -388,7 +388,7 @@ internal sealed class MemberSession
 
     private void Begin(string election, long term, VacancyCause cause, TimeSpan now)
     {
-        if (_lease.IsRunning(now))
+        if (_lease.IsValid(now))
         {
             _leaderships.Begin(election, term, cause, isStopping: _stopping != StoppingPhase.None);
         }
@@ -405,10 +405,10 @@ internal sealed class MemberSession
         {
             FinishStopping();
         }
-        else if (_channel.IsGreeting || IsOpen)
+        else if (_channel.IsHandshaking || IsOpen)
         {
             _isConfirmed = false;
-            Greet(now);
+            SendHello(now);
         }
     }
 
@@ -421,7 +421,7 @@ internal sealed class MemberSession
 
         if (IsOpen)
         {
-            _stopping = StoppingPhase.SaidGoodbye;
+            _stopping = StoppingPhase.SentGoodbye;
             _channel.SendIfOpen(new SessionMessage.Goodbye());
         }
         else if (_lease.Until is null)

@@ -25,13 +25,13 @@ internal sealed record MemberSettings
     public IReadOnlyDictionary<string, string> Labels { get; init; } = ReadOnlyDictionary<string, string>.Empty;
 
     /// <summary>The elections for which this member is a candidate. Empty for a witness.</summary>
-    public ImmutableArray<Enrolment> Enrolments { get; init; } = [];
+    public ImmutableArray<Registration> Registrations { get; init; } = [];
 
     /// <summary>The partition sets for which this member is a candidate. Empty for a witness.</summary>
-    public ImmutableArray<PartitionEnrolment> PartitionSets { get; init; } = [];
+    public ImmutableArray<PartitionRegistration> PartitionSets { get; init; } = [];
 
     /// <summary>The registrations for ordinary elections and for each partition.</summary>
-    public IEnumerable<Enrolment> AllEnrolments => Enrolments.Concat(PartitionSets.SelectMany(set => set.Expand()));
+    public IEnumerable<Registration> AllRegistrations => Registrations.Concat(PartitionSets.SelectMany(set => set.Expand()));
 
     public required Timing Timing { get; init; }
 
@@ -45,7 +45,7 @@ internal sealed record MemberSettings
     public TimeSpan RetryDelay { get; init; } = TimeSpan.FromMilliseconds(50);
 
     /// <summary>How long the channel may be silent before the member reconnects.</summary>
-    public TimeSpan SilenceLimit => Timing.Lease / 2;
+    public TimeSpan ReceiveTimeout => Timing.Lease / 2;
 
     public LeaseRules LeaseRules => LeaseRules.Of(Timing.Lease, Timing.ClockRateTolerance, LeaseExpiryOnly);
 

@@ -25,7 +25,7 @@ internal sealed class PendingRequests(CoordinatorChannel channel)
     }
 
     /// <summary>Completes a command. Returns false if it was not pending.</summary>
-    public bool Answered(OperatorResult result) => _commands.Remove(result.Key);
+    public bool Complete(OperatorResult result) => _commands.Remove(result.Key);
 
     public void Explained(string key) => _queries.Remove(key);
 
@@ -60,6 +60,6 @@ internal sealed class PendingRequests(CoordinatorChannel channel)
             };
         }
 
-        channel.SendIfOpen(new SessionMessage.Ask(command));
+        channel.SendIfOpen(new SessionMessage.CommandRequest(command));
     }
 }

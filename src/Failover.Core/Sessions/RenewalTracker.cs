@@ -19,9 +19,9 @@ internal sealed class RenewalTracker(MemberSettings settings)
 
     public long LastConfirmed { get; private set; }
 
-    public bool IsRunning(TimeSpan now) => Until is { } until && now < until - settings.Timing.SafetyMargin;
+    public bool IsValid(TimeSpan now) => Until is { } until && now < until - settings.Timing.SafetyMargin;
 
-    public bool HasLapsed(TimeSpan now) => Until is not null && !IsRunning(now);
+    public bool HasExpired(TimeSpan now) => Until is not null && !IsValid(now);
 
     /// <summary>When the member must stop acting, unless a confirmation arrives first.</summary>
     public TimeSpan? StopAt => Until - settings.Timing.SafetyMargin;
@@ -61,9 +61,9 @@ internal sealed class RenewalTracker(MemberSettings settings)
     /// <summary>Removes and returns the requests that the last confirmation completed.</summary>
     public IReadOnlyList<long> TakeConfirmedRequests()
     {
-        long[] answered = [.. _requests.Where(waiting => waiting.Number <= LastConfirmed).Select(waiting => waiting.Request)];
+        long[] confirmed = [.. _requests.Where(waiting => waiting.Number <= LastConfirmed).Select(waiting => waiting.Request)];
         _requests.RemoveAll(waiting => waiting.Number <= LastConfirmed);
-        return answered;
+        return confirmed;
     }
 
     public void Reset()

@@ -7,27 +7,27 @@ namespace Failover.Sessions;
 /// <summary>A message between a member and the coordinator. A channel either delivers messages in order or closes.</summary>
 [JsonPolymorphic(TypeDiscriminatorPropertyName = "say")]
 [JsonDerivedType(typeof(Hello), "hello")]
-[JsonDerivedType(typeof(Enrolments), "enrol")]
+[JsonDerivedType(typeof(Registrations), "enrol")]
 [JsonDerivedType(typeof(Renew), "renew")]
 [JsonDerivedType(typeof(Released), "released")]
 [JsonDerivedType(typeof(Position), "position")]
 [JsonDerivedType(typeof(Goodbye), "goodbye")]
-[JsonDerivedType(typeof(Ask), "ask")]
+[JsonDerivedType(typeof(CommandRequest), "ask")]
 [JsonDerivedType(typeof(Welcome), "welcome")]
 [JsonDerivedType(typeof(Outdated), "outdated")]
-[JsonDerivedType(typeof(NotWelcome), "notwelcome")]
-[JsonDerivedType(typeof(EnrolmentRejected), "enrolment-rejected")]
+[JsonDerivedType(typeof(Rejected), "notwelcome")]
+[JsonDerivedType(typeof(RegistrationRejected), "enrolment-rejected")]
 [JsonDerivedType(typeof(Confirmed), "confirmed")]
 [JsonDerivedType(typeof(Release), "release")]
-[JsonDerivedType(typeof(Answer), "answer")]
+[JsonDerivedType(typeof(CommandResponse), "answer")]
 [JsonDerivedType(typeof(Query), "query")]
 [JsonDerivedType(typeof(Explained), "explained")]
-[JsonDerivedType(typeof(Look), "look")]
-[JsonDerivedType(typeof(Seen), "seen")]
-[JsonDerivedType(typeof(Consult), "consult")]
-[JsonDerivedType(typeof(Decided), "decided")]
+[JsonDerivedType(typeof(Probe), "look")]
+[JsonDerivedType(typeof(ProbeResult), "seen")]
+[JsonDerivedType(typeof(EvaluatePolicy), "consult")]
+[JsonDerivedType(typeof(PolicyVerdict), "decided")]
 [JsonDerivedType(typeof(Began), "began")]
-[JsonDerivedType(typeof(Ceased), "ceased")]
+[JsonDerivedType(typeof(SteppedDown), "ceased")]
 internal abstract record SessionMessage
 {
     private SessionMessage()
@@ -48,7 +48,7 @@ internal abstract record SessionMessage
         public string? ClusterAddress { get; init; }
 
         /// <summary>
-        /// Whether the member supports <see cref="Consult"/>. An earlier release would close the channel on that message.
+        /// Whether the member supports <see cref="EvaluatePolicy"/>. An earlier release would close the channel on that message.
         /// </summary>
         public bool HasPolicies { get; init; }
 
@@ -57,14 +57,14 @@ internal abstract record SessionMessage
     }
 
     /// <summary>From a member, after the handshake: the elections for which it is a candidate.</summary>
-    public sealed record Enrolments(ImmutableArray<Enrolment> Items) : SessionMessage
+    public sealed record Registrations(ImmutableArray<Registration> Items) : SessionMessage
     {
         /// <summary>Whether this is the last batch. Earlier releases, in which policies do not follow the settings, never set it.</summary>
         public bool IsLast { get; init; }
 
         /// <summary>The partition sets, or null. An earlier release would mistake them for elections if they were items.</summary>
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
-        public IReadOnlyList<PartitionEnrolment>? PartitionSets { get; init; }
+        public IReadOnlyList<PartitionRegistration>? PartitionSets { get; init; }
     }
 
     /// <summary>From a member: a request to renew its lease.</summary>
@@ -85,7 +85,7 @@ internal abstract record SessionMessage
     public sealed record Goodbye : SessionMessage;
 
     /// <summary>From a member: an operator command. Resent with the same key until a result arrives.</summary>
-    public sealed record Ask(OperatorCommand Command) : SessionMessage;
+    public sealed record CommandRequest(OperatorCommand Command) : SessionMessage;
 
     /// <summary>
     /// From a member: a request to explain an election as of the given index, which the member has applied. Resent until a response
@@ -97,14 +97,14 @@ internal abstract record SessionMessage
     public sealed record Began(string Election, long Term) : SessionMessage;
 
     /// <summary>From a member: the result of probing another member.</summary>
-    public sealed record Seen(string Member, Reachability Address, double? HeardMsAgo) : SessionMessage
+    public sealed record ProbeResult(string Member, Reachability Address, double? HeardMsAgo) : SessionMessage
     {
         /// <summary>The process that responded, or null.</summary>
         public Guid? Process { get; init; }
     }
 
     /// <summary>From a member: the verdict of the custom policy that the coordinator asked it to evaluate.</summary>
-    public sealed record Decided(long Id, PromotionVerdictKind Kind, string? Member, string? Reason) : SessionMessage;
+    public sealed record PolicyVerdict(long Id, PromotionVerdictKind Kind, string? Member, string? Reason) : SessionMessage;
 
     /// <summary>From the coordinator: the session is open.</summary>
     public sealed record Welcome(SessionId Id) : SessionMessage
@@ -117,10 +117,10 @@ internal abstract record SessionMessage
     public sealed record Outdated(long LastIncarnation) : SessionMessage;
 
     /// <summary>From the coordinator: the session is rejected for the given reason. The member retries later.</summary>
-    public sealed record NotWelcome(string Reason) : SessionMessage;
+    public sealed record Rejected(string Reason) : SessionMessage;
 
     /// <summary>From the coordinator: why the member is not a candidate of an election or a partition set.</summary>
-    public sealed record EnrolmentRejected(string Name, string Reason) : SessionMessage;
+    public sealed record RegistrationRejected(string Name, string Reason) : SessionMessage;
 
     /// <summary>From the coordinator: after the renewal arrived, a majority confirmed that it is still the coordinator (rule 2).</summary>
     public sealed record Confirmed(long Number) : SessionMessage;
@@ -129,13 +129,13 @@ internal abstract record SessionMessage
     public sealed record Release(string Election, long Term, VacancyCause Cause, string Reason) : SessionMessage;
 
     /// <summary>From the coordinator: the result of an operator command.</summary>
-    public sealed record Answer(OperatorResult Result) : SessionMessage;
+    public sealed record CommandResponse(OperatorResult Result) : SessionMessage;
 
     /// <summary>From the coordinator: the explanation of an election, or null if the election does not exist.</summary>
     public sealed record Explained(string Key, Explanation? Explanation) : SessionMessage;
 
     /// <summary>From the coordinator: a request to probe a member and report the result.</summary>
-    public sealed record Look(string Member) : SessionMessage
+    public sealed record Probe(string Member) : SessionMessage
     {
         /// <summary>The endpoint at which a non-voting member last responded, or null to use the configured address.</summary>
         [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
@@ -143,8 +143,8 @@ internal abstract record SessionMessage
     }
 
     /// <summary>From the coordinator: a request to evaluate a custom policy that the coordinator lacks.</summary>
-    public sealed record Consult(long Id, string Policy, PromotionContext Context) : SessionMessage;
+    public sealed record EvaluatePolicy(long Id, string Policy, PromotionContext Context) : SessionMessage;
 
     /// <summary>From the coordinator: it is no longer the coordinator in this Raft term, and the channel is about to close.</summary>
-    public sealed record Ceased(long RaftTerm) : SessionMessage;
+    public sealed record SteppedDown(long RaftTerm) : SessionMessage;
 }

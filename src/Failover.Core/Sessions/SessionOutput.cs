@@ -8,7 +8,7 @@ internal abstract record SessionOutput
     }
 
     /// <summary>Open a channel to the coordinator on the given member, and report its number or the failure.</summary>
-    public sealed record Dial(string Member) : SessionOutput;
+    public sealed record Connect(string Member) : SessionOutput;
 
     public sealed record Send(int Channel, SessionMessage Message) : SessionOutput;
 
@@ -23,7 +23,7 @@ internal abstract record SessionOutput
     public sealed record LeadershipBegan(string Election, long Term) : SessionOutput;
 
     /// <summary>Stop the leader services of this term, then report the release.</summary>
-    public sealed record AskRelease(string Election, long Term, string Reason) : SessionOutput;
+    public sealed record RequestRelease(string Election, long Term, string Reason) : SessionOutput;
 
     public sealed record LeadershipEnded(string Election, long Term, string Reason) : SessionOutput;
 
@@ -31,25 +31,25 @@ internal abstract record SessionOutput
     public sealed record LeaseConfirmed(long Request) : SessionOutput;
 
     /// <summary>The result of an operator command has arrived.</summary>
-    public sealed record Answered(OperatorResult Result) : SessionOutput;
+    public sealed record CommandCompleted(OperatorResult Result) : SessionOutput;
 
     /// <summary>The explanation of an election has arrived.</summary>
     public sealed record Explained(string Key, Explanation? Explanation) : SessionOutput;
 
     /// <summary>Probe the member at the given endpoint or at its configured address, and report the result.</summary>
-    public sealed record Look(string Member, string? EndPoint = null) : SessionOutput;
+    public sealed record Probe(string Member, string? EndPoint = null) : SessionOutput;
 
     /// <summary>Invoke the custom policy, and send its verdict on the given channel.</summary>
-    public sealed record Consult(int Channel, SessionMessage.Consult Question) : SessionOutput;
+    public sealed record EvaluatePolicy(int Channel, SessionMessage.EvaluatePolicy Request) : SessionOutput;
 
     /// <summary>The member has announced that it is no longer the coordinator in the Raft term.</summary>
-    public sealed record CoordinatorCeased(string Member, long RaftTerm) : SessionOutput;
+    public sealed record CoordinatorSteppedDown(string Member, long RaftTerm) : SessionOutput;
 
     /// <summary>The coordinator rejected the session for the given reason.</summary>
-    public sealed record Refused(string Reason) : SessionOutput;
+    public sealed record Rejected(string Reason) : SessionOutput;
 
     /// <summary>This member is not a candidate of an election or a partition set, for the given reason.</summary>
-    public sealed record EnrolmentRejected(string Name, string Reason) : SessionOutput;
+    public sealed record RegistrationRejected(string Name, string Reason) : SessionOutput;
 
     /// <summary>The session has ended permanently, and this member holds no leadership.</summary>
     public sealed record Stopped : SessionOutput;

@@ -6,7 +6,7 @@ namespace Failover.Sessions;
 internal sealed record SessionState
 {
     /// <summary>The <see cref="EndPoint"/> of a sole voter. No other member has to reach it, so its port may be dynamic.</summary>
-    public const string Nowhere = "local";
+    public const string LocalEndPoint = "local";
 
     public required SessionId Id { get; init; }
 
@@ -21,7 +21,7 @@ internal sealed record SessionState
 
     /// <summary>Whether other members can watch the process. False for a former sole voter until a coordinator probes it again.</summary>
     [JsonIgnore]
-    public bool IsPlaceKnown => EndPoint is not (null or Nowhere);
+    public bool HasEndPoint => EndPoint is not (null or LocalEndPoint);
 
     /// <summary>Whether the member is a non-voting member.</summary>
     [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]

@@ -10,6 +10,6 @@ internal enum StoppingPhase
     Releasing,
 
     /// <summary>All leaderships are released, and the member is waiting for the coordinator to close the session.</summary>
-    SaidGoodbye,
+    SentGoodbye,
     Done,
 }

@@ -17,7 +17,7 @@ namespace Failover.Administration;
 internal sealed class Balance(
     FailoverOperations operations, ClusterFeed feed, OperatorNote by, IReadOnlySet<string>? elections, TimeProvider timeProvider)
 {
-    private const string Purpose = OperatorDecisions.BalanceReason;
+    private const string ReasonPrefix = OperatorDecisions.BalanceReason;
 
     /// <summary>Keeps a batch small, so that applications can keep up and the response arrives in time.</summary>
     private const int MaxMoves = 40;
@@ -25,20 +25,20 @@ internal sealed class Balance(
     private const int MaxRequestsAtOnce = 16;
 
     /// <summary>No handover starts after this time, because leader services may be slow to stop.</summary>
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan StartTimeout = TimeSpan.FromSeconds(5);
 
     /// <summary>The members that may lead each election, according to the coordinator.</summary>
     private readonly Dictionary<string, IReadOnlyCollection<string>> _confirmed = new(StringComparer.Ordinal);
 
     /// <summary>Returns the planned handovers without performing them.</summary>
-    public async Task<BalanceReport> RehearseAsync(CancellationToken cancellationToken)
+    public async Task<BalanceReport> DryRunAsync(CancellationToken cancellationToken)
     {
         var state = feed.State;
         return Report(state, await PlanAsync(state, int.MaxValue, cancellationToken).ConfigureAwait(false)) with { IsDryRun = true };
     }
 
     /// <summary>Performs the next batch of handovers.</summary>
-    public async Task<BalanceReport> GoAsync(CancellationToken cancellationToken)
+    public async Task<BalanceReport> RunAsync(CancellationToken cancellationToken)
     {
         var started = timeProvider.GetTimestamp();
         var state = feed.State;
@@ -49,7 +49,7 @@ internal sealed class Balance(
             new ParallelOptions { MaxDegreeOfParallelism = MaxAtOnce, CancellationToken = cancellationToken },
             async (index, token) =>
             {
-                if (timeProvider.GetElapsedTime(started) < Patience)
+                if (timeProvider.GetElapsedTime(started) < StartTimeout)
                 {
                     done[index] = await HandOverAsync(moves[index], token).ConfigureAwait(false);
                 }
@@ -61,7 +61,7 @@ internal sealed class Balance(
     private async Task<BalanceMove> HandOverAsync(BalanceMove move, CancellationToken cancellationToken)
     {
         var result = await operations.ExecuteAsync(
-            new OperatorCommand.HandOverLeadership(move.Election, move.To, Sign(move)) { ExpectedTerm = move.Term, IsRoutine = true },
+            new OperatorCommand.HandOverLeadership(move.Election, move.To, CreateNote(move)) { ExpectedTerm = move.Term, IsRoutine = true },
             cancellationToken).ConfigureAwait(false);
         return move with { Outcome = result.Outcome, Problem = result.Done ? null : result.Message };
     }
@@ -72,7 +72,7 @@ internal sealed class Balance(
         while (true)
         {
             // Each partition set is spread separately, as automatic balancing does, so that neither undoes the other's moves.
-            var moves = Seats(state).GroupBy(placement => state.FindPartition(placement.Election)?.Set)
+            var moves = Placements(state).GroupBy(placement => state.FindPartition(placement.Election)?.Set)
                 .SelectMany(group => LeadershipSpread.Plan([.. group]))
                 .ToArray();
             var unknown = moves.Take(first).Where(move => !_confirmed.ContainsKey(move.Election)).ToArray();
@@ -81,19 +81,19 @@ internal sealed class Balance(
                 return [.. moves.Select(move => new BalanceMove(move.Election, state.Elections[move.Election].Term, move.From, move.To))];
             }
 
-            var answers = new IReadOnlyCollection<string>[unknown.Length];
+            var holders = new IReadOnlyCollection<string>[unknown.Length];
             await Parallel.ForEachAsync(
                 Enumerable.Range(0, unknown.Length),
                 new ParallelOptions { MaxDegreeOfParallelism = MaxRequestsAtOnce, CancellationToken = cancellationToken },
-                async (index, token) => answers[index] = FindBest(await operations.ExplainAsync(unknown[index].Election, token).ConfigureAwait(false), unknown[index].From)).ConfigureAwait(false);
-            foreach (var (move, best) in unknown.Zip(answers))
+                async (index, token) => holders[index] = FindBest(await operations.ExplainAsync(unknown[index].Election, token).ConfigureAwait(false), unknown[index].From)).ConfigureAwait(false);
+            foreach (var (move, best) in unknown.Zip(holders))
             {
                 _confirmed[move.Election] = best;
             }
         }
     }
 
-    private IEnumerable<LeadershipPlacement> Seats(ClusterState state) =>
+    private IEnumerable<LeadershipPlacement> Placements(ClusterState state) =>
         from election in state.Elections.Values
         where election.Leader is not null
         let leader = election.Leader!.Value.Member
@@ -130,17 +130,17 @@ internal sealed class Balance(
         [
             .. state.Elections.Values
                 .Where(election => election.Leader is not null && elections?.Contains(election.Name) != false)
-                .Select(election => (election.Name, Why: BalanceRules.WhyLeftOut(state, election)))
+                .Select(election => (election.Name, Why: BalanceRules.WhyExcluded(state, election)))
                 .Where(election => election.Why is not null)
                 .GroupBy(election => election.Why!, election => election.Name, StringComparer.Ordinal)
                 .Select(group => new BalanceExclusion(group.Key, [.. group])),
         ],
     };
 
-    private OperatorNote Sign(BalanceMove move) => by with
+    private OperatorNote CreateNote(BalanceMove move) => by with
     {
         Key = Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes($"{by.Key} {move.Election} {move.Term}"))),
-        Reason = $"{Purpose}{PlainText.Shorten(by.Reason ?? "spreads the leaderships", CommandLimits.Reason - Purpose.Length)}",
+        Reason = $"{ReasonPrefix}{PlainText.Shorten(by.Reason ?? "spreads the leaderships", CommandLimits.Reason - ReasonPrefix.Length)}",
         Digest = null,
     };
 }

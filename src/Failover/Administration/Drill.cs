@@ -10,19 +10,19 @@ namespace Failover.Administration;
 /// </summary>
 internal sealed class Drill(FailoverOperations operations, OperatorCommand.HandOverLeadership first)
 {
-    private const string Purpose = "drill: ";
+    private const string ReasonPrefix = "drill: ";
 
     private string Election => first.Election;
 
     private OperatorNote By => first.By;
 
     public Task<OperatorResult> RunAsync(CancellationToken cancellationToken) =>
-        first.DryRun ? RehearseAsync(cancellationToken) : GoAsync(cancellationToken);
+        first.DryRun ? DryRunAsync(cancellationToken) : ExecuteAsync(cancellationToken);
 
-    private async Task<OperatorResult> GoAsync(CancellationToken cancellationToken)
+    private async Task<OperatorResult> ExecuteAsync(CancellationToken cancellationToken)
     {
         var before = StatusNow();
-        var there = await operations.ExecuteAsync(first with { By = Sign("there"), IsRoutine = true }, cancellationToken)
+        var there = await operations.ExecuteAsync(first with { By = CreateNote("there"), IsRoutine = true }, cancellationToken)
             .ConfigureAwait(false);
         if (!there.Done)
         {
@@ -43,7 +43,7 @@ internal sealed class Drill(FailoverOperations operations, OperatorCommand.HandO
         }
 
         var back = await operations.ExecuteAsync(
-            new OperatorCommand.HandOverLeadership(Election, from, Sign("back")) { ExpectedTerm = there.Term, IsRoutine = true }, cancellationToken).ConfigureAwait(false);
+            new OperatorCommand.HandOverLeadership(Election, from, CreateNote("back")) { ExpectedTerm = there.Term, IsRoutine = true }, cancellationToken).ConfigureAwait(false);
         if (!back.Done)
         {
             // The first handover succeeded, so the outcome must not suggest that nothing was done.
@@ -68,7 +68,7 @@ internal sealed class Drill(FailoverOperations operations, OperatorCommand.HandO
     }
 
     /// <summary>The coordinator dry-runs the first handover. The local state shows whether the current leader could lead again.</summary>
-    private async Task<OperatorResult> RehearseAsync(CancellationToken cancellationToken)
+    private async Task<OperatorResult> DryRunAsync(CancellationToken cancellationToken)
     {
         var there = await operations.ExecuteAsync(first, cancellationToken).ConfigureAwait(false);
         return there.Done && StatusNow()?.Leader?.Member is { } leader
@@ -87,7 +87,7 @@ internal sealed class Drill(FailoverOperations operations, OperatorCommand.HandO
     /// <summary>
     /// Derives a step's key and reason from the drill's. If they would be too long, the key is hashed and the reason is truncated.
     /// </summary>
-    private OperatorNote Sign(string step)
+    private OperatorNote CreateNote(string step)
     {
         var key =
             By.Key.Length + 1 + step.Length <= CommandLimits.Key
@@ -97,7 +97,7 @@ internal sealed class Drill(FailoverOperations operations, OperatorCommand.HandO
         return By with
         {
             Key = $"{key}.{step}",
-            Reason = $"{Purpose}{PlainText.Shorten(reason, CommandLimits.Reason - Purpose.Length)}",
+            Reason = $"{ReasonPrefix}{PlainText.Shorten(reason, CommandLimits.Reason - ReasonPrefix.Length)}",
             Digest = null,
         };
     }

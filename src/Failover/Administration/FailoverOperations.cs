@@ -26,7 +26,7 @@ internal sealed class FailoverOperations(
     [FromKeyedServices(FailoverClock.Key)] TimeProvider timeProvider) : IFailoverOperations
 {
     private const string NotRunning = "this member has not started yet, or is stopping";
-    private const string RepeatToKnow = "the outcome is unknown; repeat the command with the same key to find out";
+    private const string OutcomeUnknown = "the outcome is unknown; repeat the command with the same key to find out";
     private const int MaxAuditRecords = AuditTrail.Length;
 
     /// <summary>Two seconds in total. The new leader usually starts immediately, but takes longer on a busy machine.</summary>
@@ -91,9 +91,9 @@ internal sealed class FailoverOperations(
 
         // Avoid a deadlock: the command waits for the release of the leadership, which waits for the calling leader service.
         var callersLeadership = EndsLeadershipOfCaller(command) ? LeaderServiceRunner.CurrentLeadership!.Token : CancellationToken.None;
-        using var patience = new CancellationTokenSource(settings.OperationTimeout, timeProvider);
-        using var ending = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, patience.Token, callersLeadership);
-        var reply = await driver.ExecuteAsync(command, ending.Token).ConfigureAwait(false);
+        using var timeout = new CancellationTokenSource(settings.OperationTimeout, timeProvider);
+        using var linked = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, timeout.Token, callersLeadership);
+        var reply = await driver.ExecuteAsync(command, linked.Token).ConfigureAwait(false);
         if (reply.Result is { } result)
         {
             return result;
@@ -113,16 +113,16 @@ internal sealed class FailoverOperations(
                     "nothing was done");
         }
 
-        if (!patience.IsCancellationRequested)
+        if (!timeout.IsCancellationRequested)
         {
             return reply.WasSent
-                ? Unknown(command, $"this member stopped before the response arrived: {RepeatToKnow}")
+                ? Unknown(command, $"this member stopped before the response arrived: {OutcomeUnknown}")
                 : Unavailable(command, NotRunning);
         }
 
         var missing = await DescribeMissingAsync().ConfigureAwait(false);
         return reply.WasSent
-            ? Unknown(command, $"no response within {settings.OperationTimeout.TotalSeconds:0.###} s: {RepeatToKnow}{missing}")
+            ? Unknown(command, $"no response within {settings.OperationTimeout.TotalSeconds:0.###} s: {OutcomeUnknown}{missing}")
             : Unavailable(
                 command,
                 $"no coordinator was reached within {settings.OperationTimeout.TotalSeconds:0.###} s, and nothing was done{missing}");
@@ -145,7 +145,7 @@ internal sealed class FailoverOperations(
     {
         ArgumentNullException.ThrowIfNull(by);
         var balance = new Balance(this, feed, by, elections, timeProvider);
-        return dryRun ? balance.RehearseAsync(cancellationToken) : balance.GoAsync(cancellationToken);
+        return dryRun ? balance.DryRunAsync(cancellationToken) : balance.RunAsync(cancellationToken);
     }
 
     /// <inheritdoc/>
@@ -157,11 +157,11 @@ internal sealed class FailoverOperations(
             throw new FailoverException("This member has not started yet, or is stopping.");
         }
 
-        using var patience = new CancellationTokenSource(settings.OperationTimeout, timeProvider);
-        using var ending = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, patience.Token);
+        using var timeout = new CancellationTokenSource(settings.OperationTimeout, timeProvider);
+        using var linked = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, timeout.Token);
         try
         {
-            return await driver.ExplainAsync(election, ending.Token).ConfigureAwait(false);
+            return await driver.ExplainAsync(election, linked.Token).ConfigureAwait(false);
         }
         catch (OperationCanceledException error) when (!cancellationToken.IsCancellationRequested)
         {

@@ -58,7 +58,7 @@ internal static class ElectionOptionsRules
 
     private static void CheckPromotion(PromotionOptions promotion, FailoverRegistrations registrations, ConfigurationProblems problems)
     {
-        var (shortest, longest) = (PolicyLimits.ShortestTime, PolicyLimits.LongestTime);
+        var (shortest, longest) = (PolicyLimits.MinTime, PolicyLimits.MaxTime);
         if (!registrations.PolicyNames.Contains(promotion.Policy))
         {
             problems.Add(

@@ -70,7 +70,7 @@ internal sealed class ApplicationCalls(DriverSettings settings, IClusterPort por
         {
             // Two callers may wait for the same key, if a retry arrives while the first attempt is in progress.
             _commands.Add(pending);
-            session.Ask(command);
+            session.Submit(command);
         });
         if (!isPosted)
         {
@@ -97,7 +97,7 @@ internal sealed class ApplicationCalls(DriverSettings settings, IClusterPort por
         var isPosted = inbox.Post(_ =>
         {
             _queries[key] = answer;
-            session.Ask(new SessionMessage.Query(key, election, feed.State.Index));
+            session.Submit(new SessionMessage.Query(key, election, feed.State.Index));
         });
         if (!isPosted)
         {
@@ -170,7 +170,7 @@ internal sealed class ApplicationCalls(DriverSettings settings, IClusterPort por
     /// <summary>Completes the commands whose results have been applied.</summary>
     public void OnApplied(IReadOnlyList<ClusterEvent> events)
     {
-        foreach (var answered in events.OfType<ClusterEvent.OperatorAnswered>())
+        foreach (var answered in events.OfType<ClusterEvent.CommandCompleted>())
         {
             Complete(answered.Result);
         }

@@ -67,14 +67,14 @@ internal sealed class CoordinatorLink(
             _timeoutsInARow = isTimeout ? _timeoutsInARow + 1 : 0;
             if (channel is null)
             {
-                session.DialFailed(member, now);
+                session.ConnectFailed(member, now);
                 return;
             }
 
             _resigned = null;
             var number = channels.Add(
                 channel, session.Received, (closed, reason, _, at) => OnClosed(closed, reason, member, at));
-            session.Dialled(member, number, now);
+            session.Connected(member, number, now);
         });
     }
 
@@ -95,7 +95,7 @@ internal sealed class CoordinatorLink(
             ProbeOutcome.Refused => Reachability.Refuses,
             _ => Reachability.Silent,
         };
-        inbox.Post(_ => session.Saw(member, address, result.Identity?.Process));
+        inbox.Post(_ => session.Probed(member, address, result.Identity?.Process));
     }
 
     private void OnClosed(int number, string reason, string member, TimeSpan now)

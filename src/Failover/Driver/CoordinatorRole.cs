@@ -77,7 +77,7 @@ internal sealed class CoordinatorRole(
                 _ = StepDownAsync();
                 logger.SteppedDown(stepDown.RaftTerm);
                 break;
-            case CoordinatorOutput.Consult consult:
+            case CoordinatorOutput.EvaluatePolicy consult:
                 _ = ConsultAsync(consult);
                 break;
             case CoordinatorOutput.Send send:
@@ -137,7 +137,7 @@ internal sealed class CoordinatorRole(
         if (coordinator.IsLeading)
         {
             // Do not probe a member that has no session yet, or this member itself.
-            var isExpected = isLeaving || isStopping() || coordinator.IsOver || member == settings.Session.Member;
+            var isExpected = isLeaving || isStopping() || coordinator.IsSuperseded || member == settings.Session.Member;
             _ = _disconnections.ReportAsync(member, reason, isExpected ? null : feed.State.SessionOf(member));
         }
 
@@ -223,7 +223,7 @@ internal sealed class CoordinatorRole(
         {
             // The only voter needs no probe, and its port may be an ephemeral one. The data directory is locked by one process at a time,
             // so the previous process has exited.
-            inbox.Post(now => coordinator.Probed(probe.Id, new ProbeResponse(false, settings.Session.Process, SessionState.Nowhere), now));
+            inbox.Post(now => coordinator.Probed(probe.Id, new ProbeResponse(false, settings.Session.Process, SessionState.LocalEndPoint), now));
             return;
         }
 
@@ -246,15 +246,15 @@ internal sealed class CoordinatorRole(
         inbox.Post(now => coordinator.AddressesProbed(request.Id, findings, now));
     }
 
-    private async Task ConsultAsync(CoordinatorOutput.Consult consult)
+    private async Task ConsultAsync(CoordinatorOutput.EvaluatePolicy consult)
     {
         if (!policies.Has(consult.Policy))
         {
-            inbox.Post(now => coordinator.MissesPolicy(consult.Policy, now));
+            inbox.Post(now => coordinator.PolicyUnavailable(consult.Policy, now));
             return;
         }
 
         var verdict = await policies.AskAsync(consult.Policy, consult.Context).ConfigureAwait(false);
-        inbox.Post(now => coordinator.Consulted(consult.Id, verdict, now));
+        inbox.Post(now => coordinator.PolicyEvaluated(consult.Id, verdict, now));
     }
 }

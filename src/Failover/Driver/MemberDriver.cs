@@ -193,7 +193,7 @@ internal sealed class MemberDriver : IReplicatedLogObserver
         _feed.Signal();
         _metrics.CoordinatorChanged();
         TraceCoordinator(member);
-        _session.CoordinatorIs(member, now);
+        _session.SetCoordinator(member, now);
     });
 
     /// <inheritdoc />
@@ -340,7 +340,7 @@ internal sealed class MemberDriver : IReplicatedLogObserver
     {
         switch (output)
         {
-            case SessionOutput.Dial dial:
+            case SessionOutput.Connect dial:
                 _ = _link.DialAsync(dial.Member);
                 break;
             case SessionOutput.Send send:
@@ -365,7 +365,7 @@ internal sealed class MemberDriver : IReplicatedLogObserver
                 Failpoints.Reach(Failpoint.LeadershipBeginning);
                 _notifier.Find(began.Election)?.OnLeadershipBegan(began.Term, lease);
                 break;
-            case SessionOutput.AskRelease ask:
+            case SessionOutput.RequestRelease ask:
                 Failpoints.Reach(Failpoint.ReleaseAsked);
                 _notifier.Find(ask.Election)?.OnReleaseRequested(ask.Term, ask.Reason);
                 break;
@@ -375,25 +375,25 @@ internal sealed class MemberDriver : IReplicatedLogObserver
             case SessionOutput.LeaseConfirmed confirmed:
                 Calls.OnLeaseConfirmed(confirmed.Request);
                 break;
-            case SessionOutput.Answered answered:
+            case SessionOutput.CommandCompleted answered:
                 Calls.OnAnswered(answered.Result);
                 break;
             case SessionOutput.Explained explained:
                 Calls.OnExplained(explained.Key, explained.Explanation);
                 break;
-            case SessionOutput.Look look:
+            case SessionOutput.Probe look:
                 _ = _link.LookAsync(look.Member, look.EndPoint);
                 break;
-            case SessionOutput.Consult consult:
+            case SessionOutput.EvaluatePolicy consult:
                 _ = ConsultAsync(consult);
                 break;
-            case SessionOutput.CoordinatorCeased ceased:
+            case SessionOutput.CoordinatorSteppedDown ceased:
                 _link.OnCoordinatorCeased(ceased.Member, ceased.RaftTerm);
                 break;
-            case SessionOutput.Refused refused:
+            case SessionOutput.Rejected refused:
                 _logger.SessionRefused(refused.Reason);
                 break;
-            case SessionOutput.EnrolmentRejected rejected:
+            case SessionOutput.RegistrationRejected rejected:
                 _logger.EnrolmentRejected(rejected.Name, rejected.Reason);
                 break;
             case SessionOutput.Stopped:
@@ -403,10 +403,10 @@ internal sealed class MemberDriver : IReplicatedLogObserver
     }
 
     /// <summary>Evaluates the application's policy on behalf of a coordinator that does not run the application.</summary>
-    private async Task ConsultAsync(SessionOutput.Consult consult)
+    private async Task ConsultAsync(SessionOutput.EvaluatePolicy consult)
     {
-        var verdict = await _policies.AskAsync(consult.Question.Policy, consult.Question.Context).ConfigureAwait(false);
-        _inbox.Post(_ => _session.Decided(consult.Channel, consult.Question.Id, verdict));
+        var verdict = await _policies.AskAsync(consult.Request.Policy, consult.Request.Context).ConfigureAwait(false);
+        _inbox.Post(_ => _session.PolicyEvaluated(consult.Channel, consult.Request.Id, verdict));
     }
 
     /// <summary>Called when the watchdog saw the lease expire because the loop was late.</summary>

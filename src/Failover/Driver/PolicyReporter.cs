@@ -9,11 +9,11 @@ namespace Failover.Driver;
 /// <summary>Logs when and why the cluster's policy differs from this member's configuration (events 1511 and 1513).</summary>
 internal sealed class PolicyReporter(MemberSettings member, IReadOnlyCollection<string> members, ILogger logger)
 {
-    private readonly Dictionary<string, PromotionPolicy> _configured = member.AllEnrolments.ToDictionary(
+    private readonly Dictionary<string, PromotionPolicy> _configured = member.AllRegistrations.ToDictionary(
         enrolment => enrolment.Election, enrolment => enrolment.Policy, StringComparer.Ordinal);
 
     /// <summary>The elections for which this process has not registered yet.</summary>
-    private readonly HashSet<string> _waiting = [.. member.AllEnrolments.Select(enrolment => enrolment.Election)];
+    private readonly HashSet<string> _waiting = [.. member.AllRegistrations.Select(enrolment => enrolment.Election)];
 
     private ElectionTable _compared = ElectionTable.Empty;
     private int _differences;

@@ -60,7 +60,7 @@ internal sealed class CatchUp(
         return null;
     }
 
-    private async Task<(string Peer, StateNews News)> RequestAsync(EndPoint address, CancellationToken cancellationToken)
+    private async Task<(string Peer, StateUpdate News)> RequestAsync(EndPoint address, CancellationToken cancellationToken)
     {
         var connection = new VoterConnection(await connect(address, cancellationToken).ConfigureAwait(false), settings.Timing.Lease, timeProvider)
         {

@@ -73,7 +73,7 @@ internal sealed class Recovery(RecoveryStore store, PresenceProbe probe, TimePro
 
     private long ChooseFloor(RecoveryRequest request, ClusterState state, DateTimeOffset now)
     {
-        var aboveSuccessor = store.FindAbandonment()?.Successor.Floor + TermFloor.Leap ?? 0;
+        var aboveSuccessor = store.FindAbandonment()?.Successor.Floor + TermFloor.Gap ?? 0;
         var floor = TermFloor.Choose(state, now, Math.Max(request.MinimumTerm, aboveSuccessor));
         return floor <= TermFloor.Max
             ? floor

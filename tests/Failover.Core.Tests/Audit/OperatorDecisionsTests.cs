@@ -69,7 +69,7 @@ public sealed class OperatorDecisionsTests
     {
         string[] names = [.. Enumerable.Range(0, 1_000).Select(i => $"tenant-{i}")];
         return ThreeCandidates()
-            .Apply(new Command.Enrol(Id("a"), [.. names.Select(name => new Enrolment(name, 0, PromotionPolicy.Automatic))]))
+            .Apply(new Command.Register(Id("a"), [.. names.Select(name => new Registration(name, 0, PromotionPolicy.Automatic))]))
             .Apply([.. names.Select(name => new Command.Promote(name, 0, Id("a")))])
             .Apply(new Command.Drain("c", By("k")))
             .Apply(new Command.CloseSession(Id("a"), VacancyCause.CrashConfirmed, "refused"))

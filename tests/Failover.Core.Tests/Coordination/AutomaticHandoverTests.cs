@@ -76,8 +76,8 @@ public sealed class AutomaticHandoverTests
         static StateBuilder Run(PromotionPolicy policy)
         {
             var log = new StateBuilder().Apply(new Command.OpenSession(Session("a")), new Command.OpenSession(Session("b")));
-            var enrolment = new Enrolment("e", 0, policy);
-            log.Apply(new Command.Enrol(Id("a"), [enrolment]), new Command.Enrol(Id("b"), [enrolment]));
+            var registration = new Registration("e", 0, policy);
+            log.Apply(new Command.Register(Id("a"), [registration]), new Command.Register(Id("b"), [registration]));
             Assert.Equal(Approved(2), log.Election.Policy);
             return log.Lead("a").Under(policy)
                 .Apply(new Command.Vacate("e", 1, VacancyCause.HandedOver, null, 0), new Command.Promote("e", 1, Id("b")));
@@ -89,7 +89,7 @@ public sealed class AutomaticHandoverTests
     {
         var log = Upgraded(Planned);
 
-        Assert.Equal("promotions require approval", BalanceRules.WhyLeftOut(log.State, log.Election));
+        Assert.Equal("promotions require approval", BalanceRules.WhyExcluded(log.State, log.Election));
     }
 
     [Fact]
@@ -120,7 +120,7 @@ public sealed class AutomaticHandoverTests
 
         OperatorResult Set(string key, int? revision = null)
         {
-            coordinator.Receive("a", new SessionMessage.Ask(
+            coordinator.Receive("a", new SessionMessage.CommandRequest(
                 new OperatorCommand.SetPolicy("e", Planned, Operator("ann", key)) { ExpectedRevision = revision }));
             coordinator.CommitAll();
             return coordinator.Log.Answer(key);
@@ -138,7 +138,7 @@ public sealed class AutomaticHandoverTests
             coordinator.Coordinator.Disconnected(CoordinatorHarness.ChannelOf(member), coordinator.Now);
             var hello = new SessionMessage.Hello(Session(member) with { EndPoint = null });
             coordinator.Receive(member, hello with { MaxFormat = member == older ? 0 : DataFormat.Latest });
-            coordinator.Receive(member, new SessionMessage.Enrolments([new Enrolment("e", 0, configured)]) { IsLast = true });
+            coordinator.Receive(member, new SessionMessage.Registrations([new Registration("e", 0, configured)]) { IsLast = true });
             coordinator.CommitAll();
         }
     }

@@ -11,7 +11,7 @@ public sealed class BacklogTests
         member.Connect();
 
         Assert.Equal(
-            [typeof(SessionMessage.Hello), typeof(SessionMessage.Renew), typeof(SessionMessage.Enrolments)],
+            [typeof(SessionMessage.Hello), typeof(SessionMessage.Renew), typeof(SessionMessage.Registrations)],
             member.Sent<SessionMessage>().Select(message => message.GetType()));
     }
 
@@ -35,7 +35,7 @@ public sealed class BacklogTests
     public void Registrations_that_precede_a_renewal_restart_the_wait()
     {
         var coordinator = CoordinatorHarness.Settled();
-        coordinator.At(2_000).Receive("a", new SessionMessage.Enrolments([]));
+        coordinator.At(2_000).Receive("a", new SessionMessage.Registrations([]));
 
         coordinator.At(4_039).Coordinator.Tick(coordinator.Now);
 

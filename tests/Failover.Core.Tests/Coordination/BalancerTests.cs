@@ -9,7 +9,7 @@ public sealed class BalancerTests
     private const int Delay = 30;
     private const int Settled = Delay + 5;
 
-    private static readonly Enrolment Balanced = new(Orders, 0, PromotionPolicy.Automatic) { BalanceDelayMs = Delay * 1_000 };
+    private static readonly Registration Balanced = new(Orders, 0, PromotionPolicy.Automatic) { BalanceDelayMs = Delay * 1_000 };
 
     private readonly CoreCluster _cluster = new();
 
@@ -105,7 +105,7 @@ public sealed class BalancerTests
     [Fact]
     public void Each_set_is_even_whatever_else_its_members_lead()
     {
-        _cluster.Start("a", settings => WithSet(settings, Balanced, 6) with { Enrolments = [.. Jobs(null)] });
+        _cluster.Start("a", settings => WithSet(settings, Balanced, 6) with { Registrations = [.. Jobs(null)] });
         _cluster.Start("b", settings => WithSet(settings, Balanced, 6));
         _cluster.Run(5);
 
@@ -119,7 +119,7 @@ public sealed class BalancerTests
         Start("b");
         for (var restart = 0; restart < 4; restart++)
         {
-            _cluster.Start("other", settings => settings with { Enrolments = [.. Jobs(Balanced.BalanceDelayMs)] });
+            _cluster.Start("other", settings => settings with { Registrations = [.. Jobs(Balanced.BalanceDelayMs)] });
             _cluster.Run(8);
             _cluster.Stop("other");
         }
@@ -150,9 +150,9 @@ public sealed class BalancerTests
     [InlineData(Delay * 1_000, 3)]
     public void Ordinary_elections_move_only_on_request(int? delayMs, int moves)
     {
-        CountMoves(() => _cluster.Start("a", settings => settings with { Enrolments = [.. Jobs(delayMs)] }));
+        CountMoves(() => _cluster.Start("a", settings => settings with { Registrations = [.. Jobs(delayMs)] }));
 
-        Assert.Equal(moves, CountMoves(() => _cluster.Start("b", settings => settings with { Enrolments = [.. Jobs(delayMs)] })));
+        Assert.Equal(moves, CountMoves(() => _cluster.Start("b", settings => settings with { Registrations = [.. Jobs(delayMs)] })));
     }
 
     [Fact]
@@ -214,23 +214,23 @@ public sealed class BalancerTests
     [InlineData(PromotionPolicy.WithinLimitsName, 5)]
     public void Nothing_moves_under_a_policy_that_needs_approval_or_counts_promotions(string policy, int? limit)
     {
-        var enrolment = Balanced with { Policy = new PromotionPolicy { Name = policy, MostPromotions = limit } };
-        Assert.Equal(4, CountMoves(() => Start("a", enrolment, 4)));
+        var registration = Balanced with { Policy = new PromotionPolicy { Name = policy, MostPromotions = limit } };
+        Assert.Equal(4, CountMoves(() => Start("a", registration, 4)));
 
-        Assert.Equal(0, CountMoves(() => Start("b", enrolment, 4)));
+        Assert.Equal(0, CountMoves(() => Start("b", registration, 4)));
         Assert.Equal([4], _cluster.Shares(Orders));
     }
 
-    private static MemberSettings WithSet(MemberSettings settings, Enrolment enrolment, int count) =>
-        settings with { PartitionSets = [new PartitionEnrolment(enrolment, count)] };
+    private static MemberSettings WithSet(MemberSettings settings, Registration registration, int count) =>
+        settings with { PartitionSets = [new PartitionRegistration(registration, count)] };
 
-    private static IEnumerable<Enrolment> Jobs(int? delayMs) =>
+    private static IEnumerable<Registration> Jobs(int? delayMs) =>
         Enumerable.Range(0, 6).Select(number => Balanced with { Election = $"job{number}", BalanceDelayMs = delayMs });
 
     private void Start(params string[] members) => Array.ForEach(members, member => Start(member, Balanced));
 
-    private void Start(string member, Enrolment enrolment, int count = 64) =>
-        _cluster.Start(member, settings => WithSet(settings, enrolment, count));
+    private void Start(string member, Registration registration, int count = 64) =>
+        _cluster.Start(member, settings => WithSet(settings, registration, count));
 
     /// <summary>Counts the promotions from a change until the cluster has settled.</summary>
     private int CountMoves(Action change)

@@ -57,7 +57,7 @@ public sealed class ConfirmationTests
     {
         var coordinator = CoordinatorHarness.Settled();
         coordinator.SendRenewal("a");
-        coordinator.PassBarriers(proved: false);
+        coordinator.PassBarriers(succeeded: false);
         Assert.Empty(coordinator.SentTo<SessionMessage.Confirmed>("a"));
 
         var number = coordinator.SendRenewal("a");
@@ -121,7 +121,7 @@ public sealed class ConfirmationTests
     public void Rule7_a_deposed_leader_is_replaced_after_the_full_wait_and_not_before()
     {
         var coordinator = CoordinatorHarness.Settled(StateBuilder.ThreeCandidates().Lead("a"));
-        coordinator.Receive("b", new SessionMessage.Ask(new OperatorCommand.DeposeLeader("e", 1, StateBuilder.By("k"))));
+        coordinator.Receive("b", new SessionMessage.CommandRequest(new OperatorCommand.DeposeLeader("e", 1, StateBuilder.By("k"))));
         Assert.IsType<Command.Depose>(Assert.Single(coordinator.Commit()));
 
         for (var at = 100; at < 2_040; at += 100)

@@ -134,32 +134,32 @@ public sealed class DecisionTests
     public void A_leader_is_asked_to_release_once_the_hand_over_is_in_the_log()
     {
         var coordinator = CoordinatorHarness.Settled(StateBuilder.ThreeCandidates().Lead("a"));
-        coordinator.Receive("b", new SessionMessage.Ask(new OperatorCommand.HandOverLeadership("e", "b", StateBuilder.By("k"))));
+        coordinator.Receive("b", new SessionMessage.CommandRequest(new OperatorCommand.HandOverLeadership("e", "b", StateBuilder.By("k"))));
         Assert.Empty(coordinator.SentTo<SessionMessage.Release>("a"));
 
         coordinator.Commit();
         Assert.Equal(1, Assert.Single(coordinator.SentTo<SessionMessage.Release>("a")).Term);
-        Assert.Empty(coordinator.SentTo<SessionMessage.Answer>("b"));
+        Assert.Empty(coordinator.SentTo<SessionMessage.CommandResponse>("b"));
     }
 
     [Fact]
     public void A_hand_over_ends_with_the_promotion_of_its_target_and_an_answer()
     {
         var coordinator = CoordinatorHarness.Settled(StateBuilder.ThreeCandidates().Lead("a"));
-        coordinator.Receive("b", new SessionMessage.Ask(new OperatorCommand.HandOverLeadership("e", "c", StateBuilder.By("k"))));
+        coordinator.Receive("b", new SessionMessage.CommandRequest(new OperatorCommand.HandOverLeadership("e", "c", StateBuilder.By("k"))));
         coordinator.Commit();
         coordinator.Receive("a", new SessionMessage.Released("e", 1, VacancyCause.HandedOver, null, 0));
 
         Assert.Equal([typeof(Command.Vacate), typeof(Command.Promote)], coordinator.Commit().Select(command => command.GetType()));
         Assert.Equal("c", coordinator.Log.State.Elections["e"].Leader?.Member);
-        Assert.True(Assert.Single(coordinator.SentTo<SessionMessage.Answer>("b")).Result.Done);
+        Assert.True(Assert.Single(coordinator.SentTo<SessionMessage.CommandResponse>("b")).Result.Done);
     }
 
     [Fact]
     public void A_hand_over_that_is_not_released_is_aborted_after_its_time()
     {
         var coordinator = CoordinatorHarness.Settled(StateBuilder.ThreeCandidates().Lead("a"));
-        coordinator.Receive("b", new SessionMessage.Ask(new OperatorCommand.HandOverLeadership("e", "c", StateBuilder.By("k"))));
+        coordinator.Receive("b", new SessionMessage.CommandRequest(new OperatorCommand.HandOverLeadership("e", "c", StateBuilder.By("k"))));
         coordinator.Commit();
         for (var at = 500; at <= 60_000; at += 500)
         {
@@ -186,10 +186,10 @@ public sealed class DecisionTests
     {
         var log = StateBuilder.ThreeCandidates().Lead("a").Apply(new Command.Drain("b", StateBuilder.By("d")));
         var coordinator = CoordinatorHarness.Settled(log);
-        coordinator.Receive("b", new SessionMessage.Ask(new OperatorCommand.HandOverLeadership(election, target, StateBuilder.By("k"))));
+        coordinator.Receive("b", new SessionMessage.CommandRequest(new OperatorCommand.HandOverLeadership(election, target, StateBuilder.By("k"))));
         coordinator.Commit();
 
-        var result = Assert.Single(coordinator.SentTo<SessionMessage.Answer>("b")).Result;
+        var result = Assert.Single(coordinator.SentTo<SessionMessage.CommandResponse>("b")).Result;
         Assert.False(result.Done);
         Assert.Contains(reason, result.Message, StringComparison.Ordinal);
     }
@@ -197,7 +197,7 @@ public sealed class DecisionTests
     [Fact]
     public void At_most_once_a_repeated_command_gets_the_first_answer_without_an_entry()
     {
-        var ask = new SessionMessage.Ask(new OperatorCommand.DrainMember("b", StateBuilder.By("k")));
+        var ask = new SessionMessage.CommandRequest(new OperatorCommand.DrainMember("b", StateBuilder.By("k")));
         var coordinator = CoordinatorHarness.Settled();
         coordinator.Receive("a", ask);
         coordinator.CommitAll();
@@ -205,14 +205,14 @@ public sealed class DecisionTests
         coordinator.Receive("b", ask);
 
         Assert.Empty(coordinator.Proposed());
-        Assert.Equal("b is drained", Assert.Single(coordinator.SentTo<SessionMessage.Answer>("b")).Result.Message);
+        Assert.Equal("b is drained", Assert.Single(coordinator.SentTo<SessionMessage.CommandResponse>("b")).Result.Message);
     }
 
     [Fact]
     public void A_leader_of_a_drained_member_is_asked_to_release_when_another_could_lead()
     {
         var coordinator = CoordinatorHarness.Settled(StateBuilder.ThreeCandidates().Lead("a"));
-        coordinator.Receive("b", new SessionMessage.Ask(new OperatorCommand.DrainMember("a", StateBuilder.By("k"))));
+        coordinator.Receive("b", new SessionMessage.CommandRequest(new OperatorCommand.DrainMember("a", StateBuilder.By("k"))));
         coordinator.CommitAll();
 
         Assert.Equal(VacancyCause.HandedOver, Assert.Single(coordinator.SentTo<SessionMessage.Release>("a")).Cause);
@@ -246,7 +246,7 @@ public sealed class DecisionTests
         coordinator.CommitAll();
         Assert.True(coordinator.Log.State.Elections["e"].IsVacant);
 
-        coordinator.Receive("b", new SessionMessage.Ask(new OperatorCommand.ResumeElection("e", StateBuilder.By("r"))));
+        coordinator.Receive("b", new SessionMessage.CommandRequest(new OperatorCommand.ResumeElection("e", StateBuilder.By("r"))));
         coordinator.CommitAll();
         Assert.Equal("b", coordinator.Log.State.Elections["e"].Leader?.Member);
     }
@@ -255,7 +255,7 @@ public sealed class DecisionTests
     public void A_new_election_waits_a_little_for_better_candidates()
     {
         var coordinator = CoordinatorHarness.Settled(StateBuilder.ThreeCandidates().Lead("a"));
-        coordinator.Receive("b", new SessionMessage.Enrolments([new Enrolment("new", 0, PromotionPolicy.Automatic)]));
+        coordinator.Receive("b", new SessionMessage.Registrations([new Registration("new", 0, PromotionPolicy.Automatic)]));
         coordinator.CommitAll();
         Assert.True(coordinator.Log.State.Elections["new"].IsVacant);
 
@@ -282,9 +282,9 @@ public sealed class DecisionTests
         const int elections = 2_000;
         var reason = new string('ä', 1_000);
         var (coordinator, all) = LeadingMany(elections);
-        foreach (var enrolment in all)
+        foreach (var registration in all)
         {
-            coordinator.Receive("a", new SessionMessage.Released(enrolment.Election, 1, VacancyCause.Resigned, reason, 0));
+            coordinator.Receive("a", new SessionMessage.Released(registration.Election, 1, VacancyCause.Resigned, reason, 0));
         }
 
         while (coordinator.Log.State.Elections.Values.Any(election => election.Name != "e" && (election.Term == 1 || election.IsVacant)))
@@ -294,16 +294,16 @@ public sealed class DecisionTests
     }
 
     [Fact]
-    public void Enrolments_in_any_number_become_entries_that_the_log_takes()
+    public void Registrations_in_any_number_become_entries_that_the_log_takes()
     {
         const int elections = 10_000;
         var longName = new string('n', 90);
         var coordinator = CoordinatorHarness.Settled();
-        foreach (var batch in Enumerable.Range(0, elections).Select(number => new Enrolment($"{longName}{number}", 0, PromotionPolicy.Automatic)).Chunk(250))
+        foreach (var batch in Enumerable.Range(0, elections).Select(number => new Registration($"{longName}{number}", 0, PromotionPolicy.Automatic)).Chunk(250))
         {
             foreach (var member in new[] { "a", "b", "c" })
             {
-                coordinator.Receive(member, new SessionMessage.Enrolments([.. batch]));
+                coordinator.Receive(member, new SessionMessage.Registrations([.. batch]));
             }
         }
 
@@ -320,7 +320,7 @@ public sealed class DecisionTests
         coordinator.Clear();
         coordinator.Coordinator.StopCoordinating("deposed");
         Assert.Equal([1, 2, 3], coordinator.Outputs().OfType<CoordinatorOutput.CloseChannel>().Select(close => close.Channel));
-        Assert.All(["a", "b", "c"], member => Assert.Equal(5, Assert.Single(coordinator.SentTo<SessionMessage.Ceased>(member)).RaftTerm));
+        Assert.All(["a", "b", "c"], member => Assert.Equal(5, Assert.Single(coordinator.SentTo<SessionMessage.SteppedDown>(member)).RaftTerm));
 
         coordinator.Clear();
         coordinator.At(10_000).Coordinator.Tick(coordinator.Now);
@@ -351,14 +351,14 @@ public sealed class DecisionTests
     }
 
     /// <summary>A coordinator of elections that a leads, and for which b is a candidate too.</summary>
-    private static (CoordinatorHarness Coordinator, Enrolment[] Elections) LeadingMany(int count)
+    private static (CoordinatorHarness Coordinator, Registration[] Elections) LeadingMany(int count)
     {
         var log = StateBuilder.ThreeCandidates();
-        Enrolment[] all = [.. Enumerable.Range(0, count).Select(number => new Enrolment($"n{number}", 0, PromotionPolicy.Automatic))];
-        log.Apply(new Command.Enrol(StateBuilder.Id("a"), [.. all]), new Command.Enrol(StateBuilder.Id("b"), [.. all]));
-        foreach (var enrolment in all)
+        Registration[] all = [.. Enumerable.Range(0, count).Select(number => new Registration($"n{number}", 0, PromotionPolicy.Automatic))];
+        log.Apply(new Command.Register(StateBuilder.Id("a"), [.. all]), new Command.Register(StateBuilder.Id("b"), [.. all]));
+        foreach (var registration in all)
         {
-            log.Lead("a", election: enrolment.Election);
+            log.Lead("a", election: registration.Election);
         }
 
         return (CoordinatorHarness.Settled(log.Lead("a")), all);

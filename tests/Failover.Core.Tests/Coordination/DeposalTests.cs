@@ -46,7 +46,7 @@ public sealed class DeposalTests
     public void A_leader_is_deposed_only_if_it_was_not_promoted_during_the_wait(bool isPromoted)
     {
         var coordinator = CoordinatorHarness.Settled(Log());
-        coordinator.Receive("c", new SessionMessage.Ask(Force with { AuthorizedAtAuditCount = coordinator.Log.State.Audit.Count }));
+        coordinator.Receive("c", new SessionMessage.CommandRequest(Force with { AuthorizedAtAuditCount = coordinator.Log.State.Audit.Count }));
         coordinator.CommitAll();
         if (isPromoted)
         {
@@ -78,7 +78,7 @@ public sealed class DeposalTests
     {
         var coordinator = CoordinatorHarness.Settled(Log());
         PromoteInBilling(coordinator);
-        coordinator.Receive("c", new SessionMessage.Ask(Force));
+        coordinator.Receive("c", new SessionMessage.CommandRequest(Force));
         coordinator.CommitAll();
 
         var state = coordinator.Until(5_000).Log.State;
@@ -87,7 +87,7 @@ public sealed class DeposalTests
     }
 
     private static StateBuilder Log() => ThreeCandidates().Lead("a").Apply(
-        new Command.Enrol(Id("a"), [new Enrolment("billing", 0, PromotionPolicy.Automatic)]),
+        new Command.Register(Id("a"), [new Registration("billing", 0, PromotionPolicy.Automatic)]),
         new Command.SetPause("billing", Operator("bob", "pause"), null));
 
     private static void PromoteInBilling(CoordinatorHarness coordinator)

@@ -37,8 +37,8 @@ public sealed class EntrySizerTests
         var coordinator = CoordinatorHarness.Settled(log);
         coordinator.Coordinator.CommandsPerEntry = 16;
 
-        coordinator.Receive("a", new SessionMessage.Enrolments(
-            [.. Enumerable.Range(0, 40).Select(number => new Enrolment($"e{number}", 0, PromotionPolicy.Automatic))]));
+        coordinator.Receive("a", new SessionMessage.Registrations(
+            [.. Enumerable.Range(0, 40).Select(number => new Registration($"e{number}", 0, PromotionPolicy.Automatic))]));
         coordinator.Commit();
         coordinator.At(400).Coordinator.Tick(coordinator.Now);
 

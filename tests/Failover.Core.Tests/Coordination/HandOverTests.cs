@@ -12,7 +12,7 @@ public sealed class HandOverTests
         var refused = coordinator.Ask(new OperatorCommand.HandOverLeadership("e", "b", new OperatorNote("app", null, "k", OperatorNote.Application)));
         Assert.Contains("only an operator hands it over", refused.Message, StringComparison.Ordinal);
 
-        coordinator.Receive("b", new SessionMessage.Ask(new OperatorCommand.HandOverLeadership("e", "b", Operator("ann", "h"))));
+        coordinator.Receive("b", new SessionMessage.CommandRequest(new OperatorCommand.HandOverLeadership("e", "b", Operator("ann", "h"))));
         coordinator.CommitAll();
         coordinator.Receive("a", new SessionMessage.Released("e", 1, VacancyCause.HandedOver, null, 0));
         coordinator.CommitAll();
@@ -32,7 +32,7 @@ public sealed class HandOverTests
         Assert.Contains("the policy of e would ask operators", refused.Message, StringComparison.Ordinal);
         Assert.Null(coordinator.Log.Election.HandOver);
 
-        coordinator.Receive("b", new SessionMessage.Ask(new OperatorCommand.HandOverLeadership("e", target, Operator("ann", "h"))));
+        coordinator.Receive("b", new SessionMessage.CommandRequest(new OperatorCommand.HandOverLeadership("e", target, Operator("ann", "h"))));
         coordinator.CommitAll();
         Assert.NotNull(coordinator.Log.Election.HandOver);
     }
@@ -41,7 +41,7 @@ public sealed class HandOverTests
     public void An_application_hands_over_within_the_limits_of_the_policy()
     {
         var coordinator = CoordinatorHarness.Settled(LedByA(new PromotionPolicy { Name = PromotionPolicy.WithinLimitsName, MostPromotions = 3 }));
-        coordinator.Receive("b", new SessionMessage.Ask(new OperatorCommand.HandOverLeadership("e", "b", new OperatorNote("app", null, "k", OperatorNote.Application))));
+        coordinator.Receive("b", new SessionMessage.CommandRequest(new OperatorCommand.HandOverLeadership("e", "b", new OperatorNote("app", null, "k", OperatorNote.Application))));
         coordinator.CommitAll();
         Assert.Equal("b", coordinator.Log.Election.HandOver?.Target);
     }
@@ -50,7 +50,7 @@ public sealed class HandOverTests
     public void A_hand_over_ends_when_its_successor_needs_approval_by_then()
     {
         var coordinator = CoordinatorHarness.Settled(LedByA(PromotionPolicy.Automatic));
-        coordinator.Receive("c", new SessionMessage.Ask(new OperatorCommand.HandOverLeadership("e", "b", Operator("ann", "h"))));
+        coordinator.Receive("c", new SessionMessage.CommandRequest(new OperatorCommand.HandOverLeadership("e", "b", Operator("ann", "h"))));
         coordinator.CommitAll();
         coordinator.Ask(new OperatorCommand.SetPolicy("e", Approved(2), Operator("root", "two")));
         coordinator.Receive("a", new SessionMessage.Released("e", 1, VacancyCause.HandedOver, null, 0));
@@ -68,7 +68,7 @@ public sealed class HandOverTests
     public void A_hand_over_ends_when_its_election_was_paused_before_the_leader_released()
     {
         var coordinator = CoordinatorHarness.Settled(LedByA(PromotionPolicy.Automatic));
-        coordinator.Receive("c", new SessionMessage.Ask(new OperatorCommand.HandOverLeadership("e", "b", Operator("ann", "h"))));
+        coordinator.Receive("c", new SessionMessage.CommandRequest(new OperatorCommand.HandOverLeadership("e", "b", Operator("ann", "h"))));
         coordinator.CommitAll();
         coordinator.Ask(new OperatorCommand.PauseElection("e", null, Operator("root", "halt")));
         coordinator.Receive("a", new SessionMessage.Released("e", 1, VacancyCause.HandedOver, null, 0));
@@ -88,7 +88,7 @@ public sealed class HandOverTests
     public void A_hand_over_whose_approved_target_dies_promotes_nobody_else()
     {
         var coordinator = CoordinatorHarness.Settled(LedByA(Approved()));
-        coordinator.Receive("c", new SessionMessage.Ask(new OperatorCommand.HandOverLeadership("e", "b", Operator("ann", "h"))));
+        coordinator.Receive("c", new SessionMessage.CommandRequest(new OperatorCommand.HandOverLeadership("e", "b", Operator("ann", "h"))));
         coordinator.CommitAll();
         coordinator.Clear();
         coordinator.Lose("b");
@@ -99,7 +99,7 @@ public sealed class HandOverTests
 
         Assert.Null(coordinator.Log.Election.HandOver);
         Assert.Equal(Id("a"), coordinator.Log.Request.Candidate);
-        var answer = Assert.Single(coordinator.SentTo<SessionMessage.Answer>("c")).Result;
+        var answer = Assert.Single(coordinator.SentTo<SessionMessage.CommandResponse>("c")).Result;
         Assert.Equal((OperatorOutcome.Conflict, "b can not be promoted any more: it has no session"), (answer.Outcome, answer.Message));
     }
 }

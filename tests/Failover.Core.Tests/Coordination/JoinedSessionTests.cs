@@ -53,7 +53,7 @@ public sealed class JoinedSessionTests
 
         Greet(coordinator, Joined with { Id = new SessionId("x", 7), Process = Guid.NewGuid() }, channel: 10);
 
-        var refusal = Assert.IsType<SessionMessage.NotWelcome>(coordinator.Take<CoordinatorOutput.Send>()!.Message);
+        var refusal = Assert.IsType<SessionMessage.Rejected>(coordinator.Take<CoordinatorOutput.Send>()!.Message);
         Assert.Contains("another process named 'x' has a session", refusal.Reason, StringComparison.Ordinal);
         Assert.Equal(Joined.Process, coordinator.Log.State.SessionOf("x")!.Process);
     }
@@ -66,7 +66,7 @@ public sealed class JoinedSessionTests
         Greet(coordinator, StateBuilder.Session("b", 7) with { IsJoined = true });
 
         Assert.Contains(
-            "is the name of a voter", Assert.Single(Said<SessionMessage.NotWelcome>(coordinator)).Reason, StringComparison.Ordinal);
+            "is the name of a voter", Assert.Single(Said<SessionMessage.Rejected>(coordinator)).Reason, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -76,7 +76,7 @@ public sealed class JoinedSessionTests
 
         coordinator.Receive("x", new SessionMessage.Hello(Joined) { Origin = "another" }, Channel);
 
-        Assert.Contains("reinitialized", Assert.Single(Said<SessionMessage.NotWelcome>(coordinator)).Reason, StringComparison.Ordinal);
+        Assert.Contains("reinitialized", Assert.Single(Said<SessionMessage.Rejected>(coordinator)).Reason, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -104,7 +104,7 @@ public sealed class JoinedSessionTests
 
         var evidence = coordinator.Log.Request.Evidence;
         Assert.Equal((2, 2, 3), (evidence.Connected, evidence.Quorum, evidence.Members));
-        Assert.Empty(Said<SessionMessage.Look>(coordinator));
+        Assert.Empty(Said<SessionMessage.Probe>(coordinator));
     }
 
     private static CoordinatorHarness WithJoined()

@@ -55,7 +55,7 @@ public sealed class LeaseRulesTests
     /// <summary>Also by one that was the only member when its session was opened.</summary>
     [Theory]
     [InlineData(null)]
-    [InlineData(SessionState.Nowhere)]
+    [InlineData(SessionState.LocalEndPoint)]
     public void Rule6_a_coordinator_that_is_greeted_by_such_a_process_measures_it(string? endPoint)
     {
         var coordinator = Led(StateBuilder.Session("a") with { EndPoint = endPoint });
@@ -130,7 +130,7 @@ public sealed class LeaseRulesTests
         var lease = LeaseRules.Of(TimeSpan.FromSeconds(2), 0.02, expiryOnly);
         var log = new StateBuilder().Apply(
             new Command.OpenSession(StateBuilder.Session("c") with { EndPoint = null, Lease = lease }),
-            new Command.Enrol(StateBuilder.Id("c"), leads ? [new Enrolment("e", 0, PromotionPolicy.Automatic)] : []));
+            new Command.Register(StateBuilder.Id("c"), leads ? [new Registration("e", 0, PromotionPolicy.Automatic)] : []));
         var coordinator = new CoordinatorHarness(leads ? log.Lead("c") : log, isOnlyVoter: true);
         coordinator.Become();
 
@@ -156,7 +156,7 @@ public sealed class LeaseRulesTests
         foreach (var member in new[] { "a", "b", "c" })
         {
             log.Apply(new Command.OpenSession(sessions.FirstOrDefault(session => session.Id.Member == member) ?? StateBuilder.Session(member)));
-            log.Apply(new Command.Enrol(StateBuilder.Id(member), [new Enrolment("e", 0, PromotionPolicy.Automatic)]));
+            log.Apply(new Command.Register(StateBuilder.Id(member), [new Registration("e", 0, PromotionPolicy.Automatic)]));
         }
 
         return CoordinatorHarness.Settled(log.Lead(leader), confirmsCrashes);

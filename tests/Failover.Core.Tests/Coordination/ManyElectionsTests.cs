@@ -12,17 +12,17 @@ public sealed class ManyElectionsTests
     private static readonly string[] Names = [.. Enumerable.Range(0, Count).Select(number => $"e{number:D4}")];
 
     [Fact]
-    public void Enrolments_take_several_entries_and_a_failed_one_loses_none()
+    public void Registrations_take_several_entries_and_a_failed_one_loses_none()
     {
         var coordinator = CoordinatorHarness.Settled(Sessions());
-        Announce(coordinator, _ => Enrolments(PromotionPolicy.Automatic));
+        Announce(coordinator, _ => Registrations(PromotionPolicy.Automatic));
         coordinator.Commit();
         coordinator.Fail();
         coordinator.Coordinator.Tick(coordinator.At(50).Now);
 
         while (coordinator.Proposed().Any())
         {
-            Assert.InRange(coordinator.Commit().OfType<Command.Enrol>().Sum(enrol => enrol.Enrolments.Length), 0, MemberReports.EnrolmentsPerEntry);
+            Assert.InRange(coordinator.Commit().OfType<Command.Register>().Sum(register => register.Enrolments.Length), 0, MemberReports.RegistrationsPerEntry);
         }
 
         Assert.All(Elections(coordinator), election => Assert.Equal(Members, election.Candidates.Keys));
@@ -30,10 +30,10 @@ public sealed class ManyElectionsTests
     }
 
     [Fact]
-    public void A_preferred_member_is_waited_for_while_its_enrolment_waits_for_room()
+    public void A_preferred_member_is_waited_for_while_its_registration_waits_for_room()
     {
         var coordinator = CoordinatorHarness.Settled(Sessions());
-        Announce(coordinator, member => member == "b" ? Enrolments(PromotionPolicy.Automatic, 9).Reverse() : Enrolments(PromotionPolicy.Automatic));
+        Announce(coordinator, member => member == "b" ? Registrations(PromotionPolicy.Automatic, 9).Reverse() : Registrations(PromotionPolicy.Automatic));
         coordinator.Commit();
 
         // Longer than a new election waits for members that have said nothing.
@@ -43,10 +43,10 @@ public sealed class ManyElectionsTests
     }
 
     [Fact]
-    public void Nobody_is_promoted_under_a_policy_that_waiting_enrolments_replace()
+    public void Nobody_is_promoted_under_a_policy_that_waiting_registrations_replace()
     {
-        var coordinator = CoordinatorHarness.Settled(Enrolled());
-        Announce(coordinator, _ => Enrolments(Approved()));
+        var coordinator = CoordinatorHarness.Settled(Registered());
+        Announce(coordinator, _ => Registrations(Approved()));
         coordinator.Receive("a", new SessionMessage.Released(Names[0], 1, VacancyCause.Resigned, null, 10_000));
         coordinator.CommitAll();
 
@@ -57,15 +57,15 @@ public sealed class ManyElectionsTests
     [Fact]
     public void A_member_that_returns_has_its_say_on_policies_before_they_change()
     {
-        var coordinator = CoordinatorHarness.Settled(Enrolled());
-        Announce(coordinator, member => Enrolments(member == "b" ? PromotionPolicy.Automatic : Approved()));
+        var coordinator = CoordinatorHarness.Settled(Registered());
+        Announce(coordinator, member => Registrations(member == "b" ? PromotionPolicy.Automatic : Approved()));
         coordinator.CommitAll();
         coordinator.Crash("b");
         coordinator.Greet("b", incarnation: 2);
         coordinator.Answer(refused: false, ProcessOf("b", 2));
         coordinator.CommitAll();
 
-        coordinator.Receive("b", new SessionMessage.Enrolments([.. Enrolments(PromotionPolicy.Automatic)]) { IsLast = true });
+        coordinator.Receive("b", new SessionMessage.Registrations([.. Registrations(PromotionPolicy.Automatic)]) { IsLast = true });
         coordinator.CommitAll();
 
         Assert.All(Elections(coordinator), election =>
@@ -75,12 +75,12 @@ public sealed class ManyElectionsTests
     [Fact]
     public void The_last_seat_is_filled_however_often_those_before_it_are_due()
     {
-        var log = Enrolled().Apply([.. Names[..^1].Select(name => new Command.SetPause(name, By(name), null))]);
+        var log = Registered().Apply([.. Names[..^1].Select(name => new Command.SetPause(name, By(name), null))]);
         var coordinator = CoordinatorHarness.Settled(log);
         var leader = Elections(coordinator)[^1].Leader!.Value.Member;
         coordinator.Receive(leader, new SessionMessage.Released(Names[^1], 1, VacancyCause.Resigned, null, 0));
 
-        for (var round = 0; round <= Count / ElectionVisits.MostPerRound; round++)
+        for (var round = 0; round <= Count / ElectionScan.MaxPerRound; round++)
         {
             // News of a candidate make every election due again.
             coordinator.Receive("b", new SessionMessage.Position(Names[0], round));
@@ -95,12 +95,12 @@ public sealed class ManyElectionsTests
     [Fact]
     public void A_round_that_breaks_off_goes_on_at_once()
     {
-        var coordinator = CoordinatorHarness.Settled(Enrolled());
+        var coordinator = CoordinatorHarness.Settled(Registered());
         coordinator.Renew("a", unfit: "its disk is slow");
         coordinator.CommitAll();
-        Assert.Equal(ElectionVisits.MostPerRound, coordinator.SentTo<SessionMessage.Release>("a").Count());
+        Assert.Equal(ElectionScan.MaxPerRound, coordinator.SentTo<SessionMessage.Release>("a").Count());
 
-        for (var round = 0; round < Count / ElectionVisits.MostPerRound; round++)
+        for (var round = 0; round < Count / ElectionScan.MaxPerRound; round++)
         {
             Assert.Equal(coordinator.Now, coordinator.Coordinator.WakeAt);
             coordinator.Coordinator.Tick(coordinator.Now);
@@ -113,18 +113,18 @@ public sealed class ManyElectionsTests
     private static StateBuilder Sessions() => new StateBuilder().Apply([.. Members.Select(member => new Command.OpenSession(Session(member)))]);
 
     /// <summary>All members are candidates everywhere, and a leads everything.</summary>
-    private static StateBuilder Enrolled() => Sessions()
-        .Apply([.. Members.Select(member => new Command.Enrol(Id(member), [.. Enrolments(PromotionPolicy.Automatic)]))])
+    private static StateBuilder Registered() => Sessions()
+        .Apply([.. Members.Select(member => new Command.Register(Id(member), [.. Registrations(PromotionPolicy.Automatic)]))])
         .Apply([.. Names.Select(name => new Command.Promote(name, 0, Id("a")))]);
 
-    private static IEnumerable<Enrolment> Enrolments(PromotionPolicy policy, int priority = 0) =>
-        Names.Select(name => new Enrolment(name, priority, policy));
+    private static IEnumerable<Registration> Registrations(PromotionPolicy policy, int priority = 0) =>
+        Names.Select(name => new Registration(name, priority, policy));
 
-    private static void Announce(CoordinatorHarness coordinator, Func<string, IEnumerable<Enrolment>> enrolmentsOf)
+    private static void Announce(CoordinatorHarness coordinator, Func<string, IEnumerable<Registration>> registrationsOf)
     {
         foreach (var member in Members)
         {
-            coordinator.Receive(member, new SessionMessage.Enrolments([.. enrolmentsOf(member)]) { IsLast = true });
+            coordinator.Receive(member, new SessionMessage.Registrations([.. registrationsOf(member)]) { IsLast = true });
         }
     }
 

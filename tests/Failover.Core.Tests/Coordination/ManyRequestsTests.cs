@@ -43,7 +43,7 @@ public sealed class ManyRequestsTests
         var log = ThreeCandidates().Lead("a");
         foreach (var member in new[] { "a", "b", "c" })
         {
-            log.Apply(new Command.Enrol(Id(member), [.. Elections.Select(name => new Enrolment(name, 0, Approved()))]));
+            log.Apply(new Command.Register(Id(member), [.. Elections.Select(name => new Registration(name, 0, Approved()))]));
         }
 
         Array.ForEach(Elections, name => log.Lead("a", election: name));

@@ -40,16 +40,16 @@ public sealed class MemberLimitTests
     public void A_cluster_has_only_so_many_elections_and_the_audit_trail_says_who_wanted_more()
     {
         // As b is drained, nobody is promoted meanwhile.
-        var elections = Enumerable.Range(0, MemberLimits.Elections - 2).Select(number => new Enrolment($"n{number}", 0, PromotionPolicy.Automatic));
-        var coordinator = CoordinatorHarness.Settled(ThreeCandidates().Lead("a").Apply(new Command.Drain("b", By("d")), new Command.Enrol(Id("b"), [.. elections])));
-        coordinator.Receive("b", new SessionMessage.Enrolments([new Enrolment("last", 0, PromotionPolicy.Automatic)]));
+        var elections = Enumerable.Range(0, MemberLimits.Elections - 2).Select(number => new Registration($"n{number}", 0, PromotionPolicy.Automatic));
+        var coordinator = CoordinatorHarness.Settled(ThreeCandidates().Lead("a").Apply(new Command.Drain("b", By("d")), new Command.Register(Id("b"), [.. elections])));
+        coordinator.Receive("b", new SessionMessage.Registrations([new Registration("last", 0, PromotionPolicy.Automatic)]));
         coordinator.CommitAll();
         Assert.Equal(MemberLimits.Elections, coordinator.Log.State.Elections.Count);
         Assert.DoesNotContain(coordinator.Log.State.Audit.Records, record => record.Refused);
 
-        coordinator.Receive("b", new SessionMessage.Enrolments([new Enrolment("more", 0, PromotionPolicy.Automatic), new Enrolment("n7", 5, PromotionPolicy.Automatic)]));
-        coordinator.Receive("b", new SessionMessage.Enrolments([new Enrolment("still-more", 0, PromotionPolicy.Automatic)]));
-        coordinator.Receive("a", new SessionMessage.Enrolments([new Enrolment("n7", 3, PromotionPolicy.Automatic)]));
+        coordinator.Receive("b", new SessionMessage.Registrations([new Registration("more", 0, PromotionPolicy.Automatic), new Registration("n7", 5, PromotionPolicy.Automatic)]));
+        coordinator.Receive("b", new SessionMessage.Registrations([new Registration("still-more", 0, PromotionPolicy.Automatic)]));
+        coordinator.Receive("a", new SessionMessage.Registrations([new Registration("n7", 3, PromotionPolicy.Automatic)]));
         coordinator.CommitAll();
 
         Assert.Equal(MemberLimits.Elections, coordinator.Log.State.Elections.Count);
@@ -64,11 +64,11 @@ public sealed class MemberLimitTests
     public void An_election_needs_a_name_that_is_one()
     {
         var coordinator = CoordinatorHarness.Settled();
-        coordinator.Receive("b", new SessionMessage.Enrolments(
+        coordinator.Receive("b", new SessionMessage.Registrations(
         [
-            new Enrolment(new string('x', 100_000), 0, PromotionPolicy.Automatic),
-            new Enrolment("long-policy", 0, PromotionPolicy.Automatic with { Name = new string('x', 100_000) }),
-            new Enrolment("fine", 0, PromotionPolicy.Automatic),
+            new Registration(new string('x', 100_000), 0, PromotionPolicy.Automatic),
+            new Registration("long-policy", 0, PromotionPolicy.Automatic with { Name = new string('x', 100_000) }),
+            new Registration("fine", 0, PromotionPolicy.Automatic),
         ]));
         coordinator.CommitAll();
 
@@ -77,24 +77,24 @@ public sealed class MemberLimitTests
     }
 
     [Fact]
-    public void Of_two_enrolments_in_one_election_the_later_counts()
+    public void Of_two_registrations_in_one_election_the_later_counts()
     {
         var coordinator = CoordinatorHarness.Settled();
-        coordinator.Receive("b", new SessionMessage.Enrolments([new Enrolment("e", 1, PromotionPolicy.Automatic), new Enrolment("e", 2, PromotionPolicy.Automatic)]));
+        coordinator.Receive("b", new SessionMessage.Registrations([new Registration("e", 1, PromotionPolicy.Automatic), new Registration("e", 2, PromotionPolicy.Automatic)]));
         coordinator.CommitAll();
 
         Assert.Equal(2, coordinator.Log.Election.Candidates["b"].Priority);
     }
 
     [Fact]
-    public void What_is_said_of_elections_that_nobody_enrolled_in_is_not_kept()
+    public void What_is_said_of_elections_that_nobody_registered_in_is_not_kept()
     {
         var coordinator = CoordinatorHarness.Settled(ThreeCandidates().Lead("c"));
         coordinator.Receive("a", new SessionMessage.Released("later", 1, VacancyCause.Resigned, null, 0));
         coordinator.Receive("b", new SessionMessage.Position("later", 7));
         foreach (var member in new[] { "a", "b", "c" })
         {
-            coordinator.Receive(member, new SessionMessage.Enrolments([new Enrolment("later", 0, PromotionPolicy.Automatic)]));
+            coordinator.Receive(member, new SessionMessage.Registrations([new Registration("later", 0, PromotionPolicy.Automatic)]));
         }
 
         // Not b, which would be ahead; and a, which would have released.
@@ -103,12 +103,12 @@ public sealed class MemberLimitTests
     }
 
     [Fact]
-    public void A_position_counts_that_comes_before_the_log_has_the_enrolment()
+    public void A_position_counts_that_comes_before_the_log_has_the_registration()
     {
         var coordinator = CoordinatorHarness.Settled();
         foreach (var (member, position) in new[] { ("a", 1), ("b", 7), ("c", 2) })
         {
-            coordinator.Receive(member, new SessionMessage.Enrolments([new Enrolment("new", 0, PromotionPolicy.Automatic)]));
+            coordinator.Receive(member, new SessionMessage.Registrations([new Registration("new", 0, PromotionPolicy.Automatic)]));
             coordinator.Receive(member, new SessionMessage.Position("new", position));
         }
 
@@ -142,10 +142,10 @@ public sealed class MemberLimitTests
             link.SentConfirmation(number, TimeSpan.FromMilliseconds(number));
         }
 
-        Assert.False(link.NoteConfirmedBack(5, TimeSpan.Zero));
-        Assert.Null(link.ConfirmedBackAt);
-        Assert.True(link.NoteConfirmedBack(6, TimeSpan.Zero));
-        Assert.Equal(TimeSpan.FromMilliseconds(6), link.ConfirmedBackAt);
+        Assert.False(link.RecordAcknowledgement(5, TimeSpan.Zero));
+        Assert.Null(link.LastAcknowledged);
+        Assert.True(link.RecordAcknowledgement(6, TimeSpan.Zero));
+        Assert.Equal(TimeSpan.FromMilliseconds(6), link.LastAcknowledged);
     }
 
     [Fact]
@@ -155,25 +155,25 @@ public sealed class MemberLimitTests
         var coordinator = CoordinatorHarness.Settled(ThreeCandidates().Lead("a"));
         var reason = new string('r', 1_000);
         var sent = 0;
-        while (!coordinator.SentTo<SessionMessage.Answer>("b").Any())
+        while (!coordinator.SentTo<SessionMessage.CommandResponse>("b").Any())
         {
             for (var batch = 0; batch < 1_000; batch++)
             {
-                coordinator.Receive("b", new SessionMessage.Ask(new OperatorCommand.DrainMember("b", Operator("ann", $"k{sent++}", reason))));
+                coordinator.Receive("b", new SessionMessage.CommandRequest(new OperatorCommand.DrainMember("b", Operator("ann", $"k{sent++}", reason))));
             }
         }
 
         Assert.InRange(sent, 10_000, 40_000);
-        var refusal = coordinator.SentTo<SessionMessage.Answer>("b").First().Result;
+        var refusal = coordinator.SentTo<SessionMessage.CommandResponse>("b").First().Result;
         Assert.Equal((OperatorOutcome.Unavailable, true), (refusal.Outcome, refusal.IsDryRun));
         Assert.Contains("too many commands from b are pending", refusal.Message, StringComparison.Ordinal);
 
         // Not so for what waits already, and is sent again after a reconnection, nor for another member.
         coordinator.Clear();
-        coordinator.Receive("b", new SessionMessage.Ask(new OperatorCommand.DrainMember("b", Operator("ann", "k0", reason))));
-        coordinator.Receive("c", new SessionMessage.Ask(new OperatorCommand.UndrainMember("b", Operator("ann", "other"))));
-        Assert.Empty(coordinator.SentTo<SessionMessage.Answer>("b"));
-        Assert.Empty(coordinator.SentTo<SessionMessage.Answer>("c"));
+        coordinator.Receive("b", new SessionMessage.CommandRequest(new OperatorCommand.DrainMember("b", Operator("ann", "k0", reason))));
+        coordinator.Receive("c", new SessionMessage.CommandRequest(new OperatorCommand.UndrainMember("b", Operator("ann", "other"))));
+        Assert.Empty(coordinator.SentTo<SessionMessage.CommandResponse>("b"));
+        Assert.Empty(coordinator.SentTo<SessionMessage.CommandResponse>("c"));
     }
 
     [Fact]
@@ -184,10 +184,10 @@ public sealed class MemberLimitTests
         for (var number = 0; number < commands; number++)
         {
             // Each of these characters takes six bytes in the log.
-            coordinator.Receive("b", new SessionMessage.Ask(new OperatorCommand.DrainMember("b", Operator("ann", $"k{number}", new string('ä', 1_024)))));
+            coordinator.Receive("b", new SessionMessage.CommandRequest(new OperatorCommand.DrainMember("b", Operator("ann", $"k{number}", new string('ä', 1_024)))));
         }
 
-        while (coordinator.SentTo<SessionMessage.Answer>("b").Count() < commands)
+        while (coordinator.SentTo<SessionMessage.CommandResponse>("b").Count() < commands)
         {
             Assert.InRange(CoreCodec.Encode(new LogEntry("c", default, [.. coordinator.Commit()])).Length, 1, 2 * 1024 * 1024);
         }
@@ -234,7 +234,7 @@ public sealed class MemberLimitTests
         };
         coordinator.Receive("b", new SessionMessage.Hello(described));
 
-        Assert.Contains("'b'", Assert.Single(coordinator.SentTo<SessionMessage.NotWelcome>("b")).Reason, StringComparison.Ordinal);
+        Assert.Contains("'b'", Assert.Single(coordinator.SentTo<SessionMessage.Rejected>("b")).Reason, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -248,7 +248,7 @@ public sealed class MemberLimitTests
         }
 
         // For the session that it wants, and for the one that it seems to have left.
-        Assert.InRange(coordinator.Outputs().OfType<CoordinatorOutput.Probe>().Count(), 2, 2 * MemberLimits.Dials);
-        Assert.NotEmpty(coordinator.SentTo<SessionMessage.NotWelcome>("b"));
+        Assert.InRange(coordinator.Outputs().OfType<CoordinatorOutput.Probe>().Count(), 2, 2 * MemberLimits.Probes);
+        Assert.NotEmpty(coordinator.SentTo<SessionMessage.Rejected>("b"));
     }
 }

@@ -58,28 +58,28 @@ public sealed class NonVoterCommandTests
         var coordinator = Start(NonVoterCommands.None);
         var by = new OperatorNote("x", null, "k", OperatorNote.Application);
 
-        coordinator.Receive("x", new SessionMessage.Ask(new OperatorCommand.HandOverLeadership("own", "b", by)));
+        coordinator.Receive("x", new SessionMessage.CommandRequest(new OperatorCommand.HandOverLeadership("own", "b", by)));
         coordinator.CommitAll();
         coordinator.Receive("x", new SessionMessage.Released("own", 1, VacancyCause.HandedOver, null, 0));
         coordinator.Until(500);
 
-        Assert.True(Assert.Single(coordinator.SentTo<SessionMessage.Answer>("x")).Result.Done);
+        Assert.True(Assert.Single(coordinator.SentTo<SessionMessage.CommandResponse>("x")).Result.Done);
         Assert.Equal(Id("b"), coordinator.Log.State.Elections["own"].Leader);
     }
 
     private static bool IsRejected(NonVoterCommands setting, OperatorCommand command, string sender)
     {
         var coordinator = Start(setting);
-        coordinator.Receive(sender, new SessionMessage.Ask(command));
-        return coordinator.SentTo<SessionMessage.Answer>(sender)
+        coordinator.Receive(sender, new SessionMessage.CommandRequest(command));
+        return coordinator.SentTo<SessionMessage.CommandResponse>(sender)
             .Any(answer => answer.Result.Message.Contains(nameof(NonVoterCommands), StringComparison.Ordinal));
     }
 
     private static CoordinatorHarness Start(NonVoterCommands setting)
     {
-        var own = new Enrolment("own", 0, PromotionPolicy.Automatic);
+        var own = new Registration("own", 0, PromotionPolicy.Automatic);
         var log = ThreeCandidates().Lead("a")
-            .Apply(new Command.OpenSession(NonVoter), new Command.Enrol(Id("x"), [own]), new Command.Enrol(Id("b"), [own]))
+            .Apply(new Command.OpenSession(NonVoter), new Command.Register(Id("x"), [own]), new Command.Register(Id("b"), [own]))
             .Lead("x", election: "own");
         var coordinator = CoordinatorHarness.Settled(log, nonVoterCommands: setting);
         coordinator.Receive("x", new SessionMessage.Hello(NonVoter));

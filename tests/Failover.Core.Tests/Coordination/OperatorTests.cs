@@ -10,13 +10,13 @@ public sealed class OperatorTests
     public void A_resignation_frees_the_seat_and_leaves_the_rest_to_the_policy()
     {
         var coordinator = CoordinatorHarness.Settled(LedByA(Approved()));
-        coordinator.Receive("b", new SessionMessage.Ask(new OperatorCommand.ResignLeader("e", Operator("ann", "r"))));
+        coordinator.Receive("b", new SessionMessage.CommandRequest(new OperatorCommand.ResignLeader("e", Operator("ann", "r"))));
         coordinator.CommitAll();
         Assert.Equal(VacancyCause.Operator, Assert.Single(coordinator.SentTo<SessionMessage.Release>("a")).Cause);
 
         coordinator.Receive("a", new SessionMessage.Released("e", 1, VacancyCause.Operator, null, 0));
         coordinator.CommitAll();
-        Assert.Contains("a no longer leads e", Assert.Single(coordinator.SentTo<SessionMessage.Answer>("b")).Result.Message, StringComparison.Ordinal);
+        Assert.Contains("a no longer leads e", Assert.Single(coordinator.SentTo<SessionMessage.CommandResponse>("b")).Result.Message, StringComparison.Ordinal);
         Assert.Equal(10_000, coordinator.Log.Election.Quarantined["a"].DurationMs);
         coordinator.See("a", Reachability.Answers);
         Assert.Equal(Id("b"), coordinator.Log.Request.Candidate);
@@ -43,7 +43,7 @@ public sealed class OperatorTests
 
         Assert.All(commands, command => Assert.Equal((OperatorOutcome.Stale, "expectedTerm"), (coordinator.Ask(command).Outcome, coordinator.Log.State.Results[command.By.Key].Field)));
         Assert.Null(coordinator.Log.Election.HandOver);
-        coordinator.Receive("b", new SessionMessage.Ask(new OperatorCommand.HandOverLeadership("e", "b", Operator("ann", "now")) { ExpectedTerm = 1 }));
+        coordinator.Receive("b", new SessionMessage.CommandRequest(new OperatorCommand.HandOverLeadership("e", "b", Operator("ann", "now")) { ExpectedTerm = 1 }));
         coordinator.CommitAll();
         Assert.Equal("b", coordinator.Log.Election.HandOver?.Target);
     }
@@ -53,8 +53,8 @@ public sealed class OperatorTests
     {
         var coordinator = CoordinatorHarness.Settled(LedByA(Approved()));
         var seen = coordinator.Log.Election.PolicyRevision;
-        coordinator.Receive("b", new SessionMessage.Ask(new OperatorCommand.SetPolicy("e", Approved(2), Operator("ann", "p1")) { ExpectedRevision = seen }));
-        coordinator.Receive("c", new SessionMessage.Ask(new OperatorCommand.SetPolicy("e", Approved(3), Operator("bob", "p2")) { ExpectedRevision = seen }));
+        coordinator.Receive("b", new SessionMessage.CommandRequest(new OperatorCommand.SetPolicy("e", Approved(2), Operator("ann", "p1")) { ExpectedRevision = seen }));
+        coordinator.Receive("c", new SessionMessage.CommandRequest(new OperatorCommand.SetPolicy("e", Approved(3), Operator("bob", "p2")) { ExpectedRevision = seen }));
         coordinator.CommitAll();
 
         Assert.Equal(OperatorOutcome.Done, coordinator.Log.State.Results["p1"].Outcome);
@@ -69,14 +69,14 @@ public sealed class OperatorTests
     {
         var coordinator = CoordinatorHarness.Settled(LedByA(Approved()));
         OperatorNote By(string digest) => Operator("ann", "same") with { Digest = digest };
-        coordinator.Receive("b", new SessionMessage.Ask(new OperatorCommand.DrainMember("b", By("drain"))));
-        coordinator.Receive("c", new SessionMessage.Ask(new OperatorCommand.DrainMember("b", By("drain"))));
-        coordinator.Receive("a", new SessionMessage.Ask(new OperatorCommand.DrainMember("c", By("another"))));
+        coordinator.Receive("b", new SessionMessage.CommandRequest(new OperatorCommand.DrainMember("b", By("drain"))));
+        coordinator.Receive("c", new SessionMessage.CommandRequest(new OperatorCommand.DrainMember("b", By("drain"))));
+        coordinator.Receive("a", new SessionMessage.CommandRequest(new OperatorCommand.DrainMember("c", By("another"))));
         coordinator.CommitAll();
 
-        Assert.Equal(OperatorOutcome.Done, Assert.Single(coordinator.SentTo<SessionMessage.Answer>("b")).Result.Outcome);
-        Assert.Equal(OperatorOutcome.Done, Assert.Single(coordinator.SentTo<SessionMessage.Answer>("c")).Result.Outcome);
-        var other = Assert.Single(coordinator.SentTo<SessionMessage.Answer>("a")).Result;
+        Assert.Equal(OperatorOutcome.Done, Assert.Single(coordinator.SentTo<SessionMessage.CommandResponse>("b")).Result.Outcome);
+        Assert.Equal(OperatorOutcome.Done, Assert.Single(coordinator.SentTo<SessionMessage.CommandResponse>("c")).Result.Outcome);
+        var other = Assert.Single(coordinator.SentTo<SessionMessage.CommandResponse>("a")).Result;
         Assert.Equal((OperatorOutcome.Invalid, "Idempotency-Key"), (other.Outcome, other.Field));
         Assert.Null(coordinator.Log.State.Members["c"].Drained);
     }
@@ -130,7 +130,7 @@ public sealed class OperatorTests
     public void Force_asks_a_live_leader_first_and_then_promotes_what_was_asked()
     {
         var coordinator = CoordinatorHarness.Settled(LedByA(Approved()).Apply(new Command.Drain("b", By("d"))));
-        coordinator.Receive("c", new SessionMessage.Ask(new OperatorCommand.PromoteMember("e", 1, "b", true, Operator("ann", "f"))));
+        coordinator.Receive("c", new SessionMessage.CommandRequest(new OperatorCommand.PromoteMember("e", 1, "b", true, Operator("ann", "f"))));
         coordinator.CommitAll();
         Assert.Single(coordinator.SentTo<SessionMessage.Release>("a"));
         Assert.Null(coordinator.Log.State.Find(Id("a"))!.Deposed);
@@ -138,14 +138,14 @@ public sealed class OperatorTests
         coordinator.Receive("a", new SessionMessage.Released("e", 1, VacancyCause.HandedOver, null, 0));
         coordinator.CommitAll();
         Assert.Equal((Id("b"), true), (coordinator.Log.Election.Leader, coordinator.Log.Election.IsForced));
-        Assert.True(Assert.Single(coordinator.SentTo<SessionMessage.Answer>("c")).Result.Done);
+        Assert.True(Assert.Single(coordinator.SentTo<SessionMessage.CommandResponse>("c")).Result.Done);
     }
 
     [Fact]
     public void Rule7_force_deposes_a_leader_that_does_not_release_and_waits_out_its_lease()
     {
         var coordinator = CoordinatorHarness.Settled(LedByA(Approved()));
-        coordinator.Receive("c", new SessionMessage.Ask(new OperatorCommand.PromoteMember("e", 1, "b", true, Operator("ann", "f"))));
+        coordinator.Receive("c", new SessionMessage.CommandRequest(new OperatorCommand.PromoteMember("e", 1, "b", true, Operator("ann", "f"))));
         coordinator.CommitAll();
         coordinator.Until(2_000);
         Assert.Null(coordinator.Log.State.Find(Id("a"))!.Deposed);
@@ -157,7 +157,7 @@ public sealed class OperatorTests
 
         coordinator.Until(4_250);
         Assert.Equal((Id("b"), VacancyCause.Operator), (coordinator.Log.Election.Leader, coordinator.Log.Election.Cause));
-        Assert.Contains(coordinator.SentTo<SessionMessage.Answer>("c"), answer => answer.Result is { Key: "f", Done: true });
+        Assert.Contains(coordinator.SentTo<SessionMessage.CommandResponse>("c"), answer => answer.Result is { Key: "f", Done: true });
     }
 
     [Fact]

@@ -12,10 +12,10 @@ public sealed class OwnPolicyTests
     public void An_own_policy_is_asked_once_with_the_evidence_and_promotes()
     {
         var coordinator = Crashed(Own);
-        var consult = coordinator.Take<CoordinatorOutput.Consult>()!;
+        var consult = coordinator.Take<CoordinatorOutput.EvaluatePolicy>()!;
         Assert.Equal(("own", "e", 1L, Reachability.Refuses, 1), (consult.Policy, consult.Context.Election, consult.Context.Term, consult.Context.Evidence.OldLeaderAddress, consult.Context.History.Count));
         coordinator.Until(500);
-        Assert.Null(coordinator.Take<CoordinatorOutput.Consult>());
+        Assert.Null(coordinator.Take<CoordinatorOutput.EvaluatePolicy>());
         Assert.True(coordinator.Log.Election.IsVacant);
 
         Decide(coordinator, consult, PromotionVerdict.Promote("c"));
@@ -26,7 +26,7 @@ public sealed class OwnPolicyTests
     public void An_own_policy_may_take_the_best()
     {
         var coordinator = Crashed(Own);
-        Decide(coordinator, coordinator.Take<CoordinatorOutput.Consult>()!, PromotionVerdict.Promote());
+        Decide(coordinator, coordinator.Take<CoordinatorOutput.EvaluatePolicy>()!, PromotionVerdict.Promote());
         Assert.Equal(Id("b"), coordinator.Log.Election.Leader);
     }
 
@@ -36,7 +36,7 @@ public sealed class OwnPolicyTests
     public void A_choice_that_can_not_be_is_for_operators(string choice, string why)
     {
         var coordinator = Crashed(Own);
-        Decide(coordinator, coordinator.Take<CoordinatorOutput.Consult>()!, PromotionVerdict.Promote(choice));
+        Decide(coordinator, coordinator.Take<CoordinatorOutput.EvaluatePolicy>()!, PromotionVerdict.Promote(choice));
 
         Assert.Equal((why, Id("b")), (coordinator.Log.Request.Why, coordinator.Log.Request.Candidate));
     }
@@ -45,7 +45,7 @@ public sealed class OwnPolicyTests
     public void An_own_policy_that_wants_approval_or_failed_is_followed_by_a_request()
     {
         var coordinator = Crashed(Own);
-        Decide(coordinator, coordinator.Take<CoordinatorOutput.Consult>()!, PromotionVerdict.RequireApproval("the policy 'own' failed: boom"));
+        Decide(coordinator, coordinator.Take<CoordinatorOutput.EvaluatePolicy>()!, PromotionVerdict.RequireApproval("the policy 'own' failed: boom"));
         Assert.Equal("the policy 'own' failed: boom", coordinator.Log.Request.Why);
 
         Assert.True(coordinator.Ask(Approve("ann")).Done);
@@ -56,10 +56,10 @@ public sealed class OwnPolicyTests
     public void An_own_policy_that_waits_closes_the_request_and_is_asked_again_when_candidates_change()
     {
         var coordinator = Crashed(Own);
-        Decide(coordinator, coordinator.Take<CoordinatorOutput.Consult>()!, PromotionVerdict.RequireApproval("ask"));
+        Decide(coordinator, coordinator.Take<CoordinatorOutput.EvaluatePolicy>()!, PromotionVerdict.RequireApproval("ask"));
         coordinator.Renew("c", unfit: "disk");
         coordinator.CommitAll();
-        Decide(coordinator, coordinator.Take<CoordinatorOutput.Consult>()!, PromotionVerdict.Wait("not at night"));
+        Decide(coordinator, coordinator.Take<CoordinatorOutput.EvaluatePolicy>()!, PromotionVerdict.Wait("not at night"));
 
         Assert.Null(coordinator.Log.Election.Request);
         Assert.Contains("not at night", Explain(coordinator).Summary, StringComparison.Ordinal);
@@ -80,13 +80,13 @@ public sealed class OwnPolicyTests
     public void An_answer_to_an_older_question_counts_no_more()
     {
         var coordinator = Crashed(Own);
-        var first = coordinator.Take<CoordinatorOutput.Consult>()!;
+        var first = coordinator.Take<CoordinatorOutput.EvaluatePolicy>()!;
         coordinator.Renew("b", unfit: "disk");
         coordinator.CommitAll();
         Decide(coordinator, first, PromotionVerdict.Promote("b"));
         Assert.True(coordinator.Log.Election.IsVacant);
 
-        Decide(coordinator, coordinator.Take<CoordinatorOutput.Consult>()!, PromotionVerdict.Promote());
+        Decide(coordinator, coordinator.Take<CoordinatorOutput.EvaluatePolicy>()!, PromotionVerdict.Promote());
         Assert.Equal(Id("c"), coordinator.Log.Election.Leader);
     }
 
@@ -94,7 +94,7 @@ public sealed class OwnPolicyTests
     public void An_answer_after_the_policy_was_changed_counts_no_more()
     {
         var coordinator = Crashed(Own);
-        var consult = coordinator.Take<CoordinatorOutput.Consult>()!;
+        var consult = coordinator.Take<CoordinatorOutput.EvaluatePolicy>()!;
         coordinator.Ask(new OperatorCommand.SetPolicy("e", Approved(), Operator("root", "k")));
         Decide(coordinator, consult, PromotionVerdict.Promote("c"));
 
@@ -106,15 +106,15 @@ public sealed class OwnPolicyTests
     public void Without_the_policy_the_best_candidate_is_asked()
     {
         var coordinator = Crashed(Own);
-        coordinator.Coordinator.MissesPolicy("own", coordinator.Now);
-        var question = Assert.Single(coordinator.SentTo<SessionMessage.Consult>("b"));
+        coordinator.Coordinator.PolicyUnavailable("own", coordinator.Now);
+        var question = Assert.Single(coordinator.SentTo<SessionMessage.EvaluatePolicy>("b"));
         Assert.Equal(("own", "e", 1L), (question.Policy, question.Context.Election, question.Context.Term));
 
-        coordinator.Receive("c", new SessionMessage.Decided(question.Id, PromotionVerdictKind.Promote, "b", null));
+        coordinator.Receive("c", new SessionMessage.PolicyVerdict(question.Id, PromotionVerdictKind.Promote, "b", null));
         coordinator.CommitAll();
         Assert.True(coordinator.Log.Election.IsVacant);
 
-        coordinator.Receive("b", new SessionMessage.Decided(question.Id, PromotionVerdictKind.Promote, "c", null));
+        coordinator.Receive("b", new SessionMessage.PolicyVerdict(question.Id, PromotionVerdictKind.Promote, "c", null));
         coordinator.CommitAll();
         Assert.Equal(Id("c"), coordinator.Log.Election.Leader);
     }
@@ -123,12 +123,12 @@ public sealed class OwnPolicyTests
     public void Who_was_asked_on_a_channel_that_is_lost_is_asked_again()
     {
         var coordinator = Crashed(Own);
-        coordinator.Coordinator.MissesPolicy("own", coordinator.Now);
+        coordinator.Coordinator.PolicyUnavailable("own", coordinator.Now);
         coordinator.Clear();
         Return(coordinator, "b", hasPolicies: true);
 
-        var question = Assert.Single(coordinator.SentTo<SessionMessage.Consult>("b"));
-        coordinator.Receive("b", new SessionMessage.Decided(question.Id, PromotionVerdictKind.RequireApproval, null, "the policy asks for it"));
+        var question = Assert.Single(coordinator.SentTo<SessionMessage.EvaluatePolicy>("b"));
+        coordinator.Receive("b", new SessionMessage.PolicyVerdict(question.Id, PromotionVerdictKind.RequireApproval, null, "the policy asks for it"));
         coordinator.CommitAll();
         Assert.Equal("the policy asks for it", coordinator.Log.Request.Why);
     }
@@ -141,10 +141,10 @@ public sealed class OwnPolicyTests
         Return(coordinator, "b", hasPolicies: false);
         Return(coordinator, "c", hasPolicies: false);
         coordinator.Clear();
-        coordinator.Coordinator.MissesPolicy("own", coordinator.Now);
+        coordinator.Coordinator.PolicyUnavailable("own", coordinator.Now);
         coordinator.CommitAll();
 
-        Assert.Empty(coordinator.SentTo<SessionMessage.Consult>("b").Concat(coordinator.SentTo<SessionMessage.Consult>("c")));
+        Assert.Empty(coordinator.SentTo<SessionMessage.EvaluatePolicy>("b").Concat(coordinator.SentTo<SessionMessage.EvaluatePolicy>("c")));
         Assert.StartsWith("the policy 'own' is not registered on the member that coordinates", coordinator.Log.Request.Why, StringComparison.Ordinal);
     }
 
@@ -152,15 +152,15 @@ public sealed class OwnPolicyTests
     private static void Return(CoordinatorHarness coordinator, string member, bool hasPolicies)
     {
         coordinator.Greet(member, hasPolicies: hasPolicies);
-        coordinator.Receive(member, new SessionMessage.Enrolments([new Enrolment("e", 0, PromotionPolicy.Automatic)]) { IsLast = true });
+        coordinator.Receive(member, new SessionMessage.Registrations([new Registration("e", 0, PromotionPolicy.Automatic)]) { IsLast = true });
         coordinator.Renew(member, urgent: true);
         coordinator.Renew(member);
         coordinator.CommitAll();
     }
 
-    private static void Decide(CoordinatorHarness coordinator, CoordinatorOutput.Consult consult, PromotionVerdict verdict)
+    private static void Decide(CoordinatorHarness coordinator, CoordinatorOutput.EvaluatePolicy consult, PromotionVerdict verdict)
     {
-        coordinator.Coordinator.Consulted(consult.Id, verdict, coordinator.Now);
+        coordinator.Coordinator.PolicyEvaluated(consult.Id, verdict, coordinator.Now);
         coordinator.CommitAll();
     }
 }

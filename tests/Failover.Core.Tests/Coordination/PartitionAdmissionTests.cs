@@ -52,9 +52,9 @@ public sealed class PartitionAdmissionTests
     [Fact]
     public void A_voter_that_restarts_with_another_count_cannot_be_promoted_on_its_earlier_registration()
     {
-        var log = new StateBuilder().Apply(new Command.OpenSession(Session("a")), new Command.EnrolPartitions(Id("a"), Orders(4)));
-        log.Apply(new Command.OpenSession(Session("a", 2)), new Command.EnrolPartitions(Id("a", 2), Orders(8)));
-        log.Apply(new Command.Enrol(Id("a", 2), [Ordinary("orders.0")]));
+        var log = new StateBuilder().Apply(new Command.OpenSession(Session("a")), new Command.RegisterPartitions(Id("a"), Orders(4)));
+        log.Apply(new Command.OpenSession(Session("a", 2)), new Command.RegisterPartitions(Id("a", 2), Orders(8)));
+        log.Apply(new Command.Register(Id("a", 2), [Ordinary("orders.0")]));
 
         log.Apply(
             new Command.Promote("orders.0", 0, Id("a", 2)),
@@ -86,16 +86,16 @@ public sealed class PartitionAdmissionTests
     {
         var timing = new Timing { Lease = TimeSpan.FromSeconds(2), RenewalInterval = TimeSpan.FromMilliseconds(250) };
         var session = new MemberSession(new() { Member = "a", Process = ProcessOf("a"), Timing = timing, PartitionSets = [Orders(4)] });
-        session.CoordinatorIs("old", TimeSpan.Zero);
-        session.Dialled("old", 1, TimeSpan.Zero);
+        session.SetCoordinator("old", TimeSpan.Zero);
+        session.Connected("old", 1, TimeSpan.Zero);
 
         session.Received(1, new SessionMessage.Welcome(session.Id), TimeSpan.Zero);
 
         var outputs = session.TakeOutputs();
-        var sent = Assert.Single(outputs.OfType<SessionOutput.Send>().Select(send => send.Message).OfType<SessionMessage.Enrolments>());
+        var sent = Assert.Single(outputs.OfType<SessionOutput.Send>().Select(send => send.Message).OfType<SessionMessage.Registrations>());
         Assert.Empty(sent.Items);
         Assert.Null(sent.PartitionSets);
-        var rejection = Assert.Single(outputs.OfType<SessionOutput.EnrolmentRejected>());
+        var rejection = Assert.Single(outputs.OfType<SessionOutput.RegistrationRejected>());
         Assert.StartsWith("old runs a release", rejection.Reason, StringComparison.Ordinal);
     }
 
@@ -104,7 +104,7 @@ public sealed class PartitionAdmissionTests
     [InlineData("orders.3")]
     public void A_set_cannot_take_the_name_of_an_election(string election)
     {
-        _cluster.Start("a", settings => settings with { Enrolments = [Ordinary(election)] });
+        _cluster.Start("a", settings => settings with { Registrations = [Ordinary(election)] });
         _cluster.Run(1);
         Start("b", 4);
         _cluster.Run(5);
@@ -122,15 +122,15 @@ public sealed class PartitionAdmissionTests
     {
         Start("a", 4);
         _cluster.Run(5);
-        _cluster.Start("b", settings => settings with { Enrolments = [Ordinary(election)] });
+        _cluster.Start("b", settings => settings with { Registrations = [Ordinary(election)] });
         _cluster.Run(1);
 
         Assert.Equal(isRejected ? (1, 0) : (0, 1), (_cluster.Rejections.Count, _cluster.CountLed("b", "orders")));
     }
 
-    private static Enrolment Ordinary(string name) => new(name, 0, PromotionPolicy.Automatic);
+    private static Registration Ordinary(string name) => new(name, 0, PromotionPolicy.Automatic);
 
-    private static PartitionEnrolment Orders(int count) => new(Ordinary("orders"), count);
+    private static PartitionRegistration Orders(int count) => new(Ordinary("orders"), count);
 
     private void Start(string member, int count) => _cluster.Start(member, settings => settings with { PartitionSets = [Orders(count)] });
 }

@@ -68,7 +68,7 @@ public sealed class PolicySettingsTests
         Announce(Approved(), "a", "c");
         Assert.Equal(PromotionPolicy.Automatic, Election.Policy);
 
-        _coordinator.Receive("b", new SessionMessage.Enrolments([]) { IsLast = true });
+        _coordinator.Receive("b", new SessionMessage.Registrations([]) { IsLast = true });
         _coordinator.CommitAll();
         Assert.Equal(Approved(), Election.Policy);
     }
@@ -105,7 +105,7 @@ public sealed class PolicySettingsTests
 
     private ConfiguredPolicy Configured => ConfiguredPolicy.Of(_coordinator.Log.State, Election)!;
 
-    private static SessionMessage.Enrolments Announcement(PromotionPolicy policy) => new([new Enrolment("e", 0, policy)]) { IsLast = true };
+    private static SessionMessage.Registrations Announcement(PromotionPolicy policy) => new([new Registration("e", 0, policy)]) { IsLast = true };
 
     private void Announce(PromotionPolicy policy, params IReadOnlyList<string> members)
     {

@@ -56,8 +56,8 @@ public sealed class RemovalTests
     [Fact]
     public void A_partition_set_is_removed_only_as_a_whole()
     {
-        var jobs = new PartitionEnrolment(new Enrolment("jobs", 0, PromotionPolicy.Automatic), 4);
-        var log = Removed().Apply(new Command.EnrolPartitions(Id("c"), jobs)).Lead("c", election: "jobs.2");
+        var jobs = new PartitionRegistration(new Registration("jobs", 0, PromotionPolicy.Automatic), 4);
+        var log = Removed().Apply(new Command.RegisterPartitions(Id("c"), jobs)).Lead("c", election: "jobs.2");
         Assert.StartsWith("jobs is in use by c;", log.RefusalOf(new Command.Remove("jobs", By("live"))), StringComparison.Ordinal);
         log.Apply(Close("c"));
         Assert.Equal("jobs.2 is a partition of jobs; remove the whole set", log.RefusalOf(new Command.Remove("jobs.2", By("one"))));
@@ -104,7 +104,7 @@ public sealed class RemovalTests
 
     [Fact]
     public void A_recovery_leaps_over_the_terms_of_removed_elections_even_if_the_clock_is_wrong() =>
-        Assert.Equal(LastTerm + TermFloor.Leap, TermFloor.Choose(Removed().State, DateTimeOffset.UnixEpoch));
+        Assert.Equal(LastTerm + TermFloor.Gap, TermFloor.Choose(Removed().State, DateTimeOffset.UnixEpoch));
 
     [Fact]
     public void Nothing_of_a_removed_name_remains_after_its_audit_records_have_expired()
@@ -115,7 +115,7 @@ public sealed class RemovalTests
             var id = Id("d", number);
             log.Apply(
                 new Command.OpenSession(Session("d", number)),
-                new Command.Enrol(id, [new Enrolment($"job-{number}", 0, PromotionPolicy.Automatic)]),
+                new Command.Register(id, [new Registration($"job-{number}", 0, PromotionPolicy.Automatic)]),
                 new Command.Promote($"job-{number}", 0, id),
                 new Command.CloseSession(id, VacancyCause.Goodbye, "stopped"),
                 new Command.Remove($"job-{number}", By($"k{number}")));
@@ -165,13 +165,13 @@ public sealed class RemovalTests
         var coordinator = CoordinatorHarness.Settled(Abandoned());
         coordinator.Coordinator.Disconnected(CoordinatorHarness.ChannelOf("a"), coordinator.Now);
 
-        coordinator.Receive("b", new SessionMessage.Ask(Remove("k") with { DryRun = dryRun }));
+        coordinator.Receive("b", new SessionMessage.CommandRequest(Remove("k") with { DryRun = dryRun }));
         coordinator.CommitAll();
-        Assert.Empty(coordinator.SentTo<SessionMessage.Answer>("b"));
+        Assert.Empty(coordinator.SentTo<SessionMessage.CommandResponse>("b"));
 
         coordinator.Greet("a", maxFormat: 0);
         coordinator.CommitAll();
-        Assert.StartsWith("a runs a release", Assert.Single(coordinator.SentTo<SessionMessage.Answer>("b")).Result.Message, StringComparison.Ordinal);
+        Assert.StartsWith("a runs a release", Assert.Single(coordinator.SentTo<SessionMessage.CommandResponse>("b")).Result.Message, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -193,20 +193,20 @@ public sealed class RemovalTests
 
         coordinator.Greet("a", incarnation: 2, maxFormat: 0);
 
-        Assert.Contains("data format 3", Assert.Single(coordinator.SentTo<SessionMessage.NotWelcome>("a")).Reason, StringComparison.Ordinal);
+        Assert.Contains("data format 3", Assert.Single(coordinator.SentTo<SessionMessage.Rejected>("a")).Reason, StringComparison.Ordinal);
     }
 
     [Fact]
     public void A_coordinator_of_an_earlier_release_is_sent_only_the_rejection()
     {
         var member = new MemberHarness();
-        member.Session.Ask(Remove("k"));
-        member.Session.CoordinatorIs("c", member.Now);
-        member.Session.Dialled("c", 1, member.Now);
+        member.Session.Submit(Remove("k"));
+        member.Session.SetCoordinator("c", member.Now);
+        member.Session.Connected("c", 1, member.Now);
 
         member.Receive(new SessionMessage.Welcome(member.Session.Id));
 
-        var sent = Assert.IsType<OperatorCommand.NoteRefusal>(Assert.Single(member.Sent<SessionMessage.Ask>()).Command);
+        var sent = Assert.IsType<OperatorCommand.NoteRefusal>(Assert.Single(member.Sent<SessionMessage.CommandRequest>()).Command);
         Assert.StartsWith("c runs a release", sent.Message, StringComparison.Ordinal);
     }
 
@@ -221,7 +221,7 @@ public sealed class RemovalTests
 
     private static OperatorCommand.RemoveElection Remove(string key) => new("old", By(key));
 
-    private static Command.Enrol Register(string member) => new(Id(member), [new Enrolment("old", 0, PromotionPolicy.Automatic)]);
+    private static Command.Register Register(string member) => new(Id(member), [new Registration("old", 0, PromotionPolicy.Automatic)]);
 
     private static Command.CloseSession Close(string member) => new(Id(member), VacancyCause.Goodbye, "stopped");
 

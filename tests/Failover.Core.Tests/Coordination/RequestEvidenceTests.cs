@@ -15,8 +15,8 @@ public sealed class RequestEvidenceTests
         coordinator.Answer(refused: true);
         coordinator.CommitAll();
         Assert.Null(coordinator.Log.Election.Request);
-        Assert.Equal("a", Assert.Single(coordinator.SentTo<SessionMessage.Look>("b")).Member);
-        Assert.Single(coordinator.SentTo<SessionMessage.Look>("c"));
+        Assert.Equal("a", Assert.Single(coordinator.SentTo<SessionMessage.Probe>("b")).Member);
+        Assert.Single(coordinator.SentTo<SessionMessage.Probe>("c"));
 
         coordinator.See("a", Reachability.Refuses);
         var request = coordinator.Log.Request;
@@ -37,7 +37,7 @@ public sealed class RequestEvidenceTests
         coordinator.CommitAll();
         foreach (var other in new[] { "b", "c" })
         {
-            coordinator.Receive(other, new SessionMessage.Seen("a", Reachability.Answers, null) { Process = ProcessOf("a", 2) });
+            coordinator.Receive(other, new SessionMessage.ProbeResult("a", Reachability.Answers, null) { Process = ProcessOf("a", 2) });
         }
 
         coordinator.CommitAll();
@@ -69,7 +69,7 @@ public sealed class RequestEvidenceTests
                 foreach (var other in new[] { "b", "c" })
                 {
                     coordinator.Renew(other);
-                    coordinator.Receive(other, new SessionMessage.Seen("a", Reachability.Answers, null) { Process = process });
+                    coordinator.Receive(other, new SessionMessage.ProbeResult("a", Reachability.Answers, null) { Process = process });
                 }
 
                 coordinator.CommitAll();
@@ -93,8 +93,8 @@ public sealed class RequestEvidenceTests
     public void One_who_is_answered_counts_more_than_those_who_are_not()
     {
         var coordinator = Crashed(Approved(), seen: false);
-        coordinator.Receive("b", new SessionMessage.Seen("a", Reachability.Silent, null));
-        coordinator.Receive("c", new SessionMessage.Seen("a", Reachability.Answers, 3));
+        coordinator.Receive("b", new SessionMessage.ProbeResult("a", Reachability.Silent, null));
+        coordinator.Receive("c", new SessionMessage.ProbeResult("a", Reachability.Answers, 3));
         coordinator.CommitAll();
 
         Assert.Equal(Reachability.Answers, coordinator.Log.Request.Evidence.OldLeaderAddress);
@@ -131,7 +131,7 @@ public sealed class RequestEvidenceTests
         var coordinator = Crashed(Approved());
         coordinator.Clear();
         coordinator.Until(1_250);
-        Assert.Single(coordinator.SentTo<SessionMessage.Look>("b"));
+        Assert.Single(coordinator.SentTo<SessionMessage.Probe>("b"));
         coordinator.See("a", Reachability.Answers);
         coordinator.Until(2_000);
 

@@ -39,7 +39,7 @@ public sealed class RequestTests
         var log = LedByA(Approved());
         foreach (var member in new[] { "a", "b", "c" })
         {
-            log.Apply(new Command.Enrol(Id(member), [new Enrolment("other", 0, Approved())]));
+            log.Apply(new Command.Register(Id(member), [new Registration("other", 0, Approved())]));
         }
 
         var coordinator = CoordinatorHarness.Settled(log.Lead("a", election: "other"));
@@ -138,15 +138,15 @@ public sealed class RequestTests
         coordinator.Greet("c");
         coordinator.Renew("c");
         coordinator.Renew("c");
-        coordinator.Receive("c", new SessionMessage.Ask(Approve("ann")));
+        coordinator.Receive("c", new SessionMessage.CommandRequest(Approve("ann")));
         coordinator.CommitAll();
-        Assert.Empty(coordinator.SentTo<SessionMessage.Answer>("c"));
+        Assert.Empty(coordinator.SentTo<SessionMessage.CommandResponse>("c"));
 
         coordinator.Greet("b");
         coordinator.Renew("b");
         coordinator.Renew("b");
         coordinator.CommitAll();
-        Assert.True(Assert.Single(coordinator.SentTo<SessionMessage.Answer>("c")).Result.Done);
+        Assert.True(Assert.Single(coordinator.SentTo<SessionMessage.CommandResponse>("c")).Result.Done);
         Assert.Equal(Id("b"), coordinator.Log.Election.Leader);
     }
 
@@ -158,11 +158,11 @@ public sealed class RequestTests
         coordinator.Greet("c");
         coordinator.Renew("c");
         coordinator.Renew("c");
-        coordinator.Receive("c", new SessionMessage.Ask(Approve("ann")));
+        coordinator.Receive("c", new SessionMessage.CommandRequest(Approve("ann")));
         coordinator.At(200).Coordinator.Tick(coordinator.Now);
         coordinator.CommitAll();
 
-        var result = Assert.Single(coordinator.SentTo<SessionMessage.Answer>("c")).Result;
+        var result = Assert.Single(coordinator.SentTo<SessionMessage.CommandResponse>("c")).Result;
         Assert.Equal((OperatorOutcome.NotEligible, "b cannot lead e: it is not connected to the coordinator"), (result.Outcome, result.Message));
     }
 

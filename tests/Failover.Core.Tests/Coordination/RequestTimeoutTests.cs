@@ -60,7 +60,7 @@ public sealed class RequestTimeoutTests
     public void The_time_of_a_request_does_not_begin_with_a_policy_that_is_only_proposed()
     {
         var coordinator = Crashed(Approved());
-        coordinator.Receive("b", new SessionMessage.Ask(new OperatorCommand.SetPolicy(
+        coordinator.Receive("b", new SessionMessage.CommandRequest(new OperatorCommand.SetPolicy(
             "e", Approved() with { RequestTimeoutMs = 2_000, OnRequestTimeout = RequestTimeoutAction.Promote }, Operator("root", "k"))));
         coordinator.Fail();
         coordinator.At(1_000).RenewAll();

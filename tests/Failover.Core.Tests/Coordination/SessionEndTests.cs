@@ -78,7 +78,7 @@ public sealed class SessionEndTests
 
         Assert.Empty(coordinator.Proposed());
         var message = Assert.Single(coordinator.Outputs().OfType<CoordinatorOutput.Send>(), send => send.Channel == 9).Message;
-        Assert.Contains(reason, Assert.IsType<SessionMessage.NotWelcome>(message).Reason, StringComparison.Ordinal);
+        Assert.Contains(reason, Assert.IsType<SessionMessage.Rejected>(message).Reason, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -98,7 +98,7 @@ public sealed class SessionEndTests
         coordinator.Greet("x", channel: 9);
 
         var message = Assert.Single(coordinator.Outputs().OfType<CoordinatorOutput.Send>()).Message;
-        Assert.Contains("'x' is not a configured member", Assert.IsType<SessionMessage.NotWelcome>(message).Reason, StringComparison.Ordinal);
+        Assert.Contains("'x' is not a configured member", Assert.IsType<SessionMessage.Rejected>(message).Reason, StringComparison.Ordinal);
     }
 
     [Fact]

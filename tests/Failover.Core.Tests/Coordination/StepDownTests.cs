@@ -29,7 +29,7 @@ public sealed class StepDownTests
     {
         var coordinator = Leading("a");
         coordinator.Until(5_000);
-        coordinator.Receive("b", new SessionMessage.Ask(new OperatorCommand.HandOverLeadership("e", "c", By("there"))));
+        coordinator.Receive("b", new SessionMessage.CommandRequest(new OperatorCommand.HandOverLeadership("e", "c", By("there"))));
         coordinator.CommitAll();
         coordinator.Receive("a", new SessionMessage.Released("e", 1, VacancyCause.HandedOver, null, 0));
         coordinator.CommitAll();
@@ -44,18 +44,18 @@ public sealed class StepDownTests
     [Theory]
     [InlineData(true)]
     [InlineData(false)]
-    public void It_waits_for_as_long_after_a_round_that_took_long_or_failed(bool proved)
+    public void It_waits_for_as_long_after_a_round_that_took_long_or_failed(bool succeeded)
     {
         var coordinator = Leading("c");
         coordinator.Until(500);
         coordinator.SendRenewal("c", urgent: true);
-        coordinator.At(proved ? 700 : 575);
-        if (!proved)
+        coordinator.At(succeeded ? 700 : 575);
+        if (!succeeded)
         {
             coordinator.Coordinator.Tick(coordinator.Now);
         }
 
-        coordinator.PassBarriers(proved);
+        coordinator.PassBarriers(succeeded);
         coordinator.Until(1_500);
         Assert.False(HasSteppedDown(coordinator));
 

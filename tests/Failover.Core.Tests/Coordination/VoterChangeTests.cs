@@ -53,10 +53,10 @@ public sealed class VoterChangeTests
     {
         var coordinator = Coordinate();
         Connect(coordinator, "x");
-        coordinator.Receive("a", new SessionMessage.Ask(new OperatorCommand.AddMember("x", Operator("ann", "add"))));
-        coordinator.Receive("c", new SessionMessage.Ask(new OperatorCommand.DrainMember("c", Operator("bob", "drain"))));
+        coordinator.Receive("a", new SessionMessage.CommandRequest(new OperatorCommand.AddMember("x", Operator("ann", "add"))));
+        coordinator.Receive("c", new SessionMessage.CommandRequest(new OperatorCommand.DrainMember("c", Operator("bob", "drain"))));
         coordinator.CompleteAddressProbes();
-        coordinator.Receive("a", new SessionMessage.Ask(new OperatorCommand.RemoveMember("b", Operator("bob", "remove"))));
+        coordinator.Receive("a", new SessionMessage.CommandRequest(new OperatorCommand.RemoveMember("b", Operator("bob", "remove"))));
         coordinator.Commit();
 
         var proposed = coordinator.Proposed().ToArray();
@@ -87,9 +87,9 @@ public sealed class VoterChangeTests
         coordinator.Become();
         coordinator.Greet("c");
         coordinator.Renew("c");
-        coordinator.Receive("c", new SessionMessage.Ask(new OperatorCommand.ReplaceMember("b", "b", Operator("ann", "renew"))));
+        coordinator.Receive("c", new SessionMessage.CommandRequest(new OperatorCommand.ReplaceMember("b", "b", Operator("ann", "renew"))));
         coordinator.CommitAll();
-        Assert.Empty(coordinator.SentTo<SessionMessage.Answer>("c"));
+        Assert.Empty(coordinator.SentTo<SessionMessage.CommandResponse>("c"));
 
         if (comes)
         {
@@ -99,7 +99,7 @@ public sealed class VoterChangeTests
         coordinator.At(2_000).Renew("c");
         coordinator.CommitAll();
         Assert.StartsWith(
-            expected, Assert.Single(coordinator.SentTo<SessionMessage.Answer>("c")).Result.Message, StringComparison.Ordinal);
+            expected, Assert.Single(coordinator.SentTo<SessionMessage.CommandResponse>("c")).Result.Message, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -186,7 +186,7 @@ public sealed class VoterChangeTests
         var voters = log.State.Voters!;
         coordinator.StoredVoters = voters with { Voters = [.. voters.Voters.Select(voter => voter with { Address = EndPointOf(voter.Name) })] };
 
-        coordinator.Receive("a", new SessionMessage.Ask(new OperatorCommand.MoveMember("b", EndPointOf("b"), Operator("ann", "move"))));
+        coordinator.Receive("a", new SessionMessage.CommandRequest(new OperatorCommand.MoveMember("b", EndPointOf("b"), Operator("ann", "move"))));
         coordinator.CommitAll();
 
         Assert.Equal([EndPointOf("a"), EndPointOf("b"), EndPointOf("c")], log.State.Voters!.Voters.Select(voter => voter.Address));

@@ -99,7 +99,7 @@ public sealed class ApprovalTests
     public void A_candidate_that_came_back_since_is_another_than_the_one_that_was_seen()
     {
         var log = Asked(Approved());
-        log.Apply(new Command.OpenSession(Session("b", 2)), new Command.Enrol(Id("b", 2), [new Enrolment("e", 0, PromotionPolicy.Automatic)]));
+        log.Apply(new Command.OpenSession(Session("b", 2)), new Command.Register(Id("b", 2), [new Registration("e", 0, PromotionPolicy.Automatic)]));
         log.Apply(new Command.ApproveRequest("e", 1, 1, Id("b", 2), false, Operator("ann", "k")));
 
         Assert.Null(log.Election.Leader);

@@ -9,7 +9,7 @@ public sealed class DeterminismTests
     public void Agreement_the_same_entries_give_the_same_bytes() => Assert.Equal(CoreCodec.Encode(Busy()), CoreCodec.Encode(Busy()));
 
     [Fact]
-    public void Agreement_names_are_ordered_by_their_characters_whatever_the_order_of_enrolment()
+    public void Agreement_names_are_ordered_by_their_characters_whatever_the_order_of_registration()
     {
         string[] names = ["b", "Z", "a", "ä", "A", "10", "9"];
         var builder = new StateBuilder();

@@ -58,5 +58,5 @@ public sealed class JoinedMemberTests
 
     private static StateBuilder Join(StateBuilder log, string member, long incarnation) => log.Apply(
         new Command.OpenSession(Session(member, incarnation)),
-        new Command.Enrol(StateBuilder.Id(member, incarnation), [new Enrolment("e", 0, PromotionPolicy.Automatic)]));
+        new Command.Register(StateBuilder.Id(member, incarnation), [new Registration("e", 0, PromotionPolicy.Automatic)]));
 }

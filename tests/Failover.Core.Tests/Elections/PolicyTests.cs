@@ -261,7 +261,7 @@ public sealed class PolicyTests
     private static void Change(StateBuilder log, string member) => Vacate(log).Lead(member);
 
     private static void Return(StateBuilder log, long incarnation = 2) =>
-        log.Apply(new Command.OpenSession(Session("a", incarnation)), new Command.Enrol(Id("a", incarnation), [new Enrolment("e", 0, PromotionPolicy.Automatic)]));
+        log.Apply(new Command.OpenSession(Session("a", incarnation)), new Command.Register(Id("a", incarnation), [new Registration("e", 0, PromotionPolicy.Automatic)]));
 
     private static void Refused(StateBuilder log, string member, string reason) =>
         Assert.Equal(reason, log.RefusalOf(new Command.Promote("e", log.Term(), Id(member))));
@@ -269,6 +269,6 @@ public sealed class PolicyTests
     private static void Open(StateBuilder log, string member, string? zone)
     {
         var labels = zone is null ? new Dictionary<string, string>() : new Dictionary<string, string> { ["zone"] = zone };
-        log.Apply(new Command.OpenSession(Session(member) with { Labels = labels }), new Command.Enrol(Id(member), [new Enrolment("e", 0, PromotionPolicy.Automatic)]));
+        log.Apply(new Command.OpenSession(Session(member) with { Labels = labels }), new Command.Register(Id(member), [new Registration("e", 0, PromotionPolicy.Automatic)]));
     }
 }

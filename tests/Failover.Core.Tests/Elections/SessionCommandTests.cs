@@ -53,8 +53,8 @@ public sealed class SessionCommandTests
         foreach (var election in new[] { "f", "g" })
         {
             builder.Apply(
-                new Command.Enrol(Id("a"), [new Enrolment(election, 0, PromotionPolicy.Automatic)]),
-                new Command.Enrol(Id("b"), [new Enrolment(election, 0, PromotionPolicy.Automatic)]));
+                new Command.Register(Id("a"), [new Registration(election, 0, PromotionPolicy.Automatic)]),
+                new Command.Register(Id("b"), [new Registration(election, 0, PromotionPolicy.Automatic)]));
         }
 
         builder.Lead("a").Lead("a", election: "f").Lead("b", election: "g");
@@ -76,18 +76,18 @@ public sealed class SessionCommandTests
     }
 
     [Fact]
-    public void Only_an_open_session_enrols()
+    public void Only_an_open_session_registers()
     {
         var builder = ThreeCandidates();
 
-        builder.RefusalOf(new Command.Enrol(Id("a", 2), [new Enrolment("new", 0, PromotionPolicy.Automatic)]));
+        builder.RefusalOf(new Command.Register(Id("a", 2), [new Registration("new", 0, PromotionPolicy.Automatic)]));
         Assert.DoesNotContain("new", builder.State.Elections.Keys);
     }
 
     [Fact]
-    public void A_second_enrolment_changes_the_priority_and_keeps_the_policy()
+    public void A_second_registration_changes_the_priority_and_keeps_the_policy()
     {
-        var builder = ThreeCandidates().Apply(new Command.Enrol(Id("a"), [new Enrolment("e", 9, new PromotionPolicy { Name = "other" })]));
+        var builder = ThreeCandidates().Apply(new Command.Register(Id("a"), [new Registration("e", 9, new PromotionPolicy { Name = "other" })]));
 
         Assert.Equal(9, builder.State.Elections["e"].Candidates["a"].Priority);
         Assert.Equal(PromotionPolicy.Automatic, builder.State.Elections["e"].Policy);

@@ -5,7 +5,7 @@ namespace Failover.Core.Tests.Following;
 
 public sealed class RecentEntriesTests
 {
-    private readonly RecentEntries _recent = new(mostBytes: 1_000);
+    private readonly RecentEntries _recent = new(maxBytes: 1_000);
     private ClusterState _state = ClusterState.Initial;
 
     [Fact]
@@ -13,7 +13,7 @@ public sealed class RecentEntriesTests
     {
         Apply(3);
 
-        var news = _recent.FindNews(new StateQuery(null, 0, 0));
+        var news = _recent.FindUpdate(new StateQuery(null, 0, 0));
 
         Assert.Equal(3, CoreCodec.DecodeState(news.Snapshot!.Value.Span).Index);
         Assert.Equal(("first", 3), (news.Origin, news.Index));
@@ -24,11 +24,11 @@ public sealed class RecentEntriesTests
     {
         Apply(3);
 
-        var news = _recent.FindNews(new StateQuery("first", 1, 0));
+        var news = _recent.FindUpdate(new StateQuery("first", 1, 0));
 
         Assert.Null(news.Snapshot);
         Assert.Equal([2L, 3], news.Entries.Select(entry => entry.Index));
-        Assert.True(_recent.FindNews(new StateQuery("first", 3, 0)).IsEmpty);
+        Assert.True(_recent.FindUpdate(new StateQuery("first", 3, 0)).IsEmpty);
     }
 
     [Fact]
@@ -36,18 +36,18 @@ public sealed class RecentEntriesTests
     {
         Apply(100);
 
-        Assert.NotNull(_recent.FindNews(new StateQuery("first", 1, 0)).Snapshot);
-        Assert.NotEmpty(_recent.FindNews(new StateQuery("first", 98, 0)).Entries);
+        Assert.NotNull(_recent.FindUpdate(new StateQuery("first", 1, 0)).Snapshot);
+        Assert.NotEmpty(_recent.FindUpdate(new StateQuery("first", 98, 0)).Entries);
     }
 
     [Fact]
     public void Nobody_is_taken_back_by_a_member_that_lags_behind()
     {
-        Assert.True(_recent.FindNews(new StateQuery("first", 10, 0)).IsEmpty);
+        Assert.True(_recent.FindUpdate(new StateQuery("first", 10, 0)).IsEmpty);
 
         Apply(3);
 
-        Assert.True(_recent.FindNews(new StateQuery("first", 10, 0)) is { IsEmpty: true, Index: 3 });
+        Assert.True(_recent.FindUpdate(new StateQuery("first", 10, 0)) is { IsEmpty: true, Index: 3 });
     }
 
     [Fact]
@@ -55,7 +55,7 @@ public sealed class RecentEntriesTests
     {
         Apply(3);
 
-        Assert.NotNull(_recent.FindNews(new StateQuery("of a cluster that is gone", 500, 0)).Snapshot);
+        Assert.NotNull(_recent.FindUpdate(new StateQuery("of a cluster that is gone", 500, 0)).Snapshot);
     }
 
     [Fact]
@@ -63,7 +63,7 @@ public sealed class RecentEntriesTests
     {
         Apply(3);
 
-        Assert.True(_recent.FindNews(new StateQuery(ClusterHistory.Branch("first", 100, "a"), 2, 0)).IsEmpty);
+        Assert.True(_recent.FindUpdate(new StateQuery(ClusterHistory.Branch("first", 100, "a"), 2, 0)).IsEmpty);
     }
 
     [Fact]
@@ -73,8 +73,8 @@ public sealed class RecentEntriesTests
         _recent.Restored(_state, raftTerm: 1);
         Apply(2);
 
-        Assert.NotNull(_recent.FindNews(new StateQuery("first", 4, 0)).Snapshot);
-        Assert.Equal([6L, 7], _recent.FindNews(new StateQuery("first", 5, 0)).Entries.Select(entry => entry.Index));
+        Assert.NotNull(_recent.FindUpdate(new StateQuery("first", 4, 0)).Snapshot);
+        Assert.Equal([6L, 7], _recent.FindUpdate(new StateQuery("first", 5, 0)).Entries.Select(entry => entry.Index));
     }
 
     private void Apply(int entries)

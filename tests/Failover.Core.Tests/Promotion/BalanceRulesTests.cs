@@ -11,7 +11,7 @@ public sealed class BalanceRulesTests
     [Fact]
     public void A_preferred_member_gets_it_back()
     {
-        var builder = ThreeCandidates().Lead("a").Apply(new Command.Enrol(Id("c"), [new Enrolment("e", 5, PromotionPolicy.Automatic)]));
+        var builder = ThreeCandidates().Lead("a").Apply(new Command.Register(Id("c"), [new Registration("e", 5, PromotionPolicy.Automatic)]));
         AssertHolders(builder, "c");
         AssertHolders(builder.Apply(new Command.Drain("c", By("k"))), "a", "b");
     }
@@ -58,14 +58,14 @@ public sealed class BalanceRulesTests
 
     private static void AssertHolders(StateBuilder builder, params string[] holders)
     {
-        Assert.Null(BalanceRules.WhyLeftOut(builder.State, builder.Election));
+        Assert.Null(BalanceRules.WhyExcluded(builder.State, builder.Election));
         Assert.Equal(holders, BalanceRules.FindHolders(builder.State, builder.Election).Order(StringComparer.Ordinal));
     }
 
     private static void AssertLeftOut(StateBuilder builder, string why)
     {
         Assert.NotNull(builder.Election.Leader);
-        Assert.Equal(why, BalanceRules.WhyLeftOut(builder.State, builder.Election));
+        Assert.Equal(why, BalanceRules.WhyExcluded(builder.State, builder.Election));
         Assert.Empty(BalanceRules.FindHolders(builder.State, builder.Election));
     }
 }

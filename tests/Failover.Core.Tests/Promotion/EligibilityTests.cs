@@ -14,10 +14,10 @@ public sealed class EligibilityTests
     public void What_only_the_coordinator_knows_counts_for_nobody_else()
     {
         var log = ThreeCandidates();
-        var facts = new Facts();
-        facts.Reasons["a"] = IneligibilityReason.NotHearing;
+        var facts = new FakeCandidateTracker();
+        facts.Reasons["a"] = IneligibilityReason.NoRecentAcknowledgement;
 
-        Assert.Equal(IneligibilityReason.NotHearing, Eligibility.Check(log.State, log.Election, "a", facts)?.Reason);
+        Assert.Equal(IneligibilityReason.NoRecentAcknowledgement, Eligibility.Check(log.State, log.Election, "a", facts)?.Reason);
         Assert.Null(Eligibility.Check(log.State, log.Election, "a"));
     }
 
@@ -29,7 +29,7 @@ public sealed class EligibilityTests
     }
 
     [Fact]
-    public void Who_has_not_enrolled_is_no_candidate()
+    public void Who_has_not_registered_is_no_candidate()
     {
         var log = ThreeCandidates().Apply(new Command.OpenSession(Session("d")));
         Assert.Equal(new Ineligibility(IneligibilityReason.NotACandidate), Eligibility.Check(log.State, log.Election, "d"));

@@ -13,10 +13,10 @@ public sealed class PromotionRulesTests
 
     [Fact]
     public void Operator_approved_asks_about_the_best() =>
-        Assert.Equal(new PromotionDecision.Ask(Id("b"), "every change of leader needs approval"), Decide(Vacant(Approved())));
+        Assert.Equal(new PromotionDecision.RequestApproval(Id("b"), "every change of leader needs approval"), Decide(Vacant(Approved())));
 
     [Fact]
-    public void An_own_policy_is_consulted() => Assert.IsType<PromotionDecision.Consult>(Decide(Vacant(Own)));
+    public void An_own_policy_is_consulted() => Assert.IsType<PromotionDecision.EvaluatePolicy>(Decide(Vacant(Own)));
 
     [Fact]
     public void An_own_policy_is_not_consulted_about_what_an_operator_has_approved()
@@ -45,7 +45,7 @@ public sealed class PromotionRulesTests
     public void After_a_rejection_the_next_is_proposed_and_in_the_end_nobody()
     {
         var log = Asked(Approved()).Apply(new Command.RejectRequest("e", 1, 1, Operator("ann", "k")));
-        Assert.Equal(Id("c"), Assert.IsType<PromotionDecision.Ask>(Decide(log)).Session);
+        Assert.Equal(Id("c"), Assert.IsType<PromotionDecision.RequestApproval>(Decide(log)).Session);
 
         log.Open("c", "b", "c").Apply(new Command.RejectRequest("e", 2, 1, Operator("ann", "l")));
         Assert.Equal(
@@ -61,21 +61,21 @@ public sealed class PromotionRulesTests
         {
             log.Apply(
                 new Command.OpenSession(Session(member) with { Labels = new Dictionary<string, string> { ["zone"] = zone } }),
-                new Command.Enrol(Id(member), [new Enrolment("e", priority, PromotionPolicy.Automatic)]));
+                new Command.Register(Id(member), [new Registration("e", priority, PromotionPolicy.Automatic)]));
         }
 
         log.Lead("a").Under(new PromotionPolicy { Name = PromotionPolicy.WithinLimitsName, WithinLabel = "zone" }).Apply(new Command.CloseSession(Id("a"), VacancyCause.CrashConfirmed, "gone"));
         Assert.Equal(new PromotionDecision.Promote(Id("c")), Decide(log));
 
         log.Apply(new Command.CloseSession(Id("c"), VacancyCause.CrashConfirmed, "gone"));
-        Assert.Equal(new PromotionDecision.Ask(Id("b"), "b is in zone '2', the last leader was in '1'"), Decide(log));
+        Assert.Equal(new PromotionDecision.RequestApproval(Id("b"), "b is in zone '2', the last leader was in '1'"), Decide(log));
     }
 
     [Fact]
     public void In_a_hand_over_to_anybody_the_old_leader_comes_last()
     {
         var log = LedByA(PromotionPolicy.Automatic).Apply(new Command.BeginHandOver("e", 1, null, Operator("ann", "h")), new Command.Vacate("e", 1, VacancyCause.HandedOver, null, 0));
-        var ranking = Ranking.Of(log.State, log.Election, new Facts());
+        var ranking = Ranking.Of(log.State, log.Election, new FakeCandidateTracker());
 
         Assert.Equal(["b", "c", "a"], PromotionRules.InOrder(log.Election, ranking).Select(candidate => candidate.Session.Member));
     }
@@ -90,7 +90,7 @@ public sealed class PromotionRulesTests
     [InlineData("no session", false)]
     public void What_force_overrides_is_what_is_a_matter_of_judgement(string what, bool canForce)
     {
-        var (log, facts) = (LedByA(Approved()).Apply(new Command.Vacate("e", 1, VacancyCause.Resigned, null, what == "quarantined" ? 500 : 0)), new Facts());
+        var (log, facts) = (LedByA(Approved()).Apply(new Command.Vacate("e", 1, VacancyCause.Resigned, null, what == "quarantined" ? 500 : 0)), new FakeCandidateTracker());
         if (what.Contains("drained", StringComparison.Ordinal))
         {
             log.Apply(new Command.Drain("a", By("d")));
@@ -98,7 +98,7 @@ public sealed class PromotionRulesTests
 
         if (what.Contains("unheard", StringComparison.Ordinal))
         {
-            facts.Reasons["a"] = IneligibilityReason.NotHearing;
+            facts.Reasons["a"] = IneligibilityReason.NoRecentAcknowledgement;
         }
 
         log.Apply(what switch
@@ -116,12 +116,12 @@ public sealed class PromotionRulesTests
     public void The_report_lists_the_eligible_by_rank_and_the_others_with_the_reason()
     {
         var log = Vacant(Approved()).Apply(new Command.Drain("b", By("d")));
-        var report = Ranking.Of(log.State, log.Election, new Facts { Coordinator = "c" }).Report(log.State, log.Election, new Facts { Coordinator = "c" });
+        var report = Ranking.Of(log.State, log.Election, new FakeCandidateTracker { Coordinator = "c" }).Report(log.State, log.Election, new FakeCandidateTracker { Coordinator = "c" });
 
         Assert.Equal([("c", 1, null, false), ("a", null, "it has no session", false), ("b", (int?)null, "it is drained by ann", true)], report.Select(candidate => (candidate.Member, candidate.Rank, candidate.Excluded, candidate.CanForce)));
         Assert.True(report[0].IsCoordinator);
     }
 
     private static PromotionDecision Decide(StateBuilder log) =>
-        PromotionRules.Decide(log.State, log.Election, Ranking.Of(log.State, log.Election, new Facts()));
+        PromotionRules.Decide(log.State, log.Election, Ranking.Of(log.State, log.Election, new FakeCandidateTracker()));
 }

@@ -5,7 +5,7 @@ namespace Failover.Core.Tests.Promotion;
 
 public sealed class RankingTests
 {
-    private readonly Facts _facts = new();
+    private readonly FakeCandidateTracker _facts = new();
 
     [Fact]
     public void Candidates_are_ranked_by_name_when_all_else_is_equal() => AssertOrder(ThreeCandidates(), "a", "b", "c");
@@ -38,14 +38,14 @@ public sealed class RankingTests
     public void Priority_comes_first()
     {
         _facts.Positions["a"] = 10;
-        var builder = ThreeCandidates().Apply(new Command.Enrol(Id("b"), [new Enrolment("e", 1, PromotionPolicy.Automatic)]));
+        var builder = ThreeCandidates().Apply(new Command.Register(Id("b"), [new Registration("e", 1, PromotionPolicy.Automatic)]));
         AssertOrder(builder, "b", "a", "c");
     }
 
     [Fact]
     public void Every_exclusion_carries_its_reason()
     {
-        _facts.Reasons["a"] = IneligibilityReason.NotHearing;
+        _facts.Reasons["a"] = IneligibilityReason.NoRecentAcknowledgement;
         AssertExcluded(ThreeCandidates(), "it does not hear the coordinator");
         _facts.Reasons.Clear();
 

@@ -115,7 +115,7 @@ internal sealed class ScenarioVerbs(World world)
             _ => throw new ArgumentException($"There is no verb '{verb}'."),
         };
         var via = world.Processes.First(process => !process.IsPaused);
-        via.Post(_ => via.Session.Ask(command));
+        via.Post(_ => via.Session.Submit(command));
     }
 
     private static PromotionPolicy Policy(string[] words)

@@ -47,8 +47,8 @@ public sealed class CodecTests
         [
             new Command.OpenSession(Full),
             new Command.CloseSession(Id("a"), VacancyCause.CrashConfirmed, "refused"),
-            new Command.Enrol(Id("a"), [new Enrolment("e", 3, new PromotionPolicy { Name = "p" })]),
-            new Command.EnrolPartitions(Id("a"), new PartitionEnrolment(new Enrolment("p", 3, Policy) { BalanceDelayMs = 5 }, 16)),
+            new Command.Register(Id("a"), [new Registration("e", 3, new PromotionPolicy { Name = "p" })]),
+            new Command.RegisterPartitions(Id("a"), new PartitionRegistration(new Registration("p", 3, Policy) { BalanceDelayMs = 5 }, 16)),
             new Command.SetFitness(Id("a"), null),
             new Command.Depose(Id("a"), "e", By("k")),
             new Command.Vacate("e", 1, VacancyCause.Resigned, "tired", 5),
@@ -93,27 +93,27 @@ public sealed class CodecTests
     [InlineData("""{"name":"automatic","approvals":1,"requestTimeoutMs":null,"onRequestTimeout":"Escalate","approveFirstLeader":false,"approveReturn":false,"mostPromotions":null,"windowMs":600000,"withinLabel":null}""")]
     public void The_automatic_policy_is_written_short_and_read_in_both_forms(string written)
     {
-        var entry = new LogEntry("c", At, [new Command.Enrol(Id("a"), [new Enrolment("e", 3, PromotionPolicy.Automatic)])]);
+        var entry = new LogEntry("c", At, [new Command.Register(Id("a"), [new Registration("e", 3, PromotionPolicy.Automatic)])]);
         var text = Encoding.UTF8.GetString(CoreCodec.Encode(entry));
         Assert.Contains("\"policy\":{}", text, StringComparison.Ordinal);
 
         var read = CoreCodec.DecodeEntry(Encoding.UTF8.GetBytes(text.Replace("{}", written, StringComparison.Ordinal)));
 
-        Assert.Equal(PromotionPolicy.Automatic, Assert.IsType<Command.Enrol>(Assert.Single(read.Commands)).Enrolments[0].Policy);
+        Assert.Equal(PromotionPolicy.Automatic, Assert.IsType<Command.Register>(Assert.Single(read.Commands)).Enrolments[0].Policy);
     }
 
     [Fact]
     public void Other_policies_are_written_without_their_defaults()
     {
         var unusual = new PromotionPolicy("own \"é\"", 2, 5_000, RequestTimeoutAction.Promote, true, true, 3, 1_000, "zone");
-        Enrolment[] enrolments = [new("e", 0, Approved()), new("f", 0, unusual), new("g", 0, Approved())];
+        Registration[] registrations = [new("e", 0, Approved()), new("f", 0, unusual), new("g", 0, Approved())];
 
-        var written = CoreCodec.Encode(new SessionMessage.Enrolments([.. enrolments]));
+        var written = CoreCodec.Encode(new SessionMessage.Registrations([.. registrations]));
 
         Assert.Contains("""
             "policy":{"name":"operator-approved"}
             """, Encoding.UTF8.GetString(written), StringComparison.Ordinal);
-        Assert.Equal(enrolments, Assert.IsType<SessionMessage.Enrolments>(CoreCodec.DecodeMessage(written)).Items);
+        Assert.Equal(registrations, Assert.IsType<SessionMessage.Registrations>(CoreCodec.DecodeMessage(written)).Items);
     }
 
     [Fact]
@@ -130,27 +130,27 @@ public sealed class CodecTests
         SessionMessage[] messages =
         [
             new SessionMessage.Hello(Full),
-            new SessionMessage.Enrolments([new Enrolment("e", 3, PromotionPolicy.Automatic)]),
+            new SessionMessage.Registrations([new Registration("e", 3, PromotionPolicy.Automatic)]),
             new SessionMessage.Renew(4, 3, null, true, true),
             new SessionMessage.Released("e", 1, VacancyCause.HandedOver, null, 0),
             new SessionMessage.Position("e", 77),
             new SessionMessage.Goodbye(),
-            new SessionMessage.Ask(new OperatorCommand.HandOverLeadership("e", "b", By("k"))),
+            new SessionMessage.CommandRequest(new OperatorCommand.HandOverLeadership("e", "b", By("k"))),
             new SessionMessage.Welcome(Id("a")),
             new SessionMessage.Outdated(4),
-            new SessionMessage.NotWelcome("no"),
-            new SessionMessage.EnrolmentRejected("p", "no"),
+            new SessionMessage.Rejected("no"),
+            new SessionMessage.RegistrationRejected("p", "no"),
             new SessionMessage.Confirmed(4),
             new SessionMessage.Release("e", 1, VacancyCause.Unhealthy, "disk"),
-            new SessionMessage.Answer(new OperatorResult("k", OperatorOutcome.Done, "done", "e", 3) { Request = 3, Digest = "d", IsDryRun = true }),
+            new SessionMessage.CommandResponse(new OperatorResult("k", OperatorOutcome.Done, "done", "e", 3) { Request = 3, Digest = "d", IsDryRun = true }),
             new SessionMessage.Query("k", "e", 7),
             new SessionMessage.Explained("k", new Explanation { Election = "e", Coordinator = "c", Term = 3, Summary = "s", Details = ["d"], Candidates = [Report] }),
-            new SessionMessage.Look("a"),
+            new SessionMessage.Probe("a"),
             new SessionMessage.Began("e", 3),
-            new SessionMessage.Ceased(3),
-            new SessionMessage.Seen("a", Reachability.Refuses, 12.5),
-            new SessionMessage.Consult(7, "own", new PromotionContext("e", 3, Evidence, [])),
-            new SessionMessage.Decided(7, PromotionVerdictKind.Wait, null, "not at night"),
+            new SessionMessage.SteppedDown(3),
+            new SessionMessage.ProbeResult("a", Reachability.Refuses, 12.5),
+            new SessionMessage.EvaluatePolicy(7, "own", new PromotionContext("e", 3, Evidence, [])),
+            new SessionMessage.PolicyVerdict(7, PromotionVerdictKind.Wait, null, "not at night"),
         ];
 
         Assert.Equal(KindsOf<SessionMessage>(), messages.Select(message => message.GetType()).ToHashSet());
@@ -191,9 +191,9 @@ public sealed class CodecTests
         Assert.Equal(KindsOf<OperatorCommand>(), commands.Select(command => command.GetType()).ToHashSet());
         foreach (var command in commands)
         {
-            var read = Assert.IsType<SessionMessage.Ask>(CoreCodec.DecodeMessage(CoreCodec.Encode(new SessionMessage.Ask(command))));
+            var read = Assert.IsType<SessionMessage.CommandRequest>(CoreCodec.DecodeMessage(CoreCodec.Encode(new SessionMessage.CommandRequest(command))));
             Assert.IsType(command.GetType(), read.Command);
-            AssertSame(CoreCodec.Encode(new SessionMessage.Ask(command)), CoreCodec.Encode(read));
+            AssertSame(CoreCodec.Encode(new SessionMessage.CommandRequest(command)), CoreCodec.Encode(read));
         }
     }
 
@@ -289,7 +289,7 @@ public sealed class CodecTests
         foreach (var member in new[] { "a", "b", "c" })
         {
             log.Apply(new Command.OpenSession(Session(member) with { Labels = new Dictionary<string, string> { ["zone"] = "1" } }));
-            log.Apply(new Command.Enrol(Id(member), [new Enrolment("e", 0, Policy), new Enrolment("f", 0, PromotionPolicy.Automatic)]));
+            log.Apply(new Command.Register(Id(member), [new Registration("e", 0, Policy), new Registration("f", 0, PromotionPolicy.Automatic)]));
         }
 
         log.Lead("a").Apply(new Command.Vacate("e", 1, VacancyCause.HandedOver, null, 700)).Lead("b");

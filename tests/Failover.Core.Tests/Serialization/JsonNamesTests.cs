@@ -26,7 +26,7 @@ public sealed class JsonNamesTests
         Visit("message", typeof(SessionMessage));
         Visit("snapshot", typeof(ClusterSnapshot));
         Visit("query", typeof(Failover.Following.StateQuery));
-        Visit("update", typeof(Failover.Following.StateNews));
+        Visit("update", typeof(Failover.Following.StateUpdate));
         if (Environment.GetEnvironmentVariable("FAILOVER_REWRITE") == "1")
         {
             File.WriteAllLines(GoldenFile, _lines);

@@ -16,9 +16,9 @@ public sealed class MessageRulesTests
         var policy = new PromotionPolicy { Name = PromotionPolicy.OperatorApprovedName, RequestTimeoutMs = milliseconds };
         SessionMessage[] messages =
         [
-            new SessionMessage.Ask(new OperatorCommand.PauseElection("e", milliseconds, By)),
-            new SessionMessage.Ask(new OperatorCommand.SetPolicy("e", policy, By)),
-            new SessionMessage.Enrolments([new Enrolment("e", 0, PromotionPolicy.Automatic with { WindowMs = milliseconds })]),
+            new SessionMessage.CommandRequest(new OperatorCommand.PauseElection("e", milliseconds, By)),
+            new SessionMessage.CommandRequest(new OperatorCommand.SetPolicy("e", policy, By)),
+            new SessionMessage.Registrations([new Registration("e", 0, PromotionPolicy.Automatic with { WindowMs = milliseconds })]),
         ];
 
         foreach (var message in messages.Select(CoreCodec.Encode))
@@ -30,7 +30,7 @@ public sealed class MessageRulesTests
     [Fact]
     public void What_cannot_be_written_again_is_not_read()
     {
-        var seen = CoreCodec.Encode(new SessionMessage.Seen("b", Reachability.Silent, 12.5));
+        var seen = CoreCodec.Encode(new SessionMessage.ProbeResult("b", Reachability.Silent, 12.5));
         var text = System.Text.Encoding.UTF8.GetString(seen).Replace("12.5", "1e999", StringComparison.Ordinal);
 
         Assert.Throws<InvalidDataException>(() => CoreCodec.DecodeMessage(System.Text.Encoding.UTF8.GetBytes(text)));

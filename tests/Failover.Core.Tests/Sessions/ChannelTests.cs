@@ -7,12 +7,12 @@ public sealed class ChannelTests
     [Fact]
     public void A_late_dial_of_the_former_coordinator_is_closed()
     {
-        _member.Session.CoordinatorIs("b", _member.Now);
-        _member.Session.CoordinatorIs("c", _member.Now);
+        _member.Session.SetCoordinator("b", _member.Now);
+        _member.Session.SetCoordinator("c", _member.Now);
         _member.Clear();
-        _member.Session.Dialled("b", 1, _member.Now);
-        _member.Session.DialFailed("b", _member.Now);
-        _member.Session.Dialled("c", 2, _member.Now);
+        _member.Session.Connected("b", 1, _member.Now);
+        _member.Session.ConnectFailed("b", _member.Now);
+        _member.Session.Connected("c", 2, _member.Now);
 
         Assert.Equal(1, Assert.Single(_member.Outputs().OfType<SessionOutput.CloseChannel>()).Channel);
         Assert.Equal(2, Assert.Single(_member.Outputs().OfType<SessionOutput.Send>()).Channel);
@@ -21,15 +21,15 @@ public sealed class ChannelTests
     [Fact]
     public void A_failed_dial_is_tried_again_after_a_delay()
     {
-        _member.Session.CoordinatorIs("c", _member.Now);
-        _member.Session.DialFailed("c", _member.Now);
+        _member.Session.SetCoordinator("c", _member.Now);
+        _member.Session.ConnectFailed("c", _member.Now);
         _member.Clear();
 
         _member.At(49).Session.Tick(_member.Now);
         Assert.Empty(_member.Outputs());
         Assert.Equal(_member.At(50).Now, _member.Session.WakeAt);
         _member.Session.Tick(_member.Now);
-        Assert.Single(_member.Outputs().OfType<SessionOutput.Dial>());
+        Assert.Single(_member.Outputs().OfType<SessionOutput.Connect>());
     }
 
     /// <summary>Its number would mean something else to another coordinator.</summary>
@@ -37,23 +37,23 @@ public sealed class ChannelTests
     public void What_a_policy_decides_goes_to_the_coordinator_that_asked_and_to_no_other()
     {
         var member = MemberHarness.Leased();
-        member.Receive(new SessionMessage.Consult(7, "own", new PromotionContext("e", 1, StateBuilder.EvidenceOf("b"), [])));
-        var asked = Assert.Single(member.Outputs().OfType<SessionOutput.Consult>());
-        member.Session.Decided(asked.Channel, 7, PromotionVerdict.Promote("b"));
-        Assert.Equal(new SessionMessage.Decided(7, PromotionVerdictKind.Promote, "b", null), Assert.Single(member.Sent<SessionMessage.Decided>()));
+        member.Receive(new SessionMessage.EvaluatePolicy(7, "own", new PromotionContext("e", 1, StateBuilder.EvidenceOf("b"), [])));
+        var asked = Assert.Single(member.Outputs().OfType<SessionOutput.EvaluatePolicy>());
+        member.Session.PolicyEvaluated(asked.Channel, 7, PromotionVerdict.Promote("b"));
+        Assert.Equal(new SessionMessage.PolicyVerdict(7, PromotionVerdictKind.Promote, "b", null), Assert.Single(member.Sent<SessionMessage.PolicyVerdict>()));
 
         member.Clear();
         member.Session.ChannelClosed(1, member.Now);
         member.Connect(channel: 2);
-        member.Session.Decided(asked.Channel, 7, PromotionVerdict.Promote("b"));
-        Assert.Empty(member.Sent<SessionMessage.Decided>());
+        member.Session.PolicyEvaluated(asked.Channel, 7, PromotionVerdict.Promote("b"));
+        Assert.Empty(member.Sent<SessionMessage.PolicyVerdict>());
     }
 
     [Fact]
     public void Rule4_an_outdated_incarnation_greets_again_with_a_greater_one()
     {
-        _member.Session.CoordinatorIs("c", _member.Now);
-        _member.Session.Dialled("c", 1, _member.Now);
+        _member.Session.SetCoordinator("c", _member.Now);
+        _member.Session.Connected("c", 1, _member.Now);
         _member.Receive(new SessionMessage.Outdated(7));
 
         Assert.Equal([1L, 8L], _member.Sent<SessionMessage.Hello>().Select(hello => hello.Session.Id.Incarnation));
@@ -62,8 +62,8 @@ public sealed class ChannelTests
     [Fact]
     public void Rule4_a_late_answer_to_an_older_greeting_changes_nothing()
     {
-        _member.Session.CoordinatorIs("c", _member.Now);
-        _member.Session.Dialled("c", 1, _member.Now);
+        _member.Session.SetCoordinator("c", _member.Now);
+        _member.Session.Connected("c", 1, _member.Now);
         _member.Receive(new SessionMessage.Outdated(7));
         _member.Receive(new SessionMessage.Outdated(7));
 
@@ -75,8 +75,8 @@ public sealed class ChannelTests
     {
         _member.Log.Apply(new Command.CloseSession(StateBuilder.Id("a"), VacancyCause.CrashConfirmed, "refused"));
         _member.Session.Applied(_member.Log.State, null, _member.Now);
-        _member.Session.CoordinatorIs("c", _member.Now);
-        _member.Session.Dialled("c", 1, _member.Now);
+        _member.Session.SetCoordinator("c", _member.Now);
+        _member.Session.Connected("c", 1, _member.Now);
 
         Assert.Equal(2, _member.Sent<SessionMessage.Hello>().Single().Session.Id.Incarnation);
     }
@@ -84,11 +84,11 @@ public sealed class ChannelTests
     [Fact]
     public void A_refused_session_is_tried_again_later()
     {
-        _member.Session.CoordinatorIs("c", _member.Now);
-        _member.Session.Dialled("c", 1, _member.Now);
-        _member.Receive(new SessionMessage.NotWelcome("two processes use the same name"));
+        _member.Session.SetCoordinator("c", _member.Now);
+        _member.Session.Connected("c", 1, _member.Now);
+        _member.Receive(new SessionMessage.Rejected("two processes use the same name"));
 
-        Assert.Equal("two processes use the same name", Assert.Single(_member.Outputs().OfType<SessionOutput.Refused>()).Reason);
+        Assert.Equal("two processes use the same name", Assert.Single(_member.Outputs().OfType<SessionOutput.Rejected>()).Reason);
         Assert.Equal(_member.At(50).Now, _member.Session.WakeAt);
     }
 
@@ -96,29 +96,29 @@ public sealed class ChannelTests
     public void A_coordinator_that_says_that_it_ceased_is_believed_on_its_own_channel_only()
     {
         var member = MemberHarness.Leased();
-        member.Receive(new SessionMessage.Ceased(7), channel: 2);
-        Assert.Empty(member.Outputs().OfType<SessionOutput.CoordinatorCeased>());
+        member.Receive(new SessionMessage.SteppedDown(7), channel: 2);
+        Assert.Empty(member.Outputs().OfType<SessionOutput.CoordinatorSteppedDown>());
 
-        member.Receive(new SessionMessage.Ceased(7));
-        Assert.Equal(new SessionOutput.CoordinatorCeased("c", 7), Assert.Single(member.Outputs().OfType<SessionOutput.CoordinatorCeased>()));
+        member.Receive(new SessionMessage.SteppedDown(7));
+        Assert.Equal(new SessionOutput.CoordinatorSteppedDown("c", 7), Assert.Single(member.Outputs().OfType<SessionOutput.CoordinatorSteppedDown>()));
     }
 
     [Fact]
     public void An_operator_command_is_sent_again_after_a_reconnection_until_it_is_answered()
     {
         var member = MemberHarness.Leased();
-        member.Session.Ask(new OperatorCommand.DrainMember("b", StateBuilder.By("k")));
+        member.Session.Submit(new OperatorCommand.DrainMember("b", StateBuilder.By("k")));
         member.Session.ChannelClosed(1, member.Now);
         member.At(50).Session.Tick(member.Now);
         member.Connect(channel: 2);
-        Assert.Equal(2, member.Sent<SessionMessage.Ask>().Count());
+        Assert.Equal(2, member.Sent<SessionMessage.CommandRequest>().Count());
 
-        member.Receive(new SessionMessage.Answer(new OperatorResult("k", OperatorOutcome.Done, "b is drained")), channel: 2);
+        member.Receive(new SessionMessage.CommandResponse(new OperatorResult("k", OperatorOutcome.Done, "b is drained")), channel: 2);
         member.Session.ChannelClosed(2, member.Now);
         member.At(100).Session.Tick(member.Now);
         member.Connect(channel: 3);
-        Assert.Equal(2, member.Sent<SessionMessage.Ask>().Count());
-        Assert.True(Assert.Single(member.Outputs().OfType<SessionOutput.Answered>()).Result.Done);
+        Assert.Equal(2, member.Sent<SessionMessage.CommandRequest>().Count());
+        Assert.True(Assert.Single(member.Outputs().OfType<SessionOutput.CommandCompleted>()).Result.Done);
     }
 
     [Fact]
@@ -126,7 +126,7 @@ public sealed class ChannelTests
     {
         var member = MemberHarness.Leased();
         member.Clear();
-        member.Receive(new SessionMessage.Answer(new OperatorResult("made up", OperatorOutcome.Done, "done")));
+        member.Receive(new SessionMessage.CommandResponse(new OperatorResult("made up", OperatorOutcome.Done, "done")));
 
         Assert.Empty(member.Outputs());
     }
@@ -135,17 +135,17 @@ public sealed class ChannelTests
     public void A_coordinator_is_missed_from_the_end_of_its_channel_until_the_next_one_welcomes()
     {
         var member = new MemberHarness();
-        member.Session.CoordinatorIs("b", member.Now);
-        member.Session.DialFailed("b", member.Now);
+        member.Session.SetCoordinator("b", member.Now);
+        member.Session.ConnectFailed("b", member.Now);
         Assert.Null(member.Session.LostSince);
         member.Connect();
         Assert.Null(member.Session.LostSince);
 
         var lost = member.At(100).Now;
         member.Session.ChannelClosed(1, lost);
-        member.At(250).Session.CoordinatorIs(null, member.Now);
-        member.At(400).Session.CoordinatorIs("b", member.Now);
-        member.Session.Dialled("b", 2, member.Now);
+        member.At(250).Session.SetCoordinator(null, member.Now);
+        member.At(400).Session.SetCoordinator("b", member.Now);
+        member.Session.Connected("b", 2, member.Now);
         Assert.Equal(lost, member.Session.LostSince);
 
         member.Receive(new SessionMessage.Welcome(member.Session.Id), channel: 2);

@@ -76,7 +76,7 @@ public sealed class LeaseTests
     public void Rule1_what_comes_on_an_old_channel_confirms_nothing()
     {
         var member = MemberHarness.Leased();
-        member.Session.CoordinatorIs("b", member.Now);
+        member.Session.SetCoordinator("b", member.Now);
         member.Clear();
 
         member.Receive(new SessionMessage.Confirmed(long.MaxValue));
@@ -181,7 +181,7 @@ public sealed class LeaseTests
         member.TickUntil(1_000);
 
         Assert.Single(member.Outputs().OfType<SessionOutput.CloseChannel>());
-        Assert.Equal("c", Assert.Single(member.Outputs().OfType<SessionOutput.Dial>()).Member);
+        Assert.Equal("c", Assert.Single(member.Outputs().OfType<SessionOutput.Connect>()).Member);
     }
 
     [Fact]

@@ -10,7 +10,7 @@ public sealed class ReleaseTests
         var member = MemberHarness.Leading();
         member.Receive(Release);
 
-        Assert.Equal(1, Assert.Single(member.Outputs().OfType<SessionOutput.AskRelease>()).Term);
+        Assert.Equal(1, Assert.Single(member.Outputs().OfType<SessionOutput.RequestRelease>()).Term);
         Assert.True(member.Acts());
         Assert.Empty(member.Sent<SessionMessage.Released>());
     }
@@ -39,7 +39,7 @@ public sealed class ReleaseTests
         member.Receive(Release);
         member.Receive(Release);
 
-        Assert.Single(member.Outputs().OfType<SessionOutput.AskRelease>());
+        Assert.Single(member.Outputs().OfType<SessionOutput.RequestRelease>());
     }
 
     [Fact]
@@ -59,7 +59,7 @@ public sealed class ReleaseTests
         member.Receive(Release);
         member.Apply(new Command.Promote("e", 0, member.Session.Id));
 
-        Assert.Equal(1, Assert.Single(member.Outputs().OfType<SessionOutput.AskRelease>()).Term);
+        Assert.Equal(1, Assert.Single(member.Outputs().OfType<SessionOutput.RequestRelease>()).Term);
     }
 
     [Fact]
@@ -127,7 +127,7 @@ public sealed class ReleaseTests
     public void A_stopping_member_that_reaches_nobody_has_stopped_when_its_lease_is_over()
     {
         var member = MemberHarness.Leased();
-        member.Session.CoordinatorIs(null, member.Now);
+        member.Session.SetCoordinator(null, member.Now);
         member.Session.Stop(member.Now);
         Assert.Empty(member.Outputs().OfType<SessionOutput.Stopped>());
 
@@ -168,7 +168,7 @@ public sealed class ReleaseTests
 
         member.Session.ChannelClosed(1, member.Now);
         member.TickUntil(50);
-        member.Session.Dialled("c", 2, member.Now);
+        member.Session.Connected("c", 2, member.Now);
         Assert.Empty(member.Sent<SessionMessage.Hello>());
 
         member.Session.Released("e", 1, member.Now);

@@ -123,11 +123,11 @@ internal sealed class CoordinatorHarness
     }
 
     /// <summary>Whatever the coordinator wants proved is proved, or cannot be.</summary>
-    public void PassBarriers(bool proved = true)
+    public void PassBarriers(bool succeeded = true)
     {
         while (Take<CoordinatorOutput.RaftRoundTrip>() is { } barrier)
         {
-            Coordinator.RoundTripEnded(barrier.Id, proved, Now);
+            Coordinator.RoundTripEnded(barrier.Id, succeeded, Now);
         }
 
         foreach (var member in Members)
@@ -151,9 +151,9 @@ internal sealed class CoordinatorHarness
     public OperatorResult Ask(OperatorCommand command, string through = "b")
     {
         Clear();
-        Receive(through, new SessionMessage.Ask(command));
+        Receive(through, new SessionMessage.CommandRequest(command));
         CommitAll();
-        return Assert.Single(SentTo<SessionMessage.Answer>(through)).Result;
+        return Assert.Single(SentTo<SessionMessage.CommandResponse>(through)).Result;
     }
 
     /// <summary>The member's process crashes, which is confirmed; the others look for it, and see that.</summary>
@@ -182,10 +182,10 @@ internal sealed class CoordinatorHarness
     /// <summary>Those who were asked to look for the member saw that.</summary>
     public void See(string member, Reachability address)
     {
-        foreach (var other in Members.Where(other => SentTo<SessionMessage.Look>(other).Any(look => look.Member == member)).ToArray())
+        foreach (var other in Members.Where(other => SentTo<SessionMessage.Probe>(other).Any(look => look.Member == member)).ToArray())
         {
-            _outputs.RemoveAll(output => output is CoordinatorOutput.Send { Message: SessionMessage.Look } send && send.Channel == ChannelOf(other));
-            Receive(other, new SessionMessage.Seen(member, address, 12));
+            _outputs.RemoveAll(output => output is CoordinatorOutput.Send { Message: SessionMessage.Probe } send && send.Channel == ChannelOf(other));
+            Receive(other, new SessionMessage.ProbeResult(member, address, 12));
         }
 
         CommitAll();

@@ -54,7 +54,7 @@ internal sealed class CoreCluster
         var node = new Node(configure(new MemberSettings { Member = member, Process = process, IsJoined = true, Timing = Timing }));
         _nodes.Add(node);
         node.Session.Applied(Log.State, null, _now);
-        node.Session.CoordinatorIs(Voter, _now);
+        node.Session.SetCoordinator(Voter, _now);
     }
 
     public void Stop(string member)
@@ -77,7 +77,7 @@ internal sealed class CoreCluster
 
     public void Ask(OperatorCommand command)
     {
-        this[Voter].Ask(command);
+        this[Voter].Submit(command);
         Run(1);
         Assert.True(Log.State.Results[command.By.Key].Done, Log.State.Results[command.By.Key].Message);
     }
@@ -132,8 +132,8 @@ internal sealed class CoreCluster
     {
         switch (output)
         {
-            case SessionOutput.Dial:
-                node.Session.Dialled(Voter, node.Channel = ++_lastId, _now);
+            case SessionOutput.Connect:
+                node.Session.Connected(Voter, node.Channel = ++_lastId, _now);
                 break;
             case SessionOutput.Send { Message: SessionMessage.Hello hello } send when Outdated.Contains(node.Settings.Member):
                 _coordinator.Received(send.Channel, hello with { MaxFormat = 0 }, _now);
@@ -151,16 +151,16 @@ internal sealed class CoreCluster
                 var leading = _nodes.Where(other => other.Held.Count > 0).SelectMany(other => other.Settings.PartitionSets);
                 Assert.All(leading, set => Assert.Equal(Log.State.PartitionSets[set.Settings.Election].Count, set.Count));
                 break;
-            case SessionOutput.AskRelease release:
+            case SessionOutput.RequestRelease release:
                 node.Stopping.Enqueue(release);
                 break;
             case SessionOutput.LeadershipEnded ended:
                 node.Held.Remove(ended.Election);
                 break;
-            case SessionOutput.Look look:
-                node.Session.Saw(look.Member, Reachability.Refuses, null);
+            case SessionOutput.Probe look:
+                node.Session.Probed(look.Member, Reachability.Refuses, null);
                 break;
-            case SessionOutput.EnrolmentRejected rejected:
+            case SessionOutput.RegistrationRejected rejected:
                 Rejections.Add((node.Settings.Member, rejected.Reason));
                 break;
         }
@@ -178,7 +178,7 @@ internal sealed class CoreCluster
                 _nodes.Find(node => node.Channel == close.Channel)?.Session.ChannelClosed(close.Channel, _now);
                 break;
             case CoordinatorOutput.RaftRoundTrip trip:
-                _coordinator.RoundTripEnded(trip.Id, proved: true, _now);
+                _coordinator.RoundTripEnded(trip.Id, succeeded: true, _now);
                 break;
             case CoordinatorOutput.Probe probe:
                 var process = _nodes.Find(node => node.Settings.Member == probe.Member)?.Settings.Process;
@@ -205,6 +205,6 @@ internal sealed class CoreCluster
         /// <summary>The term of each election whose service is running.</summary>
         public Dictionary<string, long> Held { get; } = [];
 
-        public Queue<SessionOutput.AskRelease> Stopping { get; } = [];
+        public Queue<SessionOutput.RequestRelease> Stopping { get; } = [];
     }
 }

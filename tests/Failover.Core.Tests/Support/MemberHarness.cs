@@ -14,7 +14,7 @@ internal sealed class MemberHarness
         EndsWithServicesOf = endsWithServices ? new HashSet<string> { "e" } : [],
         Member = "a",
         Process = StateBuilder.ProcessOf("a"),
-        Enrolments = [new Enrolment("e", 0, PromotionPolicy.Automatic)],
+        Registrations = [new Registration("e", 0, PromotionPolicy.Automatic)],
         Timing = new Timing
         {
             Lease = TimeSpan.FromMilliseconds(2_000),
@@ -71,8 +71,8 @@ internal sealed class MemberHarness
 
     public void Connect(int channel = 1)
     {
-        Session.CoordinatorIs("c", Now);
-        Session.Dialled("c", channel, Now);
+        Session.SetCoordinator("c", Now);
+        Session.Connected("c", channel, Now);
         Receive(new SessionMessage.Welcome(Session.Id), channel);
     }
 

@@ -28,7 +28,7 @@ internal static class RequestScenes
         coordinator.Greet("a", 2);
         coordinator.Answer(refused: false, ProcessOf("a", 2));
         coordinator.CommitAll();
-        coordinator.Receive("a", new SessionMessage.Enrolments([new Enrolment("e", 0, PromotionPolicy.Automatic)]));
+        coordinator.Receive("a", new SessionMessage.Registrations([new Registration("e", 0, PromotionPolicy.Automatic)]));
         coordinator.CommitAll();
         coordinator.RenewAll();
         coordinator.RenewAll();

@@ -17,7 +17,7 @@ internal sealed class StateBuilder
         foreach (var member in new[] { "a", "b", "c" })
         {
             builder.Apply(new Command.OpenSession(Session(member)));
-            builder.Apply(new Command.Enrol(Id(member), [new Enrolment("e", 0, PromotionPolicy.Automatic)]));
+            builder.Apply(new Command.Register(Id(member), [new Registration("e", 0, PromotionPolicy.Automatic)]));
         }
 
         return builder;

@@ -68,7 +68,7 @@ internal sealed class ApprovalCheck(World world) : Check(world, "approval")
             case Command.Depose c:
                 _deposed.Add(c.Id);
                 break;
-            case Command.Enrol c:
+            case Command.Register c:
                 foreach (var enrolment in c.Enrolments)
                 {
                     _elections.TryAdd(enrolment.Election, new ElectionLedger(enrolment.Policy));

@@ -52,7 +52,7 @@ internal sealed class AtMostOnceCheck(World world) : Check(world, "at most once"
             }
         }
 
-        foreach (var answered in applied.Result.Events.OfType<ClusterEvent.OperatorAnswered>())
+        foreach (var answered in applied.Result.Events.OfType<ClusterEvent.CommandCompleted>())
         {
             Hold(_answers.TryAdd(answered.Result.Key, answered.Result), $"command {answered.Result.Key} is answered twice");
         }

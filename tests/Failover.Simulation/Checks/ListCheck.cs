@@ -23,7 +23,7 @@ internal sealed class ListCheck(World world) : Check(world, "lists")
             {
                 _changes.Add(voters.By.Key, voters);
             }
-            else if (change is ClusterEvent.OperatorAnswered { Result: var result } && _changes.Remove(result.Key, out var list))
+            else if (change is ClusterEvent.CommandCompleted { Result: var result } && _changes.Remove(result.Key, out var list))
             {
                 var have = World.AllHosts.Count(host => list.Has(host.Member) && host.Generation >= list.Generation);
                 Hold(

@@ -45,7 +45,7 @@ internal sealed class RemovalCheck(World world) : Check(world, "removal")
             case Command.CloseSession close:
                 _sessions.Remove(close.Id.Member);
                 break;
-            case Command.Enrol registration:
+            case Command.Register registration:
                 foreach (var election in registration.Enrolments.Select(item => item.Election))
                 {
                     _existing.Add(election);

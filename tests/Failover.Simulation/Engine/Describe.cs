@@ -18,7 +18,7 @@ internal static class Describe
     {
         Command.OpenSession c => $"open {c.Session.Id}",
         Command.CloseSession c => $"close {c.Id} ({c.Cause}: {c.Reason})",
-        Command.Enrol c => $"enrol {c.Id} in {string.Join(", ", c.Enrolments.Select(item => item.Election))}",
+        Command.Register c => $"enrol {c.Id} in {string.Join(", ", c.Enrolments.Select(item => item.Election))}",
         Command.SetFitness c => c.Unfit is null ? $"{c.Id} is fit" : $"{c.Id} is unfit ({c.Unfit})",
         Command.Depose c => $"depose {c.Id} [{c.By.Key}]",
         Command.Vacate c => $"vacate {c.Election}/{c.Term} ({c.Cause}: {c.Reason ?? "-"}, quarantine {c.QuarantineMs} ms)",
@@ -55,7 +55,7 @@ internal static class Describe
         ClusterEvent.PolicySet e => $"{e.Election} is under {Of(e.Policy)}",
         ClusterEvent.HandOverBegan e => $"a hand-over of {e.Election}/{e.Term} began",
         ClusterEvent.HandOverAborted e => $"the hand-over of {e.Election}/{e.Term} is aborted",
-        ClusterEvent.OperatorAnswered e => $"[{e.Result.Key}] is {(e.Result.Done ? "done" : "refused")}: {e.Result.Message}",
+        ClusterEvent.CommandCompleted e => $"[{e.Result.Key}] is {(e.Result.Done ? "done" : "refused")}: {e.Result.Message}",
         ClusterEvent.CommandIgnored e => $"ignored: {e.Reason}",
         _ => change.ToString(),
     };
@@ -63,22 +63,22 @@ internal static class Describe
     private static string Of(SessionMessage message) => message switch
     {
         SessionMessage.Hello m => $"hello, I am {m.Session.Id}",
-        SessionMessage.Enrolments m => $"enrol me in {string.Join(", ", m.Items.Select(item => item.Election))}",
+        SessionMessage.Registrations m => $"enrol me in {string.Join(", ", m.Items.Select(item => item.Election))}",
         SessionMessage.Renew m => $"renew {m.Number}, heard {m.LastConfirmed}",
         SessionMessage.Released m => $"released {m.Election}/{m.Term} ({m.Cause}, quarantine {m.QuarantineMs} ms)",
         SessionMessage.Began m => $"acts in {m.Election}/{m.Term}",
         SessionMessage.Position m => $"position {m.Value} in {m.Election}",
         SessionMessage.Goodbye => "goodbye",
-        SessionMessage.Ask m => $"an operator asks: {Of(m.Command)}",
+        SessionMessage.CommandRequest m => $"an operator asks: {Of(m.Command)}",
         SessionMessage.Welcome m => $"welcome {m.Id}",
         SessionMessage.Outdated m => $"outdated, {m.LastIncarnation} has been",
-        SessionMessage.NotWelcome m => $"not welcome: {m.Reason}",
+        SessionMessage.Rejected m => $"not welcome: {m.Reason}",
         SessionMessage.Confirmed m => $"confirmed {m.Number}",
         SessionMessage.Release m => $"release {m.Election}/{m.Term} ({m.Cause}: {m.Reason})",
-        SessionMessage.Ceased m => $"I coordinate no longer in Raft term {m.RaftTerm}",
-        SessionMessage.Look m => $"look for {m.Member}",
-        SessionMessage.Seen m => $"the address of {m.Member} {m.Address switch { Reachability.Answers => "answers", Reachability.Refuses => "refuses", _ => "is silent" }}",
-        SessionMessage.Answer m => $"[{m.Result.Key}] is {(m.Result.Done ? "done" : "refused")}: {m.Result.Message}",
+        SessionMessage.SteppedDown m => $"I coordinate no longer in Raft term {m.RaftTerm}",
+        SessionMessage.Probe m => $"look for {m.Member}",
+        SessionMessage.ProbeResult m => $"the address of {m.Member} {m.Address switch { Reachability.Answers => "answers", Reachability.Refuses => "refuses", _ => "is silent" }}",
+        SessionMessage.CommandResponse m => $"[{m.Result.Key}] is {(m.Result.Done ? "done" : "refused")}: {m.Result.Message}",
         _ => message.ToString(),
     };
 

@@ -83,7 +83,7 @@ internal sealed class OperatorDesk(World world)
         }
     }
 
-    private static void Give(OperatorCommand command, MemberProcess? process) => process?.Post(_ => process.Session.Ask(command));
+    private static void Give(OperatorCommand command, MemberProcess? process) => process?.Post(_ => process.Session.Submit(command));
 
     private static OperatorNote Note(string key, string actor) => new(actor, "the simulation asks for it", key, "password", "10.0.0.1");
 

@@ -54,7 +54,7 @@ internal sealed partial class MemberProcess
     {
         switch (output)
         {
-            case SessionOutput.Dial dial:
+            case SessionOutput.Connect dial:
                 World.Dial(this, dial.Member);
                 break;
             case SessionOutput.Send send:
@@ -74,7 +74,7 @@ internal sealed partial class MemberProcess
                 Held.Begin(began.Election, began.Term);
                 _application.Began(began.Election, began.Term);
                 break;
-            case SessionOutput.AskRelease ask:
+            case SessionOutput.RequestRelease ask:
                 World.Trace.Line($"{Host.Member}: application is asked to release {ask.Election}/{ask.Term}: {ask.Reason}");
                 _application.AskedToRelease(ask.Election, ask.Term);
                 break;
@@ -85,18 +85,18 @@ internal sealed partial class MemberProcess
             case SessionOutput.LeaseConfirmed:
                 World.History.LeaseConfirmed();
                 break;
-            case SessionOutput.Look look:
+            case SessionOutput.Probe look:
                 World.Probe(this, look.Member, look.EndPoint, answer => Post(_ =>
-                    Session.Saw(look.Member, answer.Refused ? Reachability.Refuses : answer.Process is null ? Reachability.Silent : Reachability.Answers, answer.Process)));
+                    Session.Probed(look.Member, answer.Refused ? Reachability.Refuses : answer.Process is null ? Reachability.Silent : Reachability.Answers, answer.Process)));
                 break;
             case SessionOutput.Explained explained:
                 World.Coverage.Mark("explained");
                 World.Trace.Line($"{Host.Member}: {explained.Explanation?.Summary}");
                 break;
-            case SessionOutput.Answered answered:
+            case SessionOutput.CommandCompleted answered:
                 World.History.Answered(this, answered.Result);
                 break;
-            case SessionOutput.Refused refused:
+            case SessionOutput.Rejected refused:
                 World.Trace.Line($"{Host.Member}: refused: {refused.Reason}");
                 World.Coverage.Mark(refused.Reason.Contains("two processes", StringComparison.Ordinal) ? "second process refused" : "session refused");
                 break;
@@ -142,7 +142,7 @@ internal sealed partial class MemberProcess
                 World.Coverage.Mark("coordinator stepped down");
                 Host.Raft!.Resign(stepDown.RaftTerm);
                 break;
-            case CoordinatorOutput.Consult consult:
+            case CoordinatorOutput.EvaluatePolicy consult:
                 World.OwnPolicy.Ask(this, consult);
                 break;
             case CoordinatorOutput.Send send:

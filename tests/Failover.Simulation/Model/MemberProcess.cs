@@ -59,7 +59,7 @@ internal sealed partial class MemberProcess
     public bool IsListening { get; private set; } = true;
 
     /// <summary>What members without a vote are told.</summary>
-    public RecentEntries Recent { get; } = new(mostBytes: 3_000);
+    public RecentEntries Recent { get; } = new(maxBytes: 3_000);
 
     /// <summary>The member that coordinates, as far as this process knows.</summary>
     public string? KnownCoordinator { get; private set; }
@@ -207,7 +207,7 @@ internal sealed partial class MemberProcess
     {
         KnownCoordinator = member;
         TellNews();
-        Post(now => Session.CoordinatorIs(member, now));
+        Post(now => Session.SetCoordinator(member, now));
     }
 
     /// <summary>Calls back when there may be news here, or when this process has ended: then with false.</summary>

@@ -12,7 +12,7 @@ internal sealed class OwnPolicy(World world)
 
     private const long Patience = 1_500_000;
 
-    public void Ask(MemberProcess process, CoordinatorOutput.Consult consult)
+    public void Ask(MemberProcess process, CoordinatorOutput.EvaluatePolicy consult)
     {
         var random = world.Random;
         var (delay, verdict) = random.Weighted(world.IsHealed ? [60, 20, 20, 0, 0, 0] : [30, 15, 20, 10, 10, 15]) switch
@@ -28,7 +28,7 @@ internal sealed class OwnPolicy(World world)
         {
             world.Trace.Line($"{process.Host.Member}: the policy says of {consult.Context.Election}: {verdict.Kind} {verdict.Member ?? verdict.Reason ?? "the best"}");
             world.History.Consulted(consult.Context.Election, consult.Context.Term, verdict);
-            process.Coordinator.Consulted(consult.Id, verdict, now);
+            process.Coordinator.PolicyEvaluated(consult.Id, verdict, now);
         });
     }
 

@@ -62,7 +62,7 @@ internal sealed class StateFollower(World world, MemberProcess process)
             return;
         }
 
-        var news = server.Recent.FindNews(query) with { Coordinator = server.KnownCoordinator, IsJoined = !server.HasVote };
+        var news = server.Recent.FindUpdate(query) with { Coordinator = server.KnownCoordinator, IsJoined = !server.HasVote };
         if (news.IsEmpty && !news.IsJoined && (news.Coordinator is null || news.Coordinator == _coordinator))
         {
             server.WhenNews(isAlive =>
@@ -97,7 +97,7 @@ internal sealed class StateFollower(World world, MemberProcess process)
             }
         });
 
-    private void Take(StateNews news, long question)
+    private void Take(StateUpdate news, long question)
     {
         if (news.Snapshot is { } snapshot)
         {

@@ -201,7 +201,7 @@ internal sealed class World
         var target = AllHosts.First(host => host.Member == member);
         if (Names.Find(from.Host.Place, target.Place) != target.Place)
         {
-            Agenda.After(DialTimeout, () => from.Post(now => from.Session.DialFailed(member, now)));
+            Agenda.After(DialTimeout, () => from.Post(now => from.Session.ConnectFailed(member, now)));
             return;
         }
 
@@ -210,14 +210,14 @@ internal sealed class World
             var server = target.Process;
             if (!Network.Reaches(from.Host.Place, target.Place) || !target.IsOn || server is { IsPaused: true })
             {
-                Agenda.After(DialTimeout, () => from.Post(now => from.Session.DialFailed(member, now)));
+                Agenda.After(DialTimeout, () => from.Post(now => from.Session.ConnectFailed(member, now)));
                 return;
             }
 
             var back = Network.Delay(target.Place, from.Host.Place);
             if (server is not { IsListening: true } || !from.IsAlive)
             {
-                Agenda.After(back, () => from.Post(now => from.Session.DialFailed(member, now)));
+                Agenda.After(back, () => from.Post(now => from.Session.ConnectFailed(member, now)));
                 return;
             }
 
@@ -283,9 +283,9 @@ internal sealed class World
         Process = process,
         IsJoined = host.IsJoined,
         CanVote = host.CanVote,
-        Enrolments = host.Place == Settings.Witness
+        Registrations = host.Place == Settings.Witness
             ? []
-            : [.. Enumerable.Range(1, Settings.Elections).Select(election => new Enrolment($"e{election}", PriorityOf(host), host.Policy ?? Settings.PolicyOf(election - 1)))
+            : [.. Enumerable.Range(1, Settings.Elections).Select(election => new Registration($"e{election}", PriorityOf(host), host.Policy ?? Settings.PolicyOf(election - 1)))
                 .Where(registration => registration.Election != DroppedElection)],
         Labels = Settings.LabelsOf(host.Place),
         Timing = new Timing
@@ -324,14 +324,14 @@ internal sealed class World
         {
             if (Network.Reaches(server.Host.Place, from.Host.Place))
             {
-                from.Post(now => from.Session.Dialled(member, client.Number, now));
+                from.Post(now => from.Session.Connected(member, client.Number, now));
                 return;
             }
 
             Agenda.After(DialTimeout, () =>
             {
                 client.Close();
-                from.Post(now => from.Session.DialFailed(member, now));
+                from.Post(now => from.Session.ConnectFailed(member, now));
             });
         });
     }

@@ -51,7 +51,7 @@ internal static class RemovalRun
             world.Agenda.At(at, () =>
             {
                 var process = host.Process;
-                process?.Post(_ => process.Session.Ask(command));
+                process?.Post(_ => process.Session.Submit(command));
             });
         }
 

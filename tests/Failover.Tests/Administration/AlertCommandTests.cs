@@ -25,9 +25,9 @@ public sealed class AlertCommandTests : IDisposable
         var command = new AlertCommand(Write(text, isExecutable));
 
         Assert.Contains(reason, (await command.CheckAsync(Cancelled))!.Text, StringComparison.Ordinal);
-        var problem = await command.TellAsync(Alert, Cancelled);
+        var problem = await command.SendAsync(Alert, Cancelled);
         Assert.Contains(reason, problem!.Text, StringComparison.Ordinal);
-        Assert.False(problem.MayPass);
+        Assert.False(problem.IsTransient);
     }
 
     [Theory]
@@ -48,7 +48,7 @@ public sealed class AlertCommandTests : IDisposable
         var command = new AlertCommand(Write("#!/bin/sh\necho 'no key' >&2\nexit 3\n", isExecutable: true));
 
         Assert.Null(await command.CheckAsync(Cancelled));
-        Assert.Equal("it exited with code 3: no key", (await command.TellAsync(Alert, Cancelled))!.Text);
+        Assert.Equal("it exited with code 3: no key", (await command.SendAsync(Alert, Cancelled))!.Text);
     }
 
     [Fact]
@@ -59,7 +59,7 @@ public sealed class AlertCommandTests : IDisposable
         foreach (var program in new[] { "true", beside })
         {
             Assert.Null(await new AlertCommand(program).CheckAsync(Cancelled));
-            Assert.Null(await new AlertCommand(program).TellAsync(Alert, Cancelled));
+            Assert.Null(await new AlertCommand(program).SendAsync(Alert, Cancelled));
         }
     }
 

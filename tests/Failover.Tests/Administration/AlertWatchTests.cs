@@ -43,10 +43,10 @@ public sealed class AlertWatchTests
             AuditHead = "",
         };
 
-        var alert = Assert.Single(_watch.Look(status, TimeSpan.Zero, "The cluster was recovered."));
+        var alert = Assert.Single(_watch.Evaluate(status, TimeSpan.Zero, "The cluster was recovered."));
 
         Assert.Equal((Alert.HistoryAbandoned, "The cluster was recovered."), (alert.Event, alert.Text));
-        Assert.Empty(_watch.Look(status, 10 * Patience, "The cluster was recovered."));
+        Assert.Empty(_watch.Evaluate(status, 10 * Patience, "The cluster was recovered."));
     }
 
     [Fact]
@@ -98,8 +98,8 @@ public sealed class AlertWatchTests
             Elections = [],
         };
 
-        Assert.Equal([sent.Id], Assert.Single(_watch.Look(status, TimeSpan.FromSeconds(31))).Ends);
-        Assert.Empty(_watch.Look(status, TimeSpan.FromSeconds(90)));
+        Assert.Equal([sent.Id], Assert.Single(_watch.Evaluate(status, TimeSpan.FromSeconds(31))).Ends);
+        Assert.Empty(_watch.Evaluate(status, TimeSpan.FromSeconds(90)));
     }
 
     [Fact]
@@ -121,7 +121,7 @@ public sealed class AlertWatchTests
         Assert.Equal("shop/no-majority-after-9", Assert.Single(Look(120, coordinator: null, hasSession: false, index: 9)).Id);
     }
 
-    private IReadOnlyList<Alert> Look(double seconds, string? coordinator, string? leader = null, bool hasSession = true, long index = 7) => _watch.Look(
+    private IReadOnlyList<Alert> Look(double seconds, string? coordinator, string? leader = null, bool hasSession = true, long index = 7) => _watch.Evaluate(
         new ClusterStatus
         {
             ClusterId = "shop",

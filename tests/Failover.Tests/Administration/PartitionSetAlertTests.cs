@@ -54,6 +54,6 @@ public sealed class PartitionSetAlertTests
             AuditCount = 0,
             AuditHead = "",
         };
-        return _watch.Look(status, TimeSpan.FromSeconds(seconds));
+        return _watch.Evaluate(status, TimeSpan.FromSeconds(seconds));
     }
 }

@@ -26,7 +26,7 @@ public sealed class WebhookReceiverTests
         await using var server = new CannedServer(null, Taken);
         using var webhook = new WebhookReceiver(new Uri($"http://ops:s%40cret@{server.Authority}/hook"));
 
-        Assert.Null(await webhook.TellAsync(Alert, Cancelled));
+        Assert.Null(await webhook.SendAsync(Alert, Cancelled));
 
         var basic = Convert.ToBase64String(Encoding.UTF8.GetBytes("ops:s@cret"));
         Assert.Contains($"Authorization: Basic {basic}", await server.NextAsync(), StringComparison.Ordinal);
@@ -45,11 +45,11 @@ public sealed class WebhookReceiverTests
         await using var server = new CannedServer(null, answer);
         using var webhook = new WebhookReceiver(new Uri($"http://{server.Authority}/hook"));
 
-        var problem = await webhook.TellAsync(Alert, Cancelled);
+        var problem = await webhook.SendAsync(Alert, Cancelled);
 
         Assert.Contains(reason, problem!.Text, StringComparison.Ordinal);
         Assert.DoesNotContain("secret", problem.Text, StringComparison.Ordinal);
-        Assert.Equal((mayPass, seconds), (problem.MayPass, (int?)problem.RetryAfter?.TotalSeconds));
+        Assert.Equal((mayPass, seconds), (problem.IsTransient, (int?)problem.RetryAfter?.TotalSeconds));
     }
 
     [Fact]

@@ -147,7 +147,7 @@ public sealed class MetricsTests : IDisposable
             Members = 1,
         };
         Apply(new Command.OpenSession(new SessionState { Id = session, Process = Guid.Empty }));
-        Apply(new Command.Enrol(session, [new Enrolment("orders", 0, new PromotionPolicy { Name = PromotionPolicy.OperatorApprovedName })]));
+        Apply(new Command.Register(session, [new Registration("orders", 0, new PromotionPolicy { Name = PromotionPolicy.OperatorApprovedName })]));
         Apply(new Command.OpenRequest("orders", 0, _feed.State.Elections["orders"].PolicyRevision, session, "asked", evidence));
 
         _lease.Value = lease;

@@ -150,7 +150,7 @@ public sealed class MemberDriverTests
 
         using (await BlockAsync(driver))
         {
-            await channel.DeliverAsync(new SessionMessage.Seen("a", Reachability.Answers, HeardMsAgo: null));
+            await channel.DeliverAsync(new SessionMessage.ProbeResult("a", Reachability.Answers, HeardMsAgo: null));
             await (renews ? channel.DeliverAsync(new SessionMessage.Renew(1, 0, null, false, false)) : Task.CompletedTask);
             time.Advance(TimeSpan.FromSeconds(2.1));
         }

@@ -63,7 +63,7 @@ public sealed class PolicyReporterTests
             Member = "n1",
             Process = Process,
             Timing = Timing.Default,
-            Enrolments = [.. Enumerable.Range(0, elections).Select(number => new Enrolment($"e{number}", 0, Approved))],
+            Registrations = [.. Enumerable.Range(0, elections).Select(number => new Registration($"e{number}", 0, Approved))],
         },
         ["n1", "n2"],
         logs);

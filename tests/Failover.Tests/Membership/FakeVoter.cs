@@ -12,7 +12,7 @@ internal sealed class FakeVoter : IFrameChannel
     private readonly Channel<ReadOnlyMemory<byte>> _responses = Channel.CreateUnbounded<ReadOnlyMemory<byte>>();
     private readonly TaskCompletionSource _closed = new(TaskCreationOptions.RunContinuationsAsynchronously);
 
-    public FakeVoter(string name, StateNews news)
+    public FakeVoter(string name, StateUpdate news)
     {
         Remote = new PeerIdentity(name, Guid.Empty);
         Publish(news);
@@ -24,7 +24,7 @@ internal sealed class FakeVoter : IFrameChannel
 
     public Task Closed => _closed.Task;
 
-    public void Publish(StateNews news)
+    public void Publish(StateUpdate news)
     {
         ReadOnlyMemory<byte> bytes = CoreCodec.Encode(news);
         _responses.Writer.TryWrite(StateFrames.Cut(ref bytes));

@@ -76,12 +76,12 @@ public sealed class StateCursorTests
     }
 
     private bool Accepts(string? origin, long index = 10, bool isFreshJoinAddress = true) =>
-        _cursor.Accepts(new StateNews { Origin = origin, Index = index }, "n1", isFreshJoinAddress);
+        _cursor.Accepts(new StateUpdate { Origin = origin, Index = index }, "n1", isFreshJoinAddress);
 
     private void Enter(string origin, long lowestTerm = 0)
     {
         _history.Enter(ClusterState.Initial with { Origin = origin, LowestTerm = lowestTerm });
-        _cursor.Advance(new StateNews { Origin = origin, Index = 10, Snapshot = new byte[1] });
+        _cursor.Advance(new StateUpdate { Origin = origin, Index = 10, Snapshot = new byte[1] });
     }
 
     private void Miss()

@@ -13,7 +13,7 @@ namespace Failover.Tests.Membership;
 public sealed class VoterConnectorTests
 {
     private static readonly DnsEndPoint Name = new("members", 7101);
-    private static readonly StateNews Ready = new() { Coordinator = "n1" };
+    private static readonly StateUpdate Ready = new() { Coordinator = "n1" };
 
     private readonly ConcurrentDictionary<EndPoint, Func<FakeVoter>> _listening = new();
     private readonly ConcurrentQueue<EndPoint> _tried = new();
@@ -48,7 +48,7 @@ public sealed class VoterConnectorTests
     public async Task Every_address_of_a_name_is_tried()
     {
         _dns = [1, 2, 3, 4];
-        _listening[At(2)] = () => new FakeVoter("self", new StateNews { IsJoined = true });
+        _listening[At(2)] = () => new FakeVoter("self", new StateUpdate { IsJoined = true });
         _listening[At(4)] = () => new FakeVoter("n4", Ready);
 
         await using var connection = await ConnectAsync(Connector(Book(Name)));
@@ -59,7 +59,7 @@ public sealed class VoterConnectorTests
     [Fact]
     public async Task The_first_voter_to_learn_the_coordinator_wins_and_the_others_are_closed()
     {
-        var (partitioned, healthy) = (new FakeVoter("n1", new StateNews()), new FakeVoter("n2", new StateNews()));
+        var (partitioned, healthy) = (new FakeVoter("n1", new StateUpdate()), new FakeVoter("n2", new StateUpdate()));
         healthy.Publish(Ready);
         var voters = Book(At(2));
         voters.Replace(new Dictionary<string, string> { ["n1"] = At(1).ToString() });

@@ -10,7 +10,7 @@ namespace Failover.Coordination.Leaderships;
 /// Balances leaderships through handovers, among the members that request it, once those members have been stable for their delay. Each
 /// partition set is balanced separately, and all ordinary elections together (docs/design/coordinator.md).
 /// </summary>
-internal sealed class Balancer(TermContext context, CandidateFacts candidates)
+internal sealed class Balancer(TermContext context, CandidateTracker candidates)
 {
     /// <summary>Limits how many leader services of a group restart at once, and how long planning blocks the coordinator.</summary>
     public const int MaxHandOvers = 32;
@@ -31,16 +31,16 @@ internal sealed class Balancer(TermContext context, CandidateFacts candidates)
     private TimeSpan _nextRound;
 
     /// <summary>Records the balancing setting of a session's registration for an ordinary election.</summary>
-    public void RequestForElection(SessionId session, Enrolment enrolment)
+    public void RequestForElection(SessionId session, Registration registration)
     {
-        if (Request(Ordinary, session, enrolment))
+        if (Request(Ordinary, session, registration))
         {
-            _movable.Add((session, enrolment.Election));
+            _movable.Add((session, registration.Election));
         }
     }
 
     /// <summary>Records the balancing setting of a session's registration for a partition set.</summary>
-    public void RequestForSet(SessionId session, Enrolment enrolment) => Request(enrolment.Election, session, enrolment);
+    public void RequestForSet(SessionId session, Registration registration) => Request(registration.Election, session, registration);
 
     /// <summary>Removes the requests of a closed session.</summary>
     public void Forget(SessionId session)
@@ -83,9 +83,9 @@ internal sealed class Balancer(TermContext context, CandidateFacts candidates)
         }
     }
 
-    private bool Request(string name, SessionId session, Enrolment enrolment)
+    private bool Request(string name, SessionId session, Registration registration)
     {
-        if (enrolment.BalanceDelayMs is not { } milliseconds)
+        if (registration.BalanceDelayMs is not { } milliseconds)
         {
             return false;
         }
@@ -98,7 +98,7 @@ internal sealed class Balancer(TermContext context, CandidateFacts candidates)
     private bool IsAvailable(ClusterState state, SessionId session) =>
         state.Find(session) is { Unfit: null, Deposed: null }
         && state.Members[session.Member].Drained is null
-        && candidates.FindUnheard(session) is null;
+        && candidates.WhyUnavailable(session) is null;
 
     /// <summary>Starts the next handovers of a group. Returns false if the group is as even as it can be.</summary>
     private bool StartHandOvers(EntryPlan plan, string name, HashSet<SessionId> available)

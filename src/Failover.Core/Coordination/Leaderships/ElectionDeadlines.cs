@@ -5,7 +5,7 @@ using Failover.Elections;
 namespace Failover.Coordination.Leaderships;
 
 /// <summary>Expires quarantines, pauses, policy windows and handovers.</summary>
-internal sealed class ElectionDeadlines(TermContext context, Timers timers, CandidateFacts candidates, OperatorRequests operators)
+internal sealed class ElectionDeadlines(TermContext context, Timers timers, CandidateTracker candidates, OperatorRequests operators)
 {
     /// <summary>Starts timers only for committed state, because a planned change may never be committed.</summary>
     public void Visit(EntryPlan plan, string name)
@@ -14,7 +14,7 @@ internal sealed class ElectionDeadlines(TermContext context, Timers timers, Cand
         {
             timers.Forget(election);
             StartTimers(election);
-            EndWhatIsOver(plan, election);
+            EndExpired(plan, election);
         }
     }
 
@@ -45,7 +45,7 @@ internal sealed class ElectionDeadlines(TermContext context, Timers timers, Cand
         }
     }
 
-    private void EndWhatIsOver(EntryPlan plan, ElectionState election)
+    private void EndExpired(EntryPlan plan, ElectionState election)
     {
         foreach (var quarantine in election.Quarantined.Values)
         {
@@ -81,7 +81,7 @@ internal sealed class ElectionDeadlines(TermContext context, Timers timers, Cand
     {
         if (handOver.Force && election.Leader is { } leader && plan.State.Find(leader) is { Deposed: null })
         {
-            var isGone = context.Links.Of(leader) is null && !candidates.IsGathering(plan.State, election);
+            var isGone = context.Links.Of(leader) is null && !candidates.AwaitsReconnections(plan.State, election);
             if (isGone || timers.HasElapsed(TimerKey.ForcedRelease(election, handOver)))
             {
                 if (DeposalScope.WhyUnauthorized(plan.State, leader, operators.Find(handOver.By.Key)) is { } unauthorized)

@@ -6,10 +6,10 @@ using Failover.Sessions;
 namespace Failover.Coordination.Leaderships;
 
 /// <summary>Requests releases from leaders, records their releases, and measures the gap until the next leader starts.</summary>
-internal sealed class LeadershipReleases(TermContext context, ICandidateFacts candidates)
+internal sealed class LeadershipReleases(TermContext context, ICandidateTracker candidates)
 {
     /// <summary>The term whose release was requested and the channel that carried the request, by election.</summary>
-    private readonly Dictionary<string, (long Term, int Channel)> _asked = [];
+    private readonly Dictionary<string, (long Term, int Channel)> _requested = [];
 
     /// <summary>The terms that their leaders released, by election.</summary>
     private readonly SortedDictionary<string, (SessionId From, SessionMessage.Released Message)> _released = new(StringComparer.Ordinal);
@@ -51,7 +51,7 @@ internal sealed class LeadershipReleases(TermContext context, ICandidateFacts ca
     /// <summary>Clears the release state of a leadership that has ended.</summary>
     public void Vacated(string election, long term)
     {
-        _asked.Remove(election);
+        _requested.Remove(election);
         if (_released.TryGetValue(election, out var released) && released.Message.Term <= term)
         {
             _released.Remove(election);
@@ -92,7 +92,7 @@ internal sealed class LeadershipReleases(TermContext context, ICandidateFacts ca
     /// <summary>
     /// Requests a release if a handover is in progress, the leader is unhealthy, or it is drained and a successor exists.
     /// </summary>
-    public void AskIfDue(string name)
+    public void RequestIfDue(string name)
     {
         // Use only committed state, because the planned entry may still fail.
         if (context.State.Elections.GetValueOrDefault(name) is not { Leader: { } leader } election
@@ -102,10 +102,10 @@ internal sealed class LeadershipReleases(TermContext context, ICandidateFacts ca
             return;
         }
 
-        var asked = _asked.GetValueOrDefault(name);
-        if (asked.Term != election.Term || asked.Channel != link.Channel)
+        var requested = _requested.GetValueOrDefault(name);
+        if (requested.Term != election.Term || requested.Channel != link.Channel)
         {
-            _asked[name] = (election.Term, link.Channel);
+            _requested[name] = (election.Term, link.Channel);
             context.Send(link, new SessionMessage.Release(name, election.Term, cause, reason));
         }
     }

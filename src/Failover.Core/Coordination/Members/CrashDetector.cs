@@ -28,7 +28,7 @@ internal sealed class CrashDetector(TermContext context, LeaseExpiry leases, Pro
         || (context.Voters.Count == 1 && !newer.IsJoined && (older.Lease is not { ExpiryOnly: true } || LeadsNothing(older, state)))
         || (older.EndPoint is not null && older.EndPoint == newer.EndPoint && LeadsNothing(older, state));
 
-    public void SaidGoodbye(SessionId session) => _goodbyes[session.Member] = session;
+    public void ReceivedGoodbye(SessionId session) => _goodbyes[session.Member] = session;
 
     /// <summary>Closes the sessions that have certainly ended.</summary>
     public void CloseEnded(EntryPlan plan)

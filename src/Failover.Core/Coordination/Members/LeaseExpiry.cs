@@ -10,7 +10,7 @@ namespace Failover.Coordination.Members;
 internal sealed class LeaseExpiry(TermContext context)
 {
     /// <summary>When the last confirmable renewal of each open session was received.</summary>
-    private readonly Dictionary<SessionId, TimeSpan> _heardAt = [];
+    private readonly Dictionary<SessionId, TimeSpan> _lastContact = [];
 
     /// <summary>The sessions that this coordinator opened and that have not renewed yet. They hold no lease, so they cannot lead.</summary>
     private readonly HashSet<SessionId> _new = [];
@@ -19,45 +19,45 @@ internal sealed class LeaseExpiry(TermContext context)
     private readonly Dictionary<SessionId, LeaseRules> _leases = [];
 
     /// <summary>Each member's most recently closed session and its last renewal time. Bounded, and ordered by closing time.</summary>
-    private readonly OrderedDictionary<string, (SessionState Session, TimeSpan HeardAt)> _ended = new(StringComparer.Ordinal);
+    private readonly OrderedDictionary<string, (SessionState Session, TimeSpan LastContact)> _ended = new(StringComparer.Ordinal);
 
     /// <summary>Records that an open session has connected to this coordinator.</summary>
-    public void Greeted(Link link)
+    public void Resumed(Link link)
     {
-        _heardAt.TryAdd(link.Id, context.Now);
+        _lastContact.TryAdd(link.Id, context.Now);
         if (_new.Contains(link.Id))
         {
             // It cannot renew before a welcome reaches it. Other sessions get no extension, or a member that only sends would lead forever.
-            _heardAt[link.Id] = context.Now;
+            _lastContact[link.Id] = context.Now;
         }
 
-        if (link.Session.Lease is { } told)
+        if (link.Session.Lease is { } announced)
         {
-            _leases[link.Id] = told;
+            _leases[link.Id] = announced;
         }
     }
 
     /// <summary>Starts tracking a new session.</summary>
     public void Opened(SessionId session)
     {
-        _heardAt[session] = context.Now;
+        _lastContact[session] = context.Now;
         _new.Add(session);
     }
 
     /// <summary>A session sent a renewal, or a message that accompanies one.</summary>
-    public void Heard(SessionId session)
+    public void RecordContact(SessionId session)
     {
-        _heardAt[session] = context.Now;
+        _lastContact[session] = context.Now;
         _new.Remove(session);
     }
 
     /// <summary>Moves a closed session to the history of ended sessions.</summary>
     public void Forget(SessionState session)
     {
-        if (_heardAt.Remove(session.Id, out var heardAt))
+        if (_lastContact.Remove(session.Id, out var lastContact))
         {
             _ended.Remove(session.Id.Member);
-            _ended.Add(session.Id.Member, (session, heardAt));
+            _ended.Add(session.Id.Member, (session, lastContact));
             if (_ended.Count > MemberLimits.EndedSessions)
             {
                 _ended.RemoveAt(0);
@@ -69,7 +69,7 @@ internal sealed class LeaseExpiry(TermContext context)
     }
 
     /// <summary>Returns an ended session and its last renewal time, if it was its member's most recent one.</summary>
-    public (SessionState Session, TimeSpan HeardAt)? FindEnded(SessionId session) =>
+    public (SessionState Session, TimeSpan LastContact)? FindEnded(SessionId session) =>
         _ended.TryGetValue(session.Member, out var last) && last.Session.Id == session ? last : null;
 
     /// <summary>The lease settings that an open session announced, or null.</summary>
@@ -80,9 +80,9 @@ internal sealed class LeaseExpiry(TermContext context)
     {
         foreach (var session in context.OpenSessions)
         {
-            var heardAt = _heardAt.GetValueOrDefault(session.Id, context.Since);
+            var lastContact = _lastContact.GetValueOrDefault(session.Id, context.Since);
             var expiryTime = ExpiryTimeOf(session);
-            var expiresAt = (heardAt > context.Since ? heardAt : context.Since) + expiryTime;
+            var expiresAt = (lastContact > context.Since ? lastContact : context.Since) + expiryTime;
 
             // Input that arrived before the deadline may be a renewal.
             if (context.Now < expiresAt || context.UnreadSince < expiresAt)
@@ -99,11 +99,11 @@ internal sealed class LeaseExpiry(TermContext context)
     /// <summary>Records lease settings that the log lacks, for example because an older coordinator opened the session.</summary>
     public void Record(EntryPlan plan)
     {
-        foreach (var (id, told) in _leases)
+        foreach (var (id, announced) in _leases)
         {
-            if (plan.State.Find(id) is { } session && session.Lease != told)
+            if (plan.State.Find(id) is { } session && session.Lease != announced)
             {
-                plan.Add(new Command.Enrol(id, []) { Lease = told });
+                plan.Add(new Command.Register(id, []) { Lease = announced });
             }
         }
     }
@@ -112,9 +112,9 @@ internal sealed class LeaseExpiry(TermContext context)
     private TimeSpan ExpiryTimeOf(SessionState session)
     {
         var own = context.Settings.LeaseRules;
-        if (LeaseOf(session) is { } told)
+        if (LeaseOf(session) is { } announced)
         {
-            return told.ExpiryTimeFor(own);
+            return announced.ExpiryTimeFor(own);
         }
 
         return context.OpenSessions.Select(LeaseOf).OfType<LeaseRules>().Append(own).Max(rules => rules.ExpiryTimeFor(own));

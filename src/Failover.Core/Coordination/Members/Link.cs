@@ -28,18 +28,18 @@ internal sealed class Link(int channel, SessionState session)
     public int MaxFormat { get => Math.Max(field, DataFormat.WithVoterSet); init; }
 
     /// <summary>Whether the session is open in the log and was accepted on this channel.</summary>
-    public bool IsWelcome { get; set; }
+    public bool IsAccepted { get; set; }
 
     public bool IsLeaving { get; set; }
 
     /// <summary>Whether the member has sent all its registrations and their settings.</summary>
-    public bool HasEnrolled { get; set; }
+    public bool HasRegistered { get; set; }
 
     /// <summary>Queries that wait for entries this coordinator has not applied yet; at most <see cref="MemberLimits.Queries"/>.</summary>
     public List<SessionMessage.Query> Queries { get; } = [];
 
     /// <summary>The arrival time of the newest renewal whose confirmation the member acknowledged, or null (rule 8).</summary>
-    public TimeSpan? ConfirmedBackAt { get; private set; }
+    public TimeSpan? LastAcknowledged { get; private set; }
 
     public void SentConfirmation(long number, TimeSpan receivedAt)
     {
@@ -52,18 +52,18 @@ internal sealed class Link(int channel, SessionState session)
     }
 
     /// <summary>Rule 8: whether the member has acknowledged the confirmation of a renewal that arrived since the given time.</summary>
-    public bool Hears(TimeSpan since) => ConfirmedBackAt >= since;
+    public bool HasAcknowledged(TimeSpan since) => LastAcknowledged >= since;
 
-    /// <summary>Records the acknowledgement that a renewal carries. Returns true if it changes <see cref="Hears"/> to true.</summary>
-    public bool NoteConfirmedBack(long lastConfirmed, TimeSpan since)
+    /// <summary>Records the acknowledgement that a renewal carries. Returns true if it changes <see cref="HasAcknowledged"/> to true.</summary>
+    public bool RecordAcknowledgement(long lastConfirmed, TimeSpan since)
     {
-        var before = Hears(since);
+        var before = HasAcknowledged(since);
         while (_confirmed.TryPeek(out var sent) && sent.Number <= lastConfirmed)
         {
-            ConfirmedBackAt = sent.ReceivedAt;
+            LastAcknowledged = sent.ReceivedAt;
             _confirmed.Dequeue();
         }
 
-        return !before && Hears(since);
+        return !before && HasAcknowledged(since);
     }
 }

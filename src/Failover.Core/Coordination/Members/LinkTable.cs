@@ -13,7 +13,7 @@ internal sealed class LinkTable
     public IEnumerable<Link> All => _links.Values;
 
     /// <summary>The channels whose sessions have been accepted.</summary>
-    public IEnumerable<Link> Welcome => _links.Values.Where(link => link.IsWelcome);
+    public IEnumerable<Link> Accepted => _links.Values.Where(link => link.IsAccepted);
 
     public void Set(Link link)
     {
@@ -44,7 +44,7 @@ internal sealed class LinkTable
         _byMember ??= All.GroupBy(link => link.Id.Member).ToDictionary(links => links.Key, links => links.ToArray());
         foreach (var link in _byMember.GetValueOrDefault(session.Member, []))
         {
-            if (link.IsWelcome && link.Id == session)
+            if (link.IsAccepted && link.Id == session)
             {
                 return link;
             }

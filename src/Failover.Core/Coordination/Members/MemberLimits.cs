@@ -29,13 +29,13 @@ internal static class MemberLimits
     public const int Confirmations = 10_000;
 
     /// <summary>The maximum number of concurrent handshake probes per member.</summary>
-    public const int Dials = 100;
+    public const int Probes = 100;
 
     /// <summary>How many members' ended sessions are kept as evidence. Non-voting members may use a new name at every start.</summary>
     public const int EndedSessions = 1_000;
 
     /// <summary>The maximum size of a handshake message, in bytes. It leaves room for the maximum number of labels.</summary>
-    public const int GreetingBytes = 128 * 1024;
+    public const int HandshakeBytes = 128 * 1024;
 
     /// <summary>The maximum session number. A much higher one could make the member's next session number overflow.</summary>
     public const long Incarnation = 1L << 53;

@@ -11,52 +11,52 @@ internal sealed class MemberReports(TermContext context)
     /// The maximum number of registrations per entry, across all sessions. No renewal is confirmed while an entry is planned or applied, so
     /// an entry must take only a small fraction of a lease.
     /// </summary>
-    public const int EnrolmentsPerEntry = 1_000;
+    public const int RegistrationsPerEntry = 1_000;
 
-    private const int EnrolmentsPerCommand = 250;
+    private const int RegistrationsPerCommand = 250;
 
     /// <summary>The pending registrations, by session.</summary>
-    private readonly Dictionary<SessionId, EnrolmentQueue> _enrolments = [];
+    private readonly Dictionary<SessionId, RegistrationQueue> _registrations = [];
 
     /// <summary>Why registrations of a session were dropped. Reported once per session.</summary>
-    private readonly Dictionary<SessionId, string> _leftOut = [];
+    private readonly Dictionary<SessionId, string> _skipped = [];
 
     private readonly Dictionary<SessionId, string?> _fitness = [];
 
     /// <summary>Whether any registration did not fit into the entry being planned.</summary>
-    public bool HasWaitingEnrolments { get; private set; }
+    public bool HasWaitingRegistrations { get; private set; }
 
     /// <summary>Queues a member's registrations. A later registration replaces an earlier one for the same election.</summary>
-    public void Enrol(SessionId session, IEnumerable<Enrolment> enrolments)
+    public void Register(SessionId session, IEnumerable<Registration> registrations)
     {
-        if (!_enrolments.TryGetValue(session, out var own))
+        if (!_registrations.TryGetValue(session, out var own))
         {
-            _enrolments[session] = own = new EnrolmentQueue();
+            _registrations[session] = own = new RegistrationQueue();
         }
 
-        foreach (var enrolment in enrolments)
+        foreach (var registration in registrations)
         {
-            if (!IsWellFormed(enrolment))
+            if (!IsWellFormed(registration))
             {
-                LeaveOut(session, "a name in it is not well-formed", enrolment);
+                Skip(session, "a name in it is not well-formed", registration);
             }
-            else if (own.Count >= MemberLimits.Elections && !own.Has(enrolment.Election))
+            else if (own.Count >= MemberLimits.Elections && !own.Has(registration.Election))
             {
-                LeaveOut(session, $"it is one of more than {MemberLimits.Elections}", enrolment);
+                Skip(session, $"it is one of more than {MemberLimits.Elections}", registration);
             }
             else
             {
-                own.Add(enrolment);
+                own.Add(registration);
             }
         }
     }
 
     /// <summary>Whether the election exists, or will exist once the pending registrations are committed.</summary>
     public bool IsKnown(string election) =>
-        context.State.Elections.ContainsKey(election) || _enrolments.Values.Any(own => own.Has(election));
+        context.State.Elections.ContainsKey(election) || _registrations.Values.Any(own => own.Has(election));
 
     /// <summary>Whether a registration for the election has not fit into an entry yet.</summary>
-    public bool HasWaitingEnrolment(string election) => _enrolments.Values.Any(own => own.IsWaiting(election));
+    public bool HasWaitingRegistration(string election) => _registrations.Values.Any(own => own.IsWaiting(election));
 
     /// <summary>Records why a member is unhealthy, or null if it is healthy. Returns true if this differs from the log.</summary>
     public bool ReportFitness(SessionId session, string? unfit)
@@ -75,8 +75,8 @@ internal sealed class MemberReports(TermContext context)
     /// <summary>Removes the reports of a closed session.</summary>
     public void Forget(SessionId session)
     {
-        _enrolments.Remove(session);
-        _leftOut.Remove(session);
+        _registrations.Remove(session);
+        _skipped.Remove(session);
         _fitness.Remove(session);
     }
 
@@ -84,29 +84,29 @@ internal sealed class MemberReports(TermContext context)
     {
         // Give each session an equal share. Members register elections in the same order, so the first elections get leaders while the last
         // are still queued.
-        var share = Math.Max(1, EnrolmentsPerEntry / Math.Max(1, _enrolments.Count));
-        foreach (var (id, own) in _enrolments)
+        var share = Math.Max(1, RegistrationsPerEntry / Math.Max(1, _registrations.Count));
+        foreach (var (id, own) in _registrations)
         {
             var session = plan.State.Find(id);
             if (session is not null)
             {
-                RecordEnrolments(plan, session, own, share);
+                RecordRegistrations(plan, session, own, share);
             }
 
             if (session is null || own.Count == 0)
             {
-                _enrolments.Remove(id);
+                _registrations.Remove(id);
             }
         }
 
-        HasWaitingEnrolments = _enrolments.Values.Any(own => own.HasWaiting);
-        foreach (var (id, why) in _leftOut)
+        HasWaitingRegistrations = _registrations.Values.Any(own => own.HasWaiting);
+        foreach (var (id, why) in _skipped)
         {
             // The fixed key limits this to one audit record per session.
             var by = new OperatorNote(id.Member, Reason: null, $"enrolments-of-{id}", OperatorNote.Application);
             if (!plan.Add(new Command.Refuse(Election: null, by, why) { Verb = "enrol" }))
             {
-                _leftOut.Remove(id);
+                _skipped.Remove(id);
             }
         }
 
@@ -118,62 +118,62 @@ internal sealed class MemberReports(TermContext context)
         _fitness.Clear();
     }
 
-    public static bool IsWellFormed(Enrolment enrolment) =>
-        NameSyntax.IsValid(enrolment.Election)
-        && enrolment.Policy.Name.Length <= NameSyntax.MaxLength
-        && enrolment.Policy.WithinLabel is not { Length: > NameSyntax.MaxLength };
+    public static bool IsWellFormed(Registration registration) =>
+        NameSyntax.IsValid(registration.Election)
+        && registration.Policy.Name.Length <= NameSyntax.MaxLength
+        && registration.Policy.WithinLabel is not { Length: > NameSyntax.MaxLength };
 
-    private void RecordEnrolments(EntryPlan plan, SessionState session, EnrolmentQueue own, int most)
+    private void RecordRegistrations(EntryPlan plan, SessionState session, RegistrationQueue own, int max)
     {
-        own.EndProposal(enrolment => !IsEnrolled(plan.State.Elections.GetValueOrDefault(enrolment.Election), session, enrolment));
-        while (!plan.IsFull && TakeMissing(plan.State, session, own, Math.Min(most, EnrolmentsPerCommand)) is [_, ..] batch)
+        own.EndProposal(registration => !IsRegistered(plan.State.Elections.GetValueOrDefault(registration.Election), session, registration));
+        while (!plan.IsFull && TakeMissing(plan.State, session, own, Math.Min(max, RegistrationsPerCommand)) is [_, ..] batch)
         {
-            plan.Add(new Command.Enrol(session.Id, [.. batch]));
+            plan.Add(new Command.Register(session.Id, [.. batch]));
             batch.ForEach(own.Planned);
-            most -= batch.Count;
+            max -= batch.Count;
         }
     }
 
     /// <summary>Dequeues the next registrations that are missing from the state, dropping those that exceed the election limit.</summary>
-    private List<Enrolment> TakeMissing(ClusterState state, SessionState session, EnrolmentQueue own, int most)
+    private List<Registration> TakeMissing(ClusterState state, SessionState session, RegistrationQueue own, int max)
     {
-        List<Enrolment> missing = [];
+        List<Registration> missing = [];
         var room = MemberLimits.Elections - state.Elections.Count;
-        while (missing.Count < most && own.TryTake(out var enrolment))
+        while (missing.Count < max && own.TryTake(out var registration))
         {
-            var election = state.Elections.GetValueOrDefault(enrolment.Election);
-            if (PartitionRules.IsReserved(state, enrolment.Election))
+            var election = state.Elections.GetValueOrDefault(registration.Election);
+            if (PartitionRules.IsReserved(state, registration.Election))
             {
                 const string why = "a partition set uses that name; rename the election, or register the partition set instead";
-                LeaveOut(session.Id, why, enrolment);
+                Skip(session.Id, why, registration);
                 if (context.Links.Of(session.Id) is { } link)
                 {
-                    context.Send(link, new SessionMessage.EnrolmentRejected(enrolment.Election, why));
+                    context.Send(link, new SessionMessage.RegistrationRejected(registration.Election, why));
                 }
             }
             else if (election is null && room-- <= 0)
             {
-                LeaveOut(session.Id, $"this cluster has {MemberLimits.Elections} elections, and takes no more", enrolment);
+                Skip(session.Id, $"this cluster has {MemberLimits.Elections} elections, and takes no more", registration);
             }
-            else if (!IsEnrolled(election, session, enrolment))
+            else if (!IsRegistered(election, session, registration))
             {
-                missing.Add(enrolment);
+                missing.Add(registration);
             }
         }
 
         return missing;
     }
 
-    private void LeaveOut(SessionId session, string why, Enrolment enrolment)
+    private void Skip(SessionId session, string why, Registration registration)
     {
-        var name = enrolment.Election.Length > NameSyntax.MaxLength
-            ? $"{enrolment.Election[..NameSyntax.MaxLength]}…"
-            : enrolment.Election;
-        _leftOut.TryAdd(session, $"{session.Member} is not a candidate of '{name}', and perhaps of others: {why}");
+        var name = registration.Election.Length > NameSyntax.MaxLength
+            ? $"{registration.Election[..NameSyntax.MaxLength]}…"
+            : registration.Election;
+        _skipped.TryAdd(session, $"{session.Member} is not a candidate of '{name}', and perhaps of others: {why}");
     }
 
-    private static bool IsEnrolled(ElectionState? election, SessionState session, Enrolment enrolment) =>
+    private static bool IsRegistered(ElectionState? election, SessionState session, Registration registration) =>
         election is not null
         && election.Candidates.TryGetValue(session.Id.Member, out var candidate)
-        && candidate == new Candidate(session.Id.Member, enrolment.Priority, session.Process) { Policy = enrolment.Policy };
+        && candidate == new Candidate(session.Id.Member, registration.Priority, session.Process) { Policy = registration.Policy };
 }

@@ -11,7 +11,7 @@ namespace Failover.Coordination.Members;
 internal sealed class PartitionAdmission(TermContext context, Balancer balancer)
 {
     /// <summary>The registrations that are not committed yet, each with the last reason that the member was given.</summary>
-    private readonly Dictionary<(SessionId Session, string Set), (PartitionEnrolment Enrolment, string? Rejection)> _pending = [];
+    private readonly Dictionary<(SessionId Session, string Set), (PartitionRegistration Registration, string? Rejection)> _pending = [];
 
     /// <summary>Whether a registration did not fit into the entry being planned.</summary>
     public bool HasWaiting { get; private set; }
@@ -19,31 +19,31 @@ internal sealed class PartitionAdmission(TermContext context, Balancer balancer)
     /// <summary>Whether the election is a partition for which the session's registration is not committed yet.</summary>
     public bool IsPending(SessionId session, string election) =>
         _pending.TryGetValue((session, election[..Math.Max(0, election.LastIndexOf('.'))]), out var pending)
-        && pending.Enrolment.ToSet() is var set
+        && pending.Registration.ToSet() is var set
         && PartitionSet.Find(new Dictionary<string, PartitionSet> { [set.Name] = set }, election) is not null;
 
-    public void Enrol(SessionId session, IEnumerable<PartitionEnrolment> enrolments)
+    public void Register(SessionId session, IEnumerable<PartitionRegistration> registrations)
     {
-        foreach (var enrolment in enrolments.Where(IsWellFormed).Take(MemberLimits.Elections - _pending.Count))
+        foreach (var registration in registrations.Where(IsWellFormed).Take(MemberLimits.Elections - _pending.Count))
         {
-            _pending[(session, enrolment.Settings.Election)] = (enrolment, null);
+            _pending[(session, registration.Settings.Election)] = (registration, null);
         }
     }
 
     public void Record(EntryPlan plan)
     {
         HasWaiting = false;
-        var room = MemberReports.EnrolmentsPerEntry;
-        foreach (var (key, (enrolment, reported)) in _pending.ToArray())
+        var room = MemberReports.RegistrationsPerEntry;
+        foreach (var (key, (registration, reported)) in _pending.ToArray())
         {
             if (plan.State.Find(key.Session) is not { } session)
             {
                 _pending.Remove(key);
             }
-            else if (PartitionRules.IsEnrolled(context.State, session, key.Set))
+            else if (PartitionRules.IsRegistered(context.State, session, key.Set))
             {
                 _pending.Remove(key);
-                balancer.RequestForSet(key.Session, enrolment.Settings);
+                balancer.RequestForSet(key.Session, registration.Settings);
             }
             else if (room <= 0 || plan.IsFull)
             {
@@ -52,29 +52,29 @@ internal sealed class PartitionAdmission(TermContext context, Balancer balancer)
             }
             else
             {
-                var (mustWait, rejection) = Check(plan.State, enrolment);
+                var (mustWait, rejection) = Check(plan.State, registration);
                 if (rejection is null && !mustWait)
                 {
                     plan.Add(new Command.RaiseFormat(DataFormat.Latest));
-                    plan.Add(new Command.EnrolPartitions(key.Session, enrolment));
-                    room -= enrolment.Count;
+                    plan.Add(new Command.RegisterPartitions(key.Session, registration));
+                    room -= registration.Count;
                 }
                 else if (rejection is not null && rejection != reported)
                 {
-                    _pending[key] = (enrolment, rejection);
+                    _pending[key] = (registration, rejection);
                     Reject(plan, key.Session, key.Set, rejection);
                 }
             }
         }
     }
 
-    private static bool IsWellFormed(PartitionEnrolment enrolment) =>
-        MemberReports.IsWellFormed(enrolment.Settings) && PartitionSet.FindProblem(enrolment.Settings.Election, enrolment.Count) is null;
+    private static bool IsWellFormed(PartitionRegistration registration) =>
+        MemberReports.IsWellFormed(registration.Settings) && PartitionSet.FindProblem(registration.Settings.Election, registration.Count) is null;
 
-    private (bool MustWait, string? Rejection) Check(ClusterState state, PartitionEnrolment enrolment) =>
-        PartitionRules.FindObstacle(state, enrolment) is { } obstacle ? (false, obstacle)
-        : state.PartitionSets.ContainsKey(enrolment.Settings.Election) ? (false, null)
-        : state.Elections.Count + enrolment.Count > MemberLimits.Elections
+    private (bool MustWait, string? Rejection) Check(ClusterState state, PartitionRegistration registration) =>
+        PartitionRules.FindObstacle(state, registration) is { } obstacle ? (false, obstacle)
+        : state.PartitionSets.ContainsKey(registration.Settings.Election) ? (false, null)
+        : state.Elections.Count + registration.Count > MemberLimits.Elections
             ? (false, $"the cluster would exceed its limit of {MemberLimits.Elections} elections; use fewer partitions")
         : FormatGate.Check(context, state);
 
@@ -82,7 +82,7 @@ internal sealed class PartitionAdmission(TermContext context, Balancer balancer)
     {
         if (context.Links.Of(session) is { } link)
         {
-            context.Send(link, new SessionMessage.EnrolmentRejected(set, reason));
+            context.Send(link, new SessionMessage.RegistrationRejected(set, reason));
         }
 
         // The fixed key limits this to one audit record per session and set.

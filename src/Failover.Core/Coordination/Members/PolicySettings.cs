@@ -10,22 +10,22 @@ internal sealed class PolicySettings(TermContext context, MemberReports reports,
     /// <summary>
     /// Whether all policies are up to date with the announced settings. Avoids scanning every election for a rare change.
     /// </summary>
-    private bool _isSettled;
+    private bool _isUpToDate;
 
     /// <summary>Whether a configured policy is applied only in part, because a member does not support the latest data format.</summary>
     private bool _awaitsFormat;
 
     /// <summary>Requests a new check, after a member has announced its settings or a policy has changed.</summary>
-    public void Look() => _isSettled = false;
+    public void Invalidate() => _isUpToDate = false;
 
-    public void Follow(EntryPlan plan)
+    public void Reconcile(EntryPlan plan)
     {
         if (_awaitsFormat && FormatGate.Check(context, plan.State) is (false, null))
         {
-            (_awaitsFormat, _isSettled) = (false, false);
+            (_awaitsFormat, _isUpToDate) = (false, false);
         }
 
-        if (_isSettled || reports.HasWaitingEnrolments || partitions.HasWaiting || !HasEveryMemberEnrolled(plan.State))
+        if (_isUpToDate || reports.HasWaitingRegistrations || partitions.HasWaiting || !HasEveryMemberRegistered(plan.State))
         {
             return;
         }
@@ -43,7 +43,7 @@ internal sealed class PolicySettings(TermContext context, MemberReports reports,
             }
         }
 
-        _isSettled = plan.IsEmpty;
+        _isUpToDate = plan.IsEmpty;
     }
 
     private void Apply(EntryPlan plan, ElectionState election, PromotionPolicy configured)
@@ -64,8 +64,8 @@ internal sealed class PolicySettings(TermContext context, MemberReports reports,
     }
 
     /// <summary>Waits for every voter, because a disconnected one may return with different settings.</summary>
-    private bool HasEveryMemberEnrolled(ClusterState state) => context.Voters.All(
-        member => state.SessionOf(member) is { } session && context.Links.Of(session.Id) is { HasEnrolled: true });
+    private bool HasEveryMemberRegistered(ClusterState state) => context.Voters.All(
+        member => state.SessionOf(member) is { } session && context.Links.Of(session.Id) is { HasRegistered: true });
 
     private static Command.ChangePolicy Change(ElectionState election, PromotionPolicy policy)
     {

@@ -17,12 +17,12 @@ internal sealed class ProcessWatch(CoordinatorSettings settings, Outbox outbox)
     private readonly Dictionary<ProcessAddress, Findings> _processes = [];
 
     /// <summary>The processes being probed after their connections closed, by probe id.</summary>
-    private readonly Dictionary<long, ProcessAddress> _dials = [];
+    private readonly Dictionary<long, ProcessAddress> _probes = [];
 
     private IReadOnlyDictionary<string, MemberState>? _members;
 
     /// <summary>Watches exactly the processes that have a session in the given state.</summary>
-    public void Follow(ClusterState state)
+    public void Update(ClusterState state)
     {
         if (ReferenceEquals(_members, state.Members))
         {
@@ -52,24 +52,24 @@ internal sealed class ProcessWatch(CoordinatorSettings settings, Outbox outbox)
         {
             findings.EndedAt = now;
             findings.IsGone = false;
-            Dial(process, findings);
+            Probe(process, findings);
         }
     }
 
     /// <summary>Handles the result of a probe. Returns false if the probe was not started here.</summary>
-    public bool Probed(long id, ProbeResponse answer)
+    public bool Probed(long id, ProbeResponse response)
     {
-        if (!_dials.Remove(id, out var process))
+        if (!_probes.Remove(id, out var process))
         {
             return false;
         }
 
-        if (_processes.TryGetValue(process, out var findings) && findings.Dial == id)
+        if (_processes.TryGetValue(process, out var findings) && findings.ProbeId == id)
         {
-            findings.Dial = null;
-            if (answer.Process != process.Process)
+            findings.ProbeId = null;
+            if (response.Process != process.Process)
             {
-                findings.IsGone = answer.Refused || answer.Process is not null;
+                findings.IsGone = response.Refused || response.Process is not null;
             }
 
             if (!findings.IsGone)
@@ -88,7 +88,7 @@ internal sealed class ProcessWatch(CoordinatorSettings settings, Outbox outbox)
         FindAddress(session) is { } process
         && _processes.TryGetValue(process, out var findings)
         && findings.IsGone
-        && findings.EndCounts(now, settings.Timing.Lease);
+        && findings.IsRecent(now, settings.Timing.Lease);
 
     /// <summary>The address at which to watch a session's process, or null if only lease expiry can prove its end.</summary>
     private ProcessAddress? FindAddress(SessionState session) =>
@@ -97,11 +97,11 @@ internal sealed class ProcessWatch(CoordinatorSettings settings, Outbox outbox)
             : null;
 
     /// <summary>Probes the endpoint at which the process responded. The configured address may resolve to another host by now.</summary>
-    private void Dial(ProcessAddress process, Findings findings)
+    private void Probe(ProcessAddress process, Findings findings)
     {
         var id = outbox.NextId();
-        findings.Dial = id;
-        _dials[id] = process;
+        findings.ProbeId = id;
+        _probes[id] = process;
         outbox.Add(new CoordinatorOutput.Probe(id, process.Member, process.EndPoint));
     }
 
@@ -114,7 +114,7 @@ internal sealed class ProcessWatch(CoordinatorSettings settings, Outbox outbox)
         /// <summary>
         /// The id of the latest probe while it is in flight. An earlier probe proves nothing about a later disconnection.
         /// </summary>
-        public long? Dial { get; set; }
+        public long? ProbeId { get; set; }
 
         /// <summary>Whether the latest probe since the disconnection was refused or reached a different process.</summary>
         public bool IsGone { get; set; }
@@ -123,6 +123,6 @@ internal sealed class ProcessWatch(CoordinatorSettings settings, Outbox outbox)
         /// Whether the disconnection is recent enough to be evidence. An intermediary may have disconnected a live process, and the older
         /// the disconnection, the more likely it is that the address has moved.
         /// </summary>
-        public bool EndCounts(TimeSpan now, TimeSpan lease) => now - EndedAt <= lease;
+        public bool IsRecent(TimeSpan now, TimeSpan lease) => now - EndedAt <= lease;
     }
 }

@@ -13,7 +13,7 @@ internal sealed class ReadIndexRound(TermContext context, SessionAdmission admis
     private readonly List<WaitingRenewal> _renewals = [];
 
     /// <summary>The start times of the round trips in flight, by id. Each covers the renewals that arrived before it.</summary>
-    private readonly SortedDictionary<long, TimeSpan> _questions = [];
+    private readonly SortedDictionary<long, TimeSpan> _rounds = [];
 
     /// <summary>When a round trip last failed or was slow.</summary>
     public TimeSpan? SlowAt { get; private set; }
@@ -22,19 +22,19 @@ internal sealed class ReadIndexRound(TermContext context, SessionAdmission admis
     private TimeSpan SlowRound => (context.Settings.Timing.Lease / 20) + context.Settings.Timing.HeartbeatInterval;
 
     /// <summary>Handles the result of a round trip. Returns false if its id is unknown.</summary>
-    public bool RoundTripEnded(long id, bool proved)
+    public bool RoundTripEnded(long id, bool succeeded)
     {
-        if (!_questions.Remove(id, out var askedAt))
+        if (!_rounds.Remove(id, out var startedAt))
         {
             return false;
         }
 
-        if (!proved || context.Now - askedAt > SlowRound)
+        if (!succeeded || context.Now - startedAt > SlowRound)
         {
             SlowAt = context.Now;
         }
 
-        if (proved)
+        if (succeeded)
         {
             Confirm(id);
         }
@@ -50,19 +50,19 @@ internal sealed class ReadIndexRound(TermContext context, SessionAdmission admis
         var hasShortLease = link.Session.Lease?.Lease < 8 * context.Settings.Timing.HeartbeatInterval;
         var isUrgent = MakeRoom(link) is { IsUrgent: true } || renewal.Urgent || hasShortLease;
         _renewals.Add(new WaitingRenewal(link, renewal.Number, context.Now, context.NextId(), isUrgent));
-        Prove();
+        StartIfNeeded();
     }
 
     /// <summary>Starts a round trip if the queued renewals need one.</summary>
-    public void Prove()
+    public void StartIfNeeded()
     {
         _renewals.RemoveAll(renewal => !admission.MayConfirm(renewal.Link));
-        var asked = _questions.Keys.LastOrDefault();
-        var isUrgent = _renewals.Exists(renewal => renewal.Order > asked && renewal.IsUrgent);
-        if (isUrgent || (_questions.Count == 0 && _renewals.Count > 0))
+        var latest = _rounds.Keys.LastOrDefault();
+        var isUrgent = _renewals.Exists(renewal => renewal.Order > latest && renewal.IsUrgent);
+        if (isUrgent || (_rounds.Count == 0 && _renewals.Count > 0))
         {
             var id = context.NextId();
-            _questions.Add(id, context.Now);
+            _rounds.Add(id, context.Now);
             context.Output(new CoordinatorOutput.RaftRoundTrip(id, context.RaftTerm, isUrgent));
         }
     }
@@ -84,9 +84,9 @@ internal sealed class ReadIndexRound(TermContext context, SessionAdmission admis
         return last;
     }
 
-    private void Confirm(long question)
+    private void Confirm(long round)
     {
-        foreach (var renewal in _renewals.FindAll(renewal => renewal.Order < question && admission.MayConfirm(renewal.Link)))
+        foreach (var renewal in _renewals.FindAll(renewal => renewal.Order < round && admission.MayConfirm(renewal.Link)))
         {
             renewal.Link.SentConfirmation(renewal.Number, renewal.ReceivedAt);
             context.Send(renewal.Link, new SessionMessage.Confirmed(renewal.Number));

@@ -20,7 +20,7 @@ internal sealed class SessionAdmission(TermContext context, LeaseExpiry leases, 
     private readonly Dictionary<SessionId, string> _endPoints = [];
 
     /// <summary>Returns why a handshake exceeds the limits and must be rejected without being stored, or null.</summary>
-    public static string? FindExcess(SessionMessage.Hello hello)
+    public static string? FindLimitViolation(SessionMessage.Hello hello)
     {
         var (id, bytes) = (hello.Session.Id, CoreCodec.Encode(hello).Length);
         if (id.Incarnation is < 1 or > MemberLimits.Incarnation)
@@ -28,25 +28,25 @@ internal sealed class SessionAdmission(TermContext context, LeaseExpiry leases, 
             return $"{id} is not a valid session id for '{id.Member}'";
         }
 
-        return bytes > MemberLimits.GreetingBytes
-            ? $"the handshake of '{id.Member}', which includes its labels, is {bytes} bytes; the limit is {MemberLimits.GreetingBytes}"
+        return bytes > MemberLimits.HandshakeBytes
+            ? $"the handshake of '{id.Member}', which includes its labels, is {bytes} bytes; the limit is {MemberLimits.HandshakeBytes}"
             : null;
     }
 
     /// <summary>Handles a handshake, in which a process resumes its session or requests a new one.</summary>
-    public void Greet(Link link)
+    public void HandleHello(Link link)
     {
         var id = link.Id;
         if (FindObstacle(link) is { } obstacle)
         {
-            Refuse(link, obstacle);
+            Reject(link, obstacle);
         }
         else if (context.State.Find(id) is { } open && open.Process == link.Session.Process && !crashes.IsClosing(id))
         {
-            leases.Greeted(link);
-            Welcome(link);
-            var isWorthAsking = id.Member != context.Settings.Self || (open.EndPoint == SessionState.Nowhere && context.Voters.Count > 1);
-            if (!open.IsPlaceKnown && isWorthAsking && context.Settings.ConfirmCrashes && CanProbe(link))
+            leases.Resumed(link);
+            Accept(link);
+            var isWorthProbing = id.Member != context.Settings.Self || (open.EndPoint == SessionState.LocalEndPoint && context.Voters.Count > 1);
+            if (!open.HasEndPoint && isWorthProbing && context.Settings.ConfirmCrashes && CanProbe(link))
             {
                 Probe(link);
             }
@@ -66,14 +66,14 @@ internal sealed class SessionAdmission(TermContext context, LeaseExpiry leases, 
         }
         else
         {
-            Refuse(
+            Reject(
                 link,
-                $"the coordinator '{context.Settings.Self}' already has {MemberLimits.Dials} probes of '{id.Member}' in progress");
+                $"the coordinator '{context.Settings.Self}' already has {MemberLimits.Probes} probes of '{id.Member}' in progress");
         }
     }
 
     /// <summary>Handles the result of a probe. Returns false if the probe was not started here.</summary>
-    public bool Probed(long id, ProbeResponse answer)
+    public bool Probed(long id, ProbeResponse response)
     {
         if (!_probes.Remove(id, out var link))
         {
@@ -85,21 +85,21 @@ internal sealed class SessionAdmission(TermContext context, LeaseExpiry leases, 
             return true;
         }
 
-        var isThatProcess = answer.Process == link.Session.Process;
-        if (link.IsWelcome)
+        var isThatProcess = response.Process == link.Session.Process;
+        if (link.IsAccepted)
         {
-            if (isThatProcess && answer.EndPoint is { } endPoint)
+            if (isThatProcess && response.EndPoint is { } endPoint)
             {
                 _endPoints[link.Id] = endPoint;
             }
         }
         else if (isThatProcess || link.Session.IsJoined)
         {
-            _verified[link.Id.Member] = link.Session with { EndPoint = isThatProcess ? answer.EndPoint : null };
+            _verified[link.Id.Member] = link.Session with { EndPoint = isThatProcess ? response.EndPoint : null };
         }
         else
         {
-            Refuse(link, DescribeRefusal(link.Id.Member, answer));
+            Reject(link, DescribeRejection(link.Id.Member, response));
         }
 
         return true;
@@ -114,11 +114,11 @@ internal sealed class SessionAdmission(TermContext context, LeaseExpiry leases, 
             _verified.Remove(session.Id.Member);
         }
 
-        foreach (var link in context.Links.All.Where(link => link.Id.Member == session.Id.Member && !link.IsWelcome).ToArray())
+        foreach (var link in context.Links.All.Where(link => link.Id.Member == session.Id.Member && !link.IsAccepted).ToArray())
         {
             if (link.Id == session.Id && link.Session.Process == session.Process)
             {
-                Welcome(link);
+                Accept(link);
             }
             else if (link.Id.Incarnation <= session.Id.Incarnation)
             {
@@ -152,19 +152,19 @@ internal sealed class SessionAdmission(TermContext context, LeaseExpiry leases, 
     {
         foreach (var (id, endPoint) in _endPoints)
         {
-            if (plan.State.Find(id) is { IsPlaceKnown: false })
+            if (plan.State.Find(id) is { HasEndPoint: false })
             {
-                plan.Add(new Command.Enrol(id, []) { EndPoint = endPoint });
+                plan.Add(new Command.Register(id, []) { EndPoint = endPoint });
             }
         }
     }
 
     /// <summary>Whether renewals on the channel may be confirmed (rules 3 and 7).</summary>
     public bool MayConfirm(Link link) =>
-        context.Links.Has(link) && !crashes.IsClosing(link.Id) && context.State.Find(link.Id) is { Deposed: null } && !IsSucceeded(link);
+        context.Links.Has(link) && !crashes.IsClosing(link.Id) && context.State.Find(link.Id) is { Deposed: null } && !IsReplaced(link);
 
     /// <summary>Whether another process has replaced the one on this channel and is waiting for its lease to expire.</summary>
-    private bool IsSucceeded(Link link) =>
+    private bool IsReplaced(Link link) =>
         _verified.TryGetValue(link.Id.Member, out var next)
         && next.Id.Incarnation > link.Id.Incarnation
         && next.Process != link.Session.Process;
@@ -212,7 +212,7 @@ internal sealed class SessionAdmission(TermContext context, LeaseExpiry leases, 
 
     private bool CanProbe(Link link) =>
         link.Session is not { IsJoined: true, EndPoint: null }
-        && _probes.Values.Count(asked => asked.Id.Member == link.Id.Member) < MemberLimits.Dials;
+        && _probes.Values.Count(probed => probed.Id.Member == link.Id.Member) < MemberLimits.Probes;
 
     /// <summary>Probes a voter at its configured address, or a non-voting member at the endpoint of its session.</summary>
     private void Probe(Link link)
@@ -222,19 +222,19 @@ internal sealed class SessionAdmission(TermContext context, LeaseExpiry leases, 
         context.Output(new CoordinatorOutput.Probe(probe, link.Id.Member, link.Session.IsJoined ? link.Session.EndPoint : null));
     }
 
-    private void Welcome(Link link)
+    private void Accept(Link link)
     {
-        link.IsWelcome = true;
+        link.IsAccepted = true;
         context.Send(link, new SessionMessage.Welcome(link.Id) { MaxFormat = DataFormat.Latest });
     }
 
-    private void Refuse(Link link, string reason)
+    private void Reject(Link link, string reason)
     {
         context.Links.Remove(link.Channel);
-        context.Send(link, new SessionMessage.NotWelcome(reason));
+        context.Send(link, new SessionMessage.Rejected(reason));
     }
 
-    private string DescribeRefusal(string member, ProbeResponse answer) => (answer.Refused, answer.Process) switch
+    private string DescribeRejection(string member, ProbeResponse response) => (response.Refused, response.Process) switch
     {
         (true, _) => $"the configured address of '{member}' refuses connections from the coordinator '{context.Settings.Self}'",
         (_, null) => $"the configured address of '{member}' does not respond to the coordinator '{context.Settings.Self}'",

@@ -131,7 +131,7 @@ internal sealed class AddressVerification(TermContext context, AddressProbes pro
             return [stated];
         }
 
-        var observed = session.IsPlaceKnown ? session.EndPoint : null;
+        var observed = session.HasEndPoint ? session.EndPoint : null;
         string? derived = null;
         if (others.FirstOrDefault(voter => VoterAddress.IsNamedAfter(AddressOf(voter), voter.Name)) is { } model)
         {

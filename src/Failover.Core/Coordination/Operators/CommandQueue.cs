@@ -51,29 +51,29 @@ internal sealed class CommandQueue
                 $"too many commands from {member} are pending; this one was not executed, so retry it shortly");
         }
 
-        pending.Set(new Asker(member, link.Channel, command, bytes));
+        pending.Set(new CommandWaiter(member, link.Channel, command, bytes));
         _pending[key] = pending;
         _bytes[member] = waiting;
         return null;
     }
 
     /// <summary>Removes a command and returns the members that are waiting for its result.</summary>
-    public IReadOnlyList<Asker> Remove(string key)
+    public IReadOnlyList<CommandWaiter> Remove(string key)
     {
         if (!_pending.Remove(key, out var pending))
         {
             return [];
         }
 
-        foreach (var asker in pending.Askers)
+        foreach (var waiter in pending.Waiters)
         {
-            _bytes[asker.Member] -= asker.Bytes;
+            _bytes[waiter.Member] -= waiter.Bytes;
         }
 
-        return pending.Askers;
+        return pending.Waiters;
     }
 
-    private static int SizeOf(OperatorCommand command) => BytesPerCommand + CoreCodec.Encode(new SessionMessage.Ask(command)).Length;
+    private static int SizeOf(OperatorCommand command) => BytesPerCommand + CoreCodec.Encode(new SessionMessage.CommandRequest(command)).Length;
 
     /// <summary>Creates a result that is not in the log. It is marked as a dry run, or the member would wait for a log entry.</summary>
     private static OperatorResult Refuse(OperatorCommand command, OperatorOutcome outcome, string message) =>

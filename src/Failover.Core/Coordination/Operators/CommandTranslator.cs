@@ -6,7 +6,7 @@ using Failover.Shared;
 namespace Failover.Coordination.Operators;
 
 /// <summary>Translates an operator command into log commands, which may be rejections, or into none if it must wait. Stateless.</summary>
-internal sealed class CommandTranslator(TermContext context, CandidateFacts candidates, AddressProbes probes)
+internal sealed class CommandTranslator(TermContext context, CandidateTracker candidates, AddressProbes probes)
 {
     private readonly VoterChange _voters = new(context, new AddressVerification(context, probes));
 
@@ -87,7 +87,7 @@ internal sealed class CommandTranslator(TermContext context, CandidateFacts cand
 
         if (Ineligible(state, election, member, command.Force, command.By) is { } why)
         {
-            return MayComeYet(state, election, member)
+            return MayStillReconnect(state, election, member)
                 ? null
                 : Refuse(command, OperatorOutcome.NotEligible, why, "candidate", request.Number);
         }
@@ -121,7 +121,7 @@ internal sealed class CommandTranslator(TermContext context, CandidateFacts cand
 
         if (Ineligible(state, election, command.Candidate, command.Force, command.By) is { } why)
         {
-            return MayComeYet(state, election, command.Candidate) ? [] : [Refuse(command, OperatorOutcome.NotEligible, why, "candidate")];
+            return MayStillReconnect(state, election, command.Candidate) ? [] : [Refuse(command, OperatorOutcome.NotEligible, why, "candidate")];
         }
 
         if (election.IsVacant)
@@ -147,8 +147,8 @@ internal sealed class CommandTranslator(TermContext context, CandidateFacts cand
             : null;
 
     /// <summary>Whether the command should wait, because the member may be about to reconnect to this new coordinator.</summary>
-    private bool MayComeYet(ClusterState state, ElectionState election, string member) =>
-        state.SessionOf(member) is { } session && candidates.FindUnheard(session.Id) is not null && candidates.IsGathering(state, election);
+    private bool MayStillReconnect(ClusterState state, ElectionState election, string member) =>
+        state.SessionOf(member) is { } session && candidates.WhyUnavailable(session.Id) is not null && candidates.AwaitsReconnections(state, election);
 
     /// <summary>Why the operator cannot promote the member, or null.</summary>
     private string? Ineligible(ClusterState state, ElectionState election, string member, bool force, OperatorNote by)
@@ -207,7 +207,7 @@ internal sealed class CommandTranslator(TermContext context, CandidateFacts cand
             return new Command.BeginHandOver(command.Election, election.Term, command.Target, command.By) { IsRoutine = command.IsRoutine };
         }
 
-        return candidates.IsGathering(state, election) ? null : Refuse(command, OperatorOutcome.Conflict, refusal);
+        return candidates.AwaitsReconnections(state, election) ? null : Refuse(command, OperatorOutcome.Conflict, refusal);
     }
 
     private Command[] SetPolicyInLatestFormat(ClusterState state, OperatorCommand.SetPolicy command) =>

@@ -11,8 +11,8 @@ namespace Failover.Coordination.Operators;
 /// <summary>Builds a human-readable explanation of an election's state. Stateless.</summary>
 internal sealed class ElectionExplainer(
     TermContext context,
-    ElectionAgenda agenda,
-    CandidateFacts candidates,
+    ElectionWorklist worklist,
+    CandidateTracker candidates,
     LeadershipReleases releases,
     VacancyFilling vacancies,
     VacancyEvidence evidence)
@@ -21,7 +21,7 @@ internal sealed class ElectionExplainer(
     /// Handles a query. A member may apply an entry before the coordinator does, so the query waits for that entry to avoid a stale
     /// response. It does not wait if too many queries are queued, or if its key or election name is invalid.
     /// </summary>
-    public void Ask(Link link, SessionMessage.Query query)
+    public void Query(Link link, SessionMessage.Query query)
     {
         var mayWait = link.Queries.Count < MemberLimits.Queries
             && query.Key.Length <= CommandLimits.Key
@@ -32,21 +32,21 @@ internal sealed class ElectionExplainer(
         }
         else
         {
-            Answer(link, query);
+            Respond(link, query);
         }
     }
 
     /// <summary>Responds to the queued queries whose entries have now been applied.</summary>
-    public void AnswerWaiting(Link link)
+    public void RespondToWaiting(Link link)
     {
         foreach (var query in link.Queries.Where(query => query.Index <= context.State.Index).ToArray())
         {
             link.Queries.Remove(query);
-            Answer(link, query);
+            Respond(link, query);
         }
     }
 
-    private void Answer(Link link, SessionMessage.Query query) =>
+    private void Respond(Link link, SessionMessage.Query query) =>
         context.Send(link, new SessionMessage.Explained(query.Key, Explain(query.Election)));
 
     private Explanation? Explain(string name)
@@ -56,7 +56,7 @@ internal sealed class ElectionExplainer(
             return null;
         }
 
-        candidates.SetLeaderships(context.State, agenda.CountLeaderships(context.State));
+        candidates.SetLeaderships(context.State, worklist.CountLeaderships(context.State));
         var ranking = Ranking.Of(context.State, election, candidates);
         return new Explanation
         {
@@ -94,10 +94,10 @@ internal sealed class ElectionExplainer(
             yield return "A graceful shutdown or a drain hands over without approval.";
         }
 
-        if (election.Policy is { Name: PromotionPolicy.WithinLimitsName, MostPromotions: { } most })
+        if (election.Policy is { Name: PromotionPolicy.WithinLimitsName, MostPromotions: { } max })
         {
             var window = ApprovalRules.Describe(TimeSpan.FromMilliseconds(election.Policy.WindowMs));
-            yield return $"{election.RecentTerms.Length} of at most {most} automatic promotions were made within {window}.";
+            yield return $"{election.RecentTerms.Length} of at most {max} automatic promotions were made within {window}.";
         }
 
         if (election.Pause is { } pause)

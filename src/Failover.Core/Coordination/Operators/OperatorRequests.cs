@@ -7,7 +7,7 @@ using Failover.Shared;
 namespace Failover.Coordination.Operators;
 
 /// <summary>Processes operator commands. A result is sent once it is in the log, and a retried command gets the same result.</summary>
-internal sealed class OperatorRequests(TermContext context, CandidateFacts candidates, AddressProbes probes)
+internal sealed class OperatorRequests(TermContext context, CandidateTracker candidates, AddressProbes probes)
 {
     private readonly CommandTranslator _translator = new(context, candidates, probes);
 
@@ -18,7 +18,7 @@ internal sealed class OperatorRequests(TermContext context, CandidateFacts candi
     {
         if (_queue.Add(link, command) is { } refusal)
         {
-            context.Send(link, new SessionMessage.Answer(refusal));
+            context.Send(link, new SessionMessage.CommandResponse(refusal));
         }
     }
 
@@ -26,7 +26,7 @@ internal sealed class OperatorRequests(TermContext context, CandidateFacts candi
     public OperatorCommand? Find(string key) => _queue.Find(key);
 
     /// <summary>Sends a committed result to the members that are waiting for it.</summary>
-    public void Answered(OperatorResult result) => Answer(result.Key, result);
+    public void Completed(OperatorResult result) => Respond(result.Key, result);
 
     /// <summary>Plans the pending commands, and completes those that need no log entry.</summary>
     public void Handle(EntryPlan plan)
@@ -35,14 +35,14 @@ internal sealed class OperatorRequests(TermContext context, CandidateFacts candi
         {
             if (pending.Command.DryRun)
             {
-                if (Rehearse(plan.State, pending) is { } result && !probes.IsRunning(key))
+                if (DryRun(plan.State, pending) is { } result && !probes.IsRunning(key))
                 {
-                    Answer(key, result);
+                    Respond(key, result);
                 }
             }
             else if (context.State.Results.TryGetValue(key, out var result))
             {
-                Answer(key, result);
+                Respond(key, result);
             }
             else if (!plan.IsFull)
             {
@@ -54,12 +54,12 @@ internal sealed class OperatorRequests(TermContext context, CandidateFacts candi
         }
     }
 
-    private void Answer(string key, OperatorResult result)
+    private void Respond(string key, OperatorResult result)
     {
         probes.Forget(key);
-        foreach (var asker in _queue.Remove(key))
+        foreach (var waiter in _queue.Remove(key))
         {
-            context.Output(new CoordinatorOutput.Send(asker.Channel, new SessionMessage.Answer(result.For(asker.Command.By))));
+            context.Output(new CoordinatorOutput.Send(waiter.Channel, new SessionMessage.CommandResponse(result.For(waiter.Command.By))));
         }
     }
 
@@ -69,7 +69,7 @@ internal sealed class OperatorRequests(TermContext context, CandidateFacts candi
             : _translator.Translate(state, pending.Command);
 
     /// <summary>Performs a dry run by applying the command to a copy of the state. Returns null if it must wait.</summary>
-    private OperatorResult? Rehearse(ClusterState state, PendingCommand pending)
+    private OperatorResult? DryRun(ClusterState state, PendingCommand pending)
     {
         var command = pending.Command;
         var commands = Translate(state, pending).ToArray();
@@ -78,14 +78,14 @@ internal sealed class OperatorRequests(TermContext context, CandidateFacts candi
             return null;
         }
 
-        var tried = StateMachine.Apply(state, state.Index, 0, new LogEntry(context.Settings.Self, default, [.. commands]));
-        var answer = tried.Events
-            .OfType<ClusterEvent.OperatorAnswered>()
-            .Select(answered => answered.Result)
+        var applied = StateMachine.Apply(state, state.Index, 0, new LogEntry(context.Settings.Self, default, [.. commands]));
+        var outcome = applied.Events
+            .OfType<ClusterEvent.CommandCompleted>()
+            .Select(completed => completed.Result)
             .LastOrDefault(result => result.Key == command.By.Key);
-        var began = tried.Events.OfType<ClusterEvent.HandOverBegan>().FirstOrDefault();
+        var began = applied.Events.OfType<ClusterEvent.HandOverBegan>().FirstOrDefault();
         var awaited = command is OperatorCommand.ChangeMember ? "members" : "candidates";
-        answer ??= began is not null
+        outcome ??= began is not null
             ? new OperatorResult(command.By.Key, OperatorOutcome.Done, DescribeHandOver(state, began), began.Election, began.Term)
             : commands is [Command.ChangeVoters change]
             ? new OperatorResult(
@@ -95,9 +95,9 @@ internal sealed class OperatorRequests(TermContext context, CandidateFacts candi
                 OperatorOutcome.Conflict,
                 $"already in progress, or the {awaited} have not connected to this coordinator yet",
                 command.About);
-        var message = command is OperatorCommand.DrainMember drain && answer.Done ? DescribeDrain(state, drain.Member) : answer.Message;
-        message = answer.Done ? $"would be done: {message}{DescribeDeposal(state, commands)}" : message;
-        return answer with { IsDryRun = true, Message = message };
+        var message = command is OperatorCommand.DrainMember drain && outcome.Done ? DescribeDrain(state, drain.Member) : outcome.Message;
+        message = outcome.Done ? $"would be done: {message}{DescribeDeposal(state, commands)}" : message;
+        return outcome with { IsDryRun = true, Message = message };
     }
 
     private static string DescribeDeposal(ClusterState state, IReadOnlyList<Command> commands)

@@ -6,31 +6,31 @@ namespace Failover.Coordination.Operators;
 /// </summary>
 internal sealed class PendingCommand
 {
-    private readonly List<Asker> _askers = [];
+    private readonly List<CommandWaiter> _waiters = [];
 
     /// <summary>The waiting members and their commands.</summary>
-    public IReadOnlyList<Asker> Askers => _askers;
+    public IReadOnlyList<CommandWaiter> Waiters => _waiters;
 
     /// <summary>The first command, which is the one that is executed.</summary>
-    public OperatorCommand Command => _askers[0].Command;
+    public OperatorCommand Command => _waiters[0].Command;
 
     /// <summary>The member that sent <see cref="Command"/>.</summary>
-    public string Sender => _askers[0].Member;
+    public string Sender => _waiters[0].Member;
 
     /// <summary>The member's earlier request for the same command, or null.</summary>
-    public Asker? Find(string member, OperatorCommand command) =>
-        _askers.Find(asker => asker.Member == member && asker.Command.By.Digest == command.By.Digest);
+    public CommandWaiter? Find(string member, OperatorCommand command) =>
+        _waiters.Find(waiter => waiter.Member == member && waiter.Command.By.Digest == command.By.Digest);
 
     /// <summary>Adds a request, or replaces the member's earlier one, which may have used another channel.</summary>
-    public void Set(Asker asker)
+    public void Set(CommandWaiter waiter)
     {
-        if (Find(asker.Member, asker.Command) is { } before)
+        if (Find(waiter.Member, waiter.Command) is { } before)
         {
-            _askers[_askers.IndexOf(before)] = asker;
+            _waiters[_waiters.IndexOf(before)] = waiter;
         }
         else
         {
-            _askers.Add(asker);
+            _waiters.Add(waiter);
         }
     }
 }

@@ -11,26 +11,26 @@ namespace Failover.Coordination.Operators;
 internal sealed class VoterChange(TermContext context, AddressVerification addresses)
 {
     /// <summary>More voters would only slow down every commit.</summary>
-    private const int MostVoters = 15;
+    private const int MaxVoters = 15;
 
     /// <summary>
     /// Returns the log command, a rejection, or null while the change is in progress or waiting for members to reconnect.
     /// </summary>
     public Command? Plan(ClusterState state, OperatorCommand.ChangeMember command)
     {
-        if (state.Voters is { IsSettled: false } present)
+        if (state.Voters is { IsSettled: false } current)
         {
-            return present.By.Key == command.By.Key
+            return current.By.Key == command.By.Key
                 ? null
-                : Refuse(command, $"a change that {present.By.Actor} asked for is under way: repeat this in a moment");
+                : Refuse(command, $"a change that {current.By.Actor} asked for is under way: repeat this in a moment");
         }
 
-        if (command is OperatorCommand.ReplaceMember or OperatorCommand.MoveMember && MayComeYet(state, command.Member))
+        if (command is OperatorCommand.ReplaceMember or OperatorCommand.MoveMember && MayStillReconnect(state, command.Member))
         {
             return null;
         }
 
-        var before = Present(state);
+        var before = CurrentVoters(state);
         var (next, refusal) = Change(state, command, before);
         if (next is null)
         {
@@ -39,12 +39,12 @@ internal sealed class VoterChange(TermContext context, AddressVerification addre
 
         if (FindMissing(state, next) is { } missing)
         {
-            return next.Any(voter => MayComeYet(state, voter.Name)) ? null : Refuse(command, missing);
+            return next.Any(voter => MayStillReconnect(state, voter.Name)) ? null : Refuse(command, missing);
         }
 
-        var (verified, rejection) = addresses.Verify(state, command, next, member => IsHere(state, member));
+        var (verified, rejection) = addresses.Verify(state, command, next, member => IsConnected(state, member));
         return verified is null
-            ? next.Any(voter => MayComeYet(state, voter.Name)) ? null : rejection
+            ? next.Any(voter => MayStillReconnect(state, voter.Name)) ? null : rejection
             : new Command.ChangeVoters(
                 [.. before.Select(voter => voter.Name)],
                 new VoterList(state.Generation + 1, [.. verified.OrderBy(voter => voter.Name, StringComparer.Ordinal)], command.By));
@@ -57,7 +57,7 @@ internal sealed class VoterChange(TermContext context, AddressVerification addre
     private static string List(IEnumerable<string> names) => string.Join(", ", names);
 
     /// <summary>Includes offline corrections, so that the next change records them instead of undoing them.</summary>
-    private ImmutableArray<Voter> Present(ClusterState state) =>
+    private ImmutableArray<Voter> CurrentVoters(ClusterState state) =>
         context.Settings.FindStoredVoters() is { } stored && stored.Id == state.Voters?.Id
             ? stored.Voters
             : state.Voters?.Voters
@@ -91,7 +91,7 @@ internal sealed class VoterChange(TermContext context, AddressVerification addre
             OperatorCommand.ReplaceMember replace when replace.Next == command.Member => Renew(state, command, known, replace.Address, others),
             OperatorCommand.ReplaceMember replace when before.Any(voter => voter.Name == replace.Next) =>
                 (null, Refuse(command, $"{replace.Next} has a vote already", field: "next")),
-            OperatorCommand.ReplaceMember replace when IsHere(state, command.Member) =>
+            OperatorCommand.ReplaceMember replace when IsConnected(state, command.Member) =>
                 (null, Refuse(command, $"{command.Member} is alive: add {replace.Next} first, then remove {command.Member}")),
             OperatorCommand.ReplaceMember replace => Admit(state, command, replace.Next, replace.Address, others, "next"),
             OperatorCommand.MoveMember move => Move(state, command, known, move.Address.Trim(), others),
@@ -108,7 +108,7 @@ internal sealed class VoterChange(TermContext context, AddressVerification addre
         ClusterState state, OperatorCommand command, Voter known, string? address, ImmutableArray<Voter> others)
     {
         var moved = address is null ? known : known with { Address = address.Trim(), IsAddressGiven = true };
-        return IsHere(state, known.Name)
+        return IsConnected(state, known.Name)
             ? (null, Refuse(command, $"{known.Name} is alive: stop it first, and start it with an empty data directory afterwards"))
             : ([.. others, moved with { RenewedIn = state.Generation + 1 }], null);
     }
@@ -129,7 +129,7 @@ internal sealed class VoterChange(TermContext context, AddressVerification addre
         var problem = session is null
             ? $"no process called '{member}' has joined: start it with Join, Member, ListenAddress and DataDirectory in its settings, then repeat this"
             : !session.CanVote ? $"{member} keeps no data, so it cannot vote: set its DataDirectory, start it again, then repeat this"
-            : others.Length >= MostVoters ? $"{MostVoters} members vote already, and more cannot"
+            : others.Length >= MaxVoters ? $"{MaxVoters} members vote already, and more cannot"
             : null;
         return problem is null
             ? ([.. others, new Voter(member, address?.Trim() ?? "") { IsAddressGiven = address is not null }], null)
@@ -150,7 +150,7 @@ internal sealed class VoterChange(TermContext context, AddressVerification addre
             return $"the coordinator does not know the address of {unknown.Name}: write it in Join as '{unknown.Name}=HOST:PORT'";
         }
 
-        var missing = names.Where(name => !IsHere(state, name)).ToArray();
+        var missing = names.Where(name => !IsConnected(state, name)).ToArray();
         var needed = VoterSet.QuorumOf(names.Length);
         return names.Length - missing.Length >= needed
             ? null
@@ -159,17 +159,17 @@ internal sealed class VoterChange(TermContext context, AddressVerification addre
     }
 
     /// <summary>Whether a member has a session on an open channel.</summary>
-    private bool IsHere(ClusterState state, string member) =>
+    private bool IsConnected(ClusterState state, string member) =>
         member == context.Settings.Self || (state.SessionOf(member) is { } session && context.Links.Of(session.Id) is not null);
 
     /// <summary>
     /// Whether a member has a session but has not reconnected to this new coordinator yet. The command waits, because it takes at most one
     /// lease to find out whether the member is alive.
     /// </summary>
-    private bool MayComeYet(ClusterState state, string member)
+    private bool MayStillReconnect(ClusterState state, string member)
     {
         var known = context.Since + context.Settings.Timing.Lease;
-        if (context.Now >= known || state.SessionOf(member) is null || IsHere(state, member))
+        if (context.Now >= known || state.SessionOf(member) is null || IsConnected(state, member))
         {
             return false;
         }

@@ -1,14 +1,14 @@
 namespace Failover.Coordination.Vacancies;
 
 /// <summary>The results of asking the voters to probe one member.</summary>
-internal sealed class ReachabilityProbe(TimeSpan askedAt, int asked)
+internal sealed class ReachabilityProbe(TimeSpan requestedAt, int voters)
 {
-    private readonly HashSet<string> _doubted = [];
+    private readonly HashSet<string> _unconfirmed = [];
 
-    public TimeSpan AskedAt { get; set; } = askedAt;
+    public TimeSpan RequestedAt { get; set; } = requestedAt;
 
     /// <summary>How many voters have not responded yet.</summary>
-    public int Missing { get; private set; } = asked;
+    public int Pending { get; private set; } = voters;
 
     public SortedDictionary<string, Sighting> Sightings { get; } = new(StringComparer.Ordinal);
 
@@ -19,14 +19,14 @@ internal sealed class ReachabilityProbe(TimeSpan askedAt, int asked)
     /// Records a probe result. A change to no response counts only when it is reported twice, because a busy machine may respond late and
     /// every change resets the approvals of a request.
     /// </summary>
-    public void Note(Sighting sighting)
+    public void Record(Sighting sighting)
     {
-        Missing--;
+        Pending--;
         if (sighting.Address != Reachability.Silent)
         {
-            _doubted.Remove(sighting.By);
+            _unconfirmed.Remove(sighting.By);
         }
-        else if (Sightings.TryGetValue(sighting.By, out var before) && before.Address != Reachability.Silent && _doubted.Add(sighting.By))
+        else if (Sightings.TryGetValue(sighting.By, out var before) && before.Address != Reachability.Silent && _unconfirmed.Add(sighting.By))
         {
             return;
         }
@@ -35,7 +35,7 @@ internal sealed class ReachabilityProbe(TimeSpan askedAt, int asked)
     }
 
     /// <summary>The combined result. A response outranks a refused connection, which outranks no response.</summary>
-    public Reachability Verdict =>
+    public Reachability Result =>
         Sightings.Values
             .Select(sighting => sighting.Address)
             .Where(address => address != Reachability.Unknown)

@@ -8,78 +8,78 @@ namespace Failover.Coordination.Vacancies;
 /// <summary>
 /// Collects evidence about the old leader and its possible successors, and has the voters probe the old leader periodically.
 /// </summary>
-internal sealed class VacancyEvidence(TermContext context, LeaseExpiry leases, ICandidateFacts candidates)
+internal sealed class VacancyEvidence(TermContext context, LeaseExpiry leases, ICandidateTracker candidates)
 {
     /// <summary>The probe results, by old leader.</summary>
-    private readonly SortedDictionary<string, ReachabilityProbe> _surveys = new(StringComparer.Ordinal);
+    private readonly SortedDictionary<string, ReachabilityProbe> _probes = new(StringComparer.Ordinal);
 
     /// <summary>Asks the voters to probe the old leader, unless they did so recently or there is no old leader.</summary>
-    public void AskMembersToLook(ElectionState election)
+    public void RequestProbes(ElectionState election)
     {
         if (election.Last?.Leader.Member is not { } member || IsEnding(election))
         {
             return;
         }
 
-        if (!_surveys.TryGetValue(member, out var survey))
+        if (!_probes.TryGetValue(member, out var probe))
         {
-            _surveys[member] = survey = new ReachabilityProbe(context.Now, SendLooks(election.Last.Leader));
+            _probes[member] = probe = new ReachabilityProbe(context.Now, SendProbes(election.Last.Leader));
         }
-        else if (context.Now >= survey.AskedAt + context.Settings.LookInterval)
+        else if (context.Now >= probe.RequestedAt + context.Settings.ProbeInterval)
         {
             // Earlier results remain valid until new ones replace them.
-            survey.AskedAt = context.Now;
-            SendLooks(election.Last.Leader);
+            probe.RequestedAt = context.Now;
+            SendProbes(election.Last.Leader);
         }
 
-        context.Wake(survey.AskedAt + context.Settings.LookInterval);
-        if (!IsComplete(survey))
+        context.Wake(probe.RequestedAt + context.Settings.ProbeInterval);
+        if (!IsComplete(probe))
         {
-            context.Wake(survey.AskedAt + context.Settings.LookTimeout);
+            context.Wake(probe.RequestedAt + context.Settings.ProbeTimeout);
         }
     }
 
     /// <summary>Whether the probes of the old leader have completed or timed out.</summary>
-    public bool IsSurveyComplete(ElectionState election) =>
+    public bool IsProbeComplete(ElectionState election) =>
         election.Last?.Leader.Member is not { } member
-        || (!IsEnding(election) && _surveys.TryGetValue(member, out var survey) && IsComplete(survey));
+        || (!IsEnding(election) && _probes.TryGetValue(member, out var probe) && IsComplete(probe));
 
     /// <summary>Records a member's probe result.</summary>
-    public void Seen(Link link, SessionMessage.Seen seen)
+    public void Probed(Link link, SessionMessage.ProbeResult result)
     {
-        if (_surveys.TryGetValue(seen.Member, out var survey))
+        if (_probes.TryGetValue(result.Member, out var probe))
         {
             // Leaders communicate only with the coordinator, so another member's last contact time is meaningless.
-            survey.Note(new Sighting(link.Id.Member, seen.Address, HeardMsAgo: null));
-            survey.Process = seen.Process ?? (seen.Address == Reachability.Answers ? survey.Process : null);
+            probe.Record(new Sighting(link.Id.Member, result.Address, HeardMsAgo: null));
+            probe.Process = result.Process ?? (result.Address == Reachability.Answers ? probe.Process : null);
         }
     }
 
     /// <summary>Discards the probe results for a member whose leadership has just ended, because they predate the vacancy.</summary>
-    public void Forget(string member) => _surveys.Remove(member);
+    public void Forget(string member) => _probes.Remove(member);
 
     public Evidence Collect(ClusterState state, ElectionState election, Ranking ranking)
     {
         var old = election.Last?.Leader;
-        var survey = old is { } leader ? _surveys.GetValueOrDefault(leader.Member) : null;
-        var heardAt = old is { } ended ? leases.FindEnded(ended)?.HeardAt : null;
+        var probe = old is { } leader ? _probes.GetValueOrDefault(leader.Member) : null;
+        var lastContact = old is { } ended ? leases.FindEnded(ended)?.LastContact : null;
         return new Evidence
         {
             Cause = election.Cause,
             OldLeader = old,
             LeaseHasRunOut = old is not { } session || !state.IsOpen(session) || election.IsVacant,
-            OldLeaderAddress = survey?.Verdict ?? Reachability.Unknown,
+            OldLeaderAddress = probe?.Result ?? Reachability.Unknown,
             IsOldLeaderReplaced = IsReplaced(old),
             Sightings =
             [
-                .. (survey?.Sightings.Values ?? Enumerable.Empty<Sighting>()).Select(sighting =>
+                .. (probe?.Sightings.Values ?? Enumerable.Empty<Sighting>()).Select(sighting =>
                     sighting.By == context.Settings.Self
-                        ? sighting with { HeardMsAgo = (context.Now - heardAt)?.TotalMilliseconds }
+                        ? sighting with { HeardMsAgo = (context.Now - lastContact)?.TotalMilliseconds }
                         : sighting),
             ],
             Candidates = ranking.Report(state, election, candidates),
             // A hung member's connection stays open after its session has ended.
-            Connected = LinkTable.CountVoters(context.Links.Welcome.Where(link => state.IsOpen(link.Id))),
+            Connected = LinkTable.CountVoters(context.Links.Accepted.Where(link => state.IsOpen(link.Id))),
             Quorum = VoterSet.QuorumOf(context.Voters.Count),
             Members = context.Voters.Count,
             RecentPromotions = election.History[Math.Max(0, election.History.Length - 5)..],
@@ -90,18 +90,18 @@ internal sealed class VacancyEvidence(TermContext context, LeaseExpiry leases, I
     public bool IsReplaced(SessionId? ended) =>
         ended is { } id
         && leases.FindEnded(id) is { } last
-        && _surveys.GetValueOrDefault(id.Member)?.Process is { } answering
-        && answering != last.Session.Process;
+        && _probes.GetValueOrDefault(id.Member)?.Process is { } responding
+        && responding != last.Session.Process;
 
     /// <summary>
     /// Whether the end of the leadership is planned but not committed. A probe now would not be evidence about the vacancy.
     /// </summary>
     private bool IsEnding(ElectionState election) => context.State.Elections.GetValueOrDefault(election.Name) is { IsVacant: false };
 
-    private bool IsComplete(ReachabilityProbe survey) =>
-        survey.Missing <= 0 || context.Now >= survey.AskedAt + context.Settings.LookTimeout;
+    private bool IsComplete(ReachabilityProbe probe) =>
+        probe.Pending <= 0 || context.Now >= probe.RequestedAt + context.Settings.ProbeTimeout;
 
-    private int SendLooks(SessionId leader)
+    private int SendProbes(SessionId leader)
     {
         string? endPoint = null;
         if (!context.Voters.Contains(leader.Member))
@@ -114,13 +114,13 @@ internal sealed class VacancyEvidence(TermContext context, LeaseExpiry leases, I
             }
         }
 
-        var asked = 0;
-        foreach (var link in context.Links.Welcome.Where(link => !link.Session.IsJoined && link.Id.Member != leader.Member))
+        var sent = 0;
+        foreach (var link in context.Links.Accepted.Where(link => !link.Session.IsJoined && link.Id.Member != leader.Member))
         {
-            asked++;
-            context.Send(link, new SessionMessage.Look(leader.Member) { EndPoint = endPoint });
+            sent++;
+            context.Send(link, new SessionMessage.Probe(leader.Member) { EndPoint = endPoint });
         }
 
-        return asked;
+        return sent;
     }
 }

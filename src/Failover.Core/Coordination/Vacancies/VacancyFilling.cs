@@ -8,10 +8,10 @@ using Failover.Shared;
 namespace Failover.Coordination.Vacancies;
 
 /// <summary>Fills vacancies, either automatically under the election's policy or through a promotion request.</summary>
-internal sealed class VacancyFilling(TermContext context, Timers timers, CandidateFacts candidates, VacancyEvidence evidence)
+internal sealed class VacancyFilling(TermContext context, Timers timers, CandidateTracker candidates, VacancyEvidence evidence)
 {
     /// <summary>The latest request to a custom policy, by election.</summary>
-    private readonly Dictionary<string, Consultation> _consultations = [];
+    private readonly Dictionary<string, PolicyEvaluation> _evaluations = [];
 
     /// <summary>The custom policies that this member lacks because it runs without the application.</summary>
     private readonly HashSet<string> _missingPolicies = new(StringComparer.Ordinal);
@@ -29,27 +29,27 @@ internal sealed class VacancyFilling(TermContext context, Timers timers, Candida
     /// <param name="id">The id of the request.</param>
     /// <param name="verdict">The policy's verdict.</param>
     /// <param name="by">The channel of the member that evaluated the policy, or null for this member.</param>
-    public void Consulted(long id, PromotionVerdict verdict, Link? by = null)
+    public void PolicyEvaluated(long id, PromotionVerdict verdict, Link? by = null)
     {
-        foreach (var (election, consultation) in _consultations.Where(pair => pair.Value.Id == id && pair.Value.Asked == by).ToArray())
+        foreach (var (election, evaluation) in _evaluations.Where(pair => pair.Value.Id == id && pair.Value.Evaluator == by).ToArray())
         {
-            _consultations[election] = consultation with { Answer = verdict };
+            _evaluations[election] = evaluation with { Verdict = verdict };
         }
     }
 
     /// <summary>Records that this member lacks the policy, so that a candidate evaluates it instead.</summary>
-    public void MissesPolicy(string policy)
+    public void PolicyUnavailable(string policy)
     {
         if (_missingPolicies.Add(policy))
         {
-            _consultations.Clear();
+            _evaluations.Clear();
         }
     }
 
     /// <summary>Clears the state of a removed election.</summary>
     public void Forget(string election)
     {
-        _consultations.Remove(election);
+        _evaluations.Remove(election);
         _waiting.Remove(election);
     }
 
@@ -59,7 +59,7 @@ internal sealed class VacancyFilling(TermContext context, Timers timers, Candida
         if (election.Pause is { } pause)
         {
             _waiting[election.Name] = $"it is paused by {pause.By.Actor}";
-            GiveUpHandOver(plan, election, $"{election.Name} was paused by {pause.By.Actor} before a successor was promoted");
+            AbortHandOver(plan, election, $"{election.Name} was paused by {pause.By.Actor} before a successor was promoted");
             return;
         }
 
@@ -79,10 +79,10 @@ internal sealed class VacancyFilling(TermContext context, Timers timers, Candida
             case PromotionDecision.Promote promote:
                 Promote(plan, election, promote);
                 break;
-            case PromotionDecision.Ask ask:
+            case PromotionDecision.RequestApproval proposal:
                 // The policy may have changed since the release was requested, and a handover does not wait for approvals.
-                election = GiveUpHandOver(plan, election, $"its successor needs approval: {ask.Why}");
-                AskOperators(plan, election, ranking, ask);
+                election = AbortHandOver(plan, election, $"its successor needs approval: {proposal.Why}");
+                RequestApproval(plan, election, ranking, proposal);
                 break;
             case PromotionDecision.Wait wait:
                 _waiting[election.Name] = wait.Reason;
@@ -113,7 +113,7 @@ internal sealed class VacancyFilling(TermContext context, Timers timers, Candida
         var isPartition = state.FindPartition(election.Name) is not null;
         if (election.Term > 0)
         {
-            return candidates.IsGathering(state, election) || (isPartition && IsRestarting(election, ranking));
+            return candidates.AwaitsReconnections(state, election) || (isPartition && IsRestarting(election, ranking));
         }
 
         // The first member to register would otherwise get all partitions.
@@ -161,13 +161,13 @@ internal sealed class VacancyFilling(TermContext context, Timers timers, Candida
             return election;
         }
 
-        return GiveUpHandOver(plan, election, $"{target} can not be promoted any more: {exclusion.Reason}");
+        return AbortHandOver(plan, election, $"{target} can not be promoted any more: {exclusion.Reason}");
     }
 
     /// <summary>
     /// Aborts a handover that cannot promote now, which completes the operator's command. The vacancy is then filled as usual.
     /// </summary>
-    private static ElectionState GiveUpHandOver(EntryPlan plan, ElectionState election, string reason)
+    private static ElectionState AbortHandOver(EntryPlan plan, ElectionState election, string reason)
     {
         if (election.HandOver is not null)
         {
@@ -185,28 +185,28 @@ internal sealed class VacancyFilling(TermContext context, Timers timers, Candida
         }
 
         var decision = PromotionRules.Decide(state, election, ranking);
-        return decision is PromotionDecision.Consult ? Consult(state, election, ranking) : decision;
+        return decision is PromotionDecision.EvaluatePolicy ? EvaluatePolicy(state, election, ranking) : decision;
     }
 
-    private PromotionDecision Consult(ClusterState state, ElectionState election, Ranking ranking)
+    private PromotionDecision EvaluatePolicy(ClusterState state, ElectionState election, Ranking ranking)
     {
-        evidence.AskMembersToLook(election);
-        if (!evidence.IsSurveyComplete(election))
+        evidence.RequestProbes(election);
+        if (!evidence.IsProbeComplete(election))
         {
             return WhileUndecided(election, ranking, "the members look for the old leader");
         }
 
         var ordered = PromotionRules.InOrder(election, ranking);
-        if (_consultations.GetValueOrDefault(election.Name) is not { } consultation
-            || !consultation.IsAbout(election, ordered)
-            || consultation.IsLost(context.Links))
+        if (_evaluations.GetValueOrDefault(election.Name) is not { } evaluation
+            || !evaluation.IsAbout(election, ordered)
+            || evaluation.IsLost(context.Links))
         {
             var about = new PromotionContext(election.Name, election.Term, evidence.Collect(state, election, ranking), election.History);
-            consultation = Ask(election, [.. ordered.Select(candidate => candidate.Session)], about);
-            _consultations[election.Name] = consultation;
+            evaluation = StartEvaluation(election, [.. ordered.Select(candidate => candidate.Session)], about);
+            _evaluations[election.Name] = evaluation;
         }
 
-        return consultation.Answer switch
+        return evaluation.Verdict switch
         {
             null => WhileUndecided(election, ranking, $"the policy '{election.Policy.Name}' is deciding"),
             { Kind: PromotionVerdictKind.Wait } verdict => new PromotionDecision.Wait(verdict.Reason ?? "its policy waits", IsFinal: true),
@@ -222,45 +222,45 @@ internal sealed class VacancyFilling(TermContext context, Timers timers, Candida
         };
     }
 
-    private Consultation Ask(ElectionState election, ImmutableArray<SessionId> candidates, PromotionContext about)
+    private PolicyEvaluation StartEvaluation(ElectionState election, ImmutableArray<SessionId> candidates, PromotionContext about)
     {
-        var consultation = new Consultation(context.NextId(), election.Term, election.PolicyRevision, candidates);
+        var evaluation = new PolicyEvaluation(context.NextId(), election.Term, election.PolicyRevision, candidates);
         if (!_missingPolicies.Contains(election.Policy.Name))
         {
-            context.Output(new CoordinatorOutput.Consult(consultation.Id, election.Policy.Name, about));
-            return consultation;
+            context.Output(new CoordinatorOutput.EvaluatePolicy(evaluation.Id, election.Policy.Name, about));
+            return evaluation;
         }
 
-        if (candidates.Select(context.Links.Of).FirstOrDefault(link => link is { HasPolicies: true }) is not { } asked)
+        if (candidates.Select(context.Links.Of).FirstOrDefault(link => link is { HasPolicies: true }) is not { } evaluator)
         {
             var reason = $"the policy '{election.Policy.Name}' is not registered on the member that coordinates, and the candidates run an earlier release";
-            return consultation with { Answer = PromotionVerdict.RequireApproval(reason) };
+            return evaluation with { Verdict = PromotionVerdict.RequireApproval(reason) };
         }
 
-        context.Send(asked, new SessionMessage.Consult(consultation.Id, election.Policy.Name, about));
-        return consultation with { Asked = asked };
+        context.Send(evaluator, new SessionMessage.EvaluatePolicy(evaluation.Id, election.Policy.Name, about));
+        return evaluation with { Evaluator = evaluator };
     }
 
     /// <summary>Keeps an open request unchanged while the policy's verdict is pending, as long as its candidate is eligible.</summary>
     private static PromotionDecision WhileUndecided(ElectionState election, Ranking ranking, string reason) =>
         election.Request is { Candidate: { } proposed } request && ranking.Eligible.Any(candidate => candidate.Session == proposed)
-            ? new PromotionDecision.Ask(proposed, request.Why)
+            ? new PromotionDecision.RequestApproval(proposed, request.Why)
             : new PromotionDecision.Wait(reason);
 
-    private void AskOperators(EntryPlan plan, ElectionState election, Ranking ranking, PromotionDecision.Ask ask)
+    private void RequestApproval(EntryPlan plan, ElectionState election, Ranking ranking, PromotionDecision.RequestApproval proposal)
     {
         if (election.Request is not null)
         {
-            Review(plan, election, ranking, ask.Session, ask.Why);
+            Review(plan, election, ranking, proposal.Session, proposal.Why);
             return;
         }
 
-        evidence.AskMembersToLook(election);
-        if (evidence.IsSurveyComplete(election))
+        evidence.RequestProbes(election);
+        if (evidence.IsProbeComplete(election))
         {
             var found = evidence.Collect(plan.State, election, ranking);
-            plan.Add(new Command.OpenRequest(election.Name, election.Term, election.PolicyRevision, ask.Session, ask.Why, found));
-            candidates.MoveProposal(null, ask.Session);
+            plan.Add(new Command.OpenRequest(election.Name, election.Term, election.PolicyRevision, proposal.Session, proposal.Why, found));
+            candidates.MoveProposal(null, proposal.Session);
         }
     }
 
@@ -289,8 +289,8 @@ internal sealed class VacancyFilling(TermContext context, Timers timers, Candida
             }
         }
 
-        evidence.AskMembersToLook(election);
-        if (evidence.IsSurveyComplete(election) && committed.Request.Revision == request.Revision)
+        evidence.RequestProbes(election);
+        if (evidence.IsProbeComplete(election) && committed.Request.Revision == request.Revision)
         {
             ReviseIfChanged(plan, election, request, candidate, why, evidence.Collect(plan.State, election, ranking));
         }

@@ -15,9 +15,9 @@ internal sealed class AlertCommand(string program) : IAlertReceiver
     public string Kind => "command";
 
     public Task<AlertProblem?> CheckAsync(CancellationToken cancellationToken) =>
-        Task.FromResult(CommandFile.FindProblem(program) is { } problem ? new AlertProblem(problem, MayPass: false) : null);
+        Task.FromResult(CommandFile.FindProblem(program) is { } problem ? new AlertProblem(problem, IsTransient: false) : null);
 
-    public async Task<AlertProblem?> TellAsync(Alert alert, CancellationToken cancellationToken)
+    public async Task<AlertProblem?> SendAsync(Alert alert, CancellationToken cancellationToken)
     {
         try
         {
@@ -25,12 +25,12 @@ internal sealed class AlertCommand(string program) : IAlertReceiver
                 new ProcessStartInfo(program, [alert.Text]) { RedirectStandardInput = true, RedirectStandardError = true })!;
             try
             {
-                var complaint = ReadComplaintAsync(process.StandardError);
+                var errorLine = ReadLastErrorLineAsync(process.StandardError);
                 await WriteAsync(process, alert, cancellationToken).ConfigureAwait(false);
                 await process.WaitForExitAsync(cancellationToken).ConfigureAwait(false);
                 return process.ExitCode == 0
                     ? null
-                    : new AlertProblem($"it exited with code {process.ExitCode}{await DescribeAsync(complaint).ConfigureAwait(false)}");
+                    : new AlertProblem($"it exited with code {process.ExitCode}{await DescribeAsync(errorLine).ConfigureAwait(false)}");
             }
             catch (OperationCanceledException)
             {
@@ -40,7 +40,7 @@ internal sealed class AlertCommand(string program) : IAlertReceiver
         }
         catch (Win32Exception error)
         {
-            return new AlertProblem(CommandFile.FindProblem(program) ?? error.Message, MayPass: false);
+            return new AlertProblem(CommandFile.FindProblem(program) ?? error.Message, IsTransient: false);
         }
     }
 
@@ -59,7 +59,7 @@ internal sealed class AlertCommand(string program) : IAlertReceiver
     }
 
     /// <summary>Forwards the program's stderr until it closes, and returns the last non-blank line.</summary>
-    private static async Task<string?> ReadComplaintAsync(StreamReader errors)
+    private static async Task<string?> ReadLastErrorLineAsync(StreamReader errors)
     {
         string? last = null;
         while (await errors.ReadLineAsync().ConfigureAwait(false) is { } line)
@@ -71,10 +71,10 @@ internal sealed class AlertCommand(string program) : IAlertReceiver
         return last;
     }
 
-    private static async Task<string> DescribeAsync(Task<string?> complaint)
+    private static async Task<string> DescribeAsync(Task<string?> errorLine)
     {
-        await ((Task)complaint).WaitAsync(ErrorOutputTimeout, TimeProvider.System).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        return complaint.IsCompletedSuccessfully && await complaint.ConfigureAwait(false) is { } text
+        await ((Task)errorLine).WaitAsync(ErrorOutputTimeout, TimeProvider.System).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        return errorLine.IsCompletedSuccessfully && await errorLine.ConfigureAwait(false) is { } text
             ? $": {AlertProblem.Quote(text)}"
             : "";
     }

@@ -10,7 +10,7 @@ internal sealed class AlertDelivery(AlertReceivers receivers, IAlertReceiver rec
     public static readonly TimeSpan Limit = TimeSpan.FromMinutes(10);
 
     /// <summary>The delays between attempts. The last one repeats.</summary>
-    private static readonly TimeSpan[] Pauses = [.. new[] { 1, 2, 4, 8, 16, 30, 60 }.Select(seconds => TimeSpan.FromSeconds(seconds))];
+    private static readonly TimeSpan[] RetryDelays = [.. new[] { 1, 2, 4, 8, 16, 30, 60 }.Select(seconds => TimeSpan.FromSeconds(seconds))];
 
     /// <summary>The maximum Retry-After delay that is honored.</summary>
     private static readonly TimeSpan MaxRetryAfter = TimeSpan.FromHours(1);
@@ -34,43 +34,43 @@ internal sealed class AlertDelivery(AlertReceivers receivers, IAlertReceiver rec
     /// </summary>
     public async Task CheckAsync(CancellationToken stoppingToken)
     {
-        for (var tries = 0; await receivers.CheckAsync(receiver, stoppingToken).ConfigureAwait(false) is { } problem; tries++)
+        for (var attempt = 0; await receivers.CheckAsync(receiver, stoppingToken).ConfigureAwait(false) is { } problem; attempt++)
         {
-            if (!problem.MayPass || tries == 5)
+            if (!problem.IsTransient || attempt == 5)
             {
                 logger.AlertsWouldBeLost(receiver.Name, problem.Text);
                 return;
             }
 
-            await Task.Delay(Pauses[tries], time, stoppingToken).ConfigureAwait(false);
+            await Task.Delay(RetryDelays[attempt], time, stoppingToken).ConfigureAwait(false);
         }
     }
 
     private async Task DeliverAsync(Alert alert, long since, CancellationToken stoppingToken)
     {
-        for (var tries = 0; ; tries++)
+        for (var attempt = 0; ; attempt++)
         {
-            if (await receivers.TellAsync(receiver, alert, stoppingToken).ConfigureAwait(false) is not { } problem)
+            if (await receivers.SendAsync(receiver, alert, stoppingToken).ConfigureAwait(false) is not { } problem)
             {
                 logger.AlertTold(receiver.Name, alert.Text);
                 return;
             }
 
-            var pause = PauseAfter(tries, problem.RetryAfter);
-            if (!problem.MayPass || time.GetElapsedTime(since) > Limit)
+            var delay = DelayAfter(attempt, problem.RetryAfter);
+            if (!problem.IsTransient || time.GetElapsedTime(since) > Limit)
             {
                 logger.AlertLost(receiver.Name, problem.Text, alert.Text);
                 return;
             }
 
-            logger.AlertDelayed(receiver.Name, problem.Text, pause.TotalSeconds);
-            await Task.Delay(pause, time, stoppingToken).ConfigureAwait(false);
+            logger.AlertDelayed(receiver.Name, problem.Text, delay.TotalSeconds);
+            await Task.Delay(delay, time, stoppingToken).ConfigureAwait(false);
         }
     }
 
-    private static TimeSpan PauseAfter(int tries, TimeSpan? asked)
+    private static TimeSpan DelayAfter(int attempt, TimeSpan? retryAfter)
     {
-        var own = Pauses[Math.Min(tries, Pauses.Length - 1)];
-        return asked is not { } wanted || wanted <= own ? own : wanted < MaxRetryAfter ? wanted : MaxRetryAfter;
+        var own = RetryDelays[Math.Min(attempt, RetryDelays.Length - 1)];
+        return retryAfter is not { } requested || requested <= own ? own : requested < MaxRetryAfter ? requested : MaxRetryAfter;
     }
 }

@@ -10,7 +10,7 @@ namespace Failover.Administration;
 internal sealed class AlertReceivers : IDisposable
 {
     /// <summary>The timeout for one delivery attempt or check.</summary>
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan AttemptTimeout = TimeSpan.FromSeconds(10);
 
     private readonly FailoverMetrics _metrics;
     private readonly TimeProvider _time;
@@ -37,13 +37,13 @@ internal sealed class AlertReceivers : IDisposable
 
     /// <summary>Checks whether the receiver is usable, without sending an alert.</summary>
     public Task<AlertProblem?> CheckAsync(IAlertReceiver receiver, CancellationToken cancellationToken) =>
-        AskAsync(receiver.CheckAsync, cancellationToken);
+        WithTimeoutAsync(receiver.CheckAsync, cancellationToken);
 
     /// <summary>Makes one delivery attempt.</summary>
     /// <returns>Null if the receiver accepted the alert.</returns>
-    public async Task<AlertProblem?> TellAsync(IAlertReceiver receiver, Alert alert, CancellationToken cancellationToken)
+    public async Task<AlertProblem?> SendAsync(IAlertReceiver receiver, Alert alert, CancellationToken cancellationToken)
     {
-        var problem = await AskAsync(token => receiver.TellAsync(alert, token), cancellationToken).ConfigureAwait(false);
+        var problem = await WithTimeoutAsync(token => receiver.SendAsync(alert, token), cancellationToken).ConfigureAwait(false);
         _metrics.AlertSent(receiver.Kind, isTaken: problem is null);
         return problem;
     }
@@ -64,25 +64,25 @@ internal sealed class AlertReceivers : IDisposable
             Receivers = await Task.WhenAll(All.Select(async receiver => new AlertTestResult
             {
                 Receiver = receiver.Name,
-                Problem = (await TellAsync(receiver, alert, cancellationToken).ConfigureAwait(false))?.Text,
+                Problem = (await SendAsync(receiver, alert, cancellationToken).ConfigureAwait(false))?.Text,
             })).ConfigureAwait(false),
         };
     }
 
     public void Dispose() => _webhook?.Dispose();
 
-    private async Task<AlertProblem?> AskAsync(
-        Func<CancellationToken, Task<AlertProblem?>> ask, CancellationToken cancellationToken)
+    private async Task<AlertProblem?> WithTimeoutAsync(
+        Func<CancellationToken, Task<AlertProblem?>> attempt, CancellationToken cancellationToken)
     {
-        using var patience = new CancellationTokenSource(Patience, _time);
-        using var ending = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, patience.Token);
+        using var timeout = new CancellationTokenSource(AttemptTimeout, _time);
+        using var linked = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, timeout.Token);
         try
         {
-            return await ask(ending.Token).ConfigureAwait(false);
+            return await attempt(linked.Token).ConfigureAwait(false);
         }
         catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
         {
-            return new AlertProblem($"no response within {Patience.TotalSeconds} s");
+            return new AlertProblem($"no response within {AttemptTimeout.TotalSeconds} s");
         }
     }
 }

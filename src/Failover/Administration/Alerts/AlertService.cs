@@ -44,7 +44,7 @@ internal sealed class AlertService(
         while (await timer.WaitForNextTickAsync(stoppingToken).ConfigureAwait(false))
         {
             var (state, status, now) = (feed.State, operations.Status, time.GetElapsedTime(began));
-            foreach (var alert in watch.Look(status, now, feed.Abandonment).Concat(voters.Evaluate(status, state, now)))
+            foreach (var alert in watch.Evaluate(status, now, feed.Abandonment).Concat(voters.Evaluate(status, state, now)))
             {
                 Array.ForEach(deliveries, delivery => delivery.Post(alert));
             }

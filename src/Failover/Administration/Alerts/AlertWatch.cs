@@ -12,16 +12,16 @@ namespace Failover.Administration;
 /// skips alerts that its predecessor had time to send. Without a majority there is no coordinator, so each member reports the outage
 /// itself.
 /// </summary>
-/// <param name="patience">How long a vacancy or loss of majority must last before it raises an alert.</param>
-internal sealed class AlertWatch(TimeSpan patience)
+/// <param name="delay">How long a vacancy or loss of majority must last before it raises an alert.</param>
+internal sealed class AlertWatch(TimeSpan delay)
 {
     /// <summary>How long the current coordinator has to send a due alert before other members assume that it was sent.</summary>
     public static readonly TimeSpan Window = TimeSpan.FromMinutes(1);
 
     /// <summary>Active alerts by id, kept until their condition is resolved.</summary>
-    private readonly Dictionary<string, Standing> _standing = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, ActiveAlert> _active = new(StringComparer.Ordinal);
 
-    private readonly PartitionSetAlerts _sets = new(patience);
+    private readonly PartitionSetAlerts _sets = new(delay);
 
     /// <summary>The log index at which this member lost the majority. The log cannot advance until a majority is back.</summary>
     private long? _lostAfter;
@@ -30,52 +30,52 @@ internal sealed class AlertWatch(TimeSpan patience)
     /// <param name="status">This member's view of the cluster.</param>
     /// <param name="now">A monotonic time.</param>
     /// <param name="abandonment">See <see cref="ClusterFeed.Abandonment"/>.</param>
-    public IReadOnlyList<Alert> Look(ClusterStatus status, TimeSpan now, string? abandonment = null)
+    public IReadOnlyList<Alert> Evaluate(ClusterStatus status, TimeSpan now, string? abandonment = null)
     {
         if (abandonment is not null)
         {
             // The text names the recovery's term floor, so its hash is the same after a restart, and differs for another recovery.
             var hash = Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(abandonment)), 0, 4);
             var id = $"{status.ClusterId}/{status.Member}-abandoned-{hash}";
-            return Note([new Alert(id, Alert.HistoryAbandoned, status.ClusterId, null, status.Member, abandonment)], isMine: true, now);
+            return Track([new Alert(id, Alert.HistoryAbandoned, status.ClusterId, null, status.Member, abandonment)], isSender: true, now);
         }
 
         // Without a majority the local state is stale, so it must not raise or resolve any other alert.
         if (!status.HasSession)
         {
             _lostAfter ??= status.Index;
-            return [.. Note([CreateNoMajority(status, _lostAfter.Value)], isMine: true, now)];
+            return [.. Track([CreateNoMajority(status, _lostAfter.Value)], isSender: true, now)];
         }
 
         _lostAfter = null;
-        var isMine = status.Coordinator == status.Member;
+        var isSender = status.Coordinator == status.Member;
         return
         [
-            .. End(status, isMine, now),
-            .. Note(status.Elections.SelectMany(election => election.Partition is null ? Find(status, election) : []), isMine, now),
-            .. Note(_sets.Find(status), isMine, now),
+            .. Resolve(status, isSender, now),
+            .. Track(status.Elections.SelectMany(election => election.Partition is null ? Find(status, election) : []), isSender, now),
+            .. Track(_sets.Find(status), isSender, now),
         ];
     }
 
     /// <summary>Records active alerts and returns those to send now.</summary>
-    private List<Alert> Note(IEnumerable<Alert> found, bool isMine, TimeSpan now)
+    private List<Alert> Track(IEnumerable<Alert> found, bool isSender, TimeSpan now)
     {
         List<Alert> due = [];
         foreach (var alert in found)
         {
-            if (!_standing.TryGetValue(alert.Id, out var standing))
+            if (!_active.TryGetValue(alert.Id, out var active))
             {
                 var waits = alert.Event is Alert.NobodyLeads or Alert.NoMajority;
-                _standing.Add(alert.Id, standing = new Standing(alert, now + (waits ? patience : TimeSpan.Zero)));
+                _active.Add(alert.Id, active = new ActiveAlert(alert, now + (waits ? delay : TimeSpan.Zero)));
             }
 
-            if (standing.IsTold || now < standing.Due)
+            if (active.IsReported || now < active.Due)
             {
                 continue;
             }
 
-            standing.IsTold = isMine || now >= standing.Due + Window;
-            if (isMine)
+            active.IsReported = isSender || now >= active.Due + Window;
+            if (isSender)
             {
                 due.Add(alert);
             }
@@ -85,26 +85,26 @@ internal sealed class AlertWatch(TimeSpan patience)
     }
 
     /// <summary>Removes resolved alerts and returns a resolution for those that had become due.</summary>
-    private IEnumerable<Alert> End(ClusterStatus status, bool isMine, TimeSpan now)
+    private IEnumerable<Alert> Resolve(ClusterStatus status, bool isSender, TimeSpan now)
     {
         var elections = status.Elections.ToDictionary(election => election.Name);
         var incomplete = status.PartitionSets.Where(set => set.Led < set.Count).Select(set => set.Name).ToHashSet<string?>();
-        var over = _standing.Values
-            .Where(standing => standing.Alert.Election is not { } election || elections.GetValueOrDefault(election) is not { Leader: null })
-            .Where(standing => !incomplete.Contains(standing.Alert.Election))
-            .ToLookup(standing => standing.Alert.Election);
-        foreach (var ended in over)
+        var resolved = _active.Values
+            .Where(active => active.Alert.Election is not { } election || elections.GetValueOrDefault(election) is not { Leader: null })
+            .Where(active => !incomplete.Contains(active.Alert.Election))
+            .ToLookup(active => active.Alert.Election);
+        foreach (var ended in resolved)
         {
-            string[] told = [.. ended.Where(standing => now >= standing.Due).Select(standing => standing.Alert.Id)];
-            foreach (var standing in ended)
+            string[] reported = [.. ended.Where(active => now >= active.Due).Select(active => active.Alert.Id)];
+            foreach (var active in ended)
             {
-                _standing.Remove(standing.Alert.Id);
+                _active.Remove(active.Alert.Id);
             }
 
             // Each member sent its own no-majority alert, so each resolves its own.
-            if (told.Length > 0 && (isMine || ended.Key is null))
+            if (reported.Length > 0 && (isSender || ended.Key is null))
             {
-                yield return CreateEnd(status, ended.Key is null ? null : elections.GetValueOrDefault(ended.Key), ended.Key, told);
+                yield return CreateResolution(status, ended.Key is null ? null : elections.GetValueOrDefault(ended.Key), ended.Key, reported);
             }
         }
     }
@@ -131,7 +131,7 @@ internal sealed class AlertWatch(TimeSpan patience)
             yield return Create(
                 $"{election.Name}-after-term-{election.Term}-{election.Since.ToUnixTimeSeconds()}",
                 Alert.NobodyLeads,
-                $"{election.Name} has had no leader for {ConfigurationProblems.Show(patience)} ({cause}).");
+                $"{election.Name} has had no leader for {ConfigurationProblems.Show(delay)} ({cause}).");
         }
 
         // Ids include a replicated timestamp, so they stay unique even after all data directories have been replaced.
@@ -145,10 +145,10 @@ internal sealed class AlertWatch(TimeSpan patience)
         status.ClusterId,
         null,
         status.Member,
-        $"{status.Member} has been unable to reach a majority of cluster {status.ClusterId} for {ConfigurationProblems.Show(patience)}. " +
+        $"{status.Member} has been unable to reach a majority of cluster {status.ClusterId} for {ConfigurationProblems.Show(delay)}. " +
         "Elections have no leader without a majority.");
 
-    private static Alert CreateEnd(ClusterStatus status, ElectionStatus? election, string? name, string[] told)
+    private static Alert CreateResolution(ClusterStatus status, ElectionStatus? election, string? name, string[] reported)
     {
         var (what, text) = (name, election?.Leader) switch
         {
@@ -158,15 +158,15 @@ internal sealed class AlertWatch(TimeSpan patience)
             (_, null) => (Alert.LeadsAgain, $"Election {name} no longer exists."),
             (_, { } leader) => (Alert.LeadsAgain, $"{leader.Member} leads {name} again, in term {election!.Term}."),
         };
-        return new Alert($"{told[0]}-over", what, status.ClusterId, name, status.Member, text) { Ends = told };
+        return new Alert($"{reported[0]}-over", what, status.ClusterId, name, status.Member, text) { Ends = reported };
     }
 
-    private sealed class Standing(Alert alert, TimeSpan due)
+    private sealed class ActiveAlert(Alert alert, TimeSpan due)
     {
         public Alert Alert => alert;
 
         public TimeSpan Due => due;
 
-        public bool IsTold { get; set; }
+        public bool IsReported { get; set; }
     }
 }

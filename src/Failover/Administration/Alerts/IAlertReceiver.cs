@@ -15,5 +15,5 @@ internal interface IAlertReceiver
 
     /// <summary>Makes one delivery attempt.</summary>
     /// <returns>Null if the receiver accepted the alert.</returns>
-    Task<AlertProblem?> TellAsync(Alert alert, CancellationToken cancellationToken);
+    Task<AlertProblem?> SendAsync(Alert alert, CancellationToken cancellationToken);
 }

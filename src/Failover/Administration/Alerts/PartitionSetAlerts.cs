@@ -5,8 +5,8 @@ using Failover.Shared;
 namespace Failover.Administration;
 
 /// <summary>Finds the alerts of partition sets. A crash can vacate many partitions, so a set raises each event only once.</summary>
-/// <param name="patience">How long a vacancy must last before it raises an alert.</param>
-internal sealed class PartitionSetAlerts(TimeSpan patience)
+/// <param name="delay">How long a vacancy must last before it raises an alert.</param>
+internal sealed class PartitionSetAlerts(TimeSpan delay)
 {
     /// <summary>Identifies each set's current outage by its first vacancy, until all partitions have a leader again.</summary>
     private Dictionary<string, string> _outages = [];
@@ -46,7 +46,7 @@ internal sealed class PartitionSetAlerts(TimeSpan patience)
         {
             Alert.RequestOpened => $"Promotion is awaiting approval for {count} ({causes})",
             Alert.RequestEscalated => $"Promotion is still undecided for {count} ({causes})",
-            _ => $"The set has been incomplete for {ConfigurationProblems.Show(patience)}, with no leader for {count} ({causes})",
+            _ => $"The set has been incomplete for {ConfigurationProblems.Show(delay)}, with no leader for {count} ({causes})",
         };
     }
 }

@@ -44,7 +44,7 @@ internal sealed class WebhookReceiver : IAlertReceiver, IDisposable
         request.Options.Set(OnlyConnects, true);
         try
         {
-            using var answer = await _client.SendAsync(request, cancellationToken).ConfigureAwait(false);
+            using var response = await _client.SendAsync(request, cancellationToken).ConfigureAwait(false);
             return null;
         }
         catch (HttpRequestException error)
@@ -53,7 +53,7 @@ internal sealed class WebhookReceiver : IAlertReceiver, IDisposable
         }
     }
 
-    public async Task<AlertProblem?> TellAsync(Alert alert, CancellationToken cancellationToken)
+    public async Task<AlertProblem?> SendAsync(Alert alert, CancellationToken cancellationToken)
     {
         using var request = new HttpRequestMessage(HttpMethod.Post, _address);
         request.Content = new ByteArrayContent(WebhookBody.Create(_address, alert));
@@ -66,9 +66,9 @@ internal sealed class WebhookReceiver : IAlertReceiver, IDisposable
 
         try
         {
-            using var answer = await _client.SendAsync(request, HttpCompletionOption.ResponseHeadersRead, cancellationToken)
+            using var response = await _client.SendAsync(request, HttpCompletionOption.ResponseHeadersRead, cancellationToken)
                 .ConfigureAwait(false);
-            return answer.IsSuccessStatusCode ? null : await DescribeAsync(answer, cancellationToken).ConfigureAwait(false);
+            return response.IsSuccessStatusCode ? null : await DescribeAsync(response, cancellationToken).ConfigureAwait(false);
         }
         catch (HttpRequestException error)
         {
@@ -78,35 +78,35 @@ internal sealed class WebhookReceiver : IAlertReceiver, IDisposable
 
     public void Dispose() => _client.Dispose();
 
-    private static async Task<AlertProblem> DescribeAsync(HttpResponseMessage answer, CancellationToken cancellationToken)
+    private static async Task<AlertProblem> DescribeAsync(HttpResponseMessage response, CancellationToken cancellationToken)
     {
-        var status = answer.StatusCode;
+        var status = response.StatusCode;
         var advice = status switch
         {
             HttpStatusCode.Unauthorized or HttpStatusCode.ProxyAuthenticationRequired =>
                 ". It requires a user name and password: use https://NAME:PASSWORD@… in Alerts:Webhook",
             >= HttpStatusCode.MultipleChoices and < HttpStatusCode.BadRequest =>
-                $" and redirects to another URL{DescribeLocation(answer)}. " +
+                $" and redirects to another URL{DescribeLocation(response)}. " +
                 "Redirects are not followed: set Alerts:Webhook to that URL",
             _ => "",
         };
         return new AlertProblem(
-            $"it returned HTTP {(int)status}{await ReadAsync(answer, cancellationToken).ConfigureAwait(false)}{advice}",
+            $"it returned HTTP {(int)status}{await ReadAsync(response, cancellationToken).ConfigureAwait(false)}{advice}",
             status is >= HttpStatusCode.InternalServerError or HttpStatusCode.RequestTimeout or HttpStatusCode.TooManyRequests,
-            answer.Headers.RetryAfter switch
+            response.Headers.RetryAfter switch
             {
                 { Delta: { } delay } => delay,
-                { Date: { } date } => date - (answer.Headers.Date ?? date),
+                { Date: { } date } => date - (response.Headers.Date ?? date),
                 _ => null,
             });
     }
 
-    private static string DescribeLocation(HttpResponseMessage answer) =>
-        answer.Headers.Location is { IsAbsoluteUri: true } other ? $" at {other.Authority}" : "";
+    private static string DescribeLocation(HttpResponseMessage response) =>
+        response.Headers.Location is { IsAbsoluteUri: true } other ? $" at {other.Authority}" : "";
 
-    private static async Task<string> ReadAsync(HttpResponseMessage answer, CancellationToken cancellationToken)
+    private static async Task<string> ReadAsync(HttpResponseMessage response, CancellationToken cancellationToken)
     {
-        if (answer.Content.Headers.ContentType?.MediaType == "text/html")
+        if (response.Content.Headers.ContentType?.MediaType == "text/html")
         {
             return "";
         }
@@ -115,7 +115,7 @@ internal sealed class WebhookReceiver : IAlertReceiver, IDisposable
         var start = new byte[AlertProblem.MaxQuote];
         try
         {
-            var stream = await answer.Content.ReadAsStreamAsync(cancellationToken).ConfigureAwait(false);
+            var stream = await response.Content.ReadAsStreamAsync(cancellationToken).ConfigureAwait(false);
             await using var streamDisposal = stream.ConfigureAwait(false);
             var count = await stream.ReadAtLeastAsync(start, start.Length, throwOnEndOfStream: false, cancellationToken)
                 .ConfigureAwait(false);

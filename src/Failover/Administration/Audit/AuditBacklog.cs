@@ -41,11 +41,11 @@ internal sealed class AuditBacklog
 
     /// <summary>Discards the records that the sink already has, and returns the next contiguous batch.</summary>
     /// <param name="number">The number of the sink's last record.</param>
-    /// <param name="most">The maximum batch size.</param>
+    /// <param name="max">The maximum batch size.</param>
     /// <param name="trail">The trail in the replicated state, which is the only source of records that arrived in a snapshot.</param>
-    public IReadOnlyList<AuditRecord> After(long number, int most, AuditTrail trail)
+    public IReadOnlyList<AuditRecord> After(long number, int max, AuditTrail trail)
     {
-        var kept = trail.After(number, most);
+        var kept = trail.After(number, max);
         lock (_gate)
         {
             AuditRecord? first;
@@ -56,7 +56,7 @@ internal sealed class AuditBacklog
 
             return first is null || kept.Count == 0 || kept[0].Number <= first.Number
                 ? kept
-                : [.. _records.Take(most).TakeWhile((record, place) => record.Number == first.Number + place)];
+                : [.. _records.Take(max).TakeWhile((record, offset) => record.Number == first.Number + offset)];
         }
     }
 }

@@ -67,7 +67,7 @@ internal static class ClusterSettingsMapping
             ClusterAddress = settings.ClusterAddress is { } own ? EndPointText.Format(own) : null,
             Address = settings.AdvertisedAddress,
             Labels = settings.Labels,
-            Enrolments = settings.IsWitness
+            Registrations = settings.IsWitness
                 ? []
                 : [.. settings.Elections.Where(election => PartitionSet.Find(settings.PartitionSets, election.Key) is null)
                     .OrderBy(election => election.Key, StringComparer.Ordinal)
@@ -75,7 +75,7 @@ internal static class ClusterSettingsMapping
             PartitionSets = settings.IsWitness
                 ? []
                 : [.. settings.PartitionSets.Values.Select(set =>
-                    new PartitionEnrolment(ToEnrolment(set.Name, settings.Elections[set[0].Election], isPartitionSet: true), set.Count))],
+                    new PartitionRegistration(ToEnrolment(set.Name, settings.Elections[set[0].Election], isPartitionSet: true), set.Count))],
             Timing = settings.Timing,
             LeaseExpiryOnly = settings.CrashDetection == CrashDetection.LeaseExpiryOnly
                 || settings.Elections.Values.Any(election => election.RunsOutOfProcess),
@@ -92,7 +92,7 @@ internal static class ClusterSettingsMapping
             FindConfiguredAddress = member => voters.FindConfigured(member) is { } address ? EndPointText.Format(address) : null,
             FindStoredVoters = () => voters.Stored,
             Timing = settings.Timing,
-            LookTimeout = settings.ProbeTimeout + LookMargin,
+            ProbeTimeout = settings.ProbeTimeout + LookMargin,
             NonVoterCommands = settings.NonVoterCommands,
             ResignationQuarantine = settings.QuarantineAfterResignation,
             ConfirmCrashes = settings.CanVote && settings.CrashDetection != CrashDetection.LeaseExpiryOnly,
@@ -104,7 +104,7 @@ internal static class ClusterSettingsMapping
         };
     }
 
-    private static Enrolment ToEnrolment(string name, ElectionOptions options, bool isPartitionSet) =>
+    private static Registration ToEnrolment(string name, ElectionOptions options, bool isPartitionSet) =>
         new(name, options.Priority, options.Promotion.ToPolicy())
         {
             BalanceDelayMs = (options.AutoBalance ?? isPartitionSet) ? (int)options.BalanceDelay.TotalMilliseconds : null,

@@ -179,7 +179,7 @@ internal sealed class NonVoterLog(
         }
     }
 
-    private void Apply(StateNews news, string member)
+    private void Apply(StateUpdate news, string member)
     {
         _heardAt = timeProvider.GetTimestamp();
         Outage = news.Outage;

@@ -33,7 +33,7 @@ internal sealed class StateCursor(HistoryGuard history, ClusterState? state, Tim
     /// <param name="member">Its sender.</param>
     /// <param name="isFreshJoinAddress">Whether the settings point at the sender right now.</param>
     /// <exception cref="IOException">The sender belongs to a history that this member must not follow.</exception>
-    public bool Accepts(StateNews news, string member, bool isFreshJoinAddress)
+    public bool Accepts(StateUpdate news, string member, bool isFreshJoinAddress)
     {
         lock (_lock)
         {
@@ -60,7 +60,7 @@ internal sealed class StateCursor(HistoryGuard history, ClusterState? state, Tim
     }
 
     /// <summary>Moves to the end of an accepted response, and returns whether that is in another history.</summary>
-    public bool Advance(StateNews news)
+    public bool Advance(StateUpdate news)
     {
         lock (_lock)
         {

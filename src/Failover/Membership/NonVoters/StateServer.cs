@@ -34,7 +34,7 @@ internal sealed class StateServer(
         // Leave the accepting thread.
         await Task.CompletedTask.ConfigureAwait(ConfigureAwaitOptions.ForceYielding);
         ReadOnlyMemory<byte> rest = default;
-        StateNews? told = null;
+        StateUpdate? told = null;
         try
         {
             await foreach (var frame in channel.ReadAllAsync(CancellationToken.None).ConfigureAwait(false))
@@ -60,7 +60,7 @@ internal sealed class StateServer(
     }
 
     /// <summary>Returns what the peer does not have yet. After the query's timeout it returns an empty response as a heartbeat.</summary>
-    private async Task<StateNews> WaitForNewsAsync(StateQuery query, StateNews? told)
+    private async Task<StateUpdate> WaitForNewsAsync(StateQuery query, StateUpdate? told)
     {
         var began = timeProvider.GetTimestamp();
         var patience = TimeSpan.FromMilliseconds(Math.Clamp(query.PatienceMs, 1, MaxWait.TotalMilliseconds));
@@ -68,7 +68,7 @@ internal sealed class StateServer(
         {
             // Taken first, so that no change is missed.
             var change = feed.NextChange;
-            var news = recent.FindNews(query) with
+            var news = recent.FindUpdate(query) with
             {
                 Coordinator = feed.Coordinator,
                 Outage = feed.Outage,

@@ -35,7 +35,7 @@ internal sealed class VoterConnection : IAsyncDisposable
     public required bool IsFreshJoinAddress { get; init; }
 
     /// <summary>The latest response.</summary>
-    public StateNews News { get; private set; } = new();
+    public StateUpdate News { get; private set; } = new();
 
     /// <summary>Sends a request, and stores the response in <see cref="News"/>. After an exception the connection is unusable.</summary>
     /// <exception cref="IOException">The channel closed.</exception>
@@ -47,7 +47,7 @@ internal sealed class VoterConnection : IAsyncDisposable
         var response = await StateFrames.AskAsync(Channel, _frames, CoreCodec.Encode(query), () => _closing.CancelAfter(_timeout))
             .ConfigureAwait(false);
         _closing.CancelAfter(Timeout.InfiniteTimeSpan);
-        News = CoreCodec.DecodeNews(response.Span);
+        News = CoreCodec.DecodeUpdate(response.Span);
     }
 
     public async ValueTask DisposeAsync()

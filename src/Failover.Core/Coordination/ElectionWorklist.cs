@@ -6,81 +6,81 @@ namespace Failover.Coordination;
 /// Tracks which elections may need work, and how many elections each member leads. Most elections have a leader and are idle, so only those
 /// that changed are examined, which keeps thousands of elections cheap.
 /// </summary>
-internal sealed class ElectionAgenda(Timers timers)
+internal sealed class ElectionWorklist(Timers timers)
 {
     private readonly Dictionary<string, int> _leaderships = [];
     private readonly Dictionary<string, string> _leaders = [];
     private readonly Dictionary<string, int> _proposals = [];
     private readonly Dictionary<string, string> _proposed = [];
-    private readonly SortedDictionary<string, ElectionState> _open = new(StringComparer.Ordinal);
+    private readonly SortedDictionary<string, ElectionState> _active = new(StringComparer.Ordinal);
 
     /// <summary>Elections that were on the agenda only for a timer that has since been removed.</summary>
     private readonly List<string> _done = [];
 
     /// <summary>Drained or unhealthy members, which may be asked to release their leaderships.</summary>
-    private HashSet<string> _asked = [];
-    private ClusterState _seen = ClusterState.Initial;
+    private HashSet<string> _mustRelease = [];
+    private ClusterState _lastState = ClusterState.Initial;
 
     /// <summary>Returns the elections to visit, ordered by name.</summary>
     public IReadOnlyCollection<ElectionState> Of(ClusterState state)
     {
-        LookIfChanged(state);
-        return _open.Values;
+        Refresh(state);
+        return _active.Values;
     }
 
     /// <summary>How many elections each member leads.</summary>
     public IReadOnlyDictionary<string, int> CountLeaderships(ClusterState state)
     {
-        LookIfChanged(state);
+        Refresh(state);
         return _leaderships;
     }
 
     /// <summary>How many open promotion requests propose each member.</summary>
     public IReadOnlyDictionary<string, int> CountProposals(ClusterState state)
     {
-        LookIfChanged(state);
+        Refresh(state);
         return _proposals;
     }
 
     /// <summary>Schedules a visited election for removal from the agenda if it needs no more work.</summary>
     public void Visited(ElectionState election)
     {
-        if (!IsOpen(election))
+        if (!NeedsWork(election))
         {
             _done.Add(election.Name);
         }
     }
 
-    private void LookIfChanged(ClusterState state)
+    private void Refresh(ClusterState state)
     {
-        var changed = state.Elections.FindChanged(_seen.Elections);
+        var changed = state.Elections.FindChanged(_lastState.Elections);
         changed.UnionWith(_done);
         _done.Clear();
-        if (!ReferenceEquals(state.Members, _seen.Members) && FindAsked(state) is var asked && !asked.SetEquals(_asked))
+        if (!ReferenceEquals(state.Members, _lastState.Members) && FindMustRelease(state) is var mustRelease && !mustRelease.SetEquals(_mustRelease))
         {
-            _asked = asked;
+            _mustRelease = mustRelease;
             changed.UnionWith(_leaders.Keys);
         }
 
-        _seen = state;
+        _lastState = state;
         foreach (var name in changed)
         {
-            Look(name, state.Elections.GetValueOrDefault(name));
+            Update(name, state.Elections.GetValueOrDefault(name));
         }
     }
 
     /// <summary>Updates the agenda for one election. The election is null if it was planned but never committed.</summary>
-    private void Look(string name, ElectionState? election)
+    private void Update(string name, ElectionState? election)
     {
         Recount(_leaders, _leaderships, name, election?.Leader?.Member);
         Recount(_proposed, _proposals, name, election?.Request?.Candidate?.Member);
-        if (election is not null && IsOpen(election))
+        if (election is not null && NeedsWork(election))
         {
-            _open[name] = election;
+            _active[name] = election;
         }
         else
         {
-            _open.Remove(name);
+            _active.Remove(name);
         }
     }
 
@@ -98,10 +98,10 @@ internal sealed class ElectionAgenda(Timers timers)
         }
     }
 
-    private bool IsOpen(ElectionState election) =>
-        election.Leader is not { Member: var leader } || _asked.Contains(leader) || HasDeadlines(election) || timers.HasAny(election.Name);
+    private bool NeedsWork(ElectionState election) =>
+        election.Leader is not { Member: var leader } || _mustRelease.Contains(leader) || HasDeadlines(election) || timers.HasAny(election.Name);
 
-    private static HashSet<string> FindAsked(ClusterState state) =>
+    private static HashSet<string> FindMustRelease(ClusterState state) =>
         [.. state.Members.Values.Where(member => member.Drained is not null || member.Session?.Unfit is not null).Select(member => member.Name)];
 
     private static bool HasDeadlines(ElectionState election) =>

@@ -8,22 +8,22 @@ namespace Failover.Coordination;
 /// Remembers the elections whose last visit planned nothing. The result stays the same until the election or the candidate facts change, or
 /// a deadline passes. Without this cache, every member message would cause thousands of vacancies to be examined.
 /// </summary>
-internal sealed class ElectionVisits(TermContext context, Timers timers, CandidateFacts candidates)
+internal sealed class ElectionScan(TermContext context, Timers timers, CandidateTracker candidates)
 {
     /// <summary>The maximum number of elections visited per round. Renewals are processed between rounds.</summary>
-    public const int MostPerRound = 1_000;
+    public const int MaxPerRound = 1_000;
 
     /// <summary>The maximum number of stale election states to cache in addition to the current ones.</summary>
-    private const int MostOutdated = 10_000;
+    private const int MaxOutdated = 10_000;
 
     /// <summary>The election states, compared by reference, that needed no work.</summary>
-    private readonly HashSet<object> _settled = new(ReferenceEqualityComparer.Instance);
+    private readonly HashSet<object> _idle = new(ReferenceEqualityComparer.Instance);
 
     /// <summary>The other inputs on which those visits depended.</summary>
-    private List<long> _basis = [];
-    private List<long> _newBasis = [];
+    private List<long> _inputs = [];
+    private List<long> _newInputs = [];
     private object? _members;
-    private long _news;
+    private long _version;
 
     /// <summary>When a cached result expires even if no input changes, or null for never.</summary>
     private TimeSpan? _until;
@@ -35,28 +35,28 @@ internal sealed class ElectionVisits(TermContext context, Timers timers, Candida
     private string? _next;
 
     /// <summary>Invalidates the cache after a change that is visible neither in the log nor in the members' connections.</summary>
-    public void Learn() => _news++;
+    public void Invalidate() => _version++;
 
     /// <summary>Begins a round.</summary>
     public void Begin(ClusterState state)
     {
-        CollectBasis(state);
+        CollectInputs(state);
         var isSame = ReferenceEquals(_members, state.Members)
-            && CollectionsMarshal.AsSpan(_basis).SequenceEqual(CollectionsMarshal.AsSpan(_newBasis));
-        if (!isSame || context.Now >= _until || _settled.Count > state.Elections.Count + MostOutdated)
+            && CollectionsMarshal.AsSpan(_inputs).SequenceEqual(CollectionsMarshal.AsSpan(_newInputs));
+        if (!isSame || context.Now >= _until || _idle.Count > state.Elections.Count + MaxOutdated)
         {
-            _settled.Clear();
+            _idle.Clear();
             _until = null;
         }
 
-        (_basis, _newBasis, _members) = (_newBasis, _basis, state.Members);
+        (_inputs, _newInputs, _members) = (_newInputs, _inputs, state.Members);
         _otherWake = context.WakeAt;
         context.ResetWake();
     }
 
     /// <summary>Resumes where the last round was interrupted, so that busy elections early in the order cannot starve later ones.</summary>
     /// <param name="elections">The elections, ordered by name.</param>
-    public IEnumerable<ElectionState> InTurn(IReadOnlyCollection<ElectionState> elections)
+    public IEnumerable<ElectionState> InRoundRobinOrder(IReadOnlyCollection<ElectionState> elections)
     {
         (var first, _next) = (_next, null);
         return first is null ? elections : elections.SkipWhile(IsEarlier).Concat(elections.TakeWhile(IsEarlier));
@@ -65,13 +65,13 @@ internal sealed class ElectionVisits(TermContext context, Timers timers, Candida
     }
 
     /// <summary>Interrupts a full round. The next round starts immediately with this election.</summary>
-    public void BreakOff(ElectionState election) => (_next, _otherWake) = (election.Name, context.Now);
+    public void Interrupt(ElectionState election) => (_next, _otherWake) = (election.Name, context.Now);
 
     /// <summary>Whether a visit may have a different result than the previous one.</summary>
-    public bool IsDue(ElectionState election) => !_settled.Contains(election);
+    public bool IsDue(ElectionState election) => !_idle.Contains(election);
 
     /// <summary>Records that a visit planned nothing.</summary>
-    public void Settle(ElectionState election) => _settled.Add(election);
+    public void MarkIdle(ElectionState election) => _idle.Add(election);
 
     /// <summary>Ends a round, and schedules a wake-up for when the result of a visit may change.</summary>
     /// <param name="hasVisited">Whether any election was visited.</param>
@@ -79,7 +79,7 @@ internal sealed class ElectionVisits(TermContext context, Timers timers, Candida
     {
         if (hasVisited)
         {
-            foreach (var at in new[] { timers.NextDue, candidates.GatheredAt }.OfType<TimeSpan>().Where(at => at > context.Now))
+            foreach (var at in new[] { timers.NextDue, candidates.ReconnectDeadline }.OfType<TimeSpan>().Where(at => at > context.Now))
             {
                 context.Wake(at);
             }
@@ -94,19 +94,19 @@ internal sealed class ElectionVisits(TermContext context, Timers timers, Candida
         }
     }
 
-    private void CollectBasis(ClusterState state)
+    private void CollectInputs(ClusterState state)
     {
-        _newBasis.Clear();
-        _newBasis.Add(_news);
+        _newInputs.Clear();
+        _newInputs.Add(_version);
         foreach (var link in context.Links.All)
         {
-            _newBasis.Add(link.IsWelcome ? link.Channel : -link.Channel);
+            _newInputs.Add(link.IsAccepted ? link.Channel : -link.Channel);
         }
 
         foreach (var member in state.Members.Values)
         {
-            _newBasis.Add(candidates.LeadershipsOf(member.Name));
-            _newBasis.Add(member.Session is { } session ? (long?)candidates.FindUnheard(session.Id) ?? -1 : -2);
+            _newInputs.Add(candidates.LeadershipsOf(member.Name));
+            _newInputs.Add(member.Session is { } session ? (long?)candidates.WhyUnavailable(session.Id) ?? -1 : -2);
         }
     }
 }

@@ -3,7 +3,7 @@ using Failover.Promotion;
 namespace Failover.Core.Tests.Support;
 
 /// <summary>What a coordinator would know of candidates, made up.</summary>
-internal sealed class Facts : ICandidateFacts
+internal sealed class FakeCandidateTracker : ICandidateTracker
 {
     public Dictionary<string, IneligibilityReason> Reasons { get; } = [];
 
@@ -13,7 +13,7 @@ internal sealed class Facts : ICandidateFacts
 
     public string Coordinator { get; set; } = "";
 
-    public IneligibilityReason? FindUnheard(SessionId session) => Reasons.TryGetValue(session.Member, out var reason) ? reason : null;
+    public IneligibilityReason? WhyUnavailable(SessionId session) => Reasons.TryGetValue(session.Member, out var reason) ? reason : null;
 
     public long PositionOf(string election, string member) => Positions.GetValueOrDefault(member);
 

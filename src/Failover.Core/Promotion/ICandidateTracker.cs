@@ -3,10 +3,10 @@ using Failover.Sessions;
 namespace Failover.Promotion;
 
 /// <summary>The coordinator's candidate data that is not in the log, because it changes with every connection and renewal.</summary>
-internal interface ICandidateFacts
+internal interface ICandidateTracker
 {
     /// <summary>Why this session cannot be promoted now although the log allows it, or null.</summary>
-    IneligibilityReason? FindUnheard(SessionId session);
+    IneligibilityReason? WhyUnavailable(SessionId session);
 
     /// <summary>The position that the member reported for the election, or 0.</summary>
     long PositionOf(string election, string member);

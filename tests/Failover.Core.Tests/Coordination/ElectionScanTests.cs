@@ -3,7 +3,7 @@ using Failover.Coordination.Members;
 namespace Failover.Core.Tests.Coordination;
 
 /// <summary>An empty seat that could not be filled is looked at again when that may have changed, and not before.</summary>
-public sealed class ElectionVisitsTests
+public sealed class ElectionScanTests
 {
     private static readonly CoordinatorSettings Settings = new() { Self = "a", Members = ["a", "b", "c"], Timing = Timing.Default };
 
@@ -11,15 +11,15 @@ public sealed class ElectionVisitsTests
     private readonly LinkTable _links = new();
     private readonly TermContext _context;
     private readonly Timers _timers;
-    private readonly ElectionVisits _visits;
+    private readonly ElectionScan _scan;
 
-    public ElectionVisitsTests()
+    public ElectionScanTests()
     {
         _context = new TermContext(Settings, _links, new Outbox(), raftTerm: 1, _log.State, now: default);
         _timers = new Timers(_context);
         var leases = new LeaseExpiry(_context);
         var crashes = new CrashDetector(_context, leases, new ProcessWatch(Settings, new Outbox()));
-        _visits = new ElectionVisits(_context, _timers, new CandidateFacts(_context, crashes));
+        _scan = new ElectionScan(_context, _timers, new CandidateTracker(_context, crashes));
         Assert.True(Visit());
     }
 
@@ -29,10 +29,10 @@ public sealed class ElectionVisitsTests
     [Fact]
     public void Its_own_change_counts_and_that_of_another_election_does_not()
     {
-        _log.Apply(new Command.Enrol(StateBuilder.Id("a"), [new Enrolment("other", 0, PromotionPolicy.Automatic)]));
+        _log.Apply(new Command.Register(StateBuilder.Id("a"), [new Registration("other", 0, PromotionPolicy.Automatic)]));
         Assert.False(Visit());
 
-        _log.Apply(new Command.Enrol(StateBuilder.Id("a"), [new Enrolment("e", 7, PromotionPolicy.Automatic)]));
+        _log.Apply(new Command.Register(StateBuilder.Id("a"), [new Registration("e", 7, PromotionPolicy.Automatic)]));
         Assert.True(Visit());
         Assert.False(Visit());
     }
@@ -43,13 +43,13 @@ public sealed class ElectionVisitsTests
         _log.Apply(new Command.SetFitness(StateBuilder.Id("b"), "disk"));
         Assert.True(Visit());
 
-        _links.Set(new Link(1, StateBuilder.Session("b")) { IsWelcome = true });
+        _links.Set(new Link(1, StateBuilder.Session("b")) { IsAccepted = true });
         Assert.True(Visit());
 
         _links.Remove(1);
         Assert.True(Visit());
 
-        _visits.Learn();
+        _scan.Invalidate();
         Assert.True(Visit());
         Assert.False(Visit());
     }
@@ -58,7 +58,7 @@ public sealed class ElectionVisitsTests
     public void It_is_due_when_a_timer_ends_and_the_coordinator_wakes_then()
     {
         var end = TimeSpan.FromMinutes(1);
-        _visits.Learn();
+        _scan.Invalidate();
         Assert.True(Visit(() => _timers.Start(TimerKey.FirstLeader(_log.Election), end)));
         _context.Now = Settings.SettleTime;
         Assert.True(Visit());
@@ -75,15 +75,15 @@ public sealed class ElectionVisitsTests
     {
         _context.State = _log.State;
         _context.ResetWake();
-        _visits.Begin(_log.State);
-        var isDue = _visits.IsDue(_log.Election);
+        _scan.Begin(_log.State);
+        var isDue = _scan.IsDue(_log.Election);
         if (isDue)
         {
             during?.Invoke();
-            _visits.Settle(_log.Election);
+            _scan.MarkIdle(_log.Election);
         }
 
-        _visits.End(isDue);
+        _scan.End(isDue);
         return isDue;
     }
 }

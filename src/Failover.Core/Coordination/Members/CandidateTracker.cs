@@ -5,7 +5,7 @@ using Failover.Sessions;
 namespace Failover.Coordination.Members;
 
 /// <summary>Candidate data that is not in the log: connectivity, reported positions and leadership counts.</summary>
-internal sealed class CandidateFacts(TermContext context, CrashDetector crashes) : ICandidateFacts
+internal sealed class CandidateTracker(TermContext context, CrashDetector crashes) : ICandidateTracker
 {
     private readonly Dictionary<(string Election, string Member), long> _positions = [];
 
@@ -23,16 +23,16 @@ internal sealed class CandidateFacts(TermContext context, CrashDetector crashes)
     public string Coordinator => context.Settings.Self;
 
     /// <summary>When a new coordinator stops waiting for sessions to reconnect.</summary>
-    public TimeSpan GatheredAt => context.Since + context.Settings.SettleTime;
+    public TimeSpan ReconnectDeadline => context.Since + context.Settings.SettleTime;
 
     /// <inheritdoc/>
-    public IneligibilityReason? FindUnheard(SessionId session) => context.Links.Of(session) switch
+    public IneligibilityReason? WhyUnavailable(SessionId session) => context.Links.Of(session) switch
     {
         null => IneligibilityReason.NotConnected,
         _ when crashes.IsClosing(session) => IneligibilityReason.SessionIsClosing,
         { IsLeaving: true } => IneligibilityReason.ShuttingDown,
-        { ConfirmedBackAt: null } => IneligibilityReason.NotConfirmed,
-        var link when !link.Hears(HearingSince(link)) => IneligibilityReason.NotHearing,
+        { LastAcknowledged: null } => IneligibilityReason.NotConfirmed,
+        var link when !link.HasAcknowledged(AcknowledgementCutoff(link)) => IneligibilityReason.NoRecentAcknowledgement,
         _ => null,
     };
 
@@ -111,18 +111,18 @@ internal sealed class CandidateFacts(TermContext context, CrashDetector crashes)
     /// Rule 8: a member can be promoted only if it has acknowledged the confirmation of a renewal received since this time. The
     /// coordinator's own session is allowed an older one.
     /// </summary>
-    public TimeSpan HearingSince(Link link)
+    public TimeSpan AcknowledgementCutoff(Link link)
     {
         var lease = link.Session.Lease?.Lease ?? context.Settings.Timing.Lease;
         return context.Now - (link.Id.Member == context.Settings.Self ? lease * 3 / 4 : lease / 2);
     }
 
     /// <summary>Whether this coordinator is new and still waiting for a candidate with an open session to reconnect.</summary>
-    public bool IsGathering(ClusterState state, ElectionState election) =>
-        context.Now < GatheredAt
+    public bool AwaitsReconnections(ClusterState state, ElectionState election) =>
+        context.Now < ReconnectDeadline
         && state.Members.Values.Any(member => member.Session is { } session
             && election.Candidates.ContainsKey(member.Name)
-            && context.Links.Of(session.Id) is null or { ConfirmedBackAt: null });
+            && context.Links.Of(session.Id) is null or { LastAcknowledged: null });
 
     private Dictionary<string, int> CountPartitions(string set) => _partitions[set] = _partitions.GetValueOrDefault(set)
         ?? (_counted.PartitionSets.GetValueOrDefault(set)?.Partitions ?? [])

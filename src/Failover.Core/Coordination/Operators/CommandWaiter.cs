@@ -5,4 +5,4 @@ namespace Failover.Coordination.Operators;
 /// <param name="Channel">The channel on which to send the result.</param>
 /// <param name="Command">The command that it sent.</param>
 /// <param name="Bytes">The approximate memory that the command uses.</param>
-internal sealed record Asker(string Member, int Channel, OperatorCommand Command, int Bytes);
+internal sealed record CommandWaiter(string Member, int Channel, OperatorCommand Command, int Bytes);

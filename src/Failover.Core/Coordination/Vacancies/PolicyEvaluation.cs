@@ -11,16 +11,16 @@ namespace Failover.Coordination.Vacancies;
 /// <param name="Term">The term that preceded the vacancy.</param>
 /// <param name="PolicyRevision">The revision of the policy.</param>
 /// <param name="Candidates">The eligible candidates, best first.</param>
-internal sealed record Consultation(long Id, long Term, int PolicyRevision, ImmutableArray<SessionId> Candidates)
+internal sealed record PolicyEvaluation(long Id, long Term, int PolicyRevision, ImmutableArray<SessionId> Candidates)
 {
     /// <summary>The channel of the member that evaluates the policy, or null if this member does.</summary>
-    public Link? Asked { get; init; }
+    public Link? Evaluator { get; init; }
 
     /// <summary>The verdict, or null while it is pending.</summary>
-    public PromotionVerdict? Answer { get; init; }
+    public PromotionVerdict? Verdict { get; init; }
 
     /// <summary>Whether the channel closed before the verdict arrived.</summary>
-    public bool IsLost(LinkTable links) => Answer is null && Asked is { } asked && !links.Has(asked);
+    public bool IsLost(LinkTable links) => Verdict is null && Evaluator is { } evaluator && !links.Has(evaluator);
 
     public bool IsAbout(ElectionState election, IReadOnlyList<RankedCandidate> candidates) =>
         Term == election.Term

@@ -4,7 +4,7 @@ using System.Text.Json.Serialization;
 namespace Failover.Following;
 
 /// <summary>A voter's response to a non-voting member, which brings that member's state up to date.</summary>
-internal sealed record StateNews
+internal sealed record StateUpdate
 {
     /// <summary>The <see cref="Elections.ClusterState.Origin"/> of the current state.</summary>
     public string? Origin { get; init; }

@@ -4,13 +4,13 @@ using Failover.Elections;
 namespace Failover.Coordination.Members;
 
 /// <summary>One session's registrations that may not be in the log yet, in arrival order.</summary>
-internal sealed class EnrolmentQueue
+internal sealed class RegistrationQueue
 {
     private readonly Queue<string> _order = [];
-    private readonly Dictionary<string, Enrolment> _waiting = [];
+    private readonly Dictionary<string, Registration> _waiting = [];
 
     /// <summary>The registrations in the last proposal. They are kept until the next one, so that a failure loses none.</summary>
-    private readonly Dictionary<string, Enrolment> _planned = [];
+    private readonly Dictionary<string, Registration> _planned = [];
 
     public int Count => _waiting.Count + _planned.Count;
 
@@ -22,29 +22,29 @@ internal sealed class EnrolmentQueue
     public bool Has(string election) => IsWaiting(election) || _planned.ContainsKey(election);
 
     /// <summary>Adds a registration, replacing an earlier one for the same election.</summary>
-    public void Add(Enrolment enrolment)
+    public void Add(Registration registration)
     {
-        if (!IsWaiting(enrolment.Election))
+        if (!IsWaiting(registration.Election))
         {
-            _order.Enqueue(enrolment.Election);
+            _order.Enqueue(registration.Election);
         }
 
-        _planned.Remove(enrolment.Election);
-        _waiting[enrolment.Election] = enrolment;
+        _planned.Remove(registration.Election);
+        _waiting[registration.Election] = registration;
     }
 
     /// <summary>Dequeues the oldest registration.</summary>
-    public bool TryTake([NotNullWhen(true)] out Enrolment? enrolment)
+    public bool TryTake([NotNullWhen(true)] out Registration? registration)
     {
-        enrolment = null;
-        return _order.TryDequeue(out var election) && _waiting.Remove(election, out enrolment);
+        registration = null;
+        return _order.TryDequeue(out var election) && _waiting.Remove(election, out registration);
     }
 
     /// <summary>Records that a dequeued registration is about to be proposed.</summary>
-    public void Planned(Enrolment enrolment) => _planned.Add(enrolment.Election, enrolment);
+    public void Planned(Registration registration) => _planned.Add(registration.Election, registration);
 
     /// <summary>Requeues the registrations of the last proposal that did not reach the log.</summary>
-    public void EndProposal(Func<Enrolment, bool> isMissing)
+    public void EndProposal(Func<Registration, bool> isMissing)
     {
         var missing = _planned.Values.Where(isMissing).ToArray();
         _planned.Clear();

@@ -3,19 +3,19 @@ using Failover.Coordination.Members;
 namespace Failover.Core.Tests.Coordination;
 
 /// <summary>An election that is led and wants nothing is not looked at, and every other one is.</summary>
-public sealed class ElectionAgendaTests
+public sealed class ElectionWorklistTests
 {
     private static readonly PromotionPolicy Limited = new() { Name = PromotionPolicy.WithinLimitsName, MostPromotions = 3 };
 
     private readonly StateBuilder _log = StateBuilder.LedByA(PromotionPolicy.Automatic);
     private readonly Timers _timers;
-    private readonly ElectionAgenda _agenda;
+    private readonly ElectionWorklist _worklist;
 
-    public ElectionAgendaTests()
+    public ElectionWorklistTests()
     {
         var settings = new CoordinatorSettings { Self = "a", Members = ["a", "b", "c"], Timing = Timing.Default };
         _timers = new Timers(new TermContext(settings, new LinkTable(), new Outbox(), raftTerm: 1, _log.State, now: default));
-        _agenda = new ElectionAgenda(_timers);
+        _worklist = new ElectionWorklist(_timers);
     }
 
     public static TheoryData<string> Reasons => [.. Changes.Keys];
@@ -39,38 +39,38 @@ public sealed class ElectionAgendaTests
     [Fact]
     public void A_leader_that_wants_nothing_leaves_nothing_to_do()
     {
-        Assert.Empty(_agenda.Of(_log.State));
-        Assert.Equal(1, _agenda.CountLeaderships(_log.State)["a"]);
+        Assert.Empty(_worklist.Of(_log.State));
+        Assert.Equal(1, _worklist.CountLeaderships(_log.State)["a"]);
     }
 
     [Theory]
     [MemberData(nameof(Reasons))]
     public void What_may_need_something_is_visited(string reason)
     {
-        Assert.Empty(_agenda.Of(_log.State));
+        Assert.Empty(_worklist.Of(_log.State));
         _log.Apply(Changes[reason]);
-        Assert.Equal(["e"], _agenda.Of(_log.State).Select(election => election.Name));
+        Assert.Equal(["e"], _worklist.Of(_log.State).Select(election => election.Name));
     }
 
     [Fact]
     public void So_is_what_has_a_timer_that_must_be_forgotten()
     {
         _timers.Start(TimerKey.FirstLeader(_log.Election), TimeSpan.FromSeconds(1));
-        Assert.Equal(["e"], _agenda.Of(_log.State).Select(election => election.Name));
+        Assert.Equal(["e"], _worklist.Of(_log.State).Select(election => election.Name));
 
         _timers.Forget(_log.Election);
-        _agenda.Visited(_log.Election);
-        Assert.Empty(_agenda.Of(_log.State));
+        _worklist.Visited(_log.Election);
+        Assert.Empty(_worklist.Of(_log.State));
     }
 
     [Fact]
     public void What_was_only_planned_leaves_no_trace()
     {
         var committed = _log.State;
-        _log.Apply(Changes["quarantined"]).Apply(new Command.Enrol(StateBuilder.Id("a"), [new Enrolment("new", 0, PromotionPolicy.Automatic)]));
-        Assert.Equal(["e", "new"], _agenda.Of(_log.State).Select(election => election.Name));
+        _log.Apply(Changes["quarantined"]).Apply(new Command.Register(StateBuilder.Id("a"), [new Registration("new", 0, PromotionPolicy.Automatic)]));
+        Assert.Equal(["e", "new"], _worklist.Of(_log.State).Select(election => election.Name));
 
-        Assert.Empty(_agenda.Of(committed));
-        Assert.Equal(KeyValuePair.Create("a", 1), Assert.Single(_agenda.CountLeaderships(committed)));
+        Assert.Empty(_worklist.Of(committed));
+        Assert.Equal(KeyValuePair.Create("a", 1), Assert.Single(_worklist.CountLeaderships(committed)));
     }
 }
