@@ -1,10 +1,10 @@
 using System.Diagnostics.CodeAnalysis;
-using Failover.AspNetCore.Acting;
+using Failover.AspNetCore.Commands;
 using Failover.AspNetCore.Dashboard;
 using Failover.AspNetCore.Events;
 using Failover.AspNetCore.OpenApi;
 using Failover.AspNetCore.Overviews;
-using Failover.AspNetCore.Reading;
+using Failover.AspNetCore.Queries;
 using Failover.AspNetCore.Routing;
 using Microsoft.AspNetCore.Routing;
 using Microsoft.Extensions.DependencyInjection;

@@ -1,5 +1,7 @@
 global using System.CommandLine;
 global using Failover.Cli.CommandLine;
+global using Failover.Cli.Errors;
+global using Failover.Cli.Formatting;
 global using Failover.Cli.Http;
 global using Failover.Cli.Output;
 global using Failover.Operations;

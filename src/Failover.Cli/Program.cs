@@ -1,5 +1,6 @@
 using System.Text;
 using Failover.Cli.Running;
+using Failover.Cli.Serving;
 
 namespace Failover.Cli;
 
@@ -16,6 +17,6 @@ internal static class Program
             Console.OutputEncoding = Encoding.UTF8;
         }
 
-        return await new FailoverTool(CliHost.OfProcess()).RunAsync(arguments);
+        return await new FailoverCli(CliHost.OfProcess() with { ReportToService = WindowsServiceErrors.Report }).RunAsync(arguments);
     }
 }

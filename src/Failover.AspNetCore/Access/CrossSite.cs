@@ -1,4 +1,4 @@
-using Failover.AspNetCore.Answers;
+using Failover.AspNetCore.Responses;
 using Microsoft.AspNetCore.Http;
 
 namespace Failover.AspNetCore.Access;

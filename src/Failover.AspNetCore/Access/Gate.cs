@@ -1,4 +1,4 @@
-using Failover.AspNetCore.Answers;
+using Failover.AspNetCore.Responses;
 using Microsoft.AspNetCore.Authentication;
 using Microsoft.AspNetCore.Authorization;
 using Microsoft.AspNetCore.Authorization.Policy;
@@ -200,7 +200,7 @@ internal sealed class Gate(FailoverHttpOptions options, Func<IEnumerable<string>
             ContentLength: null,
             StatusCode: StatusCodes.Status401Unauthorized or StatusCodes.Status403Forbidden,
         }
-            ? Answer.ProblemAsync(context, Problems.Create(context.Response.StatusCode, detail))
+            ? ResponseWriter.ProblemAsync(context, Problems.Create(context.Response.StatusCode, detail))
             : Task.CompletedTask;
 
     private Refusal NotConfigured(Audience audience, string? reason) => new(

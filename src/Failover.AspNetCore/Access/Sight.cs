@@ -1,4 +1,4 @@
-using Failover.AspNetCore.Answers;
+using Failover.AspNetCore.Responses;
 using Failover.Audit;
 using Failover.Shared;
 using Microsoft.AspNetCore.Http;

@@ -24,7 +24,7 @@ internal static class DashboardRoutes
     private static FailoverRoute Of(string pattern, DashboardFile file) => new()
     {
         Method = HttpMethods.Get,
-        AnswersHead = true,
+        AllowsHead = true,
         Pattern = pattern,
         Audience = Audience.View,
         Id = pattern,

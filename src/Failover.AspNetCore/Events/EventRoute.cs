@@ -1,6 +1,6 @@
 using System.Globalization;
 using Failover.AspNetCore.Access;
-using Failover.AspNetCore.Answers;
+using Failover.AspNetCore.Responses;
 using Failover.AspNetCore.Routing;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Net.Http.Headers;
@@ -23,8 +23,8 @@ internal sealed class EventRoute(OperatorInterface http)
         Id = "getEvents",
         Summary = "Server-sent events: 'status' (a ClusterStatus, at the start and after each change) and 'audit' (an AuditRecord). " +
             $"Each id is the number of the last audit record sent. Send it as {Resume} to resume the stream on any member.",
-        Answer = typeof(string),
-        AnswerContentType = "text/event-stream",
+        Response = typeof(string),
+        ResponseContentType = "text/event-stream",
         Problems = [400, 503],
         Query =
         [

@@ -1,5 +1,5 @@
 using Failover.AspNetCore.Access;
-using Failover.AspNetCore.Answers;
+using Failover.AspNetCore.Responses;
 using Microsoft.AspNetCore.Http;
 
 namespace Failover.AspNetCore.Events;

@@ -1,4 +1,4 @@
-using Failover.AspNetCore.Answers;
+using Failover.AspNetCore.Responses;
 using Failover.AspNetCore.Routing;
 using Microsoft.Extensions.Diagnostics.HealthChecks;
 

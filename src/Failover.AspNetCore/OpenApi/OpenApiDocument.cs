@@ -1,8 +1,8 @@
 using System.Globalization;
 using System.Reflection;
 using System.Text.Json.Nodes;
-using Failover.AspNetCore.Acting;
-using Failover.AspNetCore.Answers;
+using Failover.AspNetCore.Commands;
+using Failover.AspNetCore.Responses;
 using Failover.AspNetCore.Routing;
 using Failover.Audit;
 using Microsoft.AspNetCore.WebUtilities;
@@ -106,9 +106,9 @@ internal static class OpenApiDocument
     private static JsonObject Responses(FailoverRoute route, SchemaBook book)
     {
         var done = new JsonObject { ["description"] = "Success." };
-        if (route.Answer is { } answer)
+        if (route.Response is { } response)
         {
-            done["content"] = Content(route.AnswerContentType, book.Of(answer));
+            done["content"] = Content(route.ResponseContentType, book.Of(response));
         }
 
         if (route.IsCommand)

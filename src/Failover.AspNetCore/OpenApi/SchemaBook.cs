@@ -1,8 +1,8 @@
 using System.ComponentModel;
 using System.Text.Json.Nodes;
 using System.Text.Json.Schema;
-using Failover.AspNetCore.Answers;
 using Failover.AspNetCore.Overviews;
+using Failover.AspNetCore.Responses;
 using Failover.Audit;
 using Failover.Serialization;
 

@@ -1,5 +1,4 @@
-using Failover.AspNetCore.Acting;
-using Failover.AspNetCore.Answers;
+using Failover.AspNetCore.Responses;
 using Failover.AspNetCore.Routing;
 using Failover.Shared;
 using Microsoft.AspNetCore.Http;

@@ -2,7 +2,7 @@ using System.Globalization;
 using System.Security.Cryptography;
 using System.Text.Json;
 using Failover.AspNetCore.Access;
-using Failover.AspNetCore.Answers;
+using Failover.AspNetCore.Responses;
 using Failover.AspNetCore.Routing;
 using Microsoft.AspNetCore.Http;
 using Microsoft.Net.Http.Headers;
@@ -27,7 +27,7 @@ internal sealed class OverviewRoutes(OperatorInterface http)
             Audience = Audience.View,
             Id = "getOverview",
             Summary = "Totals, the members and one page of elections, worst first. Returns 304 if If-None-Match has the current ETag.",
-            Answer = typeof(Overview),
+            Response = typeof(Overview),
             Problems = [400],
             Query = OverviewQuery.Parameters,
             Handle = SendOverviewAsync,
@@ -39,7 +39,7 @@ internal sealed class OverviewRoutes(OperatorInterface http)
             Audience = Audience.View,
             Id = "getOverviewAudit",
             Summary = "One page of the retained audit records and decisions, newest first, each with texts for display.",
-            Answer = typeof(IReadOnlyList<AuditLine>),
+            Response = typeof(IReadOnlyList<AuditLine>),
             Problems = [400],
             Query =
             [
@@ -58,7 +58,7 @@ internal sealed class OverviewRoutes(OperatorInterface http)
         var body = JsonSerializer.SerializeToUtf8Bytes(Overview.Of(status, query), OverviewJson.Default.Overview);
         var tag = new EntityTagHeaderValue($"\"{Convert.ToHexStringLower(SHA256.HashData(body), 0, 16)}\"");
         var response = context.Response;
-        Answer.SetOutage(response, http.Operations.Outage);
+        ResponseWriter.SetOutage(response, http.Operations.Outage);
         response.Headers[LeaseHeader] = status.LeaseRemainingMs.ToString("F0", CultureInfo.InvariantCulture);
         response.Headers.ETag = tag.ToString();
 
@@ -84,6 +84,6 @@ internal sealed class OverviewRoutes(OperatorInterface http)
             ? await sight.ReadAuditAsync(0, int.MaxValue, election)
             : await sight.LimitAsync(sight.ReadWithEarlierDecisions(0, Sight.MostRecords));
         IReadOnlyList<AuditLine> lines = [.. records.Where(record => record.Number < before).Reverse().Take(limit).Select(AuditLine.Of)];
-        await Answer.JsonAsync(context, lines, OverviewJson.Default.IReadOnlyListAuditLine);
+        await ResponseWriter.JsonAsync(context, lines, OverviewJson.Default.IReadOnlyListAuditLine);
     }
 }

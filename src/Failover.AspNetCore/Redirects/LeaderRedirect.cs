@@ -1,5 +1,5 @@
 using System.Globalization;
-using Failover.AspNetCore.Answers;
+using Failover.AspNetCore.Responses;
 using Failover.AspNetCore.Routing;
 using Microsoft.AspNetCore.Http;
 
@@ -68,7 +68,7 @@ internal sealed class LeaderRedirect(string election, RequestDelegate next)
     private static Task RefuseAsync(HttpContext context, string detail, int status = StatusCodes.Status503ServiceUnavailable)
     {
         context.Response.Headers.CacheControl = "no-store";
-        return Answer.ProblemAsync(context, Problems.Create(status, detail));
+        return ResponseWriter.ProblemAsync(context, Problems.Create(status, detail));
     }
 
     private static long TakeTerm(HttpRequest request)

@@ -6,7 +6,7 @@ namespace Failover.AspNetCore.Routing;
 /// <summary>Defines how one endpoint is mapped, authorized, handled and documented.</summary>
 internal sealed record FailoverRoute
 {
-    /// <summary>The HTTP method. See also <see cref="AnswersHead"/>.</summary>
+    /// <summary>The HTTP method. See also <see cref="AllowsHead"/>.</summary>
     public required string Method { get; init; }
 
     /// <summary>The pattern below the prefix.</summary>
@@ -37,19 +37,19 @@ internal sealed record FailoverRoute
     public required Func<HttpContext, Caller, Task> Handle { get; init; }
 
     /// <summary>Whether the endpoint also accepts HEAD, which load balancers use.</summary>
-    public bool AnswersHead { get; init; }
+    public bool AllowsHead { get; init; }
 
     /// <summary>The type of the body, or null.</summary>
     public Type? Body { get; init; }
 
     /// <summary>The type of the response body, or null if there is none.</summary>
-    public Type? Answer { get; init; }
+    public Type? Response { get; init; }
 
     /// <summary>Whether the endpoint changes the cluster, and therefore needs an idempotency key to make retries safe.</summary>
-    public bool IsCommand => Answer == typeof(OperatorResult) || Answer == typeof(BalanceReport);
+    public bool IsCommand => Response == typeof(OperatorResult) || Response == typeof(BalanceReport);
 
     /// <summary>The content type of the response.</summary>
-    public string AnswerContentType { get; init; } = "application/json";
+    public string ResponseContentType { get; init; } = "application/json";
 
     /// <summary>The accepted query parameters.</summary>
     public IReadOnlyList<QueryParameter> Query { get; init; } = [];

@@ -1,6 +1,6 @@
 using System.Threading.RateLimiting;
 using Failover.AspNetCore.Access;
-using Failover.AspNetCore.Answers;
+using Failover.AspNetCore.Responses;
 using Microsoft.AspNetCore.Http;
 
 namespace Failover.AspNetCore.Routing;

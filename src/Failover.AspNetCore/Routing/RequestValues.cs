@@ -1,6 +1,5 @@
 using System.Globalization;
-using Failover.AspNetCore.Acting;
-using Failover.AspNetCore.Answers;
+using Failover.AspNetCore.Responses;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.Routing;
 

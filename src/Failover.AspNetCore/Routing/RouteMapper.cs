@@ -1,4 +1,4 @@
-using Failover.AspNetCore.Answers;
+using Failover.AspNetCore.Responses;
 using Microsoft.AspNetCore.Authorization;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
@@ -58,19 +58,20 @@ internal static class RouteMapper
     }
 
     private static IEnumerable<string> Methods(FailoverRoute route) =>
-        route.AnswersHead ? [route.Method, HttpMethods.Head] : [route.Method];
+        route.AllowsHead ? [route.Method, HttpMethods.Head] : [route.Method];
 
     private static Task RefuseMethodAsync(HttpContext context, string allowed)
     {
-        Answer.SetHeaders(context.Response);
+        ResponseWriter.SetHeaders(context.Response);
         context.Response.Headers.Allow = allowed;
-        return Answer.ProblemAsync(context, Problems.Create(StatusCodes.Status405MethodNotAllowed, $"this endpoint allows only {allowed}"));
+        return ResponseWriter.ProblemAsync(
+            context, Problems.Create(StatusCodes.Status405MethodNotAllowed, $"this endpoint allows only {allowed}"));
     }
 
     private static Task RefusePathAsync(HttpContext context)
     {
-        Answer.SetHeaders(context.Response);
-        return Answer.ProblemAsync(
+        ResponseWriter.SetHeaders(context.Response);
+        return ResponseWriter.ProblemAsync(
             context, Problems.Create(StatusCodes.Status404NotFound, "no endpoint matches this path; see openapi.json for the endpoints"));
     }
 }

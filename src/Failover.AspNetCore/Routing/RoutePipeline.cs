@@ -1,5 +1,5 @@
 using Failover.AspNetCore.Access;
-using Failover.AspNetCore.Answers;
+using Failover.AspNetCore.Responses;
 using Microsoft.AspNetCore.Http;
 
 namespace Failover.AspNetCore.Routing;
@@ -16,7 +16,7 @@ internal sealed class RoutePipeline(OperatorInterface http)
 
     private async Task RunAsync(HttpContext context, FailoverRoute route)
     {
-        Answer.SetHeaders(context.Response);
+        ResponseWriter.SetHeaders(context.Response);
         try
         {
             if (HttpMethods.IsPost(route.Method))
@@ -68,7 +68,7 @@ internal sealed class RoutePipeline(OperatorInterface http)
             NoteNotAdmitted(context, route, problem.Status, problem.Detail);
         }
 
-        return Answer.ProblemAsync(context, problem);
+        return ResponseWriter.ProblemAsync(context, problem);
     }
 
     private void NoteNotAdmitted(HttpContext context, FailoverRoute route, int status, string detail) =>

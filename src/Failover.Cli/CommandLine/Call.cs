@@ -15,7 +15,7 @@ internal sealed class Call(ParseResult parse, CliHost host, ClusterClient client
     public GlobalOptions Options { get; } = options;
 
     /// <summary>The overall timeout.</summary>
-    public TimeSpan Timeout => Get(Options.Timeout) ?? ((Verb)Parse.CommandResult.Command).DefaultTimeout;
+    public TimeSpan Timeout => Get(Options.Timeout) ?? ((CliCommand)Parse.CommandResult.Command).DefaultTimeout;
 
     public TimeProvider Clock => Host.Clock;
 

@@ -18,7 +18,7 @@ internal static class Slips
             return $"Unknown option {typed}.{Suggest(Closest.To(typed, options))}";
         }
 
-        if (command is Verb { Subcommands.Count: 0 })
+        if (command is CliCommand { Subcommands.Count: 0 })
         {
             return $"Unexpected argument: {typed}. Quote values that contain spaces: --reason 'new kernel'.";
         }

@@ -25,7 +25,7 @@ internal sealed class ContextFile(CliHost host)
 
         try
         {
-            return JsonSerializer.Deserialize(File.ReadAllText(Path), CliJson.Default.SavedContexts) ?? new SavedContexts();
+            return JsonSerializer.Deserialize(File.ReadAllText(Path), ContextJson.Default.SavedContexts) ?? new SavedContexts();
         }
         catch (Exception error) when (error is JsonException or IOException or UnauthorizedAccessException)
         {
@@ -58,7 +58,7 @@ internal sealed class ContextFile(CliHost host)
         {
             using (var stream = new FileStream(part, options))
             {
-                JsonSerializer.Serialize(stream, contexts, CliJson.Default.SavedContexts);
+                JsonSerializer.Serialize(stream, contexts, ContextJson.Default.SavedContexts);
             }
 
             File.Move(part, path, overwrite: true);

@@ -4,7 +4,7 @@ namespace Failover.Cli.Http;
 internal sealed record Attempt(ServerAddress Server)
 {
     /// <summary>The response, if it is final; otherwise null, and <see cref="Why"/> has the cause.</summary>
-    public Answer? Answer { get; init; }
+    public ServerResponse? Response { get; init; }
 
     /// <summary>The cause of the failure.</summary>
     public string Why { get; init; } = "";

@@ -9,6 +9,9 @@ namespace Failover.Cli.Http;
 /// </summary>
 internal sealed class ClusterClient : IDisposable
 {
+    /// <summary>After this long without data, the member may be hung, so an event stream reconnects to the next one.</summary>
+    public static readonly TimeSpan StreamIdleTimeout = TimeSpan.FromSeconds(30);
+
     private const string NoConnection = "the connection attempt timed out";
     private const string NoResponse = "no response in time";
     private const string NoResponseYet = "no response yet";
@@ -69,12 +72,12 @@ internal sealed class ClusterClient : IDisposable
             if (await race.RunAsync(attempts, ending.Token) is { } attempt)
             {
                 Take(attempts, attempt.Server);
-                return Answers.Read<T>(attempt.Answer!);
+                return ResponseReader.Read<T>(attempt.Response!);
             }
 
             if (!attempts.Heard || patience.IsCancellationRequested)
             {
-                throw Answers.Unreachable(attempts, key: null);
+                throw ResponseReader.Unreachable(attempts, key: null);
             }
 
             await Task.Delay(Pause, _clock, ending.Token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
@@ -101,20 +104,20 @@ internal sealed class ClusterClient : IDisposable
         using var patience = new CancellationTokenSource(_timeout, _clock);
         using var ending = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, patience.Token);
         var attempt = await TryAsync(request, server, patience.Token, ending.Token, cancellationToken);
-        return attempt.Answer is { } answer ? Answers.Read<T>(answer) : throw new CliException(ExitCode.Unreachable, attempt.Why);
+        return attempt.Response is { } answer ? ResponseReader.Read<T>(answer) : throw new CliException(ExitCode.Unreachable, attempt.Why);
     }
 
-    public async Task<OperatorResult> ActAsync(string route, ActBody body, string key, CancellationToken cancellationToken)
+    public async Task<OperatorResult> ActAsync(string route, CommandBody body, string key, CancellationToken cancellationToken)
     {
         var result = await ActAsync<OperatorResult>(route, body, key, cancellationToken);
-        return result.Done ? result : throw Answers.Refusal(result);
+        return result.Done ? result : throw ResponseReader.Refusal(result);
     }
 
     /// <summary>Sends a command and returns the body of the 200 response.</summary>
-    public async Task<T> ActAsync<T>(string route, ActBody body, string key, CancellationToken cancellationToken)
+    public async Task<T> ActAsync<T>(string route, CommandBody body, string key, CancellationToken cancellationToken)
         where T : class
     {
-        var json = JsonSerializer.Serialize(body, CliJson.Default.ActBody);
+        var json = JsonSerializer.Serialize(body, ContractJson.Default.CommandBody);
         var answer = await AskInTurnAsync(
             server =>
             {
@@ -125,7 +128,7 @@ internal sealed class ClusterClient : IDisposable
             },
             key,
             cancellationToken);
-        return Answers.Read<T>(answer, key);
+        return ResponseReader.Read<T>(answer, key);
     }
 
     /// <summary>Opens the event stream at the current member. The caller disposes the response and handles HTTP errors.</summary>
@@ -138,7 +141,8 @@ internal sealed class ClusterClient : IDisposable
 
         // A long timeout must not keep the stream waiting for one unresponsive member.
         var share = _timeout / _servers.Count;
-        using var patience = new CancellationTokenSource(_servers.Count > 1 && share > EventStream.Idle ? EventStream.Idle : share, _clock);
+        using var patience = new CancellationTokenSource(
+            _servers.Count > 1 && share > StreamIdleTimeout ? StreamIdleTimeout : share, _clock);
         using var either = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, patience.Token);
         try
         {
@@ -150,7 +154,7 @@ internal sealed class ClusterClient : IDisposable
         }
     }
 
-    private async Task<Answer> AskInTurnAsync(
+    private async Task<ServerResponse> AskInTurnAsync(
         Func<ServerAddress, HttpRequestMessage> create,
         string key,
         CancellationToken cancellationToken)
@@ -174,7 +178,7 @@ internal sealed class ClusterClient : IDisposable
                 using var patience = new CancellationTokenSource(left / (_servers.Count - i), _clock);
                 using var ending = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, patience.Token);
                 var attempt = await TryAsync(create(Current), Current, patience.Token, ending.Token, cancellationToken);
-                if (attempt.Answer is { } answer)
+                if (attempt.Response is { } answer)
                 {
                     Take(attempts, attempt.Server);
                     return answer;
@@ -189,7 +193,7 @@ internal sealed class ClusterClient : IDisposable
             var needed = attempts.MayHaveActed ? Pause : (leftBefore - leftAfter) + (2 * Pause);
             if (!attempts.Heard || leftAfter <= needed)
             {
-                throw Answers.Unreachable(attempts, key);
+                throw ResponseReader.Unreachable(attempts, key);
             }
 
             // A member is reachable but unavailable. A coordinator election usually completes within a second.
@@ -214,20 +218,20 @@ internal sealed class ClusterClient : IDisposable
         try
         {
             using var response = await _http.SendAsync(request, HttpCompletionOption.ResponseContentRead, ending);
-            var answer = new Answer(
+            var answer = new ServerResponse(
                 server, response.StatusCode, response.Headers.Location, await response.Content.ReadAsByteArrayAsync(ending));
 
             // Only 503 and 429 guarantee that the request had no effect.
             return answer.IsUndecided
                 ? new Attempt(server)
                 {
-                    Why = Answers.Describe(answer),
+                    Why = ResponseReader.Describe(answer),
                     WasHeard = true,
-                    IsStranger = Answers.IsStrangers(answer),
-                    IsUnavailable = !Answers.IsStrangers(answer),
+                    IsStranger = ResponseReader.IsStrangers(answer),
+                    IsUnavailable = !ResponseReader.IsStrangers(answer),
                     MayHaveActed = !answer.IsWithoutEffect,
                 }
-                : new Attempt(server) { Answer = answer };
+                : new Attempt(server) { Response = answer };
         }
         catch (OperationCanceledException) when (ending.IsCancellationRequested && !cancellationToken.IsCancellationRequested)
         {

@@ -19,7 +19,7 @@ internal static class ConnectionFailure
     /// <summary>Returns the cause, with a fix if one is known.</summary>
     public static string Describe(ServerAddress server, Exception error)
     {
-        var text = Answers.Describe(error);
+        var text = ResponseReader.Describe(error);
         var isHttps = server.Root.Scheme == "https";
         return KindOf(error) switch
         {

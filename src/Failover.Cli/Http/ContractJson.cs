@@ -1,10 +1,18 @@
 using System.Text.Json;
+using System.Text.Json.Serialization;
 using System.Text.Json.Serialization.Metadata;
 
 namespace Failover.Cli.Http;
 
-/// <summary>Deserializes responses. Properties that an older server omits get the contract's defaults.</summary>
-internal static class ContractJson
+/// <summary>JSON serialization of requests and responses. Properties that an older server omits get the contract's defaults.</summary>
+[JsonSourceGenerationOptions(
+    PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase,
+    DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull,
+    UseStringEnumConverter = true)]
+[JsonSerializable(typeof(CommandBody))]
+[JsonSerializable(typeof(Problem))]
+[JsonSerializable(typeof(Permissions))]
+internal sealed partial class ContractJson : JsonSerializerContext
 {
     /// <exception cref="JsonException">The JSON is not valid for this type.</exception>
     public static T? Read<T>(string json)
@@ -17,6 +25,6 @@ internal static class ContractJson
     private static JsonTypeInfo<T> TypeInfo<T>() =>
         (JsonTypeInfo<T>)(
             FailoverJson.Default.GetTypeInfo(typeof(T))
-            ?? CliJson.Default.GetTypeInfo(typeof(T))
+            ?? Default.GetTypeInfo(typeof(T))
             ?? throw new NotSupportedException($"{typeof(T)} has no JSON metadata."));
 }

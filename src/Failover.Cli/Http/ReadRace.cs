@@ -39,7 +39,7 @@ internal sealed class ReadRace(
                 var ended = await any;
                 running.Remove(ended);
                 var attempt = await ended;
-                if (attempt.Answer is not null)
+                if (attempt.Response is not null)
                 {
                     return attempt;
                 }

@@ -45,7 +45,7 @@ internal static class RequestView
                 Approvals(request),
                 evidence.OldLeader is not { } old ? "none"
                     : !evidence.LeaseHasRunOut ? Piece.Bad($"{old}: {CanAct(evidence).Text}")
-                    : $"{old}: {VacancyText.WhileVacant(evidence.Cause)}; its address {Answer(evidence.OldLeaderAddress)}");
+                    : $"{old}: {VacancyText.WhileVacant(evidence.Cause)}; its address {Describe(evidence.OldLeaderAddress)}");
         }
 
         printer.Grid(grid);
@@ -90,10 +90,10 @@ internal static class RequestView
             CanAct(evidence),
             evidence.OldLeader is null ? ""
                 : evidence.IsOldLeaderReplaced ? "; its process has exited, and a new one at its address is about to join"
-                : $"; its address {Answer(evidence.OldLeaderAddress)}");
+                : $"; its address {Describe(evidence.OldLeaderAddress)}");
         foreach (var sighting in evidence.Sightings)
         {
-            printer.Line($"  seen from {sighting.By}: its address {Answer(sighting.Address)}{LastHeard(evidence, sighting)}");
+            printer.Line($"  seen from {sighting.By}: its address {Describe(sighting.Address)}{LastHeard(evidence, sighting)}");
         }
 
         printer.Line(
@@ -128,7 +128,7 @@ internal static class RequestView
             ? $", last contact {DisplayText.Duration(ago)} earlier"
             : "";
 
-    private static string Answer(Reachability reachability) => reachability switch
+    private static string Describe(Reachability reachability) => reachability switch
     {
         Reachability.Answers => "responds",
         Reachability.Refuses => "refuses connections (no process is listening)",

@@ -5,7 +5,7 @@ namespace Failover.Cli.Tests.CommandLine;
 
 public sealed class HelpTests
 {
-    public static TheoryData<string> Commands() => [.. All(new FailoverTool(new Tool().Host()).Root, "")];
+    public static TheoryData<string> Commands() => [.. All(new FailoverCli(new Tool().Host()).Root, "")];
 
     [Theory]
     [MemberData(nameof(Commands))]
@@ -25,7 +25,7 @@ public sealed class HelpTests
     [MemberData(nameof(Commands))]
     public void Every_example_is_a_line_that_parses(string command)
     {
-        var root = new FailoverTool(new Tool().Host()).Root;
+        var root = new FailoverCli(new Tool().Host()).Root;
         var examples = ((IHasExamples)Find(root, command)).Examples;
 
         Assert.NotEmpty(examples);

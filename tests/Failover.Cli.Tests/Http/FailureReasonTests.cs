@@ -1,5 +1,6 @@
 using System.Net;
 using System.Net.Sockets;
+using Failover.Cli.Errors;
 using Failover.Cli.Http;
 using Microsoft.Extensions.Time.Testing;
 
@@ -41,7 +42,7 @@ public sealed class FailureReasonTests
             },
         };
 
-        Assert.Equal(0, await new FailoverTool(host).RunAsync(["status", "--timeout", "60s"], TestContext.Current.CancellationToken));
+        Assert.Equal(0, await new FailoverCli(host).RunAsync(["status", "--timeout", "60s"], TestContext.Current.CancellationToken));
 
         Assert.Equal(TimeSpan.FromSeconds(60), connectTimeout);
     }
@@ -59,7 +60,7 @@ public sealed class FailureReasonTests
             TimeProvider.System);
 
         var error = await Assert.ThrowsAsync<CliException>(
-            () => client.ActAsync("elections/dispatcher/resume", new ActBody(), "key", TestContext.Current.CancellationToken));
+            () => client.ActAsync("elections/dispatcher/resume", new CommandBody(), "key", TestContext.Current.CancellationToken));
 
         Assert.Equal(OperatorOutcome.Unavailable, error.Outcome);
     }

@@ -1,4 +1,5 @@
 using Failover.Cli.Http;
+using Failover.Cli.Output;
 
 namespace Failover.Cli.Tests.Support;
 
@@ -44,7 +45,7 @@ internal sealed class Tool
     public Task<int> RunAsync(params string[] arguments) => RunUntilAsync(TestContext.Current.CancellationToken, arguments);
 
     /// <summary>Runs what ends only when it is told to.</summary>
-    public Task<int> RunUntilAsync(CancellationToken stop, params string[] arguments) => new FailoverTool(Host()).RunAsync(arguments, stop);
+    public Task<int> RunUntilAsync(CancellationToken stop, params string[] arguments) => new FailoverCli(Host()).RunAsync(arguments, stop);
 
     public CliHost Host() => new()
     {

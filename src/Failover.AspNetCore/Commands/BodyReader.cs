@@ -1,0 +1,104 @@
+using System.Buffers;
+using System.Text;
+using System.Text.Json;
+using System.Text.Json.Serialization.Metadata;
+using Failover.AspNetCore.Responses;
+using Failover.AspNetCore.Routing;
+using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Http.Features;
+using Microsoft.Net.Http.Headers;
+
+namespace Failover.AspNetCore.Commands;
+
+/// <summary>Reads the body of a command. An unknown or invalid field is rejected by name, never ignored.</summary>
+internal static class BodyReader
+{
+    /// <summary>The maximum body size, in bytes.</summary>
+    public const int MaxBytes = 65_536;
+
+    private static readonly JsonDocumentOptions Strict = new() { AllowDuplicateProperties = false, MaxDepth = HttpJson.MaxDepth };
+
+    /// <summary>Deserializes the body. An empty body is treated as <c>{}</c>.</summary>
+    public static async Task<T> ReadAsync<T>(HttpRequest request, JsonTypeInfo<T> type)
+    {
+        CheckContentType(request);
+        var bytes = await ReadBytesAsync(request);
+        if (bytes.Length == 0)
+        {
+            bytes = "{}"u8.ToArray();
+        }
+
+        JsonDocument document;
+        try
+        {
+            document = JsonDocument.Parse(bytes, Strict);
+        }
+        catch (Exception error) when (error is JsonException or InvalidOperationException)
+        {
+            // InvalidOperationException is thrown for a property name with an unpaired surrogate.
+            throw Refuse($"the body is not well-formed JSON: {TextRule.Quote(error.Message)}");
+        }
+
+        using (document)
+        {
+            try
+            {
+                BodyShape.Check(document.RootElement, type);
+                return document.RootElement.Deserialize(type) ?? throw Refuse("the body must be a JSON object");
+            }
+            catch (JsonException error)
+            {
+                throw BodyShape.Explain(error, type);
+            }
+            catch (InvalidOperationException)
+            {
+                throw Refuse("a text in the body is not Unicode: it has half of a surrogate pair, or bytes that are not UTF-8");
+            }
+        }
+    }
+
+    private static void CheckContentType(HttpRequest request)
+    {
+        // Requiring JSON forces a CORS preflight, which a cross-site form post would avoid.
+        if (!MediaTypeHeaderValue.TryParse(request.ContentType, out var type)
+            || !type.MediaType.Equals("application/json", StringComparison.OrdinalIgnoreCase)
+            || type.Encoding is { } encoding && !Equals(encoding, Encoding.UTF8))
+        {
+            throw new Refusal(
+                StatusCodes.Status415UnsupportedMediaType,
+                "the body must be JSON in UTF-8: Content-Type: application/json",
+                "Content-Type");
+        }
+    }
+
+    private static async Task<byte[]> ReadBytesAsync(HttpRequest request)
+    {
+        if (request.HttpContext.Features.Get<IHttpMaxRequestBodySizeFeature>() is { IsReadOnly: false } limit)
+        {
+            limit.MaxRequestBodySize = MaxBytes;
+        }
+
+        if (request.ContentLength > MaxBytes)
+        {
+            throw TooLarge();
+        }
+
+        // The server's limit does not apply to the output of request decompression middleware.
+        var buffer = ArrayPool<byte>.Shared.Rent(MaxBytes + 1);
+        try
+        {
+            var read = await request.Body.ReadAtLeastAsync(
+                buffer.AsMemory(0, MaxBytes + 1), MaxBytes + 1, throwOnEndOfStream: false, request.HttpContext.RequestAborted);
+            return read <= MaxBytes ? buffer[..read] : throw TooLarge();
+        }
+        finally
+        {
+            ArrayPool<byte>.Shared.Return(buffer);
+        }
+    }
+
+    private static Refusal TooLarge() =>
+        new(StatusCodes.Status413PayloadTooLarge, $"the body is larger than {MaxBytes} bytes");
+
+    private static Refusal Refuse(string message) => new(StatusCodes.Status400BadRequest, message);
+}

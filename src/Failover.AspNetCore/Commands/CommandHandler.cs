@@ -1,0 +1,84 @@
+using Failover.AspNetCore.Access;
+using Failover.AspNetCore.Contracts;
+using Failover.AspNetCore.Responses;
+using Failover.AspNetCore.Routing;
+using Failover.Serialization;
+using Failover.Shared;
+using Microsoft.AspNetCore.Http;
+
+namespace Failover.AspNetCore.Commands;
+
+/// <summary>Reads an operator command, executes it at most once and returns the outcome. Malformed commands are also audited.</summary>
+internal sealed class CommandHandler(OperatorInterface http)
+{
+    /// <summary>Requests the message reworded for display. By default it is returned as recorded, because scripts rely on it.</summary>
+    private const string WordingHeader = "Failover-Wording";
+
+    private readonly RefusalLog _refusals = new(http);
+    private readonly SubjectGuard _subjects = new(http);
+
+    /// <summary>Handles one command from an authorized caller.</summary>
+    public async Task HandleAsync<TBody>(HttpContext context, Caller caller, Command<TBody> command)
+        where TBody : CommandBody
+    {
+        var actor = CommandActor.Of(caller);
+        OperatorCommand asked;
+        try
+        {
+            asked = await ReadAsync(context, caller, command);
+        }
+        catch (Refusal refusal)
+        {
+            var name = (string)context.Request.RouteValues[RequestValues.Name]!;
+            var election = !command.IsAboutMember && NameSyntax.IsValid(name) ? name : null;
+            await _refusals.RecordAsync(context, caller, command.Verb, election, refusal.Problem);
+            throw;
+        }
+
+        asked = await _subjects.CheckAsync(asked, caller);
+        var result = command.IsDrill && asked is OperatorCommand.HandOverLeadership there
+            ? await http.Operations.DrillAsync(there, context.RequestAborted)
+            : await http.Operations.ExecuteAsync(asked, context.RequestAborted);
+        http.Logger.Answered(
+            actor,
+            caller.Method,
+            caller.Address,
+            command.Verb,
+            RequestValues.ReadName(context),
+            asked.By.Key,
+            result.Outcome,
+            result.Message);
+        if (!caller.Elections.SeesAll && result.Message.StartsWith("there is no election", StringComparison.Ordinal))
+        {
+            // The election was removed after the access check, and the coordinator's message lists hidden elections.
+            throw await http.See(caller).UnknownAsync(RequestValues.ReadName(context));
+        }
+
+        if (context.Request.Headers[WordingHeader] == "display")
+        {
+            result = result with { Message = DisplayText.Of(result.Message) };
+        }
+
+        await (result.Done
+            ? ResponseWriter.JsonAsync(context, result, FailoverJson.Default.OperatorResult)
+            : ResponseWriter.ProblemAsync(context, Problems.Of(result)));
+    }
+
+    private static async Task<OperatorCommand> ReadAsync<TBody>(HttpContext context, Caller caller, Command<TBody> command)
+        where TBody : CommandBody
+    {
+        var key = IdempotencyKey.Read(context.Request);
+        context.Response.Headers[IdempotencyKey.Header] = key;
+        RequestValues.CheckQuery(context.Request);
+        var name = RequestValues.ReadName(context);
+        var body = await BodyReader.ReadAsync(context.Request, command.Type);
+        command.Check(body);
+        var reason = TextRule.ReadReason(
+            body.Reason, command.Reason == ReasonRule.Required || (command.Reason == ReasonRule.WithForce && command.IsForced(body)));
+        var asked = command.Create(name, body, caller.Sign(key, reason)) with { DryRun = body.DryRun };
+
+        // The first handover of a drill must have a different digest from a plain handover.
+        var meant = command.IsDrill && !asked.DryRun ? asked with { By = asked.By with { Reason = $"drill: {reason}" } } : asked;
+        return asked with { By = asked.By with { Digest = CommandDigest.Of(meant) } };
+    }
+}

@@ -1,0 +1,16 @@
+using System.ComponentModel;
+
+namespace Failover.AspNetCore.Contracts;
+
+/// <summary>The body of a promotion without a request.</summary>
+internal sealed record PromoteBody : CommandBody
+{
+    [Description("The member to promote.")]
+    public required string Candidate { get; init; }
+
+    [Description("The expected term: the current leader's or, during a vacancy, the last leader's.")]
+    public required long ExpectedTerm { get; init; }
+
+    [Description("Overrides the candidate's ineligibility, and deposes a live leader.")]
+    public bool Force { get; init; }
+}

@@ -1,0 +1,81 @@
+using Failover.AspNetCore.Access;
+using Failover.AspNetCore.Responses;
+using Failover.AspNetCore.Routing;
+using Microsoft.AspNetCore.Http;
+
+namespace Failover.AspNetCore.Queries;
+
+/// <summary>Anonymous endpoints that let load balancers and applications find the leader.</summary>
+internal sealed class LeaderRoutes(OperatorInterface http)
+{
+    /// <summary>The routes.</summary>
+    public IEnumerable<FailoverRoute> All() =>
+    [
+        Get(
+            "/elections/{name}/is-leader",
+            "isLeader",
+            "Returns 200 if this member is the leader and its lease is valid, and 503 otherwise.",
+            null,
+            IsLeaderAsync),
+        Get(
+            "/elections/{name}/leader",
+            "getLeader",
+            "Returns the current leader and its term, or 503 if there is none or this member is not connected to a majority.",
+            typeof(CurrentLeader),
+            LeaderAsync),
+    ];
+
+    private static FailoverRoute Get(string pattern, string id, string summary, Type? response, Func<HttpContext, Task> handle) => new()
+    {
+        Method = HttpMethods.Get,
+        AllowsHead = true,
+        Pattern = pattern,
+        Audience = Audience.Open,
+        Id = id,
+        Summary = summary,
+        Response = response,
+        Problems = [400, 404, 503],
+        Handle = (context, _) => handle(context),
+    };
+
+    private Task IsLeaderAsync(HttpContext context)
+    {
+        var name = RequestValues.ReadName(context);
+        if (IsEnrolled(name) && http.Election(name).IsLeader)
+        {
+            context.Response.ContentLength = 0;
+            return Task.CompletedTask;
+        }
+
+        _ = FindLeader(context, name);
+        return ResponseWriter.ProblemAsync(context, NotNow(name, $"this member is not the leader of '{name}'"));
+    }
+
+    private Task LeaderAsync(HttpContext context)
+    {
+        var name = RequestValues.ReadName(context);
+        return FindLeader(context, name) is { } leader
+            ? ResponseWriter.JsonAsync(context, leader, HttpJson.Default.CurrentLeader)
+            : ResponseWriter.ProblemAsync(context, NotNow(name, $"'{name}' has no leader"));
+    }
+
+    private bool IsEnrolled(string name) => http.Elections.Names.Contains(name);
+
+    private CurrentLeader? FindLeader(HttpContext context, string name)
+    {
+        var local = IsEnrolled(name) ? http.Election(name) : null;
+        if ((local is null ? http.Operations.Outage : context.RequestServices.GetOutage(local)) is not null)
+        {
+            throw new Refusal(NotNow(name, Problems.DescribeUnknownLeader(name)));
+        }
+
+        // An election that only other members have registered is still part of the cluster status.
+        return local?.Current is { } current ? CurrentLeader.Of(current.Leader, current.Term)
+            : http.Operations.Status.Elections.FirstOrDefault(election => election.Name == name) is { } election
+                ? CurrentLeader.Of(election.Leader, election.Term)
+            : throw new Refusal(StatusCodes.Status404NotFound, $"there is no election '{name}'", RequestValues.Name);
+    }
+
+    private static Problem NotNow(string election, string detail) =>
+        Problems.Create(StatusCodes.Status503ServiceUnavailable, detail) with { Election = election };
+}

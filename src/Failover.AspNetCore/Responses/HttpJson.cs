@@ -1,0 +1,45 @@
+using System.Text.Json.Serialization;
+using System.Text.Json.Serialization.Metadata;
+using Failover.AspNetCore.Contracts;
+
+namespace Failover.AspNetCore.Responses;
+
+/// <summary>JSON metadata for request bodies and for the response types that only the management API uses.</summary>
+/// <remarks>
+/// Source-generated deserialization sets an omitted property to its type's default and ignores its initializer. Any other default must
+/// therefore be declared on a constructor parameter.
+/// </remarks>
+[JsonSourceGenerationOptions(
+    PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase,
+    DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull,
+    UnmappedMemberHandling = JsonUnmappedMemberHandling.Disallow,
+    RespectNullableAnnotations = true,
+    MaxDepth = MaxDepth,
+    Converters = [typeof(Word<RequestTimeoutAction>), typeof(Word<OperatorOutcome>)])]
+[JsonSerializable(typeof(ApproveBody))]
+[JsonSerializable(typeof(RejectBody))]
+[JsonSerializable(typeof(PromoteBody))]
+[JsonSerializable(typeof(TargetBody))]
+[JsonSerializable(typeof(ResignBody))]
+[JsonSerializable(typeof(PauseBody))]
+[JsonSerializable(typeof(PolicyBody))]
+[JsonSerializable(typeof(AddBody))]
+[JsonSerializable(typeof(ReplaceBody))]
+[JsonSerializable(typeof(MoveBody))]
+[JsonSerializable(typeof(PlainBody))]
+[JsonSerializable(typeof(NoBody))]
+[JsonSerializable(typeof(CurrentLeader))]
+[JsonSerializable(typeof(Problem))]
+[JsonSerializable(typeof(Permissions))]
+internal sealed partial class HttpJson : JsonSerializerContext
+{
+    /// <summary>The maximum JSON nesting depth.</summary>
+    public const int MaxDepth = 8;
+
+    /// <summary>Returns the metadata for a type.</summary>
+    public static JsonTypeInfo<T> Of<T>() => (JsonTypeInfo<T>)Default.GetTypeInfo(typeof(T))!;
+
+    /// <summary>Serializes an enum by name, and rejects numeric values.</summary>
+    private sealed class Word<TEnum>() : JsonStringEnumConverter<TEnum>(namingPolicy: null, allowIntegerValues: false)
+        where TEnum : struct, Enum;
+}

@@ -1,0 +1,42 @@
+using Failover.AspNetCore.Responses;
+using Failover.Shared;
+using Microsoft.AspNetCore.Http;
+
+namespace Failover.AspNetCore.Routing;
+
+/// <summary>Validates text for the audit trail: a single line without control or bidirectional formatting characters.</summary>
+internal static class TextRule
+{
+    /// <summary>
+    /// Returns the reason as a single line, or null if there is none. Rejects a missing required reason, and one that is too long or
+    /// contains control characters.
+    /// </summary>
+    public static string? ReadReason(string? text, bool isRequired)
+    {
+        if (string.IsNullOrWhiteSpace(text))
+        {
+            return isRequired ? throw Refuse("'reason' is missing: this needs one, for the audit trail") : null;
+        }
+
+        var reason = PlainText.OneLine(text);
+        if (reason.Length > CommandLimits.Reason)
+        {
+            throw Refuse($"'reason' has {reason.Length} characters; it may have {CommandLimits.Reason}");
+        }
+
+        return PlainText.IsPlain(reason)
+            ? reason
+            : throw Refuse(
+                $"'reason' contains a control character (U+{(int)reason.First(letter => !PlainText.IsPlain(letter)):X4}); leave it out");
+    }
+
+    /// <summary>Truncates and sanitizes untrusted text, so that it can be included in a response or a log message.</summary>
+    public static string Quote(string text)
+    {
+        const int most = 60;
+        var cut = text.Length > most ? text[..most] + "…" : text;
+        return string.Concat(cut.Select(c => PlainText.IsPlain(c) && !char.IsSurrogate(c) ? c : '?'));
+    }
+
+    private static Refusal Refuse(string message) => new(StatusCodes.Status400BadRequest, message, "reason");
+}

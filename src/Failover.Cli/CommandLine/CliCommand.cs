@@ -1,0 +1,19 @@
+namespace Failover.Cli.CommandLine;
+
+/// <summary>A CLI command.</summary>
+internal abstract class CliCommand(string name, string description, params Example[] examples) : Command(name, description), IHasExamples
+{
+    public IReadOnlyList<Example> Examples { get; } = examples;
+
+    /// <summary>Whether the command needs a connection to a cluster.</summary>
+    public virtual bool AsksCluster(ParseResult parse) => true;
+
+    /// <summary>Whether the command handles Ctrl+C and SIGTERM itself, and must not be given a shutdown timeout.</summary>
+    public virtual bool StopsByItself => false;
+
+    /// <summary>The timeout if <c>--timeout</c> is not specified.</summary>
+    public virtual TimeSpan DefaultTimeout => GlobalOptions.DefaultTimeout;
+
+    /// <summary>Runs the command. Throws <see cref="CliException"/> on failure.</summary>
+    public abstract Task RunAsync(Call call, CancellationToken cancellationToken);
+}

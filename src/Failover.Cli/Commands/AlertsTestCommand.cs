@@ -1,0 +1,114 @@
+namespace Failover.Cli.Commands;
+
+internal sealed class AlertsTestCommand : CliCommand
+{
+    private readonly Argument<string> _member = Parsers.Name("member", "The member to test. Default: all members.", isOptional: true);
+
+    public AlertsTestCommand()
+        : base(
+            "test",
+            "Sends a test alert from each member to each of its configured receivers, and reports the results.",
+            new Example("alerts test", "Tests all members. Each member's address must be among the configured servers."),
+            new Example("alerts test n2", "Tests only n2."))
+    {
+        Arguments.Add(_member);
+    }
+
+    public override async Task RunAsync(Call call, CancellationToken cancellationToken)
+    {
+        var status = await call.GetStatusAsync(cancellationToken);
+        string[] members = [.. status.Members.Select(member => member.Name)];
+        if (call.Get(_member) is { Length: > 0 } named)
+        {
+            members = [KnownNames.FindMember(named, members)];
+        }
+
+        var servers = await FindServersAsync(call, cancellationToken);
+        var tests = await Task.WhenAll(members.Select(member => TestAsync(call, member, servers, cancellationToken)));
+        if (call.IsJson)
+        {
+            call.Printer.Json(tests, CliJson.Default.IReadOnlyListMemberAlertTest);
+        }
+        else
+        {
+            Print(call.Printer, tests);
+        }
+
+        if (tests.Count(test => !test.Works) is > 0 and var failed)
+        {
+            throw new CliException(
+                ExitCode.Failed,
+                $"{Words.Number(failed)} of {Words.Number(tests.Length)} members failed the alert test.");
+        }
+    }
+
+    /// <summary>Maps each member to one address, so that a member with two addresses sends only one alert.</summary>
+    private static async Task<Dictionary<string, ServerAddress>> FindServersAsync(Call call, CancellationToken cancellationToken)
+    {
+        var members = await Task.WhenAll(call.Client.Servers.Select(server => FindMemberAsync(call, server, cancellationToken)));
+        return call.Client.Servers.Zip(members)
+            .Where(answer => answer.Second is not null)
+            .DistinctBy(answer => answer.Second)
+            .ToDictionary(answer => answer.Second!, answer => answer.First);
+    }
+
+    private static async Task<string?> FindMemberAsync(Call call, ServerAddress server, CancellationToken cancellationToken)
+    {
+        try
+        {
+            return (await call.Client.GetFromAsync<ClusterStatus>(server, "status", cancellationToken)).Member;
+        }
+        catch (CliException)
+        {
+            return null;
+        }
+    }
+
+    private static async Task<MemberAlertTest> TestAsync(
+        Call call, string member, Dictionary<string, ServerAddress> servers, CancellationToken cancellationToken)
+    {
+        if (!servers.TryGetValue(member, out var server))
+        {
+            return new MemberAlertTest { Member = member, Problem = "not reachable at any given address; add its URL with --server" };
+        }
+
+        try
+        {
+            var test = await call.Client.PostToAsync<AlertTest>(server, "alerts/test", cancellationToken);
+            return new MemberAlertTest
+            {
+                Member = member,
+                Receivers = test.Receivers,
+                Problem = test.Receivers.Count == 0
+                    ? "no receiver is configured: set Failover:Alerts:Webhook or Failover:Alerts:Command"
+                    : null,
+            };
+        }
+        catch (CliException error)
+        {
+            return new MemberAlertTest { Member = member, Problem = error.Message };
+        }
+    }
+
+    private static void Print(Printer printer, IReadOnlyList<MemberAlertTest> tests)
+    {
+        var grid = new Grid("MEMBER", "RECEIVER", "RESULT");
+        foreach (var test in tests)
+        {
+            if (test.Problem is { } problem)
+            {
+                grid.Add(Piece.Strong(test.Member), "-", Piece.Bad(problem));
+            }
+
+            foreach (var receiver in test.Receivers)
+            {
+                grid.Add(
+                    Piece.Strong(test.Member),
+                    receiver.Receiver,
+                    receiver.Problem is { } refusal ? Piece.Bad(refusal) : Piece.Good("accepted; check that it arrived"));
+            }
+        }
+
+        printer.Grid(grid);
+    }
+}

@@ -1,0 +1,126 @@
+using System.Text.Json;
+using Failover.Audit;
+
+namespace Failover.Cli.Commands;
+
+internal sealed class AuditVerifyCommand : CliCommand
+{
+    private readonly Option<string?> _file = Parsers.Text(
+        "--file", "Verify an exported file (JSON Lines) instead of the cluster.", 4_096, "file");
+    private readonly Option<string?> _head = Parsers.Text(
+        "--head", "The expected hash of the last record, from an earlier run.", 64, "hash");
+
+    public AuditVerifyCommand()
+        : base(
+            "verify",
+            "Verifies the hash chain of the audit trail. Rewriting a record changes the last hash, " +
+            "so store that hash elsewhere and pass it with --head.",
+            new Example("audit verify", "Verifies the records that the cluster retains."),
+            new Example("audit verify --file audit.jsonl --head 9f86d081…", "Verifies an exported file against a stored hash."))
+    {
+        Options.Add(_file);
+        Options.Add(_head);
+    }
+
+    public override bool AsksCluster(ParseResult parse) => parse.GetValue(_file) is null;
+
+    public override async Task RunAsync(Call call, CancellationToken cancellationToken)
+    {
+        var report = call.Get(_file) is { } file
+            ? await CheckFileAsync(file, cancellationToken)
+            : await CheckClusterAsync(call, cancellationToken);
+        if (report.Intact && call.Get(_head) is { } head && !string.Equals(head, report.Head, StringComparison.OrdinalIgnoreCase))
+        {
+            report = report with
+            {
+                Intact = false,
+                Problem =
+                    $"The hash of the last record, {Words.Number(report.Last)}, does not match --head. It is {report.Head ?? "none"}",
+            };
+        }
+
+        Print(call, report);
+        if (!report.Intact)
+        {
+            throw new CliException(ExitCode.Failed, report.Problem ?? "The audit trail is broken.")
+            {
+                Next = ["Preserve this trail, and compare it with the exports and audit sinks of the other members."],
+            };
+        }
+    }
+
+    private static async Task<ChainReport> CheckClusterAsync(Call call, CancellationToken cancellationToken)
+    {
+        var check = new ChainCheck();
+        await foreach (var record in AuditReader.ReadAllAsync(call, 0, null, cancellationToken))
+        {
+            check.Add(record);
+        }
+
+        if (check.Broken is not null && !await call.SeesAllAsync(cancellationToken))
+        {
+            throw new CliException(
+                ExitCode.Failed, "The audit trail cannot be verified, because you can view only the records of some elections.")
+            {
+                Next = ["Run the command as a user who can view all elections."],
+            };
+        }
+
+        // Read the status last, so that it is at least as recent as the records.
+        var status = await call.GetStatusAndWarnAsync(cancellationToken);
+        return check.Report(check.Last is { } last && last.Number == status.AuditCount && last.Hash != status.AuditHead
+            ? $"The hash of the last record, {Words.Number(last.Number)}, does not match the member's state."
+            : null);
+    }
+
+    private static async Task<ChainReport> CheckFileAsync(string file, CancellationToken cancellationToken)
+    {
+        var check = new ChainCheck();
+        var number = 0L;
+        await foreach (var line in File.ReadLinesAsync(file, cancellationToken))
+        {
+            number++;
+            if (!string.IsNullOrWhiteSpace(line))
+            {
+                check.Add(Decode(line, file, number));
+            }
+        }
+
+        return check.Report(check.Last is null ? $"{file} contains no records." : null);
+    }
+
+    private static AuditRecord Decode(string line, string file, long number)
+    {
+        try
+        {
+            return ContractJson.Read<AuditRecord>(line) ?? throw new JsonException();
+        }
+        catch (JsonException)
+        {
+            throw new CliException(ExitCode.Failed, $"{file}, line {Words.Number(number)}: this is not an audit record.")
+            {
+                Next = ["The file must contain one record per line, as written by 'failover audit export'."],
+            };
+        }
+    }
+
+    private static void Print(Call call, ChainReport report)
+    {
+        if (call.IsJson)
+        {
+            call.Printer.Json(report, CliJson.Default.ChainReport);
+        }
+        else if (report is { Records: 0, Intact: true })
+        {
+            call.Printer.Line("There are no records to verify.");
+        }
+        else if (report.Intact)
+        {
+            call.Printer.Line(
+                Piece.Good("Intact: "),
+                $"{Words.Number(report.Records)} records, {Words.Number(report.First)} to {Words.Number(report.Last)}, " +
+                "with an unbroken hash chain.");
+            call.Printer.Line($"Last hash: {report.Head}");
+        }
+    }
+}

@@ -1,0 +1,101 @@
+namespace Failover.Cli.Commands;
+
+/// <summary>
+/// A command that the cluster executes. It validates locally, confirms irreversible changes, and sends one request with one idempotency
+/// key.
+/// </summary>
+internal abstract class ClusterCommand : MutatingCommand
+{
+    private readonly Option<string?> _key = Parsers.Text(
+        "--idempotency-key",
+        "The idempotency key. Repeating a command with the same key has no further effect. Default: a new key.",
+        CommandLimits.Key,
+        "key");
+
+    protected ClusterCommand(string name, string description, ReasonRule reasonRule, bool asks, params Example[] examples)
+        : base(name, description, reasonRule, asks, examples)
+    {
+        _key.Validators.Add(result =>
+        {
+            if (result.Tokens is [var token] && !PlainText.IsVisibleAscii(token.Value))
+            {
+                result.AddError("--idempotency-key: use only printable ASCII characters, without spaces.");
+            }
+        });
+        Options.Add(_key);
+    }
+
+    protected override async Task ChangeAsync(Call call, CancellationToken cancellationToken)
+    {
+        var plan = await PlanAsync(call, cancellationToken);
+        foreach (var line in Outlook.Before(plan.Released, isDrain: this is DrainCommand))
+        {
+            call.Printer.Remark(line);
+        }
+
+        await ConfirmAsync(call, plan.Question, cancellationToken);
+        var key = KeyOf(call);
+        try
+        {
+            await SendAsync(call, plan, key, cancellationToken);
+        }
+        catch (CliException error) when (error.Outcome == OperatorOutcome.Unknown)
+        {
+            var repeat = call.Repeat([.. plan.Pins, ("--idempotency-key", key)]);
+            throw error.WithNext([.. error.Next, "Retry with the same key, so that it takes effect at most once:", repeat]);
+        }
+        catch (CliException error)
+            when (error.Outcome
+                    is OperatorOutcome.Stale
+                        or OperatorOutcome.Conflict
+                        or OperatorOutcome.NotEligible
+                        or OperatorOutcome.NotFound)
+        {
+            throw error.WithNext([.. error.Next, .. await AdviseAsync(call, error, cancellationToken)]);
+        }
+    }
+
+    /// <summary>Sends the request and prints the result.</summary>
+    protected virtual async Task SendAsync(Call call, Plan plan, string key, CancellationToken cancellationToken)
+    {
+        var result = await call.Client.ActAsync(plan.Route, Complete(call, plan.Body), key, cancellationToken);
+        Print(call, result);
+        if (!call.IsJson && !result.IsDryRun)
+        {
+            await TellOutcomeAsync(call, plan, cancellationToken);
+        }
+    }
+
+    /// <summary>Determines the request to send.</summary>
+    protected abstract Task<Plan> PlanAsync(Call call, CancellationToken cancellationToken);
+
+    /// <summary>Queries and prints the state that resulted from the command.</summary>
+    protected virtual Task TellOutcomeAsync(Call call, Plan plan, CancellationToken cancellationToken) =>
+        Outlook.TellAsync(call, plan.Released, cancellationToken);
+
+    /// <summary>Returns the next steps to suggest after a rejection.</summary>
+    protected virtual Task<IReadOnlyList<string>> AdviseAsync(Call call, CliException error, CancellationToken cancellationToken) =>
+        Task.FromResult<IReadOnlyList<string>>([]);
+
+    /// <summary>Before a prompt, shows the result of a dry run, which also rejects an invalid command.</summary>
+    protected async Task RehearseAsync(Call call, Plan plan, CancellationToken cancellationToken)
+    {
+        if (MustAsk(call))
+        {
+            var outlook = await call.Client.ActAsync(
+                plan.Route, Complete(call, plan.Body) with { DryRun = true }, Guid.NewGuid().ToString("N"), cancellationToken);
+            call.Printer.Remark(Piece.Warning("Would be done: "), $"{Plain(outlook.Message)}.");
+        }
+    }
+
+    /// <summary>Returns the idempotency key from the command line, or a new one.</summary>
+    protected string KeyOf(Call call) => call.Get(_key) ?? Guid.NewGuid().ToString("N");
+
+    /// <summary>Adds the fields that all commands share to the body.</summary>
+    protected CommandBody Complete(Call call, CommandBody body) => body with
+    {
+        Reason = call.Get(Reason),
+        DryRun = call.Get(DryRun) ? true : null,
+        Force = IsForced(call) ? true : null,
+    };
+}

@@ -1,0 +1,37 @@
+namespace Failover.Cli.Commands;
+
+internal sealed class HandOverCommand : ElectionCommand
+{
+    private readonly Option<string?> _target = Parsers.NameOption("--target", "The member to promote. Default: the best other candidate.");
+    private readonly Option<long?> _term = Parsers.Number(
+        "--expected-term", "Fail unless the election is in this term. Default: any term.", 1);
+
+    public HandOverCommand()
+        : base(
+            "hand-over",
+            "Transfers a leadership. The current leader stops and releases it before the successor is promoted.",
+            ReasonRule.Optional,
+            asks: true,
+            new Example("hand-over dispatcher --target n2", "Transfers the leadership to n2."),
+            new Example("hand-over dispatcher --dry-run", "Shows which member would be promoted."))
+    {
+        Options.Add(_target);
+        Options.Add(_term);
+    }
+
+    protected override string? CandidateOf(Call call) => call.Get(_target);
+
+    protected override Plan MakePlan(Call call, ElectionStatus election)
+    {
+        RequireLeader(election, "hand over");
+        return MakePlan(call, election.Name, CandidateOf(call, election));
+    }
+
+    protected override Plan MakePlan(Call call, string election) => MakePlan(call, election, CandidateOf(call));
+
+    private Plan MakePlan(Call call, string election, string? target) => Plan.ForElection(
+        election,
+        "hand-over",
+        new CommandBody { Target = target, ExpectedTerm = call.Get(_term) },
+        $"Hand over {election} to {target ?? "the best other candidate"}? There is no leader during the handover.");
+}

@@ -1,0 +1,171 @@
+using System.Net;
+using System.Net.Sockets;
+using Failover.Cli.Serving;
+using Failover.Configuration;
+using Microsoft.AspNetCore.Connections;
+using Microsoft.AspNetCore.Http;
+using Microsoft.Extensions.Options;
+
+namespace Failover.Cli.Commands;
+
+/// <summary>A command that runs a cluster member in this process.</summary>
+internal abstract class HostCommand : CliCommand
+{
+    private const int LongestPath = 4_096;
+
+    private readonly Option<string?> _member =
+        Parsers.NameOption("--member", "The name of this member: one of --members. [Failover:Member]", "name");
+
+    private readonly Option<string[]> _members = List(
+        "--members", "name=host:port", "All voters, including this one, separated by commas. [Failover:Members]");
+
+    private readonly Option<string[]> _join = List(
+        "--join", "host:port", "The voters to join as a non-voting member, separated by commas. [Failover:Join]");
+
+    private readonly Option<string?> _listen =
+        Parsers.Text("--listen", "The listen address, if peers use another. [Failover:ListenAddress]", LongestPath, "host:port");
+
+    private readonly Option<string?> _data =
+        Parsers.Text("--data", "A persistent directory for the Raft log. [Failover:DataDirectory]", LongestPath, "directory");
+
+    private readonly Option<string[]> _http;
+
+    private readonly Option<string?> _settings = Parsers.Text(
+        "--settings", "A JSON file with settings, instead of the appsettings.json of the working directory.", LongestPath, "file");
+
+    private readonly Option<bool> _anonymous = new("--anonymous")
+    {
+        Description = "Allows every request from this machine without a token. Use it only for trials.",
+    };
+
+    protected HostCommand(string name, string description, string defaultUrl, params Example[] examples)
+        : base(name, description, examples)
+    {
+        // Settings are not declared as options; SettingArguments rejects everything else.
+        TreatUnmatchedTokensAsErrors = false;
+        _http = List("--http", "url", $"The address of the dashboard and the management API. Default: {defaultUrl}");
+        _members.Validators.Add(result =>
+        {
+            var members = result.Tokens.SelectMany(token => Split(token.Value)).ToArray();
+            foreach (var token in members.Where(member => !member.Contains('=', StringComparison.Ordinal)))
+            {
+                result.AddError($"--members: '{token}' is not a member; use name=host:port, for example n1=shop1.example:7101.");
+            }
+
+            var names = members.Select(member => member.Split('=')[0].Trim());
+            foreach (var repeated in names.CountBy(name => name, StringComparer.OrdinalIgnoreCase).Where(name => name.Value > 1))
+            {
+                result.AddError($"--members: '{repeated.Key}' is listed more than once.");
+            }
+        });
+        _http.Validators.Add(result =>
+        {
+            foreach (var url in result.Tokens.SelectMany(token => Split(token.Value)).Where(url => !IsUrl(url)))
+            {
+                result.AddError($"--http: '{url}' is not a valid listen URL; use http://localhost:8080, http://*:8080 or https://*:8443.");
+            }
+        });
+        _settings.Validators.Add(result =>
+        {
+            if (result.Tokens is [var file] && !File.Exists(file.Value))
+            {
+                result.AddError($"--settings: there is no file '{file.Value}'.");
+            }
+        });
+        foreach (var option in new Option[] { _member, _members, _join, _listen, _data, _http, _settings, _anonymous })
+        {
+            Options.Add(option);
+        }
+    }
+
+    public override bool AsksCluster(ParseResult parse) => false;
+
+    /// <summary>The host handles signals itself, and needs its full shutdown time.</summary>
+    public override bool StopsByItself => true;
+
+    /// <summary>Runs the member until it stops. <see cref="Environment.ExitCode"/> then shows whether it failed.</summary>
+    protected static async Task HostAsync(Call call, ServeOptions options, CancellationToken cancellationToken)
+    {
+        try
+        {
+            await using var host = new VoterHost(options);
+            await host.StartAsync(cancellationToken);
+            StartupReport.Print(call, host, options);
+            await host.WaitAsync(cancellationToken);
+        }
+        catch (OptionsValidationException error)
+        {
+            throw Refuse([.. error.Failures]);
+        }
+        catch (Exception error) when (error is InvalidDataException or FormatException)
+        {
+            throw Refuse([error.InnerException is { } cause ? $"{error.Message} {cause.Message}" : error.Message]);
+        }
+        catch (IOException error) when (error.InnerException is AddressInUseException)
+        {
+            throw new CliException(ExitCode.Failed, error.Message, error) { Next = ["Choose another address with --http."] };
+        }
+        catch (Exception error) when (error is FailoverException or DataDirectoryException or SocketException)
+        {
+            throw new CliException(ExitCode.Failed, error.Message, error);
+        }
+    }
+
+    protected static void ThrowIfFailed()
+    {
+        if (Environment.ExitCode != 0)
+        {
+            throw new CliException(Environment.ExitCode, "This member stopped because of an error. See its log for the cause.");
+        }
+    }
+
+    protected ServeOptions ReadOptions(Call call, IReadOnlyList<string> settings) => new()
+    {
+        SettingsFile = call.Get(_settings),
+        Settings = settings,
+        Member = call.Get(_member),
+        Members =
+        [
+            .. call.Get(_members)!.Select(member => member.Split('=', 2, StringSplitOptions.TrimEntries))
+                .Select(parts => KeyValuePair.Create(parts[0], parts[1])),
+        ],
+        Join = call.Get(_join)!,
+        ListenAddress = call.Get(_listen),
+        DataDirectory = call.Get(_data),
+        Urls = call.Get(_http)!,
+        AllowsAnonymous = call.Get(_anonymous),
+        IsJoinPresent = call.Parse.GetResult(_join) is { Implicit: false },
+        Token = call.Get(call.Options.Token),
+        HttpsCertificate = call.Get(call.Options.Certificate) is { } certificate
+            ? new TlsOptions { Certificate = certificate, Key = call.Get(call.Options.Key) }
+            : null,
+    };
+
+    private static CliException Refuse(string[] problems) => problems.Length == 1
+        ? CliException.Usage(problems[0])
+        : CliException.Usage($"{problems.Length} settings cannot be used:", problems);
+
+    private static bool IsUrl(string url)
+    {
+        try
+        {
+            return BindingAddress.Parse(url) is { Scheme: "http" or "https", PathBase: "", Port: >= 0 and <= IPEndPoint.MaxPort };
+        }
+        catch (FormatException)
+        {
+            return false;
+        }
+    }
+
+    private static Option<string[]> List(string name, string helpName, string description) => new(name)
+    {
+        Description = description,
+        HelpName = helpName,
+        Arity = ArgumentArity.OneOrMore,
+        AllowMultipleArgumentsPerToken = false,
+        DefaultValueFactory = _ => [],
+        CustomParser = result => [.. result.Tokens.SelectMany(token => Split(token.Value))],
+    };
+
+    private static string[] Split(string list) => MemberList.Split(list);
+}

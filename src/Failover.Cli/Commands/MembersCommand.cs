@@ -1,0 +1,31 @@
+namespace Failover.Cli.Commands;
+
+internal sealed class MembersCommand : CliCommand
+{
+    public MembersCommand()
+        : base(
+            "members",
+            "Lists the members with their sessions, addresses, labels, leaderships and state (non-voting, drained or unhealthy). The " +
+            "subcommands change the voters.",
+            new Example("members", "Lists the members."),
+            new Example("members add n4 --reason 'a fourth machine'", "Adds n4 as a voter."),
+            new Example("members replace n3 n4 --reason 'n3 burnt down'", "Replaces voter n3 with n4."))
+    {
+        Subcommands.Add(new MembersAddCommand());
+        Subcommands.Add(new MembersRemoveCommand());
+        Subcommands.Add(new MembersReplaceCommand());
+        Subcommands.Add(new MembersMoveCommand());
+    }
+
+    public override async Task RunAsync(Call call, CancellationToken cancellationToken)
+    {
+        var members = (await call.GetStatusAndWarnAsync(cancellationToken)).Members;
+        if (call.IsJson)
+        {
+            call.Printer.Json(members, FailoverJson.Default.IReadOnlyListMemberStatus);
+            return;
+        }
+
+        StatusView.Members(call.Printer, members);
+    }
+}

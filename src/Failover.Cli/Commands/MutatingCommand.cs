@@ -1,0 +1,115 @@
+namespace Failover.Cli.Commands;
+
+/// <summary>A command that changes state. It takes a reason, and asks for confirmation if the change is irreversible.</summary>
+internal abstract class MutatingCommand : CliCommand
+{
+    private readonly ReasonRule _reasonRule;
+    private readonly Option<bool>? _yes;
+
+    protected MutatingCommand(string name, string description, ReasonRule reasonRule, bool asks, params Example[] examples)
+        : base(name, description, examples)
+    {
+        _reasonRule = reasonRule;
+        Reason = Parsers.Sentence("--reason", $"The reason to record in the audit trail.{Describe(reasonRule)}", CommandLimits.Reason);
+        Options.Add(Reason);
+        Options.Add(DryRun);
+        if (asks)
+        {
+            Options.Add(
+                _yes = new Option<bool>("--yes", "-y")
+                {
+                    Description = "Skip the confirmation prompt. Required without a terminal, and with --output json.",
+                });
+        }
+    }
+
+    /// <summary>The reason to record in the audit trail.</summary>
+    protected Option<string?> Reason { get; }
+
+    /// <summary>Previews the change without applying it.</summary>
+    protected Option<bool> DryRun { get; } = new("--dry-run") { Description = "Show what would happen, and change nothing." };
+
+    /// <summary>Overrides objections; null if the command has no such option.</summary>
+    protected Option<bool>? Force { get; init; }
+
+    protected static Option<bool> ForceOption(string description) => new("--force") { Description = description };
+
+    public sealed override Task RunAsync(Call call, CancellationToken cancellationToken)
+    {
+        CheckReason(call);
+        CheckCanAsk(call);
+        return ChangeAsync(call, cancellationToken);
+    }
+
+    /// <summary>Applies the change, after calling <see cref="ConfirmAsync"/>.</summary>
+    protected abstract Task ChangeAsync(Call call, CancellationToken cancellationToken);
+
+    protected bool IsForced(Call call) => Force is not null && call.Get(Force);
+
+    /// <summary>Whether the user must confirm the change.</summary>
+    protected bool MustAsk(Call call) => _yes is not null && !call.Get(_yes) && !call.Get(DryRun);
+
+    /// <summary>Prompts for confirmation if it is required and the question is not empty.</summary>
+    /// <exception cref="CliException">The user declined.</exception>
+    protected async Task ConfirmAsync(Call call, string question, CancellationToken cancellationToken)
+    {
+        if (!MustAsk(call) || question.Length == 0)
+        {
+            return;
+        }
+
+        call.Printer.Ask($"{question} [y/N]");
+        var answer = await call.Host.In.ReadLineAsync(cancellationToken);
+        if (answer?.Trim().ToUpperInvariant() is not ("Y" or "YES"))
+        {
+            throw new CliException(ExitCode.Failed, "Nothing was done.");
+        }
+    }
+
+    protected virtual void Print(Call call, OperatorResult result)
+    {
+        if (call.IsJson)
+        {
+            call.Printer.Json(result, FailoverJson.Default.OperatorResult);
+            return;
+        }
+
+        call.Printer.Line(result.IsDryRun ? Piece.Warning("Would be done: ") : Piece.Good("Done: "), $"{Plain(result.Message)}.");
+    }
+
+    /// <summary>Rewords a result's message, without the dry-run prefix and the final period, which the caller prints itself.</summary>
+    protected static string Plain(string message)
+    {
+        const string told = "would be done: ";
+        return DisplayText.Of(message.StartsWith(told, StringComparison.Ordinal) ? message[told.Length..] : message).TrimEnd('.');
+    }
+
+    private static string Describe(ReasonRule rule) => rule switch
+    {
+        ReasonRule.Required => " Required.",
+        ReasonRule.WithForce => " Required with --force.",
+        _ => "",
+    };
+
+    private void CheckReason(Call call)
+    {
+        if (call.Get(Reason) is null && (_reasonRule == ReasonRule.Required || (_reasonRule == ReasonRule.WithForce && IsForced(call))))
+        {
+            throw CliException.Usage(
+                $"{Name} needs a reason{(_reasonRule == ReasonRule.WithForce ? " with --force" : "")}, for the audit trail.",
+                call.Repeat(("--reason", "why")));
+        }
+    }
+
+    private void CheckCanAsk(Call call)
+    {
+        if (MustAsk(call) && (call.IsJson || !call.Host.CanAsk))
+        {
+            var why = call.IsJson ? "--output json disables the prompt" : "there is no terminal to confirm it";
+            throw CliException.Usage(
+                $"{Name} cannot be undone, and {why}. Nothing was done.",
+                "Add --yes to skip the confirmation, or --dry-run to see what would happen:",
+                $"{call.Repeat()} --yes");
+        }
+    }
+}

@@ -1,0 +1,23 @@
+namespace Failover.Cli.Commands;
+
+internal sealed class PauseCommand : ElectionCommand
+{
+    private readonly Option<TimeSpan?> _for = Parsers.Duration(
+        "--for", "The duration, for example 10m. Default: until resumed.", TimeSpan.FromSeconds(1), TimeSpan.FromDays(365));
+
+    public PauseCommand()
+        : base(
+            "pause",
+            "Suspends promotions and promotion requests until the election is resumed or --for elapses. The current leader continues.",
+            ReasonRule.Required,
+            asks: false,
+            new Example("pause dispatcher --for 10m --reason 'network maintenance'", "Pauses the election for ten minutes."))
+    {
+        Options.Add(_for);
+    }
+
+    protected override Plan MakePlan(Call call, ElectionStatus election) => MakePlan(call, election.Name);
+
+    protected override Plan MakePlan(Call call, string election) =>
+        Plan.ForElection(election, "pause", new CommandBody { DurationMs = (long?)call.Get(_for)?.TotalMilliseconds }, $"Pause {election}?");
+}

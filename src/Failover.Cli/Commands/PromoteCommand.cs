@@ -1,0 +1,113 @@
+using Failover.Elections;
+
+namespace Failover.Cli.Commands;
+
+internal sealed class PromoteCommand : ElectionCommand
+{
+    private readonly Argument<string> _candidate = Parsers.Name("candidate", "The member to promote.");
+    private readonly Option<long?> _term = Parsers.Number(
+        "--expected-term",
+        "Fail unless this is the leader's term or, in a vacancy, the last term. Default: the current term, which is shown first.",
+        0);
+
+    public PromoteCommand()
+        : base(
+            "promote",
+            "Promotes a member without a promotion request. With --force, first deposes the current leader " +
+            "and waits until it can no longer act.",
+            ReasonRule.Required,
+            asks: true,
+            new Example("promote dispatcher n2 --reason 'n1 will not come back'", "Shows the current state, and asks for confirmation."),
+            new Example(
+                "promote dispatcher n2 --expected-term 41 --force --reason 'n1 hangs' --yes",
+                "Deposes the leader only if the term is still 41."))
+    {
+        Arguments.Add(_candidate);
+        Options.Add(_term);
+        Options.Add(Force = ForceOption("Depose the current leader, and ignore objections that can be overridden."));
+    }
+
+    protected override string? CandidateOf(Call call) => call.Get(_candidate);
+
+    protected override Plan MakePlan(Call call, ElectionStatus election)
+    {
+        var candidate = CandidateOf(call, election)!;
+        if (call.Get(_term) is { } given)
+        {
+            return MakePlan(call, election.Name, candidate, given);
+        }
+
+        if (election.Leader?.Member == candidate)
+        {
+            throw new CliException(
+                ExitCode.Conflict,
+                $"{candidate} already leads {election.Name} in term {Words.Number(election.Term)}. Nothing was done.")
+            {
+                Outcome = OperatorOutcome.Conflict,
+                Election = election.Name,
+                Term = election.Term,
+            };
+        }
+
+        if (!call.IsJson)
+        {
+            call.Printer.Line(Piece.Strong(election.Name), ": ", ElectionView.Headline(election));
+        }
+
+        var deposes =
+            IsForced(call) && election.Leader is { } leader
+                ? $"depose {leader.Member}, which leads in term {Words.Number(election.Term)}, and "
+                : "";
+        return MakePlan(election.Name, candidate, election.Term, deposes);
+    }
+
+    /// <summary>A dry run gets the same information from the coordinator.</summary>
+    protected override async Task PreviewAsync(Call call, ElectionStatus election, CancellationToken cancellationToken)
+    {
+        if (!IsForced(call) || call.IsJson || call.Get(DryRun) || election.Leader?.Member is not { } leader)
+        {
+            return;
+        }
+
+        var elections = await call.Client.GetAsync<IReadOnlyList<ElectionStatus>>("elections", cancellationToken);
+        string[] others =
+            [.. elections.Where(other => other.Leader?.Member == leader && other.Name != election.Name).Select(other => other.Name)];
+        if (others.Length > 0)
+        {
+            call.Printer.Remark(Piece.Warning(
+                $"If {leader} is deposed, it also loses {Words.Count(others.Length, "other election")}: {OperatorRules.List(others)}."));
+        }
+    }
+
+    protected override Plan? MakePlan(Call call, string election) =>
+        call.Get(_term) is { } given ? MakePlan(call, election, call.Get(_candidate), given) : null;
+
+    protected override IReadOnlyList<string> Advise(Call call, CliException error, ElectionStatus election) =>
+        (error.Outcome, election.Leader) switch
+        {
+            (OperatorOutcome.Stale, _) => ["To retry in the current term:", call.Repeat(("--expected-term", Words.Number(election.Term)))],
+            (OperatorOutcome.Conflict, not null) when !IsForced(call) =>
+            [
+                "To replace a responsive leader, use a handover:",
+            $"failover hand-over {ShellWords.Quote(election.Name)} --target {ShellWords.Quote(call.Get(_candidate))}",
+            "To depose a hung leader, add --force.",
+        ],
+            _ => base.Advise(call, error, election),
+        };
+
+    private Plan MakePlan(Call call, string election, string candidate, long term) =>
+        MakePlan(election, candidate, term, IsForced(call) ? $"depose the leader of term {Words.Number(term)}, and " : "");
+
+    private static Plan MakePlan(string election, string candidate, long term, string deposes)
+    {
+        var question = $"{deposes}promote {candidate} in {election}, after term {Words.Number(term)}?";
+        return Plan.ForElection(
+            election,
+            "promote",
+            new CommandBody { Candidate = candidate, ExpectedTerm = term },
+            char.ToUpperInvariant(question[0]) + question[1..]) with
+        {
+            Pins = [("--expected-term", Words.Number(term))],
+        };
+    }
+}

@@ -1,0 +1,98 @@
+using Failover.Elections;
+using Failover.Membership;
+using Failover.Storage;
+
+namespace Failover.Cli.Commands;
+
+internal sealed class RecoverCommand : MutatingCommand
+{
+    private readonly Argument<string> _directory =
+        new("directory") { Description = "The data directory of the surviving voter, on this machine." };
+    private readonly Option<long?> _minimumTerm = Parsers.Number(
+        "--minimum-term", "Continue from at least this term. Default: the Unix time in microseconds, or more.", least: 1);
+
+    public RecoverCommand()
+        : base(
+            "recover",
+            "Recovers from permanent quorum loss by making a stopped member the only voter at its next start.",
+            ReasonRule.Required,
+            asks: true,
+            new Example("recover /var/lib/shop --reason 'both other sites burnt down'", "Shows what would be lost, and asks for confirmation."),
+            new Example("recover /var/lib/shop --reason test --dry-run", "Only shows what would be lost."))
+    {
+        Force = ForceOption("Recover even if the address of another voter accepts connections. Recorded in the audit trail.");
+        Arguments.Add(_directory);
+        Options.Add(_minimumTerm);
+        Options.Add(Force);
+    }
+
+    public override bool AsksCluster(ParseResult parse) => false;
+
+    protected override async Task ChangeAsync(Call call, CancellationToken cancellationToken)
+    {
+        var request = new RecoveryRequest(call.Get(Reason)!) { MinimumTerm = call.Get(_minimumTerm) ?? 0, IsForced = IsForced(call) };
+        if (request.MinimumTerm > TermFloor.Max)
+        {
+            throw CliException.Usage($"--minimum-term: {request.MinimumTerm} is too high; the maximum is {TermFloor.Max}.");
+        }
+
+        var found = await DirectoryExamination.ReadAsync(call.Get(_directory), call.Clock, cancellationToken);
+        Check(found, request);
+        var others = string.Join(", ", found.Voters.Union(found.ProposedVoters ?? []).Where(voter => voter != found.Member));
+        call.Printer.Remark($"The voters are {string.Join(", ", found.Voters)}. Afterwards {found.Member} is the only voter, until you add others.");
+        call.Printer.Remark(
+            $"It continues from entry {Words.Number(found.LastIndex)}",
+            found.LastRecordAt is { } at ? $", whose last audit record is from {Words.Time(at)}" : "",
+            ". Changes that only the others have are lost: possibly the last promotions, approvals and audit records.");
+        if (others.Length > 0)
+        {
+            call.Printer.Remark(Piece.Warning(
+                $"Make sure that the others ({others}) are off and stay off: if they keep running, there are two clusters with two leaders."));
+        }
+
+        var condition = others.Length == 0 ? "" : $", {(request.IsForced ? "even if" : "unless")} the address of {others} accepts connections";
+        var message = $"{found.Member} becomes the only voter at its next start{condition}";
+        if (!call.Get(DryRun))
+        {
+            await ConfirmAsync(call, $"Make {found.Member} the only voter?", cancellationToken);
+            if (RecoveryOrder.Write(found, request) is { } changed)
+            {
+                throw new CliException(ExitCode.Conflict, $"Nothing was done: {changed}.")
+                {
+                    Outcome = OperatorOutcome.Stale,
+                    Next = ["Examine it again before you retry:", $"failover doctor {ShellWords.Quote(found.Directory)}"],
+                };
+            }
+        }
+
+        Print(call, new OperatorResult("", OperatorOutcome.Done, message) { IsDryRun = call.Get(DryRun) });
+        if (!call.Get(DryRun))
+        {
+            call.Printer.Remark($"Start it now. To cancel instead, delete the file {Path.Combine(found.Directory, "recover")}");
+        }
+    }
+
+    private static void Check(DirectoryReport found, RecoveryRequest request)
+    {
+        var problem = found switch
+        {
+            { Condition: DirectoryCondition.InUse } => $"{found.Directory} is in use by process {found.UsedBy}. Stop that process first.",
+            { Condition: DirectoryCondition.Empty } => $"{found.Directory} contains no data to recover from.",
+            { Condition: DirectoryCondition.Usable, IsOnlyVoter: true, IsAbandoned: false } when request.MinimumTerm == 0 =>
+                $"{found.Member} is already the only voter, and needs no recovery. Start it.",
+            { Condition: DirectoryCondition.Usable } => null,
+            { Condition: DirectoryCondition.Refused } => $"{found.Directory} could not be examined: {found.Problem}",
+
+            // The problem already includes the path.
+            { Condition: DirectoryCondition.Unfit } => found.Problem,
+            _ => $"{found.Directory}: {found.Problem?.TrimEnd('.')}.",
+        };
+        if (problem is not null)
+        {
+            throw new CliException(ExitCode.Failed, problem)
+            {
+                Next = [$"To inspect it: failover doctor {ShellWords.Quote(found.Directory)}"],
+            };
+        }
+    }
+}

@@ -1,0 +1,56 @@
+namespace Failover.Cli.Commands;
+
+internal sealed class RejectCommand() : DecisionCommand(
+    "reject",
+    "Rejects a promotion request: its candidate is not proposed again during this vacancy.",
+    ReasonRule.Required,
+    new Example("reject dispatcher --reason 'n2 is about to be replaced'", "Shows the evidence, and asks for confirmation."),
+    new Example("reject dispatcher --request 7 --revision 2 --reason 'wait for n1' --yes", "Rejects that revision only."))
+{
+    // The next request usually opens within milliseconds.
+    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(100);
+
+    protected override void Check(Call call, ElectionStatus election, PromotionRequest request)
+    {
+        var isLast = !request.Evidence.Candidates.Any(candidate =>
+            candidate is { Rank: not null, Excluded: null }
+            && candidate.Session != request.Candidate
+            && election.PassedOver.All(passed => passed.Session != candidate.Session));
+        if (isLast)
+        {
+            call.Printer.Remark(Piece.Bad(
+                $"There is no other candidate. {election.Name} will have no leader until one joins or you promote a member."));
+        }
+    }
+
+    protected override Plan MakePlan(Call call, string election, long request, int revision, string? candidate, string? proposed) =>
+        Plan.ForElection(
+            election,
+            "reject",
+            new CommandBody { Request = request, Revision = revision },
+            $"Reject request {Words.Number(request)}, revision {Words.Number(revision)}" +
+            (proposed is null ? "?" : $": {proposed} is not proposed again during this vacancy of {election}?"));
+
+    protected override async Task TellOutcomeAsync(Call call, Plan plan, CancellationToken cancellationToken)
+    {
+        var started = call.Clock.GetTimestamp();
+        var now = await KnownNames.FindElectionAsync(call, call.Get(Election), cancellationToken);
+        while (now.Leader is null
+            && (now.Request is null || now.Request.Number == plan.Body.Request)
+            && call.Clock.GetElapsedTime(started) < Patience)
+        {
+            await Task.Delay(Pause, call.Clock, cancellationToken);
+            now = await KnownNames.FindElectionAsync(call, now.Name, cancellationToken);
+        }
+
+        if (now.Leader is null)
+        {
+            VacancyView.Print(call.Printer, now, call.Clock);
+        }
+        else
+        {
+            call.Printer.Line(Piece.Strong(now.Name), ": ", ElectionView.Headline(now));
+        }
+    }
+}

@@ -1,0 +1,26 @@
+namespace Failover.Cli.Commands;
+
+internal sealed class ResignCommand : ElectionCommand
+{
+    private readonly Option<long?> _term = Parsers.Number(
+        "--expected-term", "Fail unless the election is in this term. Default: any term.", 1);
+
+    public ResignCommand()
+        : base(
+            "resign",
+            "Makes the leader resign. The election's policy chooses the successor, and may require approval.",
+            ReasonRule.Required,
+            asks: true,
+            new Example("resign dispatcher --reason 'stop the work until the database is back'", "Asks for confirmation first."))
+    {
+        Options.Add(_term);
+    }
+
+    protected override Plan MakePlan(Call call, ElectionStatus election) => MakePlan(call, election.Name) with
+    {
+        Released = election.Leader is null ? [] : [election],
+    };
+
+    protected override Plan MakePlan(Call call, string election) =>
+        Plan.ForElection(election, "resign", new CommandBody { ExpectedTerm = call.Get(_term) }, $"Make the leader of {election} resign?");
+}

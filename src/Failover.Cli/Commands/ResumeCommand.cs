@@ -1,0 +1,14 @@
+namespace Failover.Cli.Commands;
+
+internal sealed class ResumeCommand() : ElectionCommand(
+    "resume",
+    "Resumes a paused election.",
+    ReasonRule.Optional,
+    asks: false,
+    new Example("resume dispatcher", "Allows promotions again."))
+{
+    protected override Plan MakePlan(Call call, ElectionStatus election) => MakePlan(call, election.Name);
+
+    protected override Plan MakePlan(Call call, string election) =>
+        Plan.ForElection(election, "resume", new CommandBody(), $"Resume {election}?");
+}

@@ -1,0 +1,84 @@
+namespace Failover.Cli.Commands;
+
+internal sealed class StatusCommand : CliCommand
+{
+    private readonly Option<bool> _check = new("--check")
+    {
+        Description =
+            $"For monitoring: exit with code {Words.Number(ExitCode.NotSo)} if an election has no leader, " +
+            $"or {Words.Number(ExitCode.Unreachable)} if no queried member is connected to the cluster. " +
+            "With --name, only those elections are checked.",
+    };
+
+    private readonly Option<bool> _checkVoters = new("--check-voters")
+    {
+        Description = $"For monitoring: exit with code {Words.Number(ExitCode.NotSo)} if a voter is down. Can be combined with --check.",
+    };
+
+    private readonly Option<bool> _all = new("--all") { Description = "List every election, partition and member." };
+    private readonly ElectionFilter _filter;
+
+    public StatusCommand()
+        : base(
+            "status",
+            "Shows the totals, the elections with the worst first, the members, and any pending promotion requests.",
+            new Example("status --server http://localhost:8080", "Queries one member."),
+            new Example("status --state vacant --name 'orders*'", "Lists the matching elections that have no leader."),
+            new Example("status --check", "Exits with a non-zero code if an election has no leader."),
+            new Example("status --output json", "Prints JSON, using the servers in FAILOVER_SERVERS."))
+    {
+        _filter = new ElectionFilter(this);
+        Options.Add(_all);
+        Options.Add(_check);
+        Options.Add(_checkVoters);
+    }
+
+    public override async Task RunAsync(Call call, CancellationToken cancellationToken)
+    {
+        var status = await call.GetStatusAsync(cancellationToken);
+        var selected = _filter.IsSet(call) ? _filter.Select(call, status) : null;
+        if (call.IsJson)
+        {
+            call.Printer.Json(status with { Elections = selected ?? status.Elections }, FailoverJson.Default.ClusterStatus);
+        }
+        else
+        {
+            StatusView.Print(call.Printer, status, call.Clock, selected, call.Get(_all));
+        }
+
+        if (call.Get(_check) || call.Get(_checkVoters))
+        {
+            Check(call, status);
+        }
+    }
+
+    private void Check(Call call, ClusterStatus status)
+    {
+        if (status.Voters is not { } voters)
+        {
+            throw new CliException(ExitCode.Unreachable, "The leaders are unknown, because no queried member is connected to the cluster.")
+            {
+                Outcome = OperatorOutcome.Unavailable,
+            };
+        }
+
+        if (call.Get(_check)
+            && _filter.SelectByName(call, status).Where(election => election.Leader is null).ToArray() is [var first, ..] vacant)
+        {
+            var others = vacant.Length == 1 ? "" : $"; also vacant: {Words.Count(vacant.Length - 1, "other election")}";
+            throw new CliException(ExitCode.NotSo, $"{ElectionView.Vacancy(first, call.Clock)}{others}.")
+            {
+                Election = first.Name,
+                Next = [$"See why: failover explain {ShellWords.Quote(first.Name)}"],
+            };
+        }
+
+        if (call.Get(_checkVoters) && VoterText.Warning(voters) is { } warning)
+        {
+            throw new CliException(ExitCode.NotSo, warning)
+            {
+                Next = ["Restart the voter or, if it is lost, replace it: failover members replace --help"],
+            };
+        }
+    }
+}

@@ -1,0 +1,64 @@
+using System.Globalization;
+using System.Text;
+using Failover.Sessions;
+
+namespace Failover.Cli.Formatting;
+
+/// <summary>Formats values for display.</summary>
+internal static class Words
+{
+    public static string Number(long value) => value.ToString(CultureInfo.InvariantCulture);
+
+    /// <summary>Formats a time in UTC, for comparison with logs.</summary>
+    public static string Time(DateTimeOffset at) => at.ToUniversalTime().ToString("yyyy-MM-dd HH:mm:ss'Z'", CultureInfo.InvariantCulture);
+
+    public static string Ago(DateTimeOffset at, TimeProvider clock) =>
+        clock.GetUtcNow() - at < TimeSpan.FromSeconds(1) ? "just now" : $"{Since(at, clock)} ago";
+
+    /// <summary>Formats the time elapsed since then.</summary>
+    public static string Since(DateTimeOffset at, TimeProvider clock) => Coarse(clock.GetUtcNow() - at);
+
+    public static string Milliseconds(double milliseconds) => milliseconds < 10_000
+        ? $"{milliseconds.ToString("0.#", CultureInfo.InvariantCulture)} ms"
+        : Coarse(TimeSpan.FromMilliseconds(Math.Min(milliseconds, 1e14)));
+
+    public static string Session(SessionId? session) => session?.ToString() ?? "-";
+
+    public static string Labels(IReadOnlyDictionary<string, string> labels) => labels.Count == 0
+        ? "-"
+        : string.Join(", ", labels.OrderBy(label => label.Key, StringComparer.Ordinal).Select(label => $"{label.Key}={label.Value}"));
+
+    /// <summary>
+    /// Formats the gap before a term. The log has no duration for a handover, because release and promotion are one entry.
+    /// </summary>
+    public static string VacantBefore(TermRecord term) =>
+        term is { Cause: VacancyCause.HandedOver, VacantMs: 0 } ? "-" : Milliseconds(term.VacantMs);
+
+    public static string Count(long count, string one) => $"{Number(count)} {one}{(count == 1 ? "" : "s")}";
+
+    /// <summary>Converts an enum name to words: <c>CrashConfirmed</c> becomes "crash confirmed".</summary>
+    public static string Of<T>(T value)
+        where T : struct, Enum
+    {
+        var words = new StringBuilder();
+        foreach (var letter in value.ToString())
+        {
+            if (char.IsUpper(letter) && words.Length > 0)
+            {
+                words.Append(' ');
+            }
+
+            words.Append(char.ToLowerInvariant(letter));
+        }
+
+        return words.ToString();
+    }
+
+    private static string Coarse(TimeSpan time) => time switch
+    {
+        { TotalSeconds: < 60 } => $"{Math.Max(0, (int)time.TotalSeconds)}s",
+        { TotalMinutes: < 60 } => $"{time.Minutes}m {time.Seconds}s",
+        { TotalHours: < 24 } => $"{time.Hours}h {time.Minutes}m",
+        _ => $"{(long)time.TotalDays}d {time.Hours}h",
+    };
+}

@@ -1,0 +1,168 @@
+using System.Net;
+using System.Text.Json;
+
+namespace Failover.Cli.Http;
+
+/// <summary>Converts responses into values, or into errors with next steps.</summary>
+internal static class ResponseReader
+{
+    public static T Read<T>(ServerResponse answer, string? key = null)
+        where T : class
+    {
+        if (!answer.IsDone)
+        {
+            throw Refusal(answer, key);
+        }
+
+        return TryRead<T>(answer.Body) ?? throw NotUnderstood(answer.Server, "in a format that this version supports", key);
+    }
+
+    public static CliException NotUnderstood(ServerAddress server, string expected, string? key = null) =>
+        new(ExitCode.Failed, $"Unexpected response from {server}: it is not {expected}.")
+        {
+            Key = key,
+            Next =
+            [
+                "Check that the URL includes the path of the management API. The default path is /failover.",
+                "If the server is newer than this CLI, upgrade it: dotnet tool update Failover.Cli",
+            ],
+        };
+
+    /// <summary>Converts a failed result that arrived with status 200, which violates the API contract.</summary>
+    public static CliException Refusal(OperatorResult result) => new(ExitCode.Of(result.Outcome), Sentence(result.Message))
+    {
+        Outcome = result.Outcome,
+        Field = result.Field,
+        Key = result.Key,
+        Election = result.Election,
+        Term = result.Term,
+        Request = result.Request,
+    };
+
+    public static CliException Refusal(ServerResponse answer, string? key)
+    {
+        var problem = TryRead<Problem>(answer.Body) ?? new Problem();
+        var outcome =
+            Enum.TryParse<OperatorOutcome>(problem.Outcome, out var parsed) && Enum.IsDefined(parsed) ? parsed : OutcomeOf(answer.Status);
+        var message = problem.Detail ?? problem.Title
+            ?? (IsStrangers(answer) ? $"No member responded: {answer.Server} returned {Describe(answer)}"
+                : $"{answer.Server} returned {(int)answer.Status} {answer.Status}");
+        return new CliException(outcome is { } known ? ExitCode.Of(known) : ExitCode.Failed, Sentence(message))
+        {
+            Outcome = outcome,
+            Field = problem.Field,
+            Key = problem.Key ?? key,
+            Election = problem.Election,
+            Term = problem.Term ?? 0,
+            Request = problem.Request ?? 0,
+            Next = problem.Detail?.StartsWith("the token was rejected", StringComparison.Ordinal) == true
+                ? ["Check the token in --token, FAILOVER_TOKEN or the saved context."]
+                : NextOf(answer, isOurs: problem.Outcome is not null || problem.Detail is not null),
+        };
+    }
+
+    public static CliException Unreachable(Attempts attempts, string? key)
+    {
+        const string ShowMembers = "To see which members are connected, run: failover status";
+        if (key is not null && attempts.MayHaveActed)
+        {
+            return new CliException(ExitCode.Unreachable, "The command was sent but not confirmed. It may have been done, or may still be.")
+            {
+                Outcome = OperatorOutcome.Unknown,
+                Key = key,
+                Next = attempts.IsUnavailable ? [.. attempts.DescribeUncertain(), ShowMembers] : attempts.DescribeUncertain(),
+            };
+        }
+
+        (string Message, IEnumerable<string> Advice) failure = attempts switch
+        {
+            { Heard: true, HeardOnlyStrangers: true } =>
+                ("The response came from something other than a member.", AdviceOnProxies(attempts.Servers)),
+            { IsUnavailable: true } => ("No member could process the request.", [ShowMembers]),
+            _ => ("No member could be reached.", [AdviceOnServers(attempts.Servers)]),
+        };
+        return new CliException(ExitCode.Unreachable, failure.Message)
+        {
+            Outcome = OperatorOutcome.Unavailable,
+            Key = key,
+            Next = [.. attempts.Describe(), .. failure.Advice],
+        };
+    }
+
+    public static string Describe(ServerResponse answer) =>
+        TryRead<Problem>(answer.Body) is { } problem && (problem.Detail ?? problem.Title) is { } text
+            ? $"{(int)answer.Status}, {text}"
+            : $"{(int)answer.Status} {answer.Status}{(!IsStrangers(answer) ? ""
+                : answer.Proxy is { } proxy ? $", probably from the proxy {proxy.GetLeftPart(UriPartial.Authority)}"
+                : ", probably not from a member")}";
+
+    /// <summary>
+    /// Whether the response probably came from something other than a member, such as a proxy. Members return problem details, although an
+    /// application's authentication may return an empty body.
+    /// </summary>
+    public static bool IsStrangers(ServerResponse answer) =>
+        TryRead<Problem>(answer.Body) is not { } problem
+            ? answer.Body.Length > 0 || answer.Proxy is not null
+            : problem is { Detail: null, Title: null, Outcome: null } && answer.Proxy is not null;
+
+    public static string Describe(Exception error)
+    {
+        var innermost = error;
+        while (innermost.InnerException is { } inner)
+        {
+            innermost = inner;
+        }
+
+        return error.Message.Contains(innermost.Message, StringComparison.Ordinal)
+            ? error.Message
+            : $"{error.Message.TrimEnd('.')}: {innermost.Message}";
+    }
+
+    private static OperatorOutcome? OutcomeOf(HttpStatusCode status) => status switch
+    {
+        HttpStatusCode.BadRequest => OperatorOutcome.Invalid,
+        HttpStatusCode.NotFound => OperatorOutcome.NotFound,
+        HttpStatusCode.Conflict => OperatorOutcome.Conflict,
+        HttpStatusCode.PreconditionFailed => OperatorOutcome.Stale,
+        _ => null,
+    };
+
+    private static string AdviceOnServers(IEnumerable<ServerAddress> servers) => servers.Any(server => server.IsDefault)
+        ? "This is the default address. Specify members with --server or FAILOVER_SERVERS, " +
+            "or save them: failover context add NAME --server URL"
+        : "Check the addresses, add members with --server or FAILOVER_SERVERS, or allow more time with --timeout.";
+
+    private static IEnumerable<string> AdviceOnProxies(IEnumerable<ServerAddress> servers) =>
+        servers.FirstOrDefault(server => OutsideProxy.OfSystem.GetProxy(server.Root) is not null) is { } behind
+            ? [$"To bypass the proxy for members in your network, add {behind.Root.Host} to the variable NO_PROXY."]
+            : [];
+
+    private static string[] NextOf(ServerResponse answer, bool isOurs) => answer.Status switch
+    {
+        _ when !isOurs && answer.Proxy is not null => [.. AdviceOnProxies([answer.Server])],
+        HttpStatusCode.NotFound when !isOurs && answer.Server.IsDefault => [AdviceOnServers([answer.Server])],
+        HttpStatusCode.Unauthorized => ["Authenticate with --token or FAILOVER_TOKEN, or with --cert and --key."],
+        HttpStatusCode.Forbidden when !isOurs =>
+        ["You may lack the required role. If the application has no authentication configured, it rejects all commands."],
+        HttpStatusCode.NotFound when !isOurs =>
+        [$"{answer.Server} has no such endpoint. Check the path; the default is /failover."],
+        _ when answer.Location is { } location =>
+        [$"The server redirects to {location}. Redirects are not followed, to protect your token; use that URL if you trust it."],
+        _ => [],
+    };
+
+    private static T? TryRead<T>(byte[] body)
+        where T : class
+    {
+        try
+        {
+            return ContractJson.Read<T>(body);
+        }
+        catch (Exception error) when (error is JsonException or NotSupportedException)
+        {
+            return null;
+        }
+    }
+
+    private static string Sentence(string message) => message.EndsWith('.') || message.EndsWith('?') ? message : message + ".";
+}

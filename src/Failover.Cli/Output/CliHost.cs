@@ -1,0 +1,86 @@
+using Microsoft.Win32.SafeHandles;
+
+namespace Failover.Cli.Output;
+
+/// <summary>The CLI's environment (console, variables, clock and HTTP), which tests replace.</summary>
+internal sealed record CliHost
+{
+    private const int StandardOutput = 1;
+    private const int UsualWidth = 120;
+    private const int LeastWidth = 40;
+
+    public required TextWriter Out { get; init; }
+
+    /// <summary>Flushes buffered output. Returns false if the reader has closed the pipe.</summary>
+    public Func<bool> DeliverOut { get; init; } = () => true;
+
+    public required TextWriter Error { get; init; }
+
+    public required TextReader In { get; init; }
+
+    /// <summary>Whether standard output is a terminal.</summary>
+    public required bool IsOutTerminal { get; init; }
+
+    public required bool IsErrorTerminal { get; init; }
+
+    public required bool IsInTerminal { get; init; }
+
+    /// <summary>Whether a user can see both the details and the prompt, and can respond.</summary>
+    public bool CanAsk => IsInTerminal && IsOutTerminal && IsErrorTerminal;
+
+    /// <summary>Measures the terminal width, which can change during a long-running command.</summary>
+    public Func<int> MeasureWidth { get; init; } = () => UsualWidth;
+
+    /// <summary>The width of the terminal, in characters.</summary>
+    public int Width => Math.Max(MeasureWidth(), LeastWidth);
+
+    /// <summary>Reads an environment variable.</summary>
+    public required Func<string, string?> Variable { get; init; }
+
+    public required TimeProvider Clock { get; init; }
+
+    /// <summary>Creates the HTTP handler.</summary>
+    public Func<HandlerSettings, HttpMessageHandler> CreateHandler { get; init; } = HandlerFactory.Create;
+
+    /// <summary>Also reports the error that ends the command where a service manager shows it.</summary>
+    public Action<string> ReportToService { get; init; } = _ => { };
+
+    /// <summary>Creates the host for the current process.</summary>
+    public static CliHost OfProcess()
+    {
+        var pipe = OpenPipe();
+        return new()
+        {
+            Out = pipe ?? Console.Out,
+            DeliverOut = pipe is null ? () => true : pipe.Deliver,
+            Error = Console.Error,
+            In = Console.In,
+            IsOutTerminal = !Console.IsOutputRedirected,
+            IsErrorTerminal = !Console.IsErrorRedirected,
+            IsInTerminal = !Console.IsInputRedirected,
+            MeasureWidth = () => Console.IsOutputRedirected && Console.IsErrorRedirected ? UsualWidth : Console.WindowWidth,
+            Variable = Environment.GetEnvironmentVariable,
+            Clock = TimeProvider.System,
+        };
+    }
+
+    /// <summary>
+    /// Opens standard output if it is a pipe. On Unix, the console stream ignores a broken pipe, so a streaming command would never exit.
+    /// </summary>
+    private static PipedOutput? OpenPipe()
+    {
+        if (!Console.IsOutputRedirected)
+        {
+            return null;
+        }
+
+        if (OperatingSystem.IsWindows())
+        {
+            return new PipedOutput(Console.OpenStandardOutput());
+        }
+
+        // Use the console stream for a file: standard error may share it, and a FileStream would overwrite that output.
+        var stream = new FileStream(new SafeFileHandle(StandardOutput, ownsHandle: false), FileAccess.Write, bufferSize: 0);
+        return stream.CanSeek ? null : new PipedOutput(stream);
+    }
+}

@@ -1,0 +1,201 @@
+using System.Security.Cryptography;
+using System.Security.Cryptography.X509Certificates;
+
+namespace Failover.Cli.Tests.Commands;
+
+/// <summary>Certificates for a first cluster.</summary>
+public sealed class CertsTests : IDisposable
+{
+    private readonly string _folder = Directory.CreateTempSubdirectory("failover-certs-").FullName;
+
+    public void Dispose() => Directory.Delete(_folder, recursive: true);
+
+    [Fact]
+    public async Task Each_member_gets_a_certificate_that_names_it_and_a_key_that_is_its_own()
+    {
+        var tool = new Tool { Clock = TimeProvider.System };
+        Assert.Equal(0, await tool.RunAsync("certs", "n1=shop1.example:7101", "n2=10.0.0.2:7101", "n3", "--out", _folder, "--cluster-id", "shop"));
+
+        Assert.Contains("\"Certificate\": \"n1.crt\"", tool.Out.Text, StringComparison.Ordinal);
+        Assert.True(Load("n1").MatchesHostname("shop1.example"));
+        Assert.True(Load("n2").MatchesHostname("10.0.0.2"));
+        foreach (var name in (string[])["n1", "n2", "n3"])
+        {
+            using var certificate = Load(name);
+            Assert.True(IsVouchedFor(certificate));
+            Assert.Contains($"failover://shop/{name}", certificate.Extensions["2.5.29.17"]!.Format(multiLine: false), StringComparison.Ordinal);
+            if (!OperatingSystem.IsWindows())
+            {
+                Assert.Equal(UnixFileMode.UserRead | UnixFileMode.UserWrite, File.GetUnixFileMode(Path.Combine(_folder, $"{name}.key")));
+            }
+        }
+    }
+
+    [Fact]
+    public async Task Members_without_a_vote_share_one_that_names_no_member()
+    {
+        var tool = new Tool { Clock = TimeProvider.System };
+        Assert.Equal(0, await tool.RunAsync("certs", "--joined", "--out", _folder, "--cluster-id", "shop"));
+
+        using var certificate = Load("joined");
+        Assert.True(IsVouchedFor(certificate));
+        Assert.Contains("failover://shop/~joined", certificate.Extensions["2.5.29.17"]!.Format(multiLine: false), StringComparison.Ordinal);
+        Assert.Contains("\"Certificate\": \"joined.crt\"", tool.Out.Text, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("specify the members")]
+    [InlineData("would overwrite", "joined", "--joined")]
+    public async Task Certificates_for_nobody_or_for_two_under_one_name_are_refused(string problem, params string[] members)
+    {
+        var tool = new Tool { Clock = TimeProvider.System };
+
+        Assert.Equal(2, await tool.RunAsync(["certs", .. members, "--out", _folder]));
+
+        Assert.Contains(problem, tool.Error.Text, StringComparison.Ordinal);
+        Assert.Empty(Directory.GetFiles(_folder));
+    }
+
+    [Fact]
+    public async Task A_later_run_renews_with_the_same_authority()
+    {
+        Assert.Equal(0, await new Tool { Clock = TimeProvider.System }.RunAsync("certs", "n1", "--out", _folder));
+        var authority = await File.ReadAllTextAsync(Path.Combine(_folder, "ca.crt"), TestContext.Current.CancellationToken);
+        using var before = Load("n1");
+
+        Assert.Equal(0, await new Tool { Clock = TimeProvider.System }.RunAsync("certs", "n1", "n4", "--out", _folder, "--days", "30"));
+
+        using var after = Load("n1");
+        Assert.NotEqual(before.Thumbprint, after.Thumbprint);
+        Assert.True(IsVouchedFor(after));
+        Assert.Equal(authority, await File.ReadAllTextAsync(Path.Combine(_folder, "ca.crt"), TestContext.Current.CancellationToken));
+    }
+
+    [Theory]
+    [InlineData("n 1")]
+    [InlineData("n1=")]
+    [InlineData("../n1")]
+    public async Task What_is_not_a_member_is_refused_before_anything_is_written(string member)
+    {
+        var tool = new Tool { Clock = TimeProvider.System };
+
+        Assert.Equal(2, await tool.RunAsync("certs", member, "--out", _folder));
+
+        Assert.Contains("is not a member", tool.Error.Text, StringComparison.Ordinal);
+        Assert.Empty(Directory.GetFiles(_folder));
+    }
+
+    [Fact]
+    public async Task An_authority_without_its_key_is_not_replaced()
+    {
+        Assert.Equal(0, await new Tool { Clock = TimeProvider.System }.RunAsync("certs", "n1", "--out", _folder));
+        File.Delete(Path.Combine(_folder, "ca.key"));
+        var tool = new Tool { Clock = TimeProvider.System };
+
+        Assert.Equal(2, await tool.RunAsync("certs", "n2", "--out", _folder));
+
+        Assert.Contains("ca.crt without ca.key", tool.Error.Text, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("rsa-pkcs1")]
+    [InlineData("rsa-pkcs8")]
+    [InlineData("ec-sec1")]
+    [InlineData("ec-p384")]
+    public async Task An_authority_that_another_tool_made_a_minute_ago_issues_certificates(string kind)
+    {
+        using var key = WriteAuthority(kind, TimeSpan.FromMinutes(-1));
+
+        Assert.Equal(0, await Run("n1", "--out", _folder, "--cluster-id", "a..b"));
+
+        using var certificate = Load("n1");
+        Assert.True(IsVouchedFor(certificate));
+        Assert.Contains("failover://a..b/n1", certificate.Extensions["2.5.29.17"]!.Format(multiLine: false), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Two_authorities_differ_in_their_names_and_say_which_key_has_signed()
+    {
+        Assert.Equal(0, await Run("n1", "--out", Path.Combine(_folder, "old")));
+        Assert.Equal(0, await Run("n1", "--out", Path.Combine(_folder, "new")));
+
+        var (old, next) = (LoadFrom("old", "ca.crt"), LoadFrom("new", "ca.crt"));
+        Assert.NotEqual(old.Subject, next.Subject);
+        Assert.Equal(
+            old.Extensions.OfType<X509SubjectKeyIdentifierExtension>().Single().SubjectKeyIdentifierBytes.ToArray(),
+            LoadFrom("old", "n1.crt").Extensions.OfType<X509AuthorityKeyIdentifierExtension>().Single().KeyIdentifier!.Value.ToArray());
+    }
+
+    [Theory]
+    [InlineData("encrypted", "ca.key is encrypted.")]
+    [InlineData("no-authority", "Members would reject certificates issued by")]
+    [InlineData("expired", "has expired")]
+    [InlineData("other-key", "this key does not match the certificate")]
+    [InlineData("text", "contains no certificate in PEM format")]
+    public async Task An_authority_that_cannot_issue_certificates_is_told_in_a_sentence(string kind, string message)
+    {
+        using var key = WriteAuthority(kind, kind == "expired" ? TimeSpan.FromDays(-3) : TimeSpan.FromMinutes(-1));
+        var tool = new Tool { Clock = TimeProvider.System };
+
+        Assert.Equal(2, await tool.RunAsync("certs", "n1", "--out", _folder));
+
+        Assert.Contains(message, tool.Error.Text.ReplaceLineEndings(" "), StringComparison.Ordinal);
+        Assert.False(File.Exists(Path.Combine(_folder, "n1.crt")));
+    }
+
+    [Theory]
+    [InlineData("<members>: the files of a member 'ca'", "CA=host")]
+    [InlineData("--cluster-id: 'a b' is not valid", "n1", "--cluster-id", "a b")]
+    public async Task What_would_make_useless_files_is_refused(string message, params string[] arguments)
+    {
+        var tool = new Tool { Clock = TimeProvider.System };
+
+        Assert.Equal(2, await tool.RunAsync(["certs", "--out", _folder, .. arguments]));
+
+        Assert.Contains(message, tool.Error.Text, StringComparison.Ordinal);
+        Assert.Empty(Directory.GetFiles(_folder));
+    }
+
+    private static Task<int> Run(params string[] arguments) =>
+        new Tool { Clock = TimeProvider.System }.RunAsync(["certs", .. arguments]);
+
+    /// <summary>Writes an authority as other tools do: with no more than the least extensions.</summary>
+    private AsymmetricAlgorithm WriteAuthority(string kind, TimeSpan since)
+    {
+        var begin = TimeProvider.System.GetUtcNow() + since;
+        AsymmetricAlgorithm key = kind.StartsWith("rsa", StringComparison.Ordinal)
+            ? RSA.Create(2048)
+            : ECDsa.Create(kind == "ec-p384" ? ECCurve.NamedCurves.nistP384 : ECCurve.NamedCurves.nistP256);
+        var request = key is RSA rsa
+            ? new CertificateRequest("CN=Company", rsa, HashAlgorithmName.SHA256, RSASignaturePadding.Pkcs1)
+            : new CertificateRequest("CN=Company", (ECDsa)key, HashAlgorithmName.SHA256);
+        request.CertificateExtensions.Add(new X509BasicConstraintsExtension(kind != "no-authority", false, 0, critical: true));
+        using var certificate = request.CreateSelfSigned(begin, begin.AddDays(2));
+        using var other = ECDsa.Create(ECCurve.NamedCurves.nistP256);
+        File.WriteAllText(Path.Combine(_folder, "ca.crt"), kind == "text" ? "none" : certificate.ExportCertificatePem());
+        File.WriteAllText(Path.Combine(_folder, "ca.key"), kind switch
+        {
+            "rsa-pkcs1" => ((RSA)key).ExportRSAPrivateKeyPem(),
+            "ec-sec1" => ((ECDsa)key).ExportECPrivateKeyPem(),
+            "encrypted" => key.ExportEncryptedPkcs8PrivateKeyPem("x", new PbeParameters(PbeEncryptionAlgorithm.Aes256Cbc, HashAlgorithmName.SHA256, 1000)),
+            "other-key" => other.ExportPkcs8PrivateKeyPem(),
+            _ => key.ExportPkcs8PrivateKeyPem(),
+        });
+        return key;
+    }
+
+    private X509Certificate2 LoadFrom(string folder, string file) =>
+        X509CertificateLoader.LoadCertificateFromFile(Path.Combine(_folder, folder, file));
+
+    private X509Certificate2 Load(string name) =>
+        X509Certificate2.CreateFromPemFile(Path.Combine(_folder, $"{name}.crt"), Path.Combine(_folder, $"{name}.key"));
+
+    private bool IsVouchedFor(X509Certificate2 certificate)
+    {
+        using var chain = new X509Chain();
+        chain.ChainPolicy.TrustMode = X509ChainTrustMode.CustomRootTrust;
+        chain.ChainPolicy.RevocationMode = X509RevocationMode.NoCheck;
+        chain.ChainPolicy.CustomTrustStore.ImportFromPemFile(Path.Combine(_folder, "ca.crt"));
+        return chain.Build(certificate);
+    }
+}

@@ -1,0 +1,155 @@
+using System.IO.Compression;
+using System.Text.Json;
+
+namespace Failover.Cli.Tests.Commands;
+
+/// <summary>Data directories, looked at and marked without their members: those that a release wrote.</summary>
+public sealed class DirectoryTests : IDisposable
+{
+    private readonly string _root = Directory.CreateTempSubdirectory("failover-directories-").FullName;
+
+    public DirectoryTests() => ZipFile.ExtractToDirectory(Path.Combine(AppContext.BaseDirectory, "Fixtures", "released-79e273c.zip"), _root);
+
+    private string First => Path.Combine(_root, "n1");
+
+    private string Order => Path.Combine(First, "recover");
+
+    public void Dispose() => Directory.Delete(_root, recursive: true);
+
+    [Fact]
+    public async Task A_directory_is_described_with_the_line_to_type()
+    {
+        var tool = new Tool();
+
+        Assert.Equal(0, await tool.RunAsync("doctor", First));
+
+        Assert.Contains($"{First}: usable; its member can start.", tool.Out.Text, StringComparison.Ordinal);
+        Assert.Contains("voters     n1, n2, n3", tool.Out.Text, StringComparison.Ordinal);
+        Assert.Matches(@"billing +n1 +1 .*paused by ann: stocktaking", tool.Out.Text);
+        Assert.Contains($"failover recover {First} --reason TEXT", tool.Out.Text, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Of_several_the_one_that_goes_furthest_is_named()
+    {
+        var tool = new Tool();
+        Assert.Equal(0, await tool.RunAsync("doctor", First, Path.Combine(_root, "n2"), Path.Combine(_root, "n3"), "-o", "json"));
+        using var found = JsonDocument.Parse(tool.Out.Text);
+        var furthest = found.RootElement.EnumerateArray().MaxBy(one =>
+            (one.GetProperty("list").GetInt64(), one.GetProperty("lastRaftTerm").GetInt64(), one.GetProperty("lastIndex").GetInt64()));
+
+        tool = new Tool();
+        Assert.Equal(0, await tool.RunAsync("doctor", First, Path.Combine(_root, "n2"), Path.Combine(_root, "n3")));
+        Assert.Contains($"{furthest.GetProperty("member")} has the most up-to-date log:", tool.Out.Text, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task What_no_member_can_use_sets_the_exit_code()
+    {
+        File.Delete(Path.Combine(First, "progress"));
+        var tool = new Tool();
+
+        Assert.Equal(1, await tool.RunAsync("doctor", First, Path.Combine(_root, "n2")));
+
+        Assert.Contains($"{First}: unusable; its member will fail to start.", tool.Out.Text, StringComparison.Ordinal);
+        Assert.Contains("failover members replace n1 n1 --reason TEXT", tool.Out.Text, StringComparison.Ordinal);
+        Assert.Contains(Path.Combine(First, "progress"), tool.Out.Text, StringComparison.Ordinal);
+        Assert.Contains("1 of 2 directories cannot be used.", tool.Error.Text, StringComparison.Ordinal);
+        Assert.Equal(1, await new Tool().RunAsync("recover", First, "--reason", "fire", "--yes"));
+        Assert.False(File.Exists(Order));
+    }
+
+    [Theory]
+    [InlineData("TMPDIR", "missing", "Set TMPDIR to a writable local directory")]
+    [InlineData("DOTNET_SYSTEM_IO_DISABLEFILELOCKING", "1", "DOTNET_SYSTEM_IO_DISABLEFILELOCKING turns locks off")]
+    public async Task A_problem_in_the_environment_is_named_and_does_not_condemn_the_directory(string variable, string value, string fix)
+    {
+        var (exitCode, output) = await ToolProcess.RunAsync(
+            $"cd '{_root}'; failover doctor n1; failover recover n1 --reason fire --yes", (variable, value));
+
+        Assert.Equal(1, exitCode);
+        Assert.Equal(2, output.Split('\n').Count(line => line.Contains(fix, StringComparison.Ordinal)));
+        Assert.DoesNotContain("This directory is unusable", output, StringComparison.Ordinal);
+        Assert.DoesNotContain("members replace", output, StringComparison.Ordinal);
+        Assert.False(File.Exists(Order));
+    }
+
+    [Theory]
+    [InlineData("n1")]
+    [InlineData("n1/raft")]
+    public async Task A_link_is_followed_or_named_as_the_obstacle(string linked)
+    {
+        Assert.SkipWhen(OperatingSystem.IsWindows(), "creating a link needs a privilege");
+        var (link, target) = (Path.Combine(_root, linked), Path.Combine(_root, "private"));
+        Directory.Move(link, target);
+        Directory.CreateSymbolicLink(link, target);
+        Assert.Equal(0, await new Tool().RunAsync("doctor", First));
+        Assert.Equal(0, await new Tool().RunAsync("recover", First, "--reason", "fire", "--dry-run"));
+
+        Directory.Move(target, Path.Combine(_root, "unmounted"));
+        var tool = new Tool();
+        Assert.Equal(1, await tool.RunAsync("doctor", First));
+
+        Assert.Contains($"could not be examined: {link} is a link to {target}", tool.Out.Text, StringComparison.Ordinal);
+        Assert.Contains("This does not indicate damage.", tool.Error.Text, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_text_in_the_directory_stays_a_text()
+    {
+        await File.WriteAllTextAsync(Order, "fire\u001b[2J", TestContext.Current.CancellationToken);
+        var tool = new Tool();
+
+        Assert.Equal(0, await tool.RunAsync("doctor", First));
+
+        Assert.Contains("becomes the only voter at its next start. Reason: fire\\u{1b}[2J.", tool.Out.Text, StringComparison.Ordinal);
+        Assert.DoesNotContain("failover recover", tool.Out.Text, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("y", 0, true)]
+    [InlineData("n", 1, false)]
+    public async Task A_recovery_is_ordered_once_a_person_has_read_what_it_costs(string answer, int exitCode, bool isOrdered)
+    {
+        var tool = new Tool { Answer = answer };
+
+        Assert.Equal(exitCode, await tool.RunAsync("recover", First, "--reason", "both other sites burnt down"));
+
+        Assert.Contains("Make sure that the others (n2, n3) are off and stay off", tool.Error.Text, StringComparison.Ordinal);
+        Assert.Contains("Make n1 the only voter? [y/N]", tool.Error.Text, StringComparison.Ordinal);
+        Assert.Equal(isOrdered, File.Exists(Order));
+        if (isOrdered)
+        {
+            Assert.Equal("both other sites burnt down\n", await File.ReadAllTextAsync(Order, TestContext.Current.CancellationToken));
+        }
+    }
+
+    [Fact]
+    public async Task The_override_and_the_minimum_term_reach_the_member()
+    {
+        Assert.Equal(2, await new Tool().RunAsync("recover", First, "--reason", "fire", "--yes", "--minimum-term", $"{1L << 53}"));
+        Assert.Equal(0, await new Tool().RunAsync("recover", First, "--reason", "fire", "--yes", "--force", "--minimum-term", "5000"));
+
+        Assert.Equal("fire\nminimum-term: 5000\nforce: true\n", await File.ReadAllTextAsync(Order, TestContext.Current.CancellationToken));
+    }
+
+    [Fact]
+    public async Task A_recovery_is_refused_where_nobody_decided_or_a_process_runs()
+    {
+        Assert.Equal(2, await new Tool().RunAsync("recover", First, "--yes"));
+        Assert.Equal(2, await new Tool().RunAsync("recover", First, "--reason", "fire"));
+        var tool = new Tool();
+        Assert.Equal(0, await tool.RunAsync("recover", First, "--reason", "fire", "--dry-run"));
+        Assert.Contains("Would be done: n1 becomes the only voter at its next start", tool.Out.Text, StringComparison.Ordinal);
+
+        await using (new FileStream(Path.Combine(First, "lock"), FileMode.Open, FileAccess.ReadWrite, FileShare.None))
+        {
+            tool = new Tool();
+            Assert.Equal(1, await tool.RunAsync("recover", First, "--reason", "fire", "--yes"));
+            Assert.Contains("Stop that process first.", tool.Error.Text, StringComparison.Ordinal);
+            Assert.Equal(0, await new Tool().RunAsync("doctor", First));
+        }
+
+        Assert.False(File.Exists(Order));
+    }
+}

@@ -1,0 +1,147 @@
+using System.Text.Json.Nodes;
+using Failover.Sessions;
+
+namespace Failover.Cli.Tests.Commands;
+
+/// <summary>1,000 elections, 16 partitions and 30 members. Voter n1 is down, and its 50 elections await approval.</summary>
+public sealed class ManyElectionsTests
+{
+    private static readonly ClusterStatus Status = new FakeCluster().Status with
+    {
+        Members = [.. new FakeCluster().Members, .. Enumerable.Range(1, 27).Select(Worker)],
+        Elections = [.. Enumerable.Range(1, 1_000).Select(Election), .. new PartitionSet("orders", 16).Partitions.Select(Partition)],
+    };
+
+    [Fact]
+    public async Task The_status_gives_totals_and_then_the_worst_elections()
+    {
+        var (exitCode, tool) = await RunAsync("status");
+
+        var lines = tool.Out.Text.Split('\n');
+        Assert.Equal(0, exitCode);
+        Assert.Equal(
+            [
+                "Elections: 966 of 1016 led, 50 awaiting approval",
+                "Members: 2 of 3 voters up, no more may fail; 27 non-voting",
+                "Voter n1 is down. No more voters may fail: the next failure stops the cluster.",
+            ],
+            lines[1..4]);
+        Assert.StartsWith("job-0951", lines[6], StringComparison.Ordinal);
+        Assert.Contains("… and 996 more elections.", tool.Out.Text, StringComparison.Ordinal);
+        Assert.InRange(lines.Length, 1, 60);
+    }
+
+    [Fact]
+    public async Task A_partition_set_is_one_row_until_it_is_named()
+    {
+        var onlyPartitions = Status with { Elections = [.. Status.Elections.Skip(1_000)] };
+
+        Assert.Matches(@"(?m)^orders\.\* +16 of 16 led .* n2 8, n3 8 *$", (await RunAsync("status", onlyPartitions)).Tool.Out.Text);
+        Assert.Matches(@"(?m)^orders\.9 .*\norders\.10 ", (await RunAsync("status --name ORDERS")).Tool.Out.Text);
+    }
+
+    [Fact]
+    public async Task A_command_for_one_election_names_the_partitions_of_a_set()
+    {
+        await using var member = await StartAsync(Status);
+        member.Always("GET elections", Reply.Json(Status.Elections, FailoverJson.Default.IReadOnlyListElectionStatus));
+        var tool = new Tool(member);
+
+        Assert.NotEqual(0, await tool.RunAsync("explain", "orders"));
+
+        Assert.Contains("orders.0 to orders.15", tool.Error.Text, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("--state vacant", 50)]
+    [InlineData("--state Awaiting-Approval --name job-099?", 10)]
+    [InlineData("--state led --member N3", 8)]
+    [InlineData("--member n1", 50)]
+    [InlineData("--name job-0001,job-0002 --name orders", 18)]
+    [InlineData("--state paused", 0)]
+    public async Task Filters_select_the_same_elections_in_both_formats(string filter, int count)
+    {
+        Assert.Contains($"matches {count} of 1016", (await RunAsync($"status {filter}")).Tool.Out.Text, StringComparison.Ordinal);
+        Assert.Equal(count, JsonNode.Parse((await RunAsync($"status {filter} -o json")).Tool.Out.Text)!["elections"]!.AsArray().Count);
+    }
+
+    [Theory]
+    [InlineData("status --check", 5, "job-0951 has had no leader")]
+    [InlineData("status --check --state led", 5, "job-0951 has had no leader")]
+    [InlineData("status --check --name orders", 0, "")]
+    [InlineData("status --check --check-voters --name orders", 5, "Voter n1 is down.")]
+    [InlineData("status --check --name ordres", 1, "Did you mean orders?")]
+    [InlineData("status --member nobody", 1, "There is no member 'nobody'.")]
+    [InlineData("approve job-0951 --all --yes", 2, "cannot be combined")]
+    [InlineData("approve --requests 7 --yes", 2, "use number:revision")]
+    [InlineData("approve --all", 2, "--yes")]
+    public async Task The_exit_code_states_the_result(string line, int expected, string message)
+    {
+        var (exitCode, tool) = await RunAsync(line);
+
+        Assert.Equal(expected, exitCode);
+        Assert.Contains(message, tool.Error.Text, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Each_approval_is_bound_to_the_revision_shown_and_a_stale_one_does_not_stop_the_others()
+    {
+        await using var member = await StartAsync(Status);
+        member.Always("POST elections/job-0960/approve", Reply.Problem(412, OperatorOutcome.Stale, "request 960 has changed"));
+        var tool = new Tool(member) { Answer = "y" };
+
+        Assert.Equal(4, await tool.RunAsync("approve", "--all"));
+
+        Assert.Contains("Approve 50 requests, each at the revision shown?", tool.Error.Text, StringComparison.Ordinal);
+        Assert.Equal(
+            Enumerable.Range(951, 50).Select(number => (number, 1 + (number % 3))),
+            member.Acts.Select(act => ((int)act.Json["request"]!, (int)act.Json["revision"]!)));
+        Assert.Equal(50, member.Acts.DistinctBy(act => act.Key).Count());
+        Assert.Contains("Not approved: job-0960: request 960 has changed.", tool.Out.Text, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Declining_sends_nothing()
+    {
+        await using var member = await StartAsync(Status);
+
+        Assert.Equal(1, await new Tool(member) { Answer = "n" }.RunAsync("approve", "--member", "n1"));
+
+        Assert.Empty(member.Acts);
+    }
+
+    [Fact]
+    public async Task A_script_approves_only_the_revisions_that_it_names()
+    {
+        await using var member = await StartAsync(Status);
+        var tool = new Tool(member);
+
+        Assert.Equal(4, await tool.RunAsync("approve", "--requests", "951:1, 952:1,5:1", "--yes", "-o", "json"));
+
+        Assert.EndsWith("/job-0951/approve", Assert.Single(member.Acts).Path, StringComparison.Ordinal);
+        Assert.Equal(["Stale", "Conflict", "Done"], JsonNode.Parse(tool.Out.Text)!.AsArray().Select(report => (string?)report!["outcome"]));
+    }
+
+    private static async Task<FakeMember> StartAsync(ClusterStatus status) =>
+        (await FakeMember.StartAsync()).Always("GET status", Reply.Json(status, FailoverJson.Default.ClusterStatus));
+
+    private static async Task<(int ExitCode, Tool Tool)> RunAsync(string line, ClusterStatus? status = null)
+    {
+        await using var member = await StartAsync(status ?? Status);
+        var tool = new Tool(member);
+        return (await tool.RunAsync(line.Split(' ')), tool);
+    }
+
+    private static MemberStatus Worker(int number) =>
+        new() { Name = $"w{number}", ClusterAddress = "", IsJoined = true, Session = new SessionId($"w{number}", 1) };
+
+    private static ElectionStatus Election(int number)
+    {
+        var name = $"job-{number:0000}";
+        var election = number <= 950 ? FakeCluster.Led("n2", 5) : FakeCluster.Vacant(1 + (number % 3), number);
+        return election with { Name = name, Request = election.Request is { } open ? open with { Election = name } : null };
+    }
+
+    private static ElectionStatus Partition(PartitionInfo partition) =>
+        FakeCluster.Led(partition.Index % 2 == 0 ? "n2" : "n3", 1) with { Name = partition.Election, Partition = partition };
+}

@@ -1,0 +1,95 @@
+using System.Text.Json;
+
+namespace Failover.Cli.Tests.Commands;
+
+/// <summary>What scripts and monitoring ask: <c>status --check</c>, <c>wait</c> and <c>health</c>.</summary>
+public sealed class MonitoringTests
+{
+    [Fact]
+    public async Task A_check_fails_while_nobody_leads_and_the_status_alone_does_not()
+    {
+        var cluster = new FakeCluster();
+        await using var member = await FakeMember.StartAsync(cluster);
+
+        Assert.Equal(0, await new Tool(member).RunAsync("status", "--check"));
+
+        cluster.Election = FakeCluster.Vacant();
+        var tool = new Tool(member);
+        Assert.Equal(0, await tool.RunAsync("status"));
+        Assert.Equal(5, await tool.RunAsync("status", "--check"));
+        Assert.Contains("dispatcher has had no leader for 3m 0s.", tool.Error.Text, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_member_that_is_cut_off_is_not_believed_where_another_knows()
+    {
+        await using var lost = await FakeMember.StartAsync(new FakeCluster { HasSession = false });
+        await using var connected = await FakeMember.StartAsync(new FakeCluster { Election = FakeCluster.Vacant() });
+
+        Assert.Equal(5, await new Tool(lost, connected).RunAsync("status", "--check"));
+        Assert.Equal(3, await new Tool(lost).RunAsync("status", "--check"));
+    }
+
+    [Fact]
+    public async Task Waits_until_somebody_leads()
+    {
+        var cluster = new FakeCluster { Election = FakeCluster.Vacant() };
+        await using var member = await FakeMember.StartAsync(cluster);
+        member.Once("GET elections/dispatcher", context =>
+        {
+            var before = Reply.Json(cluster.Election, FailoverJson.Default.ElectionStatus);
+            cluster.Election = FakeCluster.Led("n2", 6);
+            return before(context);
+        });
+        var tool = new Tool(member);
+
+        Assert.Equal(0, await tool.RunAsync("wait", "Dispatcher", "--for", "leader"));
+
+        Assert.Contains("n2#4 leads in term 6", tool.Out.Text, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Waits_for_a_cluster_that_only_starts()
+    {
+        await using var member = await FakeMember.StartAsync();
+        member.Once("GET elections/dispatcher", Reply.Problem(503, OperatorOutcome.Unavailable, "it starts"));
+        var tool = new Tool(member);
+
+        Assert.Equal(0, await tool.RunAsync("wait", "dispatcher"));
+
+        await member.KillAsync();
+        Assert.Equal(3, await tool.RunAsync("wait", "dispatcher", "--timeout", "1s"));
+    }
+
+    [Theory]
+    [InlineData("--for request")]
+    [InlineData("--member n3")]
+    [InlineData("--for vacancy")]
+    public async Task What_does_not_come_about_is_exit_code_5_with_what_is_so(string condition)
+    {
+        await using var member = await FakeMember.StartAsync();
+        var tool = new Tool(member);
+
+        Assert.Equal(5, await tool.RunAsync(["wait", "dispatcher", "--timeout", "1s", .. condition.Split(' ')]));
+
+        Assert.Contains("after 1s. dispatcher now: n1#4 leads in term 5.", tool.Error.Text, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Health_tells_each_address()
+    {
+        await using var well = await FakeMember.StartAsync();
+        await using var lost = await FakeMember.StartAsync(new FakeCluster { HasSession = false });
+        await using var dead = await FakeMember.StartAsync();
+        await dead.KillAsync();
+
+        Assert.Equal(0, await new Tool(well).RunAsync("health"));
+        Assert.Equal(3, await new Tool(dead).RunAsync("health"));
+        var tool = new Tool(well, lost, dead);
+        Assert.Equal(1, await tool.RunAsync("health", "-o", "json"));
+
+        using var json = JsonDocument.Parse(tool.Out.Text);
+        Assert.Equal([true, false, false], json.RootElement.EnumerateArray().Select(server => server.GetProperty("healthy").GetBoolean()));
+        Assert.Equal([true, true, false], json.RootElement.EnumerateArray().Select(server => server.TryGetProperty("milliseconds", out _)));
+    }
+}

@@ -1,0 +1,85 @@
+namespace Failover.Cli.Tests.Commands;
+
+public sealed class PolicySetTests
+{
+    [Fact]
+    public async Task Changes_what_is_named_and_sends_the_whole_policy()
+    {
+        await using var member = await FakeMember.StartAsync();
+        var tool = new Tool(member);
+
+        Assert.Equal(0, await tool.RunAsync(
+            "policy", "set", "dispatcher", "--name", "automatic-within-limits", "--approvals", "2", "--on-timeout", "withdraw",
+            "--most-promotions", "3", "--window", "2h", "--within-label", "zone", "--approve-return", "true", "--reason", "flapping", "--yes"));
+
+        var act = Assert.Single(member.Acts);
+        Assert.Equal("/failover/elections/dispatcher/policy", act.Path);
+        var policy = System.Text.Json.JsonSerializer.Deserialize(act.Json["policy"]!.ToJsonString(), FailoverJson.Default.PromotionPolicy);
+        Assert.Equal(
+            new PromotionPolicy
+            {
+                Name = PromotionPolicy.WithinLimitsName,
+                Approvals = 2,
+                RequestTimeoutMs = 60_000,
+                OnRequestTimeout = RequestTimeoutAction.Withdraw,
+                ApproveReturn = true,
+                MostPromotions = 3,
+                WindowMs = 7_200_000,
+                WithinLabel = "zone",
+            },
+            policy);
+        Assert.Contains("automatic-within-limits", tool.Out.Text, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Gives_a_policy_back_to_the_settings()
+    {
+        var configured = new PromotionPolicy { Name = PromotionPolicy.OperatorApprovedName, Approvals = 2 };
+        var election = FakeCluster.Led("n1", 5) with { PolicyRevision = 3, IsPolicySetByOperator = true, ConfiguredPolicy = configured };
+        await using var member = await FakeMember.StartAsync(new FakeCluster { Election = election });
+        var tool = new Tool(member);
+
+        Assert.Equal(0, await tool.RunAsync("policy", "reset", "dispatcher", "--reason", "the audit is over", "--yes"));
+
+        var act = Assert.Single(member.Acts);
+        Assert.Equal("/failover/elections/dispatcher/policy", act.Path);
+        Assert.Equal((true, 3), ((bool)act.Json["followsSettings"]!, (int)act.Json["expectedRevision"]!));
+        Assert.Equal(configured, System.Text.Json.JsonSerializer.Deserialize(act.Json["policy"]!.ToJsonString(), FailoverJson.Default.PromotionPolicy));
+    }
+
+    [Theory]
+    [InlineData("status", false, "configured: operator-approved, not yet on n2, n3")]
+    [InlineData("policy show dispatcher", false, "configured: operator-approved, not yet on n2, n3|the policy changes once all members run with the same settings")]
+    [InlineData("policy show dispatcher", true, "configured: operator-approved|failover policy reset dispatcher")]
+    public async Task Shows_the_policy_in_force_and_the_configured_one(string line, bool isSet, string expected)
+    {
+        var election = FakeCluster.Led("n1", 5) with
+        {
+            Policy = PromotionPolicy.Automatic,
+            IsPolicySetByOperator = isSet,
+            ConfiguredPolicy = new PromotionPolicy { Name = PromotionPolicy.OperatorApprovedName },
+            ConfiguredOtherwise = isSet ? [] : ["n2", "n3"],
+        };
+        await using var member = await FakeMember.StartAsync(new FakeCluster { Election = election });
+        var tool = new Tool(member);
+
+        Assert.Equal(0, await tool.RunAsync(line.Split(' ')));
+
+        Assert.Contains("automatic", tool.Out.Text, StringComparison.Ordinal);
+        Assert.All(expected.Split('|'), text => Assert.Contains(text, tool.Out.Text, StringComparison.Ordinal));
+    }
+
+    [Fact]
+    public async Task Takes_limits_away()
+    {
+        var election = FakeCluster.Led("n1", 5) with { Policy = new PromotionPolicy { MostPromotions = 3, WithinLabel = "zone", RequestTimeoutMs = 5_000 } };
+        await using var member = await FakeMember.StartAsync(new FakeCluster { Election = election });
+        var tool = new Tool(member);
+
+        Assert.Equal(0, await tool.RunAsync(
+            "policy", "set", "dispatcher", "--most-promotions", "none", "--within-label", "none", "--request-timeout", "never", "--reason", "x", "--yes"));
+
+        var policy = System.Text.Json.JsonSerializer.Deserialize(Assert.Single(member.Acts).Json["policy"]!.ToJsonString(), FailoverJson.Default.PromotionPolicy);
+        Assert.Equal(new PromotionPolicy(), policy);
+    }
+}

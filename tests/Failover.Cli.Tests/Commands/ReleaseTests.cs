@@ -1,0 +1,73 @@
+namespace Failover.Cli.Tests.Commands;
+
+/// <summary>Who takes a leader away is told what comes of it: before, and afterwards.</summary>
+public sealed class ReleaseTests
+{
+    [Theory]
+    [InlineData("drain n1 --reason kernel", "members/n1/drain")]
+    [InlineData("resign dispatcher --reason kernel", "elections/dispatcher/resign")]
+    public async Task Where_approval_is_needed_nobody_leads_and_that_is_said(string line, string route)
+    {
+        var cluster = new FakeCluster();
+        await using var member = await FakeMember.StartAsync(cluster);
+        member.Always($"POST {route}", context =>
+        {
+            cluster.Election = FakeCluster.Vacant();
+            return Reply.Done("n1 is drained")(context);
+        });
+        var tool = new Tool(member) { Answer = "y" }.With("NO_COLOR", "1");
+
+        Assert.Equal(0, await tool.RunAsync(line.Split(' ')));
+
+        Assert.Contains("n1 leads dispatcher. It will have no leader until you approve a successor.", tool.Error.Text, StringComparison.Ordinal);
+        Assert.Contains("To hand over first: failover hand-over dispatcher\n", tool.Error.Text, StringComparison.Ordinal);
+        Assert.Contains("dispatcher has no leader: request 7 awaits approval.", tool.Out.Text, StringComparison.Ordinal);
+        Assert.Contains("failover approve dispatcher\n", tool.Out.Text, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Where_another_follows_it_is_named()
+    {
+        var cluster = new FakeCluster();
+        cluster.Election = cluster.Election with { Policy = PromotionPolicy.Automatic };
+        await using var member = await FakeMember.StartAsync(cluster);
+        member.Always("POST members/n1/drain", context =>
+        {
+            cluster.Election = FakeCluster.Led("n2", 6);
+            return Reply.Done()(context);
+        });
+        var tool = new Tool(member);
+
+        Assert.Equal(0, await tool.RunAsync("drain", "N1", "--reason", "kernel", "--yes"));
+
+        Assert.Contains("a successor is promoted immediately", tool.Error.Text, StringComparison.Ordinal);
+        Assert.Contains("n2 leads dispatcher in term 6.", tool.Out.Text, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_pause_and_a_lonely_leader_are_warned_of()
+    {
+        var cluster = new FakeCluster();
+        cluster.Election = cluster.Election with { Pause = new Pause(new OperatorNote("bob", "release", "k"), null) };
+        await using var member = await FakeMember.StartAsync(cluster);
+        var tool = new Tool(member);
+
+        await tool.RunAsync("drain", "n1", "--reason", "kernel", "--dry-run");
+        Assert.Contains("which is paused. It will have no leader until it is resumed", tool.Error.Text, StringComparison.Ordinal);
+
+        cluster.Election = FakeCluster.Led("n1", 5) with { Candidates = [FakeCluster.Candidate("n1", null), FakeCluster.Candidate("n2", null, "it has no session")] };
+        await tool.RunAsync("drain", "n1", "--reason", "kernel", "--dry-run");
+        Assert.Contains("It will have no leader until another candidate is eligible", tool.Error.Text, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Who_may_act_but_not_look_can_drain_all_the_same()
+    {
+        await using var member = await FakeMember.StartAsync();
+        member.Always("GET status", Reply.Text("", "text/plain", 403));
+
+        Assert.Equal(0, await new Tool(member).RunAsync("drain", "n1", "--reason", "kernel", "--yes"));
+
+        Assert.Single(member.Acts);
+    }
+}

@@ -1,0 +1,258 @@
+using System.Net;
+using System.Net.Http.Headers;
+using Failover.Cli.Serving;
+using Failover.Testing;
+
+namespace Failover.Cli.Tests.Commands;
+
+/// <summary>A member that only votes: who may see and operate the cluster through it, and what is said of wrong settings.</summary>
+public sealed class ServeTests : IDisposable
+{
+    private const string AliceToken = "alices-own-token";
+    private const string MonitorToken = "the-monitors-token";
+    private const string Silence = "--Logging:LogLevel:Default=None";
+
+    private readonly ReservedPort _port = new();
+    private readonly string _folder = Directory.CreateTempSubdirectory("failover-serve-").FullName;
+
+    private static CancellationToken Cancelled => TestContext.Current.CancellationToken;
+
+    private string[] Place =>
+        ["--members", $"n1=127.0.0.1:{_port.Number}", "--member", "n1", "--data", Path.Combine(_folder, "data"), Silence];
+
+    public void Dispose()
+    {
+        _port.Dispose();
+        Directory.Delete(_folder, recursive: true);
+    }
+
+    [Theory]
+    [InlineData("serve nonsense", "Unexpected argument: nonsense.")]
+    [InlineData("serve --Failover:Member", "--Failover:Member needs a value: --Failover:Member=VALUE")]
+    [InlineData("serve --Failover:LeaseDuraton 00:00:05", "Failover:LeaseDuraton = '00:00:05'")]
+    [InlineData("serve --Failover:WarmUp=false --membr n1", "Unknown option --membr.")]
+    [InlineData("serve --members n1=a:1,N1=b:1", "--members: 'n1' is listed more than once.")]
+    [InlineData("serve --join ,", "Failover:Join = '': contains no usable address")]
+    [InlineData("serve --Failover:Join=", "Failover:Join = '': contains no usable address")]
+    [InlineData("serve --http http://localhost:99999", "is not a valid listen URL")]
+    [InlineData("serve --http http://localhost:8080/failover", "is not a valid listen URL")]
+    [InlineData("serve --http https://127.0.0.1:0 --cert missing.crt", "--cert missing.crt: ")]
+    [InlineData("serve --membr n1", "Did you mean --member?")]
+    [InlineData("serve --members n1", "--members: 'n1' is not a member; use name=host:port")]
+    [InlineData("serve --http 8080", "--http: '8080' is not a valid listen URL")]
+    [InlineData("serve --settings missing.json", "--settings: there is no file 'missing.json'.")]
+    [InlineData("serve --member n9 --members n1=127.0.0.1:7101", "Failover:Member = 'n9': is not in Failover:Members: n1.")]
+    [InlineData("serve --Failover:LeaseDuraton=00:00:05", "did you mean LeaseDuration?")]
+    [InlineData("serve --members n1=a:1,n2=b:1,n3=c:1 --Failover:LeaseDuration=1", "3 settings cannot be used:")]
+    [InlineData("serve --join 127.0.0.1:7101", "A joining member needs a data directory to become a voter.")]
+    [InlineData("serve --listen 0.0.0.0:7101", "Other machines can reach this member at 0.0.0.0:7101, but no voters are configured.")]
+    [InlineData("serve --Metrics:AllowAnonymous=perhaps", "Metrics:AllowAnonymous = 'perhaps': must be true or false.")]
+    [InlineData("serve --Operators=me", "Unknown option --Operators=me.")]
+    [InlineData("serve --Operators:alice=secret", "Operators:alice is not valid: a token needs at least 16 ASCII characters")]
+    [InlineData("serve --Operators:alice=0123456789abcdef --Viewers:bob=0123456789abcdef", "Viewers:bob has the same name or token as another user")]
+    public async Task Wrong_settings_end_with_2_and_are_named(string line, string message)
+    {
+        var tool = new Tool();
+
+        Assert.Equal(2, await tool.RunAsync(line.Split(' ')));
+
+        Assert.Contains(message, tool.Error.Text, StringComparison.Ordinal);
+        Assert.Contains(message, Assert.Single(tool.ServiceErrors), StringComparison.Ordinal);
+    }
+
+    /// <summary>As the manual has it: certificates of the tool's own making serve the members, and HTTPS.</summary>
+    [Fact]
+    public async Task Who_has_a_token_sees_the_cluster_and_operators_operate_it()
+    {
+        Assert.Equal(0, await new Tool().RunAsync("certs", "n1=127.0.0.1", "--out", _folder));
+        var settings = Path.Combine(_folder, "settings.json");
+        await File.WriteAllTextAsync(
+            settings,
+            $$"""
+            {
+              "Operators": { "alice": "{{AliceToken}}" },
+              "Viewers": { "monitor": "{{MonitorToken}}" },
+              "Failover": { "Tls": { "Certificate": "{{_folder}}/n1.crt", "Key": "{{_folder}}/n1.key", "Authority": "{{_folder}}/ca.crt" } }
+            }
+            """,
+            Cancelled);
+        using var stop = new CancellationTokenSource();
+        var voter = new Tool();
+        using var port = new ReservedPort();
+        var url = $"https://127.0.0.1:{port.Number}";
+        var run = voter.RunUntilAsync(stop.Token, ["serve", .. Place, "--settings", settings, "--http", url]);
+
+        string[] to = ["--server", url, "--cacert", Path.Combine(_folder, "ca.crt"), "--token"];
+        string[] drain = ["drain", "n1", "--reason", "a test", "--yes"];
+        await JoinedAsync([.. to, AliceToken]);
+        Assert.Equal(0, await new Tool().RunAsync([.. drain, .. to, AliceToken]));
+        Assert.Equal(0, await new Tool().RunAsync(["members", .. to, MonitorToken]));
+        Assert.Equal(1, await new Tool().RunAsync([.. drain, .. to, MonitorToken]));
+        Assert.Equal(1, await new Tool().RunAsync(["members", .. to, "somebody-elses-token"]));
+        Assert.Equal("", voter.Error.Text);
+
+        var trail = new Tool();
+        await trail.RunAsync(["audit", "list", .. to, MonitorToken]);
+        Assert.Contains("alice", trail.Out.Text, StringComparison.Ordinal);
+
+        await stop.CancelAsync();
+        await run;
+    }
+
+    [Fact]
+    public async Task A_browser_signs_in_with_a_token()
+    {
+        await using var host = new VoterHost(new ServeOptions
+        {
+            Member = "n1",
+            Members = [KeyValuePair.Create("n1", $"127.0.0.1:{_port.Number}")],
+            DataDirectory = Path.Combine(_folder, "data"),
+            Urls = ["http://127.0.0.1:0"],
+            Settings = [$"--Operators:alice={AliceToken}", Silence],
+        });
+        await host.StartAsync(Cancelled);
+        using var browser = new HttpClient { BaseAddress = new Uri(host.Urls.Single()) };
+        browser.DefaultRequestHeaders.Accept.Add(new MediaTypeWithQualityHeaderValue("text/html"));
+
+        Assert.Equal("/sign-in", (await browser.GetAsync("/", Cancelled)).RequestMessage!.RequestUri!.AbsolutePath);
+        Assert.Equal(HttpStatusCode.Unauthorized, (await SignInAsync(browser, "a guess")).StatusCode);
+        var dashboard = await SignInAsync(browser, AliceToken);
+
+        Assert.Equal("/failover/", dashboard.RequestMessage!.RequestUri!.AbsolutePath);
+        Assert.Contains("<title>Failover</title>", await dashboard.Content.ReadAsStringAsync(Cancelled), StringComparison.Ordinal);
+        Assert.Equal(HttpStatusCode.OK, (await browser.GetAsync("/health/live", Cancelled)).StatusCode);
+    }
+
+    [Fact]
+    public async Task Nobody_is_admitted_who_was_not_named()
+    {
+        using var stop = new CancellationTokenSource();
+        var voter = new Tool();
+        using var port = new ReservedPort();
+        var url = $"http://127.0.0.1:{port.Number}";
+        var run = voter.RunUntilAsync(stop.Token, ["serve", .. Place, "--http", url]);
+        await voter.Error.WaitForAsync("reject all requests, because no operator is configured.");
+
+        var stranger = new Tool();
+        Assert.Equal(1, await stranger.RunAsync("status", "--server", url));
+        Assert.Contains("authentication is required", stranger.Error.Text, StringComparison.Ordinal);
+
+        var mistaken = new Tool();
+        Assert.Equal(1, await mistaken.RunAsync("status", "--server", url, "--token", AliceToken));
+        Assert.Contains("the token was rejected", mistaken.Error.Text, StringComparison.Ordinal);
+
+        await stop.CancelAsync();
+        await run;
+    }
+
+    [Theory]
+    [InlineData(Silence, MonitorToken, "failover_voters_failure_tolerance{")]
+    [InlineData("--anonymous", null, "failover_voters_failure_tolerance{")]
+    [InlineData("--Metrics:AllowAnonymous=true", null, "failover_voters_failure_tolerance{")]
+    [InlineData(Silence, null, "A token is required.")]
+    [InlineData(Silence, AliceToken, "The token was rejected.")]
+    public async Task Metrics_need_a_viewers_access(string option, string? token, string expected)
+    {
+        using var stop = new CancellationTokenSource();
+        using var port = new ReservedPort();
+        var (voter, url) = (new Tool(), $"http://127.0.0.1:{port.Number}");
+        string[] settings = [$"--Viewers:monitor={MonitorToken}", "--Failover:WarmUp=false", option];
+        var run = voter.RunUntilAsync(stop.Token, ["serve", .. Place, "--http", url, .. settings]);
+        await voter.Out.WaitForAsync("Applications join with");
+        using var prometheus = new HttpClient();
+        prometheus.DefaultRequestHeaders.Authorization = token is null ? null : new AuthenticationHeaderValue("Bearer", token);
+
+        using var response = await prometheus.GetAsync(new Uri($"{url}/metrics"), Cancelled);
+        var text = await response.Content.ReadAsStringAsync(Cancelled);
+        await stop.CancelAsync();
+        await run;
+
+        Assert.Contains(expected, text, StringComparison.Ordinal);
+        var isAdmitted = expected.StartsWith("failover_", StringComparison.Ordinal);
+        Assert.Equal(isAdmitted ? HttpStatusCode.OK : HttpStatusCode.Unauthorized, response.StatusCode);
+    }
+
+    [Fact]
+    public async Task The_token_and_certificate_options_work_and_the_addresses_are_printed()
+    {
+        Assert.Equal(0, await new Tool().RunAsync("certs", "n1=127.0.0.1", "--out", _folder));
+        using var stop = new CancellationTokenSource();
+        var voter = new Tool();
+        using var port = new ReservedPort();
+        var url = $"https://127.0.0.1:{port.Number}";
+        string[] certificate = ["--cert", Path.Combine(_folder, "n1.crt"), "--key", Path.Combine(_folder, "n1.key")];
+        var run = voter.RunUntilAsync(
+            stop.Token, ["serve", .. Place, .. certificate, "--http", url, "--token", AliceToken, "--Failover:ClusterId", "shop"]);
+
+        await voter.Out.WaitForAsync($"Applications join with: Failover__ClusterId=shop Failover__Join=n1=127.0.0.1:{_port.Number}");
+        Assert.Contains($"Dashboard: {url}/failover/", voter.Out.Text, StringComparison.Ordinal);
+        string[] status = ["status", "--timeout", "1m", "--server", url, "--cacert", Path.Combine(_folder, "ca.crt")];
+        Assert.Equal(0, await new Tool().RunAsync([.. status, "--token", AliceToken]));
+        Assert.Equal(1, await new Tool().RunAsync(status));
+        Assert.Equal("", voter.Error.Text);
+
+        await stop.CancelAsync();
+        await run;
+    }
+
+    [Fact]
+    public async Task Options_without_an_effect_cause_a_warning_and_a_client_at_the_cluster_port_gets_the_reason()
+    {
+        using var stop = new CancellationTokenSource();
+        var voter = new Tool();
+        string[] ignored = ["--token", "short", "--cert", "n1.crt", "--cacert", "ca.crt", "--timeout", "5s"];
+        var run = voter.RunUntilAsync(stop.Token, ["serve", .. Place, "--http", "http://127.0.0.1:0", .. ignored]);
+
+        await voter.Out.WaitForAsync("Applications join with");
+        Assert.All(ignored.Chunk(2), option => Assert.Contains($"{option[0]} is ignored", voter.Error.Text, StringComparison.Ordinal));
+        foreach (var scheme in new[] { "http", "https" })
+        {
+            var client = new Tool();
+            Assert.Equal(3, await client.RunAsync("status", "--timeout", "1h", "--server", $"{scheme}://127.0.0.1:{_port.Number}"));
+            Assert.Contains("not its cluster port", client.Error.Text, StringComparison.Ordinal);
+        }
+
+        await stop.CancelAsync();
+        await run;
+    }
+
+    /// <summary>In a process with an empty home directory, because Kestrel would use a development certificate.</summary>
+    [Fact]
+    public async Task Https_without_a_certificate_is_a_usage_error()
+    {
+        Assert.SkipUnless(OperatingSystem.IsLinux(), "Only on Linux is the development certificate in the home directory.");
+
+        var (exitCode, output) = await ToolProcess.RunAsync($"failover serve {string.Join(' ', Place)} --http https://127.0.0.1:0", ("HOME", _folder));
+
+        Assert.True(exitCode == 2, output);
+        Assert.StartsWith("failover: An https address needs a certificate", output, StringComparison.Ordinal);
+    }
+
+    /// <summary>An invalid setting is appended, so that the member reports all errors instead of starting.</summary>
+    [Fact]
+    public async Task The_help_examples_have_valid_settings()
+    {
+        foreach (var example in new Cli.Commands.ServeCommand().Examples)
+        {
+            var tool = new Tool();
+
+            Assert.Equal(2, await tool.RunAsync([.. example.Line.Split(' '), "--Failover:WarmUp=maybe"]));
+
+            Assert.Equal("Failover:WarmUp = 'maybe': must be true or false.", Assert.Single(tool.ServiceErrors));
+        }
+    }
+
+    private static async Task<HttpResponseMessage> SignInAsync(HttpClient browser, string token)
+    {
+        using var form = new FormUrlEncodedContent([KeyValuePair.Create("token", token)]);
+        return await browser.PostAsync(new Uri("/sign-in", UriKind.Relative), form, Cancelled);
+    }
+
+    private static async Task JoinedAsync(string[] to)
+    {
+        while (await new Tool().RunAsync(["health", .. to]) != 0)
+        {
+            await Task.Delay(TimeSpan.FromMilliseconds(50), TimeProvider.System, Cancelled);
+        }
+    }
+}

@@ -1,0 +1,77 @@
+namespace Failover.Cli.Tests.Commands;
+
+/// <summary>An empty seat is told wherever somebody looks, with the reason and the line to type.</summary>
+public sealed class VacancyTests
+{
+    private static readonly FakeCluster Paused = new()
+    {
+        Election = FakeCluster.Vacant() with
+        {
+            Request = null,
+            WhyVacant = "crash confirmed; it is paused by alice (the data centre moves)",
+            NextStep = "resume dispatcher",
+        },
+    };
+
+    [Theory]
+    [InlineData("status")]
+    [InlineData("requests")]
+    [InlineData("requests dispatcher")]
+    [InlineData("elections dispatcher")]
+    public async Task A_seat_for_which_nothing_is_proposed_has_a_reason_and_a_way_out(string line)
+    {
+        await using var member = await FakeMember.StartAsync(Paused);
+        var tool = new Tool(member);
+
+        Assert.Equal(0, await tool.RunAsync(line.Split(' ')));
+
+        Assert.Contains(
+            "dispatcher has had no leader for 3m 0s: crash confirmed; it is paused by alice (the data centre moves).\n"
+            + "  Next step: failover resume dispatcher\n",
+            tool.Out.Text,
+            StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("approve --yes", "dispatcher has no open promotion request.")]
+    [InlineData("hand-over --yes", "dispatcher has no leader to hand over.")]
+    public async Task A_command_that_cannot_help_names_the_one_that_does(string line, string message)
+    {
+        await using var member = await FakeMember.StartAsync(Paused);
+        var tool = new Tool(member);
+
+        Assert.Equal(4, await tool.RunAsync(line.Split(' ')));
+
+        Assert.Contains(message, tool.Error.Text, StringComparison.Ordinal);
+        Assert.Contains("failover resume dispatcher", tool.Error.Text, StringComparison.Ordinal);
+        Assert.Empty(member.Acts);
+    }
+
+    [Fact]
+    public async Task Without_a_majority_nobody_is_shown_as_leader()
+    {
+        const string Outage = "No majority: n1 and n3 are not responding. No member can lead or be promoted. Start one of them.";
+        await using var member = await FakeMember.StartAsync(new FakeCluster { HasSession = false, Outage = Outage });
+        var tool = new Tool(member);
+
+        Assert.Equal(0, await tool.RunAsync("status"));
+        Assert.Equal(4, await tool.RunAsync("approve", "dispatcher", "--yes"));
+
+        Assert.Contains(Outage, tool.Out.Text, StringComparison.Ordinal);
+        Assert.Contains("none (last n1)", tool.Out.Text, StringComparison.Ordinal);
+        Assert.Contains(Outage, tool.Error.Text, StringComparison.Ordinal);
+        Assert.DoesNotContain("leads in term", tool.Out.Text + tool.Error.Text, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task The_last_candidate_is_not_rejected_without_a_warning()
+    {
+        var election = FakeCluster.Vacant();
+        await using var member = await FakeMember.StartAsync(new FakeCluster { Election = election });
+        var tool = new Tool(member);
+
+        Assert.Equal(0, await tool.RunAsync("reject", "--reason", "it is old", "--yes"));
+
+        Assert.Contains("There is no other candidate", tool.Error.Text, StringComparison.Ordinal);
+    }
+}

@@ -1,0 +1,59 @@
+namespace Failover.Cli.Tests.Commands;
+
+/// <summary>Before somebody decides who votes, the tool says what would come of it.</summary>
+public sealed class VoterTests
+{
+    private const string Outlook = "n1, n2, n3, n4 vote, and 1 of 4 may fail; now n1, n2, n3 vote, and 1 of 3 may fail";
+
+    [Theory]
+    [InlineData("y", 0, 2)]
+    [InlineData("n", 1, 1)]
+    public async Task Who_would_vote_stands_before_the_question(string answer, int code, int acts)
+    {
+        await using var member = await FakeMember.StartAsync();
+        member.Always("POST members/n4/add", context => Reply.Done($"would be done: {Outlook}")(context));
+        var tool = new Tool(member) { Answer = answer };
+
+        Assert.Equal(code, await tool.RunAsync("members", "add", "n4", "--reason", "a fourth machine"));
+
+        Assert.Contains("Would be done: the voters are n1, n2, n3, n4, and 1 of 4 may fail;", tool.Error.Text, StringComparison.Ordinal);
+        Assert.Contains("Add n4 as a voter? [y/N]", tool.Error.Text, StringComparison.Ordinal);
+        Assert.Equal(acts, member.Acts.Count);
+        Assert.Equal("""{"reason":"a fourth machine","dryRun":true}""", member.Acts[0].Body);
+        Assert.Equal(acts, member.Acts.Select(act => act.Key).Distinct().Count());
+    }
+
+    [Fact]
+    public async Task What_would_be_refused_is_refused_before_anybody_is_asked()
+    {
+        await using var member = await FakeMember.StartAsync();
+        member.Always("POST members/n2/replace", Reply.Problem(409, OperatorOutcome.Conflict, "n2 is alive: add n4 first, then remove n2"));
+        var tool = new Tool(member) { Answer = "y" };
+
+        Assert.Equal(4, await tool.RunAsync("members", "replace", "n2", "n4", "--reason", "fire"));
+
+        Assert.Single(member.Acts);
+        Assert.Contains("n2 is alive: add n4 first, then remove n2", tool.Error.Text, StringComparison.Ordinal);
+        Assert.DoesNotContain("[y/N]", tool.Error.Text, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task The_list_says_who_has_no_vote_and_who_can_get_one()
+    {
+        var cluster = new FakeCluster();
+        cluster.Members =
+        [
+            .. cluster.Members,
+            cluster.Members[1] with { Name = "n4", IsJoined = true, CanGetVote = true },
+            cluster.Members[1] with { Name = "pod-1", IsJoined = true },
+        ];
+        await using var member = await FakeMember.StartAsync(cluster);
+        var tool = new Tool(member);
+
+        Assert.Equal(0, await tool.RunAsync("members"));
+
+        var lines = tool.Out.Text.Split('\n');
+        Assert.EndsWith("non-voting, can become a voter", Assert.Single(lines, line => line.StartsWith("n4 ", StringComparison.Ordinal)).TrimEnd(), StringComparison.Ordinal);
+        Assert.EndsWith("non-voting", Assert.Single(lines, line => line.StartsWith("pod-1 ", StringComparison.Ordinal)).TrimEnd(), StringComparison.Ordinal);
+    }
+}
