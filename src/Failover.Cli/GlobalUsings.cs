@@ -1,4 +1,5 @@
 global using System.CommandLine;
+global using Failover.AspNetCore.Contracts;
 global using Failover.Cli.CommandLine;
 global using Failover.Cli.Errors;
 global using Failover.Cli.Formatting;

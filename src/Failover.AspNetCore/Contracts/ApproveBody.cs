@@ -1,4 +1,5 @@
 using System.ComponentModel;
+using System.Text.Json.Serialization;
 
 namespace Failover.AspNetCore.Contracts;
 
@@ -15,5 +16,6 @@ internal sealed record ApproveBody : CommandBody
     public string? Candidate { get; init; }
 
     [Description("Overrides the candidate's ineligibility. Requires a reason.")]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool Force { get; init; }
 }

@@ -1,8 +1,10 @@
 using System.ComponentModel;
+using System.Text.Json.Serialization;
 
 namespace Failover.AspNetCore.Contracts;
 
 /// <summary>The fields common to all command bodies.</summary>
+/// <remarks>The CLI omits unset fields, because an older server rejects those that it does not know.</remarks>
 internal abstract record CommandBody
 {
     [Description(
@@ -11,5 +13,6 @@ internal abstract record CommandBody
     public string? Reason { get; init; }
 
     [Description("Reports what would happen without changing anything.")]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool DryRun { get; init; }
 }

@@ -1,4 +1,5 @@
 using System.ComponentModel;
+using System.Text.Json.Serialization;
 
 namespace Failover.AspNetCore.Contracts;
 
@@ -15,5 +16,6 @@ internal sealed record PolicyBody : CommandBody
     [Description(
         "Whether the policy follows the members' settings from now on. If true, 'policy' applies until all members are configured " +
         "with the same policy. If false, it applies until an operator changes it.")]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool FollowsSettings { get; init; }
 }

@@ -1,4 +1,5 @@
 using System.ComponentModel;
+using System.Text.Json.Serialization;
 
 namespace Failover.AspNetCore.Contracts;
 
@@ -12,5 +13,6 @@ internal sealed record PromoteBody : CommandBody
     public required long ExpectedTerm { get; init; }
 
     [Description("Overrides the candidate's ineligibility, and deposes a live leader.")]
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingDefault)]
     public bool Force { get; init; }
 }

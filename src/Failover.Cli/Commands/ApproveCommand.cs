@@ -54,7 +54,7 @@ internal sealed class ApproveCommand : DecisionCommand
         return Plan.ForElection(
             election,
             "approve",
-            new CommandBody { Request = request, Revision = revision, Candidate = candidate },
+            new ApproveBody { Request = request, Revision = revision, Candidate = candidate, Force = IsForced(call) },
             $"Approve request {Words.Number(request)}, revision {Words.Number(revision)}: {whom}{(IsForced(call) ? ", with force" : "")}?");
     }
 
@@ -86,6 +86,6 @@ internal sealed class ApproveCommand : DecisionCommand
         var approvable = requests.Count(request => request.Candidate is not null);
         var question = approvable == 0 ? "" : $"Approve {Words.Count(approvable, "request")}, each at the revision shown?";
         await ConfirmAsync(call, question, cancellationToken);
-        await new BulkApproval(call, Complete(call, new CommandBody()), KeyOf(call)).RunAsync(requests, changed, cancellationToken);
+        await new BulkApproval(call, Complete(call, new PlainBody()), KeyOf(call)).RunAsync(requests, changed, cancellationToken);
     }
 }

@@ -20,7 +20,7 @@ internal sealed class BalanceCommand() : ClusterCommand(
         if (MustAsk(call))
         {
             var report = await call.Client.ActAsync<BalanceReport>(
-                Route, new CommandBody { DryRun = true }, Guid.NewGuid().ToString("N"), cancellationToken);
+                Route, new PlainBody { DryRun = true }, Guid.NewGuid().ToString("N"), cancellationToken);
             if (report.Moves.Count > 0)
             {
                 PrintMoves(call.Printer, report.Moves);
@@ -28,7 +28,7 @@ internal sealed class BalanceCommand() : ClusterCommand(
             }
         }
 
-        return new Plan(Route, new CommandBody(), question);
+        return new Plan(Route, new PlainBody(), question);
     }
 
     protected override async Task SendAsync(Call call, Plan plan, string key, CancellationToken cancellationToken)

@@ -55,7 +55,9 @@ internal sealed class BulkApproval(Call call, CommandBody shared, string key)
 
     private async Task<string> SendAsync(PromotionRequest request, CancellationToken cancellationToken)
     {
-        var plan = Plan.ForElection(request.Election, "approve", shared with { Request = request.Number, Revision = request.Revision }, "");
+        var body =
+            new ApproveBody { Request = request.Number, Revision = request.Revision, Reason = shared.Reason, DryRun = shared.DryRun };
+        var plan = Plan.ForElection(request.Election, "approve", body, "");
         var derived = SHA256.HashData(Encoding.UTF8.GetBytes($"{key} {request.Number} {request.Revision}"));
         return (await call.Client.ActAsync(plan.Route, plan.Body, Convert.ToHexStringLower(derived, 0, 16), cancellationToken)).Message;
     }
@@ -70,7 +72,7 @@ internal sealed class BulkApproval(Call call, CommandBody shared, string key)
 
         var verdict = report.Outcome switch
         {
-            OperatorOutcome.Done => shared.DryRun is true ? Piece.Warning("Would be done: ") : Piece.Good("Done: "),
+            OperatorOutcome.Done => shared.DryRun ? Piece.Warning("Would be done: ") : Piece.Good("Done: "),
             OperatorOutcome.Unknown => Piece.Bad("Unconfirmed: "),
             _ => Piece.Bad("Not approved: "),
         };
@@ -88,7 +90,7 @@ internal sealed class BulkApproval(Call call, CommandBody shared, string key)
         }
         else if (failed.Length == 0)
         {
-            var verb = shared.DryRun is true ? "Would approve" : "Approved";
+            var verb = shared.DryRun ? "Would approve" : "Approved";
             call.Printer.Line(_reports.Count == 0 ? "No pending promotion requests." : $"{verb} {Words.Count(_reports.Count, "request")}.");
         }
 

@@ -92,10 +92,5 @@ internal abstract class ClusterCommand : MutatingCommand
     protected string KeyOf(Call call) => call.Get(_key) ?? Guid.NewGuid().ToString("N");
 
     /// <summary>Adds the fields that all commands share to the body.</summary>
-    protected CommandBody Complete(Call call, CommandBody body) => body with
-    {
-        Reason = call.Get(Reason),
-        DryRun = call.Get(DryRun) ? true : null,
-        Force = IsForced(call) ? true : null,
-    };
+    protected CommandBody Complete(Call call, CommandBody body) => body with { Reason = call.Get(Reason), DryRun = call.Get(DryRun) };
 }

@@ -49,6 +49,6 @@ internal sealed class DrillCommand : ElectionCommand
     private Plan MakePlan(Call call, string election, string? target) => Plan.ForElection(
         election,
         "drill",
-        new CommandBody { Target = target, ExpectedTerm = call.Get(_term) },
+        new TargetBody { Target = target, ExpectedTerm = call.Get(_term) },
         $"Rehearse a failover of {election} to {target ?? "the best other candidate"} and back? Each handover briefly leaves no leader.");
 }

@@ -32,6 +32,6 @@ internal sealed class HandOverCommand : ElectionCommand
     private Plan MakePlan(Call call, string election, string? target) => Plan.ForElection(
         election,
         "hand-over",
-        new CommandBody { Target = target, ExpectedTerm = call.Get(_term) },
+        new TargetBody { Target = target, ExpectedTerm = call.Get(_term) },
         $"Hand over {election} to {target ?? "the best other candidate"}? There is no leader during the handover.");
 }

@@ -16,5 +16,5 @@ internal sealed class MembersAddCommand : MembershipCommand
         ShowAddressAsync(call, call.Get(Member), cancellationToken);
 
     protected override Plan MakePlan(Call call, string member, ClusterStatus? status) =>
-        Plan.ForMember(member, "add", $"Add {member} as a voter?", new CommandBody { Address = call.Get(_address) });
+        Plan.ForMember(member, "add", $"Add {member} as a voter?", new AddBody { Address = call.Get(_address) });
 }

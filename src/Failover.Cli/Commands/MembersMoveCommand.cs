@@ -14,6 +14,6 @@ internal sealed class MembersMoveCommand : MembershipCommand
     protected override Plan MakePlan(Call call, string member, ClusterStatus? status)
     {
         var address = call.Get(_address);
-        return Plan.ForMember(member, "move", $"Change the address of {member} to {address}?", new CommandBody { Address = address });
+        return Plan.ForMember(member, "move", $"Change the address of {member} to {address}?", new MoveBody { Address = address });
     }
 }

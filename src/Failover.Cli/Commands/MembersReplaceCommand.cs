@@ -24,7 +24,7 @@ internal sealed class MembersReplaceCommand : MembershipCommand
             member,
             "replace",
             member == next ? $"Allow {member} to rejoin with an empty data directory?" : $"Replace voter {member} with {next}?",
-            new CommandBody { Next = next, Address = call.Get(_address) });
+            new ReplaceBody { Next = next, Address = call.Get(_address) });
     }
 
     protected override Task TellOutcomeAsync(Call call, Plan plan, CancellationToken cancellationToken)

@@ -19,5 +19,5 @@ internal sealed class PauseCommand : ElectionCommand
     protected override Plan MakePlan(Call call, ElectionStatus election) => MakePlan(call, election.Name);
 
     protected override Plan MakePlan(Call call, string election) =>
-        Plan.ForElection(election, "pause", new CommandBody { DurationMs = (long?)call.Get(_for)?.TotalMilliseconds }, $"Pause {election}?");
+        Plan.ForElection(election, "pause", new PauseBody { DurationMs = (long?)call.Get(_for)?.TotalMilliseconds }, $"Pause {election}?");
 }

@@ -16,5 +16,5 @@ internal sealed record Plan(string Route, CommandBody Body, string Question)
         new($"elections/{Uri.EscapeDataString(election)}/{act}", body, question);
 
     public static Plan ForMember(string member, string act, string question, CommandBody? body = null) =>
-        new($"members/{Uri.EscapeDataString(member)}/{act}", body ?? new CommandBody(), question);
+        new($"members/{Uri.EscapeDataString(member)}/{act}", body ?? new PlainBody(), question);
 }

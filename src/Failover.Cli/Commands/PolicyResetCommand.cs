@@ -28,7 +28,7 @@ internal sealed class PolicyResetCommand : ElectionCommand
         return Plan.ForElection(
             election.Name,
             "policy",
-            new CommandBody { Policy = policy, ExpectedRevision = revision, FollowsSettings = true },
+            new PolicyBody { Policy = policy, ExpectedRevision = revision, FollowsSettings = true },
             $"Reset the policy of {election.Name}, revision {Words.Number(revision)}, to the members' settings?") with
         {
             Pins = [("--expected-revision", Words.Number(revision))],

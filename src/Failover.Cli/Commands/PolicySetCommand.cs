@@ -35,7 +35,7 @@ internal sealed class PolicySetCommand : ElectionCommand
         return Plan.ForElection(
             election.Name,
             "policy",
-            new CommandBody { Policy = policy, ExpectedRevision = revision },
+            new PolicyBody { Policy = policy, ExpectedRevision = revision },
             $"Change the policy of {election.Name}, revision {Words.Number(revision)}?") with
         {
             Pins = [("--expected-revision", Words.Number(revision))],

@@ -58,7 +58,7 @@ internal sealed class PromoteCommand : ElectionCommand
             IsForced(call) && election.Leader is { } leader
                 ? $"depose {leader.Member}, which leads in term {Words.Number(election.Term)}, and "
                 : "";
-        return MakePlan(election.Name, candidate, election.Term, deposes);
+        return MakePlan(call, election.Name, candidate, election.Term, deposes);
     }
 
     /// <summary>A dry run gets the same information from the coordinator.</summary>
@@ -96,15 +96,15 @@ internal sealed class PromoteCommand : ElectionCommand
         };
 
     private Plan MakePlan(Call call, string election, string candidate, long term) =>
-        MakePlan(election, candidate, term, IsForced(call) ? $"depose the leader of term {Words.Number(term)}, and " : "");
+        MakePlan(call, election, candidate, term, IsForced(call) ? $"depose the leader of term {Words.Number(term)}, and " : "");
 
-    private static Plan MakePlan(string election, string candidate, long term, string deposes)
+    private Plan MakePlan(Call call, string election, string candidate, long term, string deposes)
     {
         var question = $"{deposes}promote {candidate} in {election}, after term {Words.Number(term)}?";
         return Plan.ForElection(
             election,
             "promote",
-            new CommandBody { Candidate = candidate, ExpectedTerm = term },
+            new PromoteBody { Candidate = candidate, ExpectedTerm = term, Force = IsForced(call) },
             char.ToUpperInvariant(question[0]) + question[1..]) with
         {
             Pins = [("--expected-term", Words.Number(term))],

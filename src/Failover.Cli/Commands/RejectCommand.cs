@@ -28,7 +28,7 @@ internal sealed class RejectCommand() : DecisionCommand(
         Plan.ForElection(
             election,
             "reject",
-            new CommandBody { Request = request, Revision = revision },
+            new RejectBody { Request = request, Revision = revision },
             $"Reject request {Words.Number(request)}, revision {Words.Number(revision)}" +
             (proposed is null ? "?" : $": {proposed} is not proposed again during this vacancy of {election}?"));
 
@@ -37,7 +37,7 @@ internal sealed class RejectCommand() : DecisionCommand(
         var started = call.Clock.GetTimestamp();
         var now = await KnownNames.FindElectionAsync(call, call.Get(Election), cancellationToken);
         while (now.Leader is null
-            && (now.Request is null || now.Request.Number == plan.Body.Request)
+            && (now.Request is null || now.Request.Number == ((RejectBody)plan.Body).Request)
             && call.Clock.GetElapsedTime(started) < Patience)
         {
             await Task.Delay(Pause, call.Clock, cancellationToken);

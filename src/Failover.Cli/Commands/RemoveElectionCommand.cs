@@ -19,7 +19,7 @@ internal sealed class RemoveElectionCommand : ClusterCommand
     protected override async Task<Plan> PlanAsync(Call call, CancellationToken cancellationToken)
     {
         var name = await FindNameAsync(call, cancellationToken);
-        var plan = Plan.ForElection(name, "remove", new CommandBody(), $"Remove {name}?");
+        var plan = Plan.ForElection(name, "remove", new PlainBody(), $"Remove {name}?");
         await RehearseAsync(call, plan, cancellationToken);
         return plan;
     }

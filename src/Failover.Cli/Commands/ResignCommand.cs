@@ -22,5 +22,5 @@ internal sealed class ResignCommand : ElectionCommand
     };
 
     protected override Plan MakePlan(Call call, string election) =>
-        Plan.ForElection(election, "resign", new CommandBody { ExpectedTerm = call.Get(_term) }, $"Make the leader of {election} resign?");
+        Plan.ForElection(election, "resign", new ResignBody { ExpectedTerm = call.Get(_term) }, $"Make the leader of {election} resign?");
 }

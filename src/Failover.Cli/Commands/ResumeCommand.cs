@@ -10,5 +10,5 @@ internal sealed class ResumeCommand() : ElectionCommand(
     protected override Plan MakePlan(Call call, ElectionStatus election) => MakePlan(call, election.Name);
 
     protected override Plan MakePlan(Call call, string election) =>
-        Plan.ForElection(election, "resume", new CommandBody(), $"Resume {election}?");
+        Plan.ForElection(election, "resume", new PlainBody(), $"Resume {election}?");
 }

@@ -117,7 +117,7 @@ internal sealed class ClusterClient : IDisposable
     public async Task<T> ActAsync<T>(string route, CommandBody body, string key, CancellationToken cancellationToken)
         where T : class
     {
-        var json = JsonSerializer.Serialize(body, ContractJson.Default.CommandBody);
+        var json = JsonSerializer.Serialize(body, body.GetType(), ContractJson.Default);
         var answer = await AskInTurnAsync(
             server =>
             {

@@ -9,7 +9,17 @@ namespace Failover.Cli.Http;
     PropertyNamingPolicy = JsonKnownNamingPolicy.CamelCase,
     DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull,
     UseStringEnumConverter = true)]
-[JsonSerializable(typeof(CommandBody))]
+[JsonSerializable(typeof(ApproveBody))]
+[JsonSerializable(typeof(RejectBody))]
+[JsonSerializable(typeof(PromoteBody))]
+[JsonSerializable(typeof(TargetBody))]
+[JsonSerializable(typeof(ResignBody))]
+[JsonSerializable(typeof(PauseBody))]
+[JsonSerializable(typeof(PolicyBody))]
+[JsonSerializable(typeof(AddBody))]
+[JsonSerializable(typeof(ReplaceBody))]
+[JsonSerializable(typeof(MoveBody))]
+[JsonSerializable(typeof(PlainBody))]
 [JsonSerializable(typeof(Problem))]
 [JsonSerializable(typeof(Permissions))]
 internal sealed partial class ContractJson : JsonSerializerContext

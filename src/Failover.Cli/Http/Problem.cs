@@ -1,6 +1,6 @@
 namespace Failover.Cli.Http;
 
-/// <summary>An error response (<c>application/problem+json</c>).</summary>
+/// <summary>Any <c>application/problem+json</c> response. Unlike a member, a proxy or an application may omit every field.</summary>
 internal sealed record Problem
 {
     public string? Title { get; init; }

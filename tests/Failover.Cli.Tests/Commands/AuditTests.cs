@@ -1,4 +1,5 @@
 using System.Text.Json;
+using Failover.AspNetCore.Contracts;
 using Failover.Cli.Http;
 
 namespace Failover.Cli.Tests.Commands;
@@ -114,7 +115,9 @@ public sealed class AuditTests : IDisposable
         var cluster = new FakeCluster(records: 9);
         await using var member = await FakeMember.StartAsync(cluster);
         member.Always("GET audit", Reply.Json(cluster.Records.Where(record => record.Number is 2 or 5).ToArray(), FailoverJson.Default.IReadOnlyListAuditRecord));
-        member.Always("GET permissions", Reply.Json(new Permissions { SeesAll = false }, ContractJson.Default.Permissions));
+        member.Always("GET permissions", Reply.Json(
+            new Permissions { SeesAll = false, Operates = false, ChangesVoters = false, ExceptElections = [], ExceptMembers = [] },
+            ContractJson.Default.Permissions));
 
         var list = new Tool(member);
         Assert.Equal(0, await list.RunAsync("audit", "list", "--limit", "3"));

@@ -1,5 +1,6 @@
 using System.Net;
 using System.Net.Sockets;
+using Failover.AspNetCore.Contracts;
 using Failover.Cli.Errors;
 using Failover.Cli.Http;
 using Microsoft.Extensions.Time.Testing;
@@ -60,7 +61,7 @@ public sealed class FailureReasonTests
             TimeProvider.System);
 
         var error = await Assert.ThrowsAsync<CliException>(
-            () => client.ActAsync("elections/dispatcher/resume", new CommandBody(), "key", TestContext.Current.CancellationToken));
+            () => client.ActAsync("elections/dispatcher/resume", new PlainBody(), "key", TestContext.Current.CancellationToken));
 
         Assert.Equal(OperatorOutcome.Unavailable, error.Outcome);
     }
