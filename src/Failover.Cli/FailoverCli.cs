@@ -81,7 +81,7 @@ internal sealed class FailoverCli
         {
             var printer = new Printer(_host, isJson);
             using var client = verb.AsksCluster(parse) ? CreateClient(verb, parse, printer) : null;
-            await verb.RunAsync(new Call(parse, _host, client!, printer, _options), cancellationToken);
+            await verb.RunAsync(new Call(parse, _host, client, printer, _options), cancellationToken);
             return ExitCode.Done;
         }
         catch (CliException error)

@@ -34,7 +34,7 @@ internal sealed class CertificateAuthority : IDisposable
         {
             using var key = ECDsa.Create(ECCurve.NamedCurves.nistP256);
             var certificate = Make(key, clusterId, now);
-            PrivateFile.Write(keyPath, key.ExportPkcs8PrivateKeyPem());
+            PrivateFile.Write(keyPath, key.ExportPkcs8PrivateKeyPem() + "\n");
             File.WriteAllText(certificatePath, certificate.ExportCertificatePem() + "\n");
             return new CertificateAuthority(certificate, certificatePath, now);
         }
@@ -69,7 +69,7 @@ internal sealed class CertificateAuthority : IDisposable
                 "Create a new CA in another folder with --out, or provide a CA that is allowed to issue certificates.");
         }
 
-        PrivateFile.Write(Path.Combine(folder, $"{member.FileName}.key"), key.ExportPkcs8PrivateKeyPem());
+        PrivateFile.Write(Path.Combine(folder, $"{member.FileName}.key"), key.ExportPkcs8PrivateKeyPem() + "\n");
         File.WriteAllText(Path.Combine(folder, $"{member.FileName}.crt"), issued.ExportCertificatePem() + "\n");
     }
 

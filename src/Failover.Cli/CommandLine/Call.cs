@@ -1,13 +1,13 @@
 namespace Failover.Cli.CommandLine;
 
 /// <summary>One invocation of a command: its arguments, client and output.</summary>
-internal sealed class Call(ParseResult parse, CliHost host, ClusterClient client, Printer printer, GlobalOptions options)
+internal sealed class Call(ParseResult parse, CliHost host, ClusterClient? client, Printer printer, GlobalOptions options)
 {
     public ParseResult Parse { get; } = parse;
 
     public CliHost Host { get; } = host;
 
-    public ClusterClient Client { get; } = client;
+    public ClusterClient Client => client ?? throw new InvalidOperationException("This command does not connect to a cluster.");
 
     public Printer Printer { get; } = printer;
 

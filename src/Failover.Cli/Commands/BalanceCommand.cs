@@ -24,7 +24,7 @@ internal sealed class BalanceCommand() : ClusterCommand(
             if (report.Moves.Count > 0)
             {
                 PrintMoves(call.Printer, report.Moves);
-                question = $"Perform {Words.Count(report.Moves.Count, "handover")}? Each election has no leader during its handover.";
+                question = $"Perform {CountText.Of(report.Moves.Count, "handover")}? Each election has no leader during its handover.";
             }
         }
 
@@ -45,7 +45,7 @@ internal sealed class BalanceCommand() : ClusterCommand(
 
             if (report.Remaining > 0)
             {
-                call.Printer.Remark(Piece.Quiet($"{Words.Count(report.Remaining, "handover")} remaining."));
+                call.Printer.Remark(Piece.Quiet($"{CountText.Of(report.Remaining, "handover")} remaining."));
             }
         }
         while (report.Remaining > 0 && report.Moves.Any(IsDone));
@@ -63,7 +63,7 @@ internal sealed class BalanceCommand() : ClusterCommand(
         if (!report.IsDryRun && report.Moves.FirstOrDefault(move => !IsDone(move)) is { Outcome: { } outcome })
         {
             var failed = report.Moves.Count(move => !IsDone(move)) + report.Remaining;
-            throw new CliException(ExitCode.Of(outcome), $"{Words.Count(failed, "handover")} did not complete. Run it again to retry.")
+            throw new CliException(ExitCode.Of(outcome), $"{CountText.Of(failed, "handover")} did not complete. Run it again to retry.")
             {
                 Outcome = outcome,
                 Key = key,
@@ -79,7 +79,7 @@ internal sealed class BalanceCommand() : ClusterCommand(
         if (report.IsDryRun && report.Moves.Count > 0)
         {
             PrintMoves(printer, report.Moves);
-            printer.Line(Piece.Warning("Would be done: "), $"{Words.Count(report.Moves.Count, "handover")}.");
+            printer.Line(Piece.Warning("Would be done: "), $"{CountText.Of(report.Moves.Count, "handover")}.");
         }
         else if (report.Moves.Count == 0)
         {
@@ -87,7 +87,7 @@ internal sealed class BalanceCommand() : ClusterCommand(
         }
         else if (done > 0)
         {
-            printer.Line(Piece.Good("Done: "), $"{Words.Count(done, "handover")}.");
+            printer.Line(Piece.Good("Done: "), $"{CountText.Of(done, "handover")}.");
         }
 
         if (!report.IsDryRun && done < report.Moves.Count)

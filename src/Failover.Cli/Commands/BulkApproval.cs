@@ -91,7 +91,7 @@ internal sealed class BulkApproval(Call call, CommandBody shared, string key)
         else if (failed.Length == 0)
         {
             var verb = shared.DryRun ? "Would approve" : "Approved";
-            call.Printer.Line(_reports.Count == 0 ? "No pending promotion requests." : $"{verb} {Words.Count(_reports.Count, "request")}.");
+            call.Printer.Line(_reports.Count == 0 ? "No pending promotion requests." : $"{verb} {CountText.Of(_reports.Count, "request")}.");
         }
 
         if (failed.Length > 0)
@@ -99,7 +99,7 @@ internal sealed class BulkApproval(Call call, CommandBody shared, string key)
             // A conflict needs only a new review, so any other failure determines the exit code.
             var outcome = outage?.Outcome
                 ?? (failed.FirstOrDefault(report => ExitCodeOf(report.Outcome) != ExitCode.Conflict) ?? failed[0]).Outcome;
-            var count = $"{Words.Number(failed.Length)} of {Words.Count(_reports.Count, "request")}";
+            var count = $"{Words.Number(failed.Length)} of {CountText.Of(_reports.Count, "request")}";
             throw new CliException(ExitCodeOf(outcome), $"Not approved: {count}.")
             {
                 Outcome = outcome,

@@ -75,7 +75,7 @@ internal sealed class PromoteCommand : ElectionCommand
         if (others.Length > 0)
         {
             call.Printer.Remark(Piece.Warning(
-                $"If {leader} is deposed, it also loses {Words.Count(others.Length, "other election")}: {OperatorRules.List(others)}."));
+                $"If {leader} is deposed, it also loses {CountText.Of(others.Length, "other election")}: {OperatorRules.List(others)}."));
         }
     }
 

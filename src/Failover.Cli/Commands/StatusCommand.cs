@@ -65,7 +65,7 @@ internal sealed class StatusCommand : CliCommand
         if (call.Get(_check)
             && _filter.SelectByName(call, status).Where(election => election.Leader is null).ToArray() is [var first, ..] vacant)
         {
-            var others = vacant.Length == 1 ? "" : $"; also vacant: {Words.Count(vacant.Length - 1, "other election")}";
+            var others = vacant.Length == 1 ? "" : $"; also vacant: {CountText.Of(vacant.Length - 1, "other election")}";
             throw new CliException(ExitCode.NotSo, $"{ElectionView.Vacancy(first, call.Clock)}{others}.")
             {
                 Election = first.Name,

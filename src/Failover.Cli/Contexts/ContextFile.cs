@@ -47,26 +47,7 @@ internal sealed class ContextFile(CliHost host)
             CreateDirectory(directory);
         }
 
-        var options = new FileStreamOptions { Mode = FileMode.CreateNew, Access = FileAccess.Write };
-        if (!OperatingSystem.IsWindows())
-        {
-            options.UnixCreateMode = UnixFileMode.UserRead | UnixFileMode.UserWrite;
-        }
-
-        var part = $"{path}.{Guid.NewGuid():N}.part";
-        try
-        {
-            using (var stream = new FileStream(part, options))
-            {
-                JsonSerializer.Serialize(stream, contexts, ContextJson.Default.SavedContexts);
-            }
-
-            File.Move(part, path, overwrite: true);
-        }
-        finally
-        {
-            File.Delete(part);
-        }
+        PrivateFile.Write(path, JsonSerializer.Serialize(contexts, ContextJson.Default.SavedContexts));
     }
 
     private static void CreateDirectory(string directory)

@@ -34,8 +34,6 @@ internal static class Words
     public static string VacantBefore(TermRecord term) =>
         term is { Cause: VacancyCause.HandedOver, VacantMs: 0 } ? "-" : Milliseconds(term.VacantMs);
 
-    public static string Count(long count, string one) => $"{Number(count)} {one}{(count == 1 ? "" : "s")}";
-
     /// <summary>Converts an enum name to words: <c>CrashConfirmed</c> becomes "crash confirmed".</summary>
     public static string Of<T>(T value)
         where T : struct, Enum

@@ -49,17 +49,17 @@ internal static class AuditView
             return;
         }
 
-        Line(printer, record);
+        printer.Line(
+        [
+            .. Heading(record),
+            By(record) is "-" ? "" : $", by {By(record)}",
+            Why(record) is "" ? "" : Piece.Quiet($" ({Why(record)})"),
+        ]);
     }
 
     private static void Entry(Printer printer, AuditRecord record)
     {
-        printer.Line(
-            Piece.Quiet($"{Words.Time(record.At)} #{Words.Number(record.Number)} "),
-            What(record),
-            record.Election is null ? "" : $" {record.Election}",
-            record.Term == 0 ? "" : $", term {Words.Number(record.Term)}",
-            record.Member is null && record.From is null ? "" : $": {Member(record)}");
+        printer.Line(Heading(record));
         var about = string.Join("; ", new[] { By(record) is "-" ? "" : $"by {By(record)}", Why(record) }.Where(text => text.Length > 0));
         if (about.Length > 0)
         {
@@ -67,14 +67,14 @@ internal static class AuditView
         }
     }
 
-    private static void Line(Printer printer, AuditRecord record) => printer.Line(
+    private static Piece[] Heading(AuditRecord record) =>
+    [
         Piece.Quiet($"{Words.Time(record.At)} #{Words.Number(record.Number)} "),
         What(record),
         record.Election is null ? "" : $" {record.Election}",
         record.Term == 0 ? "" : $", term {Words.Number(record.Term)}",
         record.Member is null && record.From is null ? "" : $": {Member(record)}",
-        By(record) is "-" ? "" : $", by {By(record)}",
-        Why(record) is "" ? "" : Piece.Quiet($" ({Why(record)})"));
+    ];
 
     private static Piece What(AuditRecord record) => new(DisplayText.Action(record), record.Refused ? Tone.Warning : Tone.Strong);
 

@@ -102,7 +102,7 @@ internal static class StatusView
         var elections = selected ?? status.Elections;
         if (selected is not null)
         {
-            printer.Line($"The filter matches {Words.Number(selected.Count)} of {Words.Count(status.Elections.Count, "election")}.");
+            printer.Line($"The filter matches {Words.Number(selected.Count)} of {CountText.Of(status.Elections.Count, "election")}.");
         }
         else if (elections.Count == 0)
         {
@@ -119,7 +119,7 @@ internal static class StatusView
             printer, elections, clock, isOld: status.Outage is not null, groupsSets, showsAll ? int.MaxValue : MaxElections);
         if (omitted > 0)
         {
-            printer.Line(Piece.Quiet($"… and {Words.Count(omitted, "more election")}. Use --state, --member, --name or --all."));
+            printer.Line(Piece.Quiet($"… and {CountText.Of(omitted, "more election")}. Use --state, --member, --name or --all."));
         }
 
         if (groupsSets && elections.Select(election => election.Partition).FirstOrDefault(partition => partition is not null) is { } first)
@@ -137,7 +137,7 @@ internal static class StatusView
         Members(printer, shown, ["CLUSTER ADDRESS", "LABELS"]);
         if (shown.Count < members.Count)
         {
-            printer.Line(Piece.Quiet($"… and {Words.Count(members.Count - shown.Count, "more member")}. Use --all."));
+            printer.Line(Piece.Quiet($"… and {CountText.Of(members.Count - shown.Count, "more member")}. Use --all."));
         }
     }
 

@@ -16,7 +16,7 @@ internal static class VacancyView
         if (vacant.Length > max)
         {
             printer.Line();
-            printer.Line(Piece.Bad($"No leader in {Words.Count(vacant.Length - max, "more election")}."));
+            printer.Line(Piece.Bad($"No leader in {CountText.Of(vacant.Length - max, "more election")}."));
         }
 
         if (vacant.Count(election => election.Request is not null) > 1)

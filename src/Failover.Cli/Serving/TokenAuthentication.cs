@@ -15,7 +15,9 @@ internal sealed class TokenAuthentication(OperatorBook people) : IAuthentication
     private const string Prefix = "Bearer ";
     private const string OperatorRole = "operator";
 
-    private HttpContext _context = null!;
+    private HttpContext? _context;
+
+    private HttpContext Context => _context ?? throw new InvalidOperationException("The handler has not been initialized.");
 
     public Task InitializeAsync(AuthenticationScheme scheme, HttpContext context)
     {
@@ -25,8 +27,8 @@ internal sealed class TokenAuthentication(OperatorBook people) : IAuthentication
 
     public Task<AuthenticateResult> AuthenticateAsync()
     {
-        var header = _context.Request.Headers.Authorization.ToString();
-        var token = header.StartsWith(Prefix, StringComparison.OrdinalIgnoreCase) ? header[Prefix.Length..].Trim() : _context.Request.Cookies[Cookie];
+        var header = Context.Request.Headers.Authorization.ToString();
+        var token = header.StartsWith(Prefix, StringComparison.OrdinalIgnoreCase) ? header[Prefix.Length..].Trim() : Context.Request.Cookies[Cookie];
         return Task.FromResult(
             string.IsNullOrEmpty(token) ? AuthenticateResult.NoResult()
             : people.Find(token) is { } holder ? AuthenticateResult.Success(TicketOf(holder))
@@ -36,21 +38,21 @@ internal sealed class TokenAuthentication(OperatorBook people) : IAuthentication
     /// <summary>Redirects page requests to the sign-in page, and returns 401 for all others.</summary>
     public Task ChallengeAsync(AuthenticationProperties? properties)
     {
-        var request = _context.Request;
+        var request = Context.Request;
         if (!people.IsEmpty && HttpMethods.IsGet(request.Method) && request.Headers.Accept.ToString().Contains("text/html", StringComparison.Ordinal))
         {
-            _context.Response.Redirect(SignInPage.Path);
+            Context.Response.Redirect(SignInPage.Path);
             return Task.CompletedTask;
         }
 
-        _context.Response.StatusCode = StatusCodes.Status401Unauthorized;
-        _context.Response.Headers.WWWAuthenticate = "Bearer";
+        Context.Response.StatusCode = StatusCodes.Status401Unauthorized;
+        Context.Response.Headers.WWWAuthenticate = "Bearer";
         return Task.CompletedTask;
     }
 
     public Task ForbidAsync(AuthenticationProperties? properties)
     {
-        _context.Response.StatusCode = StatusCodes.Status403Forbidden;
+        Context.Response.StatusCode = StatusCodes.Status403Forbidden;
         return Task.CompletedTask;
     }
 

@@ -1,4 +1,4 @@
-namespace Failover.Cli.Certificates;
+namespace Failover.Cli.Output;
 
 /// <summary>Writes files that are readable only by their owner from the moment they are created.</summary>
 internal static class PrivateFile
@@ -12,11 +12,18 @@ internal static class PrivateFile
         }
 
         var part = $"{path}.{Guid.NewGuid():N}.part";
-        using (var writer = new StreamWriter(part, options))
+        try
         {
-            writer.WriteLine(text);
-        }
+            using (var writer = new StreamWriter(part, options))
+            {
+                writer.Write(text);
+            }
 
-        File.Move(part, path, overwrite: true);
+            File.Move(part, path, overwrite: true);
+        }
+        finally
+        {
+            File.Delete(part);
+        }
     }
 }
