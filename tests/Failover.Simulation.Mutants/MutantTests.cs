@@ -1,3 +1,5 @@
+using System.Text.RegularExpressions;
+using Failover.Simulation.Engine;
 using Failover.Simulation.Runs;
 
 namespace Failover.Simulation.Mutants;
@@ -10,8 +12,9 @@ public sealed class MutantTests(ITestOutputHelper output)
     /// <summary>In the short run, of so many bugs one is tried.</summary>
     private const int OneOf = 4;
 
-    public static TheoryData<string> Bugs =>
-        [.. Mutations.All.Where((_, number) => OptIn.IsSet(OptIn.MoreCases) || number % OneOf == 0)];
+    public static TheoryData<string> Bugs => Environment.GetEnvironmentVariable("FAILOVER_MUTANTS") is { Length: > 0 } pattern
+        ? [.. Mutations.All.Where(bug => Regex.IsMatch(bug, pattern))]
+        : [.. Mutations.All.Where((_, number) => OptIn.IsSet(OptIn.MoreCases) || number % OneOf == 0)];
 
     [Theory]
     [MemberData(nameof(Bugs))]
@@ -22,9 +25,9 @@ public sealed class MutantTests(ITestOutputHelper output)
         {
             foreach (var seed in InOrder(bug))
             {
-                if (Scenario.Of(seed).Run().Violation is { } violation && HoldsWithoutBug(seed, bug))
+                if (Run(seed, bug) is { } violation && HoldsWithoutBug(seed, bug))
                 {
-                    output.WriteLine($"Seed {seed}: {violation.Message.Split('\n')[0]}");
+                    output.WriteLine($"Seed {seed} finds '{bug}': {violation.Message.Split('\n')[0]}");
                     return;
                 }
             }
@@ -44,19 +47,27 @@ public sealed class MutantTests(ITestOutputHelper output)
     [Fact]
     public void Every_bug_still_fits_the_core() => Assert.Empty(Mutations.Stale);
 
+    private static InvariantViolation? Run(ulong seed, string bug) =>
+        Mutations.InRecovery.Contains(bug) ? RecoveryRun.Run(seed) : Scenario.Of(seed).Run().Violation;
+
     /// <summary>A seed that finds something in the core itself says nothing about the bug.</summary>
     private static bool HoldsWithoutBug(ulong seed, string bug)
     {
         Mutations.Active = null;
-        var holds = Scenario.Of(seed).Run().Violation is null;
+        var holds = Run(seed, bug) is null;
         Mutations.Active = bug;
         return holds;
     }
 
-    /// <summary>First the seed that found this bug, and then those of the others: that only saves time, and the core may have changed since then.</summary>
+    /// <summary>
+    /// The order only saves time after a change of the core: first the recorded seed, then those of the other bugs, then more scenarios of
+    /// the recorded kind, and then all.
+    /// </summary>
     private static IEnumerable<ulong> InOrder(string bug)
     {
-        IEnumerable<ulong> own = Mutations.Seeds.TryGetValue(bug, out var seed) ? [seed] : [];
-        return own.Concat(Mutations.Seeds.Values).Concat(Enumerable.Range(1, Seeds).Select(number => (ulong)number)).Distinct();
+        var all = Enumerable.Range(1, Seeds).Select(number => (ulong)number);
+        return Mutations.Seeds.TryGetValue(bug, out var own)
+            ? Mutations.Seeds.Values.Prepend(own).Concat(all.OrderBy(seed => seed % Scenario.Kinds != own % Scenario.Kinds)).Distinct()
+            : all;
     }
 }

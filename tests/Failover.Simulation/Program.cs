@@ -1,5 +1,4 @@
 using System.Globalization;
-using Failover.Simulation.Model;
 using Failover.Simulation.Runs;
 using Xunit.MicrosoftTestingPlatform;
 using Xunit.Runner.InProc.SystemConsole;
@@ -7,9 +6,8 @@ using Xunit.Runner.InProc.SystemConsole;
 namespace Failover.Simulation;
 
 /// <summary>
-/// <c>--seeds 100000 --from 1</c> runs that many seeds, with <c>--digests</c> writing one line for each and <c>--step 20</c>
-/// taking every twentieth, which is of one kind, and <c>--bug ForgetsItsList</c> one of <see cref="ListBug"/>; <c>--seed 7 --trace</c> runs
-/// one and tells what happens. Anything else goes to the tests.
+/// <c>--seeds 100000 --from 1</c> runs that many seeds; <c>--digests</c> prints a hash for each, and <c>--step 20</c> takes every
+/// twentieth, which selects one kind of scenario. <c>--seed 7 --trace</c> prints one run. Other arguments go to the test runner.
 /// </summary>
 internal static class Program
 {
@@ -21,12 +19,7 @@ internal static class Program
         }
 
         return Value(args, "--seeds") is { } seeds
-            ? Many(
-                (ulong)(Value(args, "--from") ?? 1),
-                seeds,
-                (ulong)(Value(args, "--step") ?? 1),
-                args.Contains("--digests"),
-                Enum.Parse<ListBug>(Text(args, "--bug") ?? nameof(ListBug.None)))
+            ? Many((ulong)(Value(args, "--from") ?? 1), seeds, (ulong)(Value(args, "--step") ?? 1), args.Contains("--digests"))
             : await RunTests(args);
     }
 
@@ -49,9 +42,9 @@ internal static class Program
         return result.Violation is null ? 0 : 1;
     }
 
-    private static int Many(ulong from, long seeds, ulong step, bool digests, ListBug bug)
+    private static int Many(ulong from, long seeds, ulong step, bool digests)
     {
-        var campaign = new Campaign { ListBug = bug };
+        var campaign = new Campaign();
         var held = campaign.Run(
             from,
             seeds,
@@ -72,11 +65,9 @@ internal static class Program
         return held ? 0 : 1;
     }
 
-    private static long? Value(string[] args, string name) => Text(args, name) is { } text ? long.Parse(text, CultureInfo.InvariantCulture) : null;
-
-    private static string? Text(string[] args, string name)
+    private static long? Value(string[] args, string name)
     {
         var at = Array.IndexOf(args, name);
-        return at >= 0 && at + 1 < args.Length ? args[at + 1] : null;
+        return at >= 0 && at + 1 < args.Length ? long.Parse(args[at + 1], CultureInfo.InvariantCulture) : null;
     }
 }

@@ -92,9 +92,9 @@ public sealed class SimulationTests(ITestOutputHelper output)
         "command: ForgetPromotion",
         "command: ChangePolicy",
         "explained",
-        "list of members taken over",
-        "list of members learned from another member",
-        "member without a vote any more",
+        "switched to a later voter set",
+        "later voter set fetched from a peer",
+        "voter became non-voting",
         "command: ChangeVoters",
         "command: SettleVoters",
         "led by a member without a vote",
@@ -156,22 +156,6 @@ public sealed class SimulationTests(ITestOutputHelper output)
         Assert.Fail("No seed found it.");
     }
 
-    /// <summary>See docs/design/membership.md. Every twentieth seed changes who votes, and little else goes wrong there; the first one here has found the bug.</summary>
-    [Theory]
-    [InlineData(nameof(ListBug.EntriesAfterTheEndCount), 55)]
-    [MoreData(nameof(ListBug.BeginsWithItsOwnState), 1_815)]
-    [MoreData(nameof(ListBug.LeavesBeforeTheEndIsCommitted), 975)]
-    [MoreData(nameof(ListBug.ForgetsItsList), 295)]
-    [InlineData(nameof(ListBug.KeepsListsToItself), 15)]
-    [MoreData(nameof(ListBug.ConfirmsBeforeItHasApplied), 835)]
-    [MoreData(nameof(ListBug.ConfirmsAfterTheEnd), 1_215)]
-    public void A_list_that_takes_over_without_one_of_its_rules_is_found_out(string bug, ulong from)
-    {
-        var campaign = new Campaign { ListBug = Enum.Parse<ListBug>(bug) };
-        Assert.False(campaign.Run(from, 3_000, step: 20), "No seed found it.");
-        output.WriteLine($"Seed {campaign.Failure!.Value.Scenario.Seed}: {campaign.Failure.Value.Violation.Message.Split('\n')[0]}");
-    }
-
     /// <summary>See docs/design/membership.md, a lost majority: the member that goes on alone has a history of its own.</summary>
     [Fact]
     public void A_member_that_goes_on_alone_leads_and_never_meets_the_history_before()
@@ -182,15 +166,6 @@ public sealed class SimulationTests(ITestOutputHelper output)
             var violation = RecoveryRun.Run((ulong)seed);
             Assert.True(violation is null, $"Seed {seed}: {violation?.Message}");
         }
-    }
-
-    [Theory]
-    [InlineData(nameof(ListBug.FollowsAnotherHistory), "recovery")]
-    [InlineData(nameof(ListBug.RecoversWithoutLeap), "terms rise")]
-    public void A_recovery_without_one_of_its_rules_is_found_out(string bug, string invariant)
-    {
-        var violations = Enumerable.Range(1, 1_000).Select(seed => RecoveryRun.Run((ulong)seed, Enum.Parse<ListBug>(bug)));
-        Assert.Equal(invariant, violations.FirstOrDefault(violation => violation is not null)?.Invariant);
     }
 
     [Fact]

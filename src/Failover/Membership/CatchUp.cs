@@ -3,21 +3,12 @@ using Failover.Configuration;
 using Failover.Diagnostics;
 using Failover.Elections;
 using Failover.Following;
-using Failover.Serialization;
-using Failover.Storage;
 using Failover.Transport;
 using Microsoft.Extensions.Logging;
 
 namespace Failover.Membership;
 
 /// <summary>Fetches the state from a member that has a later voter set, and decides whether this voter may continue with it.</summary>
-/// <param name="settings">The cluster as this member sees it.</param>
-/// <param name="process">The id of this process.</param>
-/// <param name="history">The history of this process.</param>
-/// <param name="machine">Holds this member's own state.</param>
-/// <param name="connect">Opens a state channel to whichever member is at an address.</param>
-/// <param name="timeProvider">Measures the timeouts.</param>
-/// <param name="logger">Takes event ids 4030 and 4031.</param>
 internal sealed class CatchUp(
     ClusterSettings settings,
     Guid process,
@@ -33,23 +24,22 @@ internal sealed class CatchUp(
     /// <exception cref="OperationCanceledException">It did not respond in time, or the caller cancelled.</exception>
     public async Task<FinalSnapshot?> FetchAsync(EndPoint address, CancellationToken cancellationToken)
     {
-        var (peer, news) = await RequestAsync(address, cancellationToken).ConfigureAwait(false);
-        if (news.Snapshot is not { } snapshot || CoreCodec.DecodeState(snapshot.Span) is not { Voters: { } voters } state)
+        var (peer, response) = await RequestAsync(address, cancellationToken).ConfigureAwait(false);
+        if (PeerState.Read(response, machine.State, settings.Self) is not { } state)
         {
             return null;
         }
 
         // Judged again here, because a member of f416d8c states no history in its handshake.
-        var taken = new FinalSnapshot(voters, new LogPosition(news.Index, news.RaftTerm), snapshot);
-        switch (history.Judge(ClusterHistory.Of(state.Origin), peer))
+        switch (history.Judge(state.History, peer))
         {
             case HistoryVerdict.Compatible:
-                return taken;
+                return state.Snapshot;
             case HistoryVerdict.Undecided:
                 return null;
-            case HistoryVerdict.Unrelated when await IsOwnReplacementAsync(state, voters, cancellationToken).ConfigureAwait(false):
+            case HistoryVerdict.Unrelated when await IsOwnReplacementAsync(state.Replaced, cancellationToken).ConfigureAwait(false):
                 logger.BootstrappedByMistake(peer);
-                return taken with { IsOtherHistory = true };
+                return state.Snapshot with { IsOtherHistory = true };
             case HistoryVerdict.Unrelated:
                 logger.UnrelatedHistory(peer, address);
                 break;
@@ -60,9 +50,10 @@ internal sealed class CatchUp(
         return null;
     }
 
-    private async Task<(string Peer, StateUpdate News)> RequestAsync(EndPoint address, CancellationToken cancellationToken)
+    private async Task<(string Peer, StateUpdate Response)> RequestAsync(EndPoint address, CancellationToken cancellationToken)
     {
-        var connection = new VoterConnection(await connect(address, cancellationToken).ConfigureAwait(false), settings.Timing.Lease, timeProvider)
+        var connection = new VoterConnection(
+            await connect(address, cancellationToken).ConfigureAwait(false), settings.Timing.Lease, timeProvider)
         {
             Address = address,
             IsFreshJoinAddress = false,
@@ -76,13 +67,9 @@ internal sealed class CatchUp(
     /// Whether this member bootstrapped alone on an empty disk, while the other cluster waits for exactly that disk. The name alone proves
     /// nothing: the voter must have been replaced, have no session, and be recorded at the address of this process.
     /// </summary>
-    private async Task<bool> IsOwnReplacementAsync(ClusterState state, VoterList voters, CancellationToken cancellationToken)
+    private async Task<bool> IsOwnReplacementAsync(Voter? replaced, CancellationToken cancellationToken)
     {
-        if (machine.State.Voters is not null
-            || settings.Members.Count > 1
-            || state.SessionOf(settings.Self) is not null
-            || voters.Voters.FirstOrDefault(voter => voter.Name == settings.Self) is not { RenewedIn: > 0 } replaced
-            || !MemberAddress.TryParse(replaced.Address, out var recorded, out _))
+        if (replaced is null || settings.Members.Count > 1 || !MemberAddress.TryParse(replaced.Address, out var recorded, out _))
         {
             return false;
         }

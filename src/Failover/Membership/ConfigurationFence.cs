@@ -1,30 +1,22 @@
-using Failover.Elections;
 using Failover.Raft;
 using Failover.Storage;
 
 namespace Failover.Membership;
 
 /// <summary>
-/// Applies a log until another voter set takes over. Later entries in that log are ignored, and their commands are retried. Called by the
-/// log, never concurrently.
+/// Applies a log until its configuration ends, and then passes the initial state of the next log to <c>ended</c>, which must not block.
 /// </summary>
-/// <param name="machine">Receives the entries.</param>
-/// <param name="endsWith">Whether a voter set ends this log.</param>
-/// <param name="ended">Called once with the initial state of the next log. Must not block.</param>
-internal sealed class ConfigurationFence(ClusterStateMachine machine, Func<VoterList, bool> endsWith, Action<FinalSnapshot> ended)
+internal sealed class ConfigurationFence(ClusterStateMachine machine, ActiveConfiguration configuration, Action<FinalSnapshot> ended)
     : IReplicatedStateMachine
 {
-    private volatile bool _isOver;
-
-    /// <summary>Whether this member has applied the entry that ends the log.</summary>
-    public bool IsOver => _isOver;
+    public bool IsOver => !configuration.AppliesEntries;
 
     public void Apply(LogPosition position, ReadOnlyMemory<byte> entry)
     {
-        if (!_isOver)
+        if (configuration.AppliesEntries)
         {
             machine.Apply(position, entry);
-            Look(position);
+            CheckForEnd(position.RaftTerm);
         }
     }
 
@@ -32,22 +24,20 @@ internal sealed class ConfigurationFence(ClusterStateMachine machine, Func<Voter
 
     public void Restore(LogPosition position, ReadOnlyMemory<byte> snapshot)
     {
-        if (!_isOver)
+        if (configuration.AppliesEntries)
         {
             machine.Restore(position, snapshot);
-            Look(position);
+            CheckForEnd(position.RaftTerm);
         }
     }
 
-    private void Look(LogPosition position)
+    private void CheckForEnd(long raftTerm)
     {
-        if (machine.State.Voters is { } voters && endsWith(voters))
+        if (configuration.TryEnd(machine.State))
         {
-            _isOver = true;
-
             // An earlier release may label a snapshot of a finished log with an entry that it ignored. The next log must not skip that
             // index.
-            ended(new FinalSnapshot(voters, position with { Index = machine.State.Index }, machine.CreateSnapshot()));
+            ended(new FinalSnapshot(machine.State.Voters!, machine.State.Index, raftTerm, machine.CreateSnapshot()));
         }
     }
 }

@@ -55,7 +55,7 @@ internal sealed class ReconfigurableLog : IReplicatedLog
         _history = history;
         history.IsLoading = true;
         history.Abandoned += _ => _changes.Writer.TryWrite(AbandonAsync);
-        history.Switched += ForgetGeneration;
+        history.Switched += () => _present?.Configuration.OnHistorySwitched();
     }
 
     /// <summary>Creates the log of a voter.</summary>
@@ -77,7 +77,9 @@ internal sealed class ReconfigurableLog : IReplicatedLog
     public Action<Abandonment>? Abandoned { get; init; }
 
     /// <summary>The voter set that this member currently uses.</summary>
-    public MembershipInfo Membership => _present?.Membership ?? new MembershipInfo(HasVote: !_settings.IsJoined);
+    public MembershipInfo Membership => _present?.Configuration is { } active
+        ? new MembershipInfo(active.HasVote, active.Generation, active.Id)
+        : new MembershipInfo(HasVote: !_settings.IsJoined);
 
     /// <summary>The followed log while this member is not a voter; otherwise null.</summary>
     public NonVoterLog? Followed => _present?.Log as NonVoterLog;
@@ -95,7 +97,8 @@ internal sealed class ReconfigurableLog : IReplicatedLog
             _history.Restore(abandonment);
         }
 
-        if (_store.Open() is { } voters)
+        var voters = _store.Open();
+        if (voters is not null)
         {
             if (!_settings.IsJoined && !voters.Names.Order(StringComparer.Ordinal).SequenceEqual(_book.Keys))
             {
@@ -103,17 +106,13 @@ internal sealed class ReconfigurableLog : IReplicatedLog
             }
 
             _book.Replace(voters);
-            _present = Vote(voters);
         }
         else if (_settings.IsJoined)
         {
             _store.Lock();
-            _present = Follow(VoterList.First);
         }
-        else
-        {
-            _present = Vote(voters: null);
-        }
+
+        _present = CreateGroup(ActiveConfiguration.AtStart(_settings.Self, voters, _settings.IsJoined));
     }
 
     /// <inheritdoc />
@@ -139,7 +138,7 @@ internal sealed class ReconfigurableLog : IReplicatedLog
 
     /// <inheritdoc />
     public Task<long> ProposeAsync(ReadOnlyMemory<byte> entry, long raftTerm, CancellationToken cancellationToken) =>
-        _present is { Machine.IsOver: false } present
+        _present is { Configuration.MayCoordinate: true } present
             ? present.Log.ProposeAsync(entry, raftTerm, cancellationToken)
             : Task.FromException<long>(new NotCoordinatorException("The voter set has changed, and is electing a new coordinator."));
 
@@ -149,7 +148,7 @@ internal sealed class ReconfigurableLog : IReplicatedLog
         && await present.Log.ConfirmLeadershipAsync(raftTerm, isUrgent, cancellationToken).ConfigureAwait(false)
 
         // Check this last, because the log may have ended during the round trip.
-        && !present.Machine.IsOver;
+        && present.Configuration.MayCoordinate;
 
     /// <inheritdoc />
     public Task ResignAsync(CancellationToken cancellationToken) => _present?.Log.ResignAsync(cancellationToken) ?? Task.CompletedTask;
@@ -181,12 +180,12 @@ internal sealed class ReconfigurableLog : IReplicatedLog
         _store.Dispose();
     }
 
-    private ActiveGroup Vote(VoterList? voters)
+    private ActiveGroup CreateGroup(ActiveConfiguration configuration)
     {
-        var generation = voters?.Generation ?? VoterList.First;
-        var machine = new ConfigurationFence(_machine, next => next.Generation > generation, EndWith);
+        var fence = new ConfigurationFence(_machine, configuration, EndWith);
         return new ActiveGroup(
-            CreateOwn(SettingsOf(generation), machine), machine, new MembershipInfo(HasVote: true, generation, voters?.Id));
+            configuration.HasVote ? CreateOwn(SettingsOf(configuration.Generation), fence) : CreateFollowed(fence, _machine.State),
+            configuration);
     }
 
     private ConsensusSettings SettingsOf(long generation)
@@ -195,22 +194,6 @@ internal sealed class ReconfigurableLog : IReplicatedLog
         return generation == VoterList.First
             ? settings
             : settings with { DataDirectory = _store.PathOf(generation), PreviousDirectory = null, StandaloneMember = null };
-    }
-
-    private ActiveGroup Follow(long generation)
-    {
-        var machine = new ConfigurationFence(
-            _machine, next => next.Generation > Membership.Generation && next.Has(_settings.Self), EndWith);
-        return new ActiveGroup(CreateFollowed(machine, _machine.State), machine, new MembershipInfo(HasVote: false, generation));
-    }
-
-    /// <summary>Generations start over in another history, and no log in the data directory belongs to it.</summary>
-    private void ForgetGeneration()
-    {
-        if (_present is { Membership.HasVote: false } present)
-        {
-            _present = present with { Membership = new MembershipInfo(HasVote: false), IsOtherHistory = true };
-        }
     }
 
     private async Task RecoverAsync(RecoveryRequest request, CancellationToken cancellationToken)
@@ -222,15 +205,15 @@ internal sealed class ReconfigurableLog : IReplicatedLog
 
         var (taken, formerVoters) = await Recovery.PrepareAsync(request, SettingsOf(before), before, cancellationToken)
             .ConfigureAwait(false);
-        _store.Begin(taken.Voters, before, taken.Position, taken.State.Span);
+        _store.Begin(taken.Voters, before, new LogPosition(taken.Index, taken.RaftTerm), taken.State.Span);
         _recoveries.Complete(formerVoters);
         _book.Replace(taken.Voters);
-        _present = Vote(taken.Voters);
-        _logger.Recovered(taken.Position.Index);
+        _present = CreateGroup(_present!.Configuration.Next(taken.Voters));
+        _logger.Recovered(taken.Index);
     }
 
     private void EndWith(FinalSnapshot state) => _changes.Writer.TryWrite(() =>
-        state.Voters.Generation > Membership.Generation && _history.Abandonment is null ? TakeOverAsync(state) : Task.CompletedTask);
+        _present!.Configuration.Precedes(state.Voters) && _history.Abandonment is null ? TakeOverAsync(state) : Task.CompletedTask);
 
     private async Task ChangeAsync()
     {
@@ -254,7 +237,7 @@ internal sealed class ReconfigurableLog : IReplicatedLog
     /// <summary>Stops a voter permanently, and leaves its data as it is. A non-voting member follows the successor instead.</summary>
     private async Task AbandonAsync()
     {
-        if (_present is { Membership.HasVote: true } present && _history.Abandonment is { } abandonment)
+        if (_present is { Configuration.HasVote: true } present && _history.Abandonment is { } abandonment)
         {
             const string reason = "a recovery has replaced this member's history";
             StopLeading(reason);
@@ -293,17 +276,17 @@ internal sealed class ReconfigurableLog : IReplicatedLog
 
         // The coordinator belonged to the previous voter set.
         _observer.OnCoordinatorChanged(null);
-        var hasVote = voters.Has(_settings.Self);
-        if (hasVote)
+        var next = before.Configuration.Next(voters);
+        if (next.HasVote)
         {
-            _store.Begin(
-                voters, before.IsOtherHistory ? MembershipInfo.None : before.Membership.Generation, taken.Position, taken.State.Span);
+            var previous = before.Configuration.IsOtherHistory ? MembershipInfo.None : before.Configuration.Generation;
+            _store.Begin(voters, previous, new LogPosition(taken.Index, taken.RaftTerm), taken.State.Span);
         }
 
         _book.Replace(voters);
-        var present = hasVote ? Vote(voters) : Follow(voters.Generation);
+        var present = CreateGroup(next);
         _present = present;
-        _logger.TakesOver(voters.Generation, string.Join(", ", voters.Names), hasVote ? "is a voter" : "is non-voting");
+        _logger.TakesOver(voters.Generation, string.Join(", ", voters.Names), next.HasVote ? "is a voter" : "is non-voting");
         Failpoints.Reach(Failpoint.NextLogOpening);
         await present.Log.StartAsync(_stopping.Token).ConfigureAwait(false);
     }
@@ -313,7 +296,8 @@ internal sealed class ReconfigurableLog : IReplicatedLog
     {
         try
         {
-            if (await CatchUp.FetchAsync(address, _stopping.Token).ConfigureAwait(false) is { } taken && taken.Voters.Generation > Membership.Generation)
+            if (await CatchUp.FetchAsync(address, _stopping.Token).ConfigureAwait(false) is { } taken
+                && _present!.Configuration.Precedes(taken.Voters))
             {
                 Failpoints.Reach(Failpoint.LaterListReceived);
                 EndWith(taken);
@@ -332,9 +316,5 @@ internal sealed class ReconfigurableLog : IReplicatedLog
     }
 
     /// <summary>The log of the current voter set.</summary>
-    private sealed record ActiveGroup(IReplicatedLog Log, ConfigurationFence Machine, MembershipInfo Membership)
-    {
-        /// <summary>Whether this non-voting member has moved to another history since it last had a log.</summary>
-        public bool IsOtherHistory { get; init; }
-    }
+    private sealed record ActiveGroup(IReplicatedLog Log, ActiveConfiguration Configuration);
 }

@@ -52,7 +52,7 @@ internal sealed class Recovery(RecoveryStore store, PresenceProbe probe, TimePro
             floor,
             Describe(request, alive));
         return (
-            new FinalSnapshot(next, new LogPosition(recovered.Index, raftTerm), CoreCodec.Encode(recovered)),
+            new FinalSnapshot(next, recovered.Index, raftTerm, CoreCodec.Encode(recovered)),
             [.. others.Select(voter => EndPointText.Format(voter.Value))]);
     }
 

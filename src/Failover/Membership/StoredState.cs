@@ -33,7 +33,7 @@ internal sealed record StoredState(ClusterState State, LogPosition Last, long Ra
         Exception? failure = null;
         var log = await OpenLog.OpenAsync(
             consensus,
-            new ConfigurationFence(machine, voters => voters.Generation > generation, taken => end = taken),
+            new ConfigurationFence(machine, new ActiveConfiguration(consensus.Self, hasVote: true, generation), last => end = last),
             new EpochRegistry(timeProvider, NullLogger.Instance),
             () => long.MaxValue,
             error => failure ??= error,
@@ -47,7 +47,8 @@ internal sealed record StoredState(ClusterState State, LogPosition Last, long Ra
             throw new InvalidDataException($"The log could not be read: {failure.Message}", failure);
         }
 
-        return new StoredState(machine.State, end?.Position ?? await log.FindLastAsync().ConfigureAwait(false), log.Storage.RaftTerm)
+        var position = end is null ? await log.FindLastAsync().ConfigureAwait(false) : new LogPosition(end.Index, end.RaftTerm);
+        return new StoredState(machine.State, position, log.Storage.RaftTerm)
         {
             AtStart = consensus.Members.Count == 1 ? machine.State : committed,
         };

@@ -1,5 +1,6 @@
 using System.IO.Pipelines;
 using System.Net;
+using Failover.Elections;
 using Microsoft.AspNetCore.Connections;
 
 namespace Failover.Transport;

@@ -3,6 +3,7 @@ using System.IO.Pipelines;
 using System.Net;
 using System.Net.Sockets;
 using Failover.Diagnostics;
+using Failover.Elections;
 using Microsoft.AspNetCore.Connections;
 using Microsoft.Extensions.Logging;
 

@@ -25,7 +25,7 @@ internal sealed class ListCheck(World world) : Check(world, "lists")
             }
             else if (change is ClusterEvent.CommandCompleted { Result: var result } && _changes.Remove(result.Key, out var list))
             {
-                var have = World.AllHosts.Count(host => list.Has(host.Member) && host.Generation >= list.Generation);
+                var have = World.AllHosts.Count(host => list.Has(host.Member) && host.StoredVoters?.Generation >= list.Generation);
                 Hold(
                     have >= VoterSet.QuorumOf(list.Voters.Length),
                     $"change {result.Key} is answered while {have} of {list.Voters.Length} members have list {list.Generation} on their disks");

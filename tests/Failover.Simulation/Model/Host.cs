@@ -19,13 +19,14 @@ internal sealed class Host(int place, string member, HostClock clock, RaftNode? 
 
     public HostClock Clock => clock;
 
+    /// <summary>The log that was opened last.</summary>
     public RaftNode? Raft { get; set; } = raft;
 
-    /// <summary>The number of the list of members whose log is on the disk.</summary>
-    public long Generation { get; set; } = VoterList.First;
+    /// <summary>The voter set on the disk; null until this member has voted in another set than the configured one.</summary>
+    public VoterList? StoredVoters { get; set; }
 
-    /// <summary>The log of the list before, which is deleted; only a deliberate bug goes back to it.</summary>
-    public (long Generation, RaftNode Raft)? Earlier { get; set; }
+    /// <summary>The logs on the disk, by generation. Earlier ones stay, as they do in the product if it crashes before deleting them.</summary>
+    public Dictionary<long, RaftNode> Logs { get; } = raft is null ? [] : new() { [VoterList.First] = raft };
 
     /// <summary>Whether a member without a vote keeps data here, and so can get one.</summary>
     public bool CanVote { get; init; }

@@ -1,4 +1,3 @@
-using Failover.Following;
 using Failover.Simulation.Engine;
 
 namespace Failover.Simulation.Model;
@@ -7,12 +6,11 @@ namespace Failover.Simulation.Model;
 /// One life of a member: the driver's loop around the real core. It can be paused, when what arrives waits, and it can die at any
 /// step.
 /// </summary>
-internal sealed partial class MemberProcess
+internal sealed class MemberProcess
 {
     private readonly Queue<Action<TimeSpan>> _backlog = [];
     private readonly SortedDictionary<int, ChannelEnd> _channels = [];
-    private readonly Application _application;
-    private readonly List<Action<bool>> _waitingForNews = [];
+    private readonly OutputHandler _outputs;
     private int _lastChannel;
     private int _pauses;
     private bool _isCatchingUp;
@@ -27,15 +25,14 @@ internal sealed partial class MemberProcess
         Session = new MemberSession(world.SessionSettings(host, id));
         Coordinator = new Coordinator(world.CoordinatorSettings(host));
         Held = new HeldView(this);
-        _application = new Application(this, new Prng(world.Random.Next()));
+        Application = new Application(this, new Prng(world.Random.Next()));
+        Log = new MemberLog(this);
+        _outputs = new OutputHandler(this);
     }
 
     public World World { get; }
 
     public Host Host { get; }
-
-    /// <summary>The members that vote by the settings.</summary>
-    private IReadOnlyCollection<string> Voters => [.. World.Hosts.Select(host => host.Member)];
 
     /// <summary>The random id of this process.</summary>
     public Guid Id { get; }
@@ -47,6 +44,10 @@ internal sealed partial class MemberProcess
 
     public Coordinator Coordinator { get; }
 
+    public MemberLog Log { get; }
+
+    public Application Application { get; }
+
     public ClusterState State { get; private set; } = ClusterState.Initial;
 
     /// <summary>What this process may act on.</summary>
@@ -57,12 +58,6 @@ internal sealed partial class MemberProcess
     public bool IsPaused => _pauses > 0;
 
     public bool IsListening { get; private set; } = true;
-
-    /// <summary>What members without a vote are told.</summary>
-    public RecentEntries Recent { get; } = new(maxBytes: 3_000);
-
-    /// <summary>The member that coordinates, as far as this process knows.</summary>
-    public string? KnownCoordinator { get; private set; }
 
     /// <summary>After how many more outputs the process dies; null for not at all.</summary>
     public int? CrashAfterOutputs { get; set; }
@@ -137,14 +132,9 @@ internal sealed partial class MemberProcess
         }
 
         IsAlive = false;
-        if (!silently)
-        {
-            TellNews();
-        }
-
         World.Trace.Line($"{Host.Member}: process dies{(silently ? " with its machine" : "")}");
         Host.Process = null;
-        StopLog();
+        Log.Stop(silently);
         if (!silently)
         {
             World.IdleConnections.End(this);
@@ -170,7 +160,7 @@ internal sealed partial class MemberProcess
     {
         World.Trace.Line($"{Host.Member}: listener fails");
         Session.Abandon("the listener failed", now);
-        DoOutputs();
+        _outputs.Drain();
         IsListening = false;
         After(5_000, _ => Die(silently: false));
     });
@@ -183,7 +173,7 @@ internal sealed partial class MemberProcess
         {
             World.Coverage.Mark("shutdown timed out");
             Session.Abandon("the shutdown took too long", now);
-            DoOutputs();
+            _outputs.Drain();
             Die(silently: false);
         });
     }
@@ -203,21 +193,11 @@ internal sealed partial class MemberProcess
         }
     });
 
-    public void CoordinatorChanged(string? member)
-    {
-        KnownCoordinator = member;
-        TellNews();
-        Post(now => Session.SetCoordinator(member, now));
-    }
-
-    /// <summary>Calls back when there may be news here, or when this process has ended: then with false.</summary>
-    public void WhenNews(Action<bool> called) => _waitingForNews.Add(called);
-
-    private void Applied(ClusterState state, IReadOnlyList<ClusterEvent>? events) => Post(now =>
+    public void Applied(ClusterState state, IReadOnlyList<ClusterEvent>? events) => Post(now =>
     {
         State = state;
         Session.Applied(state, events, now);
-        DoOutputs();
+        _outputs.Drain();
         Coordinator.Applied(state, events ?? [], now);
     });
 
@@ -226,6 +206,16 @@ internal sealed partial class MemberProcess
         var end = new ChannelEnd(this, ++_lastChannel, isDialled);
         _channels.Add(end.Number, end);
         return end;
+    }
+
+    public void Send(int channel, SessionMessage message) => _channels.GetValueOrDefault(channel)?.Send(message);
+
+    public void Close(int channel)
+    {
+        if (_channels.Remove(channel, out var end))
+        {
+            end.Close();
+        }
     }
 
     /// <summary>Breaks every channel, as a router that forgets its connections does.</summary>
@@ -276,16 +266,6 @@ internal sealed partial class MemberProcess
             ? hello with { Session = hello.Session with { EndPoint = NameTable.EndPointOf(channel.Other.Process.Host.Place) } }
             : message;
 
-    private void TellNews()
-    {
-        if (_waitingForNews.Count > 0)
-        {
-            Action<bool>[] waiting = [.. _waitingForNews];
-            _waitingForNews.Clear();
-            Array.ForEach(waiting, called => called(IsAlive));
-        }
-    }
-
     public void ChannelClosed(ChannelEnd channel) => Post(now =>
     {
         _channels.Remove(channel.Number);
@@ -299,12 +279,12 @@ internal sealed partial class MemberProcess
         }
     });
 
-    public void RecoverApplication() => Post(_ => _application.Recover());
+    public void RecoverApplication() => Post(_ => Application.Recover());
 
     private void Take(Action<TimeSpan> input)
     {
         input(Now);
-        DoOutputs();
+        _outputs.Drain();
     }
 
     private void Tick()
@@ -316,11 +296,11 @@ internal sealed partial class MemberProcess
 
         var now = Now;
         Session.Tick(now);
-        DoOutputs();
+        _outputs.Drain();
         if (IsAlive && Coordinator.WakeAt <= now)
         {
             Coordinator.Tick(now);
-            DoOutputs();
+            _outputs.Drain();
         }
 
         PlanWake();

@@ -46,9 +46,6 @@ internal sealed class RaftGroup
     /// <summary>A deliberate bug: an answer for a part of the log is taken for all that the leader has.</summary>
     public bool CountsPartsAsWhole { get; init; }
 
-    /// <summary>A deliberate bug in how lists of members change.</summary>
-    public ListBug ListBug { get; init; }
-
     /// <summary>Every entry that counted, in order: what a new node has before its first own entry.</summary>
     private List<RaftEntry> Committed { get; } = [];
 
@@ -74,7 +71,6 @@ internal sealed class RaftGroup
         AsksFirst = earlier.AsksFirst,
         MostEntries = earlier.MostEntries,
         CountsPartsAsWhole = earlier.CountsPartsAsWhole,
-        ListBug = earlier.ListBug,
     };
 
     /// <summary>A member applies an entry.</summary>

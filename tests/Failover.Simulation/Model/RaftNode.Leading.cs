@@ -1,4 +1,3 @@
-using Failover.Serialization;
 using Failover.Simulation.Engine;
 
 namespace Failover.Simulation.Model;
@@ -155,8 +154,7 @@ internal sealed partial class RaftNode
 
         Store(previous, append.Entries);
         var match = previous + append.Entries.Length;
-        var leaves = group.ListBug == ListBug.LeavesBeforeTheEndIsCommitted && append.Entries.Any(EndsList);
-        Commit(leaves ? match : Math.Min(append.Commit, match));
+        Commit(Math.Min(append.Commit, match));
         Tell(leader, node => node.OnAcknowledged(append.Term, self, append.Round, match));
     }
 
@@ -182,9 +180,6 @@ internal sealed partial class RaftNode
             }
         }
     }
-
-    private static bool EndsList(RaftEntry entry) =>
-        entry.Payload is { } payload && CoreCodec.DecodeEntry(payload).Commands.Any(command => command is Command.ChangeVoters);
 
     private void Hear(RaftNode leader, long term)
     {
@@ -277,7 +272,7 @@ internal sealed partial class RaftNode
     /// <summary>A quorum has answered. This member is asked last, when it has applied what it may have told others to be committed.</summary>
     private void Pass(Action<bool> done)
     {
-        _proved.Add((group.ListBug == ListBug.ConfirmsBeforeItHasApplied ? 0 : CommitIndex, done));
+        _proved.Add((CommitIndex, done));
         FinishBarriers();
     }
 

@@ -23,7 +23,7 @@ internal sealed class StateFollower(World world, MemberProcess process)
     }
 
     /// <summary>Goes on from a state that the process has.</summary>
-    public void Ask(ClusterState state)
+    public void Start(ClusterState state)
     {
         (_origin, _index) = (state.Origin, state.Index);
         Ask();
@@ -32,7 +32,7 @@ internal sealed class StateFollower(World world, MemberProcess process)
     /// <summary>Follows nobody any more.</summary>
     public void Stop() => _question++;
 
-    public void Ask()
+    private void Ask()
     {
         var (question, voter) = (++_question, Followed);
         var query = new StateQuery(_origin, _index, 0);
@@ -62,10 +62,10 @@ internal sealed class StateFollower(World world, MemberProcess process)
             return;
         }
 
-        var news = server.Recent.FindUpdate(query) with { Coordinator = server.KnownCoordinator, IsJoined = !server.HasVote };
+        var news = server.Log.Recent.FindUpdate(query) with { Coordinator = server.Log.KnownCoordinator, IsJoined = !server.Log.HasVote };
         if (news.IsEmpty && !news.IsJoined && (news.Coordinator is null || news.Coordinator == _coordinator))
         {
-            server.WhenNews(isAlive =>
+            server.Log.WhenChanged(isAlive =>
             {
                 if (isAlive)
                 {
@@ -102,13 +102,13 @@ internal sealed class StateFollower(World world, MemberProcess process)
         if (news.Snapshot is { } snapshot)
         {
             world.Coverage.Mark("state followed: a snapshot");
-            process.Restore(snapshot.ToArray());
+            process.Log.Restore(snapshot.ToArray());
         }
 
         foreach (var entry in news.Entries)
         {
             world.Coverage.Mark("state followed: entries");
-            process.Apply(entry.Index, entry.RaftTerm, entry.Entry.ToArray());
+            process.Log.Apply(entry.Index, entry.RaftTerm, entry.Entry.ToArray());
         }
 
         if (!news.IsEmpty)
@@ -132,7 +132,7 @@ internal sealed class StateFollower(World world, MemberProcess process)
         if (news.Coordinator is { } coordinator && coordinator != _coordinator)
         {
             _coordinator = coordinator;
-            process.CoordinatorChanged(coordinator);
+            process.Log.CoordinatorChanged(coordinator);
         }
 
         Ask();

@@ -1,3 +1,4 @@
+using Failover.Membership;
 using Failover.Serialization;
 using Failover.Simulation.Checks;
 using Failover.Simulation.Engine;
@@ -35,7 +36,6 @@ internal sealed class World
             AsksFirst = settings.AsksFirst,
             MostEntries = settings.SendsInParts ? 1 : int.MaxValue,
             CountsPartsAsWhole = settings.CountsPartsAsWhole,
-            ListBug = settings.ListBug,
         };
         for (var place = 0; place < settings.Members; place++)
         {
@@ -77,6 +77,8 @@ internal sealed class World
 
     /// <summary>The hosts of those that do not.</summary>
     public List<Host> Joined { get; } = [];
+
+    public IReadOnlyCollection<string> ConfiguredVoters => [.. Hosts.Select(host => host.Member)];
 
     public IEnumerable<Host> AllHosts => Hosts.Concat(Joined);
 
@@ -138,8 +140,8 @@ internal sealed class World
 
             host.Process = new MemberProcess(this, host, Random.NextGuid());
             Trace.Line($"{host.Member}: process starts");
-            host.Process.CoordinatorChanged(null);
-            host.Process.StartLog();
+            host.Process.Log.CoordinatorChanged(null);
+            host.Process.Log.Start();
 
             if (host.Unfit is not null)
             {
@@ -148,15 +150,17 @@ internal sealed class World
         }
     }
 
-    /// <summary>What a member has on its disk that takes part in a later list from now on.</summary>
-    public RaftNode Join(VoterList voters, int place, long index, byte[] state, long term)
+    /// <summary>Stores a later voter set and its initial log on a host, as the product's <c>VoterStore</c> does.</summary>
+    public void CreateLog(Host host, FinalSnapshot snapshot, long raftTerm)
     {
+        var voters = snapshot.Voters;
         if (!_later.TryGetValue(voters.Id, out var group))
         {
             _later.Add(voters.Id, group = RaftGroup.After(_raft, voters.Voters.Length));
         }
 
-        return group.Join(place, index, state, term);
+        host.Logs[voters.Generation] = group.Join(host.Place, snapshot.Index, snapshot.State.ToArray(), raftTerm);
+        host.StoredVoters = voters;
     }
 
     /// <summary>What <c>Recovery</c> does in the product: the member of a stopped process goes on alone, with all that is on its disk.</summary>
@@ -166,17 +170,11 @@ internal sealed class World
         var next = new VoterList(
             state.Generation + 1, [new Voter(host.Member, NameTable.EndPointOf(host.Place))], new OperatorNote("ann", "the others are lost", $"{Random.NextGuid()}", "file"));
         var entry = new LogEntry(host.Member, WallClock(host), []) { Origin = $"{Random.NextGuid()}" };
-        var recovered = VoterRules.Recover(
-            state, next, [.. Hosts.Select(other => other.Member)], host.Raft.Term, entry, TermFloor.Choose(state, entry.At));
-        if (Settings.ListBug == ListBug.RecoversWithoutLeap)
-        {
-            recovered = recovered with { LowestTerm = state.LowestTerm };
-        }
-
+        var recovered = VoterRules.Recover(state, next, ConfiguredVoters, host.Raft.Term, entry, TermFloor.Choose(state, entry.At));
         Trace.Line($"{host.Member}: goes on alone after entry {state.Index}");
         History.Recovered(host, recovered);
         _later.Add(next.Id, RaftGroup.After(_raft, members: 1, [.. log.Take((int)recovered.Index - 1), new RaftEntry(host.Raft.Term, null)]));
-        (host.Generation, host.Raft) = (next.Generation, Join(next, host.Place, recovered.Index, CoreCodec.Encode(recovered), host.Raft.Term));
+        CreateLog(host, new FinalSnapshot(next, recovered.Index, host.Raft.Term, CoreCodec.Encode(recovered)), host.Raft.Term);
     }
 
     /// <summary>A second process takes a member's name, elsewhere. It knows who coordinates, and nothing else.</summary>
@@ -349,7 +347,7 @@ internal sealed class World
             leader = leader is null || node.Term > leader.Term ? node : leader;
         }
 
-        impostor.CoordinatorChanged(leader is null ? null : WorldSettings.NameOf(leader.Self));
+        impostor.Log.CoordinatorChanged(leader is null ? null : WorldSettings.NameOf(leader.Self));
         Agenda.After(100_000, () => Inform(impostor));
     }
 }

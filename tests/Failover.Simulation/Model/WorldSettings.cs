@@ -13,9 +13,6 @@ internal sealed record WorldSettings
     /// <summary>Whether those can get a vote, and operators change who votes.</summary>
     public bool ListsChange { get; init; }
 
-    /// <summary>A deliberate bug in how a later list takes over.</summary>
-    public ListBug ListBug { get; init; }
-
     /// <summary>Whether most members are lost for good, and one that is left goes on alone, with a history of its own.</summary>
     public bool Recovers { get; init; }
 

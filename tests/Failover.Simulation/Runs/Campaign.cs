@@ -3,7 +3,6 @@ using System.Diagnostics;
 using System.Globalization;
 using System.Text;
 using Failover.Simulation.Engine;
-using Failover.Simulation.Model;
 
 namespace Failover.Simulation.Runs;
 
@@ -18,9 +17,6 @@ internal sealed class Campaign
     private long _runs;
 
     public Coverage Coverage { get; } = new();
-
-    /// <summary>A deliberate bug in how lists of members change.</summary>
-    public ListBug ListBug { get; init; }
 
     /// <summary>The first scenario that failed, and how.</summary>
     public (Scenario Scenario, InvariantViolation Violation)? Failure { get; private set; }
@@ -95,7 +91,6 @@ internal sealed class Campaign
             .AsOrdered()
             .WithMergeOptions(ParallelMergeOptions.NotBuffered)
             .Select(seed => Scenario.Of(seed))
-            .Select(scenario => scenario with { Settings = scenario.Settings with { ListBug = ListBug } })
             .Select(scenario => (scenario, scenario.Run()));
 
     private static IEnumerable<ulong> Seeds(ulong from, long seeds, ulong step)

@@ -20,7 +20,7 @@ internal static class RecoveryRun
     ];
 
     /// <summary>Returns the invariant that did not hold, or null.</summary>
-    public static InvariantViolation? Run(ulong seed, ListBug bug = ListBug.None)
+    public static InvariantViolation? Run(ulong seed)
     {
         var random = new Prng(seed);
         WorldSettings settings;
@@ -30,7 +30,7 @@ internal static class RecoveryRun
         }
         while (settings.Members == 1 || !settings.ClocksKeepBound);
 
-        var world = new World(settings with { Recovers = true, ListBug = bug, Witness = -1, Policies = [] }, ~seed, new Coverage(), trace: false);
+        var world = new World(settings with { Recovers = true, Witness = -1, Policies = [] }, ~seed, new Coverage(), trace: false);
         try
         {
             Run(world, [.. FaultPlan.Draw(settings, random).Where(fault => Kinds.Contains(fault.Kind))]);

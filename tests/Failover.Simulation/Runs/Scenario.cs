@@ -11,6 +11,9 @@ namespace Failover.Simulation.Runs;
 /// <param name="Plan">What goes wrong.</param>
 internal sealed record Scenario(ulong Seed, WorldSettings Settings, IReadOnlyList<Fault> Plan)
 {
+    /// <summary>Seeds that are equal modulo this number select the same kind of scenario.</summary>
+    public const ulong Kinds = 20;
+
     public static Scenario Of(ulong seed)
     {
         var random = new Prng(seed);
@@ -36,13 +39,13 @@ internal sealed record Scenario(ulong Seed, WorldSettings Settings, IReadOnlyLis
             4 or 9 => [.. plan, .. FaultPlan.DrawMoves(settings, new Prng(~seed))],
             6 => [.. plan, .. FaultPlan.DrawUpdates(settings, new Prng(~seed))],
             // Little else goes wrong there, so that what does is seen.
-            _ when settings.ListsChange && seed % 20 == 15 => [.. FaultPlan.DrawChanges(settings, new Prng(~seed))],
+            _ when settings.ListsChange && seed % Kinds == 15 => [.. FaultPlan.DrawChanges(settings, new Prng(~seed))],
             _ when settings.ListsChange => [.. plan, .. FaultPlan.DrawChanges(settings, new Prng(~seed))],
             _ => plan,
         });
     }
 
-    private static bool ListsChange(ulong seed) => seed % 20 is 11 or 15;
+    private static bool ListsChange(ulong seed) => seed % Kinds is 11 or 15;
 
     /// <summary>First the faults, under which nothing unsafe may happen; then, without them, progress within the bound.</summary>
     public RunResult Run(bool trace = false)

@@ -11,12 +11,13 @@ namespace Failover.Tests.Membership;
 public sealed class ConfigurationFenceTests
 {
     private readonly ClusterStateMachine _machine = new((_, _) => { }, _ => { });
+    private readonly ActiveConfiguration _first = ActiveConfiguration.AtStart("a", stored: null, isJoined: false);
     private readonly List<FinalSnapshot> _ended = [];
 
     [Fact]
     public void Nothing_is_applied_after_the_end_of_a_list_whether_it_comes_as_an_entry_or_a_snapshot()
     {
-        var listed = new ConfigurationFence(_machine, next => next.Generation > VoterList.First, _ended.Add);
+        var listed = new ConfigurationFence(_machine, _first, _ended.Add);
         listed.Apply(new LogPosition(1, 1), Change(2, "a", "b"));
         Assert.True(listed.IsOver);
 
@@ -24,7 +25,7 @@ public sealed class ConfigurationFenceTests
         listed.Restore(new LogPosition(9, 1), CoreCodec.Encode(ClusterState.Initial with { Index = 9 }));
 
         var taken = Assert.Single(_ended);
-        Assert.Equal(new LogPosition(1, 1), taken.Position);
+        Assert.Equal((1, 1), (taken.Index, taken.RaftTerm));
         Assert.Equal(["a", "b"], taken.Voters.Names);
         Assert.Equal(1, CoreCodec.DecodeState(taken.State.Span).Index);
         Assert.Equal(1, _machine.State.Index);
@@ -36,10 +37,10 @@ public sealed class ConfigurationFenceTests
         var sender = new ClusterStateMachine((_, _) => { }, _ => { });
         sender.Apply(new LogPosition(4, 1), Change(2, "a", "b"));
 
-        new ConfigurationFence(_machine, next => next.Generation > VoterList.First, _ended.Add).Restore(
+        new ConfigurationFence(_machine, _first, _ended.Add).Restore(
             new LogPosition(6, 1), sender.CreateSnapshot());
 
-        Assert.Equal(new LogPosition(4, 1), Assert.Single(_ended).Position);
+        Assert.Equal(4, Assert.Single(_ended).Index);
     }
 
     private static byte[] Change(long generation, params ImmutableArray<string> members)

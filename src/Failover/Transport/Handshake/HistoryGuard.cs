@@ -124,8 +124,7 @@ internal sealed class HistoryGuard
     {
         _ when _abandonment is not null => HistoryVerdict.Abandoned,
         (null, not null) when _isLoading => HistoryVerdict.Undecided,
-        ({ } own, { } other) when own != other =>
-            !own.IsRelatedTo(other) ? HistoryVerdict.Unrelated : own.Supersedes(other) ? HistoryVerdict.Older : HistoryVerdict.Newer,
+        ({ } own, { } other) => own.Compare(other),
         _ => HistoryVerdict.Compatible,
     };
 

@@ -1,3 +1,5 @@
+using Failover.Elections;
+
 namespace Failover.Transport;
 
 /// <summary>Decides which streams may connect members of different histories.</summary>

@@ -2,14 +2,20 @@ using Failover.Serialization;
 
 namespace Failover.Simulation.Model;
 
-/// <summary>What the core wants done.</summary>
-internal sealed partial class MemberProcess
+/// <summary>Carries out the outputs of a process's session and coordinator, as the product's driver does.</summary>
+internal sealed class OutputHandler(MemberProcess process)
 {
-    private void DoOutputs()
+    private World World => process.World;
+
+    private Host Host => process.Host;
+
+    private Coordinator Coordinator => process.Coordinator;
+
+    public void Drain()
     {
-        while (IsAlive)
+        while (process.IsAlive)
         {
-            var session = Session.TakeOutputs();
+            var session = process.Session.TakeOutputs();
             var coordinator = Coordinator.TakeOutputs();
             if (session.Count + coordinator.Count == 0)
             {
@@ -20,7 +26,7 @@ internal sealed partial class MemberProcess
             {
                 if (Survives())
                 {
-                    Do(output);
+                    Handle(output);
                 }
             }
 
@@ -28,7 +34,7 @@ internal sealed partial class MemberProcess
             {
                 if (Survives())
                 {
-                    Do(output);
+                    Handle(output);
                 }
             }
         }
@@ -37,64 +43,64 @@ internal sealed partial class MemberProcess
     /// <summary>A fault may end the process between any two outputs.</summary>
     private bool Survives()
     {
-        if (IsAlive && CrashAfterOutputs is { } left)
+        if (process.IsAlive && process.CrashAfterOutputs is { } left)
         {
-            CrashAfterOutputs = left - 1;
+            process.CrashAfterOutputs = left - 1;
             if (left <= 0)
             {
                 World.Coverage.Mark("crash between two outputs");
-                Die(silently: false);
+                process.Die(silently: false);
             }
         }
 
-        return IsAlive;
+        return process.IsAlive;
     }
 
-    private void Do(SessionOutput output)
+    private void Handle(SessionOutput output)
     {
         switch (output)
         {
             case SessionOutput.Connect dial:
-                World.Dial(this, dial.Member);
+                World.Dial(process, dial.Member);
                 break;
             case SessionOutput.Send send:
-                Send(send.Channel, send.Message);
+                process.Send(send.Channel, send.Message);
                 break;
             case SessionOutput.CloseChannel close:
-                Close(close.Channel);
+                process.Close(close.Channel);
                 break;
             case SessionOutput.ExtendLease extend:
-                Held.Extend(extend.Session, extend.Until);
+                process.Held.Extend(extend.Session, extend.Until);
                 break;
             case SessionOutput.EndLease end:
                 World.Trace.Line($"{Host.Member}: session {end.Session} ends: {end.Reason}");
-                Held.EndLease(end.Session);
+                process.Held.EndLease(end.Session);
                 break;
             case SessionOutput.LeadershipBegan began:
-                Held.Begin(began.Election, began.Term);
-                _application.Began(began.Election, began.Term);
+                process.Held.Begin(began.Election, began.Term);
+                process.Application.Began(began.Election, began.Term);
                 break;
             case SessionOutput.RequestRelease ask:
                 World.Trace.Line($"{Host.Member}: application is asked to release {ask.Election}/{ask.Term}: {ask.Reason}");
-                _application.AskedToRelease(ask.Election, ask.Term);
+                process.Application.AskedToRelease(ask.Election, ask.Term);
                 break;
             case SessionOutput.LeadershipEnded ended:
-                _application.Ended(ended.Election);
-                Held.End(ended.Election, ended.Term, ended.Reason);
+                process.Application.Ended(ended.Election);
+                process.Held.End(ended.Election, ended.Term, ended.Reason);
                 break;
             case SessionOutput.LeaseConfirmed:
                 World.History.LeaseConfirmed();
                 break;
             case SessionOutput.Probe look:
-                World.Probe(this, look.Member, look.EndPoint, answer => Post(_ =>
-                    Session.Probed(look.Member, answer.Refused ? Reachability.Refuses : answer.Process is null ? Reachability.Silent : Reachability.Answers, answer.Process)));
+                World.Probe(process, look.Member, look.EndPoint, answer => process.Post(_ =>
+                    process.Session.Probed(look.Member, answer.Refused ? Reachability.Refuses : answer.Process is null ? Reachability.Silent : Reachability.Answers, answer.Process)));
                 break;
             case SessionOutput.Explained explained:
                 World.Coverage.Mark("explained");
                 World.Trace.Line($"{Host.Member}: {explained.Explanation?.Summary}");
                 break;
             case SessionOutput.CommandCompleted answered:
-                World.History.Answered(this, answered.Result);
+                World.History.Answered(process, answered.Result);
                 break;
             case SessionOutput.Rejected refused:
                 World.Trace.Line($"{Host.Member}: refused: {refused.Reason}");
@@ -102,12 +108,12 @@ internal sealed partial class MemberProcess
                 break;
             case SessionOutput.Stopped:
                 World.Coverage.Mark("stopped gracefully");
-                After(1_000, _ => Die(silently: false));
+                process.After(1_000, _ => process.Die(silently: false));
                 break;
         }
     }
 
-    private void Do(CoordinatorOutput output)
+    private void Handle(CoordinatorOutput output)
     {
         switch (output)
         {
@@ -115,20 +121,21 @@ internal sealed partial class MemberProcess
                 Propose(propose);
                 break;
             case CoordinatorOutput.RaftRoundTrip barrier:
-                Host.Raft!.Barrier(barrier.RaftTerm, proved => Post(now => Coordinator.RoundTripEnded(barrier.Id, proved && MayConfirm, now)));
+                Host.Raft!.Barrier(barrier.RaftTerm, proved =>
+                    process.Post(now => Coordinator.RoundTripEnded(barrier.Id, proved && process.Log.MayCoordinate, now)));
                 break;
-            case CoordinatorOutput.Probe probe when probe.Member == Host.Member && State.VotersOr(Voters).Count == 1:
+            case CoordinatorOutput.Probe probe when probe.Member == Host.Member && process.State.VotersOr(World.ConfiguredVoters).Count == 1:
                 // The driver does not ask the network who the only member is.
-                Coordinator.Probed(probe.Id, new ProbeResponse(false, Id, NameTable.EndPointOf(Host.Place)), Now);
+                Coordinator.Probed(probe.Id, new ProbeResponse(false, process.Id, NameTable.EndPointOf(Host.Place)), process.Now);
                 break;
             case CoordinatorOutput.Watch watch:
-                World.IdleConnections.Hold(this, watch.Process);
+                World.IdleConnections.Hold(process, watch.Process);
                 break;
             case CoordinatorOutput.Unwatch unwatch:
-                World.IdleConnections.Release(this, unwatch.Process);
+                World.IdleConnections.Release(process, unwatch.Process);
                 break;
             case CoordinatorOutput.Probe probe:
-                World.Probe(this, probe.Member, probe.EndPoint, answer => Post(now =>
+                World.Probe(process, probe.Member, probe.EndPoint, answer => process.Post(now =>
                 {
                     World.Trace.Line($"{Host.Member}: address of {probe.Member}: {(answer.Refused ? "refused" : answer.Process is null ? "silent" : "answered")}");
                     Coordinator.Probed(probe.Id, answer, now);
@@ -143,13 +150,13 @@ internal sealed partial class MemberProcess
                 Host.Raft!.Resign(stepDown.RaftTerm);
                 break;
             case CoordinatorOutput.EvaluatePolicy consult:
-                World.OwnPolicy.Ask(this, consult);
+                World.OwnPolicy.Ask(process, consult);
                 break;
             case CoordinatorOutput.Send send:
-                Send(send.Channel, send.Message);
+                process.Send(send.Channel, send.Message);
                 break;
             case CoordinatorOutput.CloseChannel close:
-                Close(close.Channel);
+                process.Close(close.Channel);
                 break;
         }
     }
@@ -160,7 +167,7 @@ internal sealed partial class MemberProcess
         var findings = new Dictionary<string, AddressFinding>(StringComparer.Ordinal);
         foreach (var member in request.Members)
         {
-            World.Probe(this, member, endPoint: null, answer => Post(now =>
+            World.Probe(process, member, endPoint: null, answer => process.Post(now =>
             {
                 findings[member] =
                     new AddressFinding(answer.Process is null ? AddressOutcome.NoResponse : AddressOutcome.Responded, answer.Process);
@@ -175,33 +182,17 @@ internal sealed partial class MemberProcess
     private void Propose(CoordinatorOutput.Propose propose)
     {
         World.Trace.Line($"{Host.Member}: proposes {propose.Commands}");
-        if (_isOver)
+        if (!process.Log.MayCoordinate)
         {
-            After(1, now => Coordinator.Proposed(propose.Proposal, false, now));
+            process.After(1, now => Coordinator.Proposed(propose.Proposal, false, now));
             return;
         }
 
-        World.History.Proposed(this, propose.Commands);
+        World.History.Proposed(process, propose.Commands);
         var entry = new LogEntry(Host.Member, World.WallClock(Host), propose.Commands)
         {
-            Origin = State.Origin is null ? $"{Id}" : null,
+            Origin = process.State.Origin is null ? $"{process.Id}" : null,
         };
-        Host.Raft!.Propose(CoreCodec.Encode(entry), propose.RaftTerm, applied => Post(now => Coordinator.Proposed(propose.Proposal, applied, now)));
-    }
-
-    private void Send(int channel, SessionMessage message)
-    {
-        if (_channels.TryGetValue(channel, out var end))
-        {
-            end.Send(message);
-        }
-    }
-
-    private void Close(int channel)
-    {
-        if (_channels.Remove(channel, out var end))
-        {
-            end.Close();
-        }
+        Host.Raft!.Propose(CoreCodec.Encode(entry), propose.RaftTerm, applied => process.Post(now => Coordinator.Proposed(propose.Proposal, applied, now)));
     }
 }

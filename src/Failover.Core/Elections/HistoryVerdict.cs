@@ -1,6 +1,6 @@
-namespace Failover.Transport;
+namespace Failover.Elections;
 
-/// <summary>How a peer's history relates to this member's; see <see cref="HistoryGuard"/>.</summary>
+/// <summary>How a peer's history relates to this member's.</summary>
 internal enum HistoryVerdict
 {
     /// <summary>Both have the same history, or one has none yet, or the peer's release does not state one.</summary>

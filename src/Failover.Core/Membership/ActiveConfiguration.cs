@@ -1,0 +1,46 @@
+using Failover.Elections;
+
+namespace Failover.Membership;
+
+/// <summary>
+/// The one voter set that a member acts in, and the rules by which it moves to the next (docs/design/membership.md). Only the thread that
+/// applies the log changes it; any thread may read it.
+/// </summary>
+internal sealed class ActiveConfiguration(string self, bool hasVote, long generation, string? id = null)
+{
+    private volatile bool _isOver;
+    private volatile bool _isOtherHistory;
+
+    public bool HasVote => hasVote;
+
+    public long Generation => _isOtherHistory ? VoterList.First : generation;
+
+    /// <summary>The id of the voter set; null for the configured set, and for a non-voting member.</summary>
+    public string? Id => id;
+
+    /// <summary>Whether this non-voting member has moved to another history, to which none of its stored logs belongs.</summary>
+    public bool IsOtherHistory => _isOtherHistory;
+
+    /// <summary>Entries after the end of a voter set are ignored, and their commands are retried.</summary>
+    public bool AppliesEntries => !_isOver;
+
+    /// <summary>After the end, nothing may be proposed or confirmed, because the next voter set may already have a coordinator.</summary>
+    public bool MayCoordinate => !_isOver;
+
+    /// <summary>The voter set in the data directory takes precedence over the settings.</summary>
+    public static ActiveConfiguration AtStart(string self, VoterList? stored, bool isJoined) =>
+        stored is null ? new(self, !isJoined, VoterList.First) : new(self, hasVote: true, stored.Generation, stored.Id);
+
+    /// <summary>A member only ever moves to a later voter set.</summary>
+    public bool Precedes(VoterList voters) => voters.Generation > Generation;
+
+    /// <summary>Returns true once, for the state that ends the log: any later voter set for a voter, and otherwise one that adds it.</summary>
+    public bool TryEnd(ClusterState state) =>
+        !_isOver && (_isOver = state.Voters is { } voters && Precedes(voters) && (hasVote || voters.Has(self)));
+
+    public ActiveConfiguration Next(VoterList voters) =>
+        voters.Has(self) ? new(self, hasVote: true, voters.Generation, voters.Id) : new(self, hasVote: false, voters.Generation);
+
+    /// <summary>Generations start over in another history.</summary>
+    public void OnHistorySwitched() => _isOtherHistory = !hasVote;
+}

@@ -1,0 +1,23 @@
+using Failover.Elections;
+using Failover.Following;
+using Failover.Serialization;
+
+namespace Failover.Membership;
+
+/// <summary>The state that a voter fetches from a peer after it has missed a membership change.</summary>
+/// <param name="Snapshot">The state with which to continue, if the histories are compatible.</param>
+/// <param name="History">The history that the state belongs to.</param>
+/// <param name="Replaced">The peer's record of this member, if its cluster waits for a new disk under that name; otherwise null.</param>
+internal sealed record PeerState(FinalSnapshot Snapshot, ClusterHistory? History, Voter? Replaced)
+{
+    /// <summary>Returns null unless the response contains a state in which the voter set has changed.</summary>
+    public static PeerState? Read(StateUpdate response, ClusterState own, string self) =>
+        response.Snapshot is { } snapshot && CoreCodec.DecodeState(snapshot.Span) is { Voters: { } voters } state
+            ? new PeerState(
+                new FinalSnapshot(voters, response.Index, response.RaftTerm, snapshot),
+                ClusterHistory.Of(state.Origin),
+                own.Voters is null && state.SessionOf(self) is null
+                    ? voters.Voters.FirstOrDefault(voter => voter.Name == self && voter.RenewedIn > 0)
+                    : null)
+            : null;
+}
