@@ -11,26 +11,24 @@ namespace Failover.Benchmarks.Approval;
 
 /// <summary>Kills the leader, waits for the promotion request, approves it, and measures until the next leader acts.</summary>
 [UnsupportedOSPlatform("windows")]
-internal sealed class ApprovalSuite(Form form, ToolRun tool)
+internal sealed class ApprovalSuite(MemberBuild build, CliProcess cli)
 {
-    private const string Target = "p50 <= 50";
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan MaxWaitTime = TimeSpan.FromSeconds(30);
 
     public async Task RunAsync(int runs)
     {
-        await using var cluster = new BenchCluster(form);
+        await using var cluster = new BenchCluster(build);
         cluster.StartAll();
         var leader = (await cluster.NextAsync("began")).Member;
         await Task.Delay(TimeSpan.FromSeconds(10), TimeProvider.System);
 
         (var http, leader) = await MeasureAsync(cluster, leader, runs, ApproveOverHttpAsync);
-        (var withTool, leader) = await MeasureAsync(cluster, leader, runs, ApproveWithToolAsync);
-        var start = await StartOfToolAsync(await AddressAsync(cluster, leader), runs);
-        Console.WriteLine("| what | form | runs | min | p50 | p95 | max | target |");
-        Console.WriteLine("| --- | --- | --- | --- | --- | --- | --- | --- |");
-        Console.WriteLine(new Figures("approved over HTTP, to the next leader acting (ms)", http, Target) { Form = form.Name }.ToRow());
-        Console.WriteLine(new Figures("the tool's process started, to the next leader acting (ms)", withTool, Target) { Form = form.Name }.ToRow());
-        Console.WriteLine(new Figures("floor: the tool's process lists the requests, from its start to its end (ms)", start, "").ToRow());
+        (var withCli, leader) = await MeasureAsync(cluster, leader, runs, ApproveWithCliAsync);
+        var start = await MeasureCliStartAsync(await AddressAsync(cluster, leader), runs);
+        Console.WriteLine(Samples.Header);
+        Console.WriteLine(new Samples("Approval over HTTP, until the new leader (ms)", http) { Build = build.Name }.ToRow());
+        Console.WriteLine(new Samples("Start of the CLI, until the new leader (ms)", withCli) { Build = build.Name }.ToRow());
+        Console.WriteLine(new Samples("Baseline: the CLI lists the requests (ms)", start).ToRow());
     }
 
     private static async Task<(List<double> Times, string Leader)> MeasureAsync(
@@ -38,7 +36,7 @@ internal sealed class ApprovalSuite(Form form, ToolRun tool)
     {
         List<double> times = [];
 
-        // The first is not counted: this process compiles as it goes.
+        // The first run is not counted, because it includes this process's JIT time.
         for (var run = -1; run < runs; run++)
         {
             cluster.Member(leader).Send(ProcessSignal.Kill);
@@ -59,22 +57,22 @@ internal sealed class ApprovalSuite(Form form, ToolRun tool)
         return (times, leader);
     }
 
-    /// <summary>The address of a member that lives, and the request once it has a candidate and has stood for a moment.</summary>
+    /// <summary>Returns the address of a running member, and the promotion request once it has a candidate.</summary>
     private static async Task<(string Address, PromotionRequest Request)> RequestAsync(BenchCluster cluster, string dead)
     {
-        using var patience = new CancellationTokenSource(Patience);
+        using var timeout = new CancellationTokenSource(MaxWaitTime);
         var member = cluster.Members.First(other => other.Name != dead && !other.HasExited).Name;
         var address = await AddressAsync(cluster, member);
         using var client = new HttpClient { BaseAddress = new Uri(address) };
         while (true)
         {
-            var requests = await client.GetFromJsonAsync("/failover/requests", FailoverJson.Default.IReadOnlyListPromotionRequest, patience.Token);
+            var requests = await client.GetFromJsonAsync("/failover/requests", FailoverJson.Default.IReadOnlyListPromotionRequest, timeout.Token);
             if (requests is [{ Candidate: not null } request])
             {
                 return (address, request);
             }
 
-            await Task.Delay(TimeSpan.FromMilliseconds(20), TimeProvider.System, patience.Token);
+            await Task.Delay(TimeSpan.FromMilliseconds(20), TimeProvider.System, timeout.Token);
         }
     }
 
@@ -87,21 +85,21 @@ internal sealed class ApprovalSuite(Form form, ToolRun tool)
         var json = new JsonObject { ["request"] = request.Number, ["revision"] = request.Revision }.ToJsonString();
         using var body = new StringContent(json, new MediaTypeHeaderValue("application/json"));
         var at = Stopwatch.GetTimestamp();
-        using var answer = await client.PostAsync(new Uri($"/failover/elections/{request.Election}/approve", UriKind.Relative), body);
-        answer.EnsureSuccessStatusCode();
+        using var response = await client.PostAsync(new Uri($"/failover/elections/{request.Election}/approve", UriKind.Relative), body);
+        response.EnsureSuccessStatusCode();
         return at;
     }
 
-    private Task<long> ApproveWithToolAsync(string address, PromotionRequest request) =>
-        tool.RunAsync("approve", request.Election, "--yes", "--server", address);
+    private Task<long> ApproveWithCliAsync(string address, PromotionRequest request) =>
+        cli.RunAsync("approve", request.Election, "--yes", "--server", address);
 
-    /// <summary>What the tool's process costs by itself: it looks at the requests, and ends.</summary>
-    private async Task<List<double>> StartOfToolAsync(string address, int runs)
+    /// <summary>Measures the CLI's own run time, by listing the requests.</summary>
+    private async Task<List<double>> MeasureCliStartAsync(string address, int runs)
     {
         List<double> times = [];
         for (var run = 0; run < runs; run++)
         {
-            var at = await tool.RunAsync("requests", "--server", address);
+            var at = await cli.RunAsync("requests", "--server", address);
             times.Add(Stopwatch.GetElapsedTime(at).TotalMilliseconds);
         }
 

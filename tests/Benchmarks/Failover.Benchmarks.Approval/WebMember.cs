@@ -8,10 +8,10 @@ using Microsoft.Extensions.Logging;
 
 namespace Failover.Benchmarks.Approval;
 
-/// <summary>A member under operator approval, with the operator interface on a port that the operating system chooses.</summary>
+/// <summary>A member under operator approval, with the management API on an ephemeral port.</summary>
 internal static class WebMember
 {
-    /// <summary>The file in a member's directory that holds the address of its interface.</summary>
+    /// <summary>The file in a member's directory that holds the address of its management API.</summary>
     public const string AddressFile = "http-address";
 
     public static async Task RunAsync(string name, string directory, string[] ports)

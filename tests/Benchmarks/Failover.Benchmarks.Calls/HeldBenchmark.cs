@@ -4,7 +4,7 @@ using Failover.Leases;
 
 namespace Failover.Benchmarks.Calls;
 
-/// <summary>Whether this process leads, asked with the clock of a real member. The target is 50 ns, and no allocation.</summary>
+/// <summary>Measures <see cref="Leadership.IsHeld"/> with the production clock. It should not allocate.</summary>
 [MemoryDiagnoser]
 [MinColumn]
 [MedianColumn]
@@ -25,15 +25,13 @@ public class HeldBenchmark
         _leadership = new HeldLeadership("bench", 1, new SessionLease(clock, until, TimeSpan.FromMilliseconds(200)), _watchdog);
     }
 
-    /// <summary>Ends what was begun.</summary>
     [GlobalCleanup]
     public void End() => _watchdog.Dispose();
 
-    /// <summary>What a request asks.</summary>
     [Benchmark]
     public bool IsHeld() => _leadership.IsHeld;
 
-    /// <summary>What it takes to read the clock alone.</summary>
+    /// <summary>The cost of reading the clock alone.</summary>
     [Benchmark(Baseline = true)]
     public long Clock() => BootTimeProvider.Instance.GetTimestamp();
 }

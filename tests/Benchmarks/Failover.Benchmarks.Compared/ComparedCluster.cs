@@ -4,31 +4,29 @@ using Failover.Testing;
 
 namespace Failover.Benchmarks.Compared;
 
-/// <summary>The three processes of one contender, and how long each fault has left them without a leader.</summary>
-/// <param name="form">What the processes run.</param>
-/// <param name="patience">How long the next leader is waited for.</param>
+/// <summary>The three processes of one system, and the time without a leader after each fault.</summary>
 [UnsupportedOSPlatform("windows")]
-internal sealed class ComparedCluster(Form form, TimeSpan patience) : IAsyncDisposable
+internal sealed class ComparedCluster(MemberBuild build, TimeSpan timeout) : IAsyncDisposable
 {
-    private readonly BenchCluster _cluster = new(form);
+    private readonly BenchCluster _cluster = new(build);
     private readonly List<(ProcessSignal Signal, double Milliseconds)> _times = [];
     private string _leader = "";
     private string? _successor;
 
     public IEnumerable<MemberProcess> Members => _cluster.Members;
 
-    /// <summary>In milliseconds; infinite where nobody led in time.</summary>
+    /// <summary>In milliseconds; infinite if no leader appeared before the timeout.</summary>
     public IReadOnlyList<double> TimesOf(ProcessSignal signal) => [.. _times.Where(time => time.Signal == signal).Select(time => time.Milliseconds)];
 
-    /// <summary>Returns when one of them leads.</summary>
+    /// <summary>Starts the processes and waits for a leader.</summary>
     public async Task StartAsync()
     {
         _cluster.StartAll();
-        _leader = (await _cluster.NextAsync("began", patience)).Member;
+        _leader = (await _cluster.NextAsync("began", timeout)).Member;
     }
 
-    /// <summary>Sends the leader a signal, waits for the next, and ends what is left of the process.</summary>
-    public async Task HarmLeaderAsync(ProcessSignal signal)
+    /// <summary>Sends the leader a signal, waits for its successor, and kills the process if it is still running.</summary>
+    public async Task SignalLeaderAsync(ProcessSignal signal)
     {
         // With a short lease, the leader may have changed while other members were starting.
         _leader = _cluster.TakeLast("began") ?? _leader;
@@ -37,7 +35,7 @@ internal sealed class ComparedCluster(Form form, TimeSpan patience) : IAsyncDisp
         process.Send(signal);
         try
         {
-            (_successor, _, var began) = await _cluster.NextAsync("began", patience);
+            (_successor, _, var began) = await _cluster.NextAsync("began", timeout);
             _times.Add((signal, Stopwatch.GetElapsedTime(at, began).TotalMilliseconds));
         }
         catch (OperationCanceledException)
@@ -49,11 +47,11 @@ internal sealed class ComparedCluster(Form form, TimeSpan patience) : IAsyncDisp
         await process.DisposeAsync();
     }
 
-    /// <summary>Starts the member again that was harmed, and returns when somebody leads.</summary>
+    /// <summary>Restarts the previous leader, and waits for a leader if there is none.</summary>
     public async Task RestartAsync()
     {
         _cluster.Start(_leader);
-        _leader = _successor ?? (await _cluster.NextAsync("began", patience)).Member;
+        _leader = _successor ?? (await _cluster.NextAsync("began", timeout)).Member;
     }
 
     public ValueTask DisposeAsync() => _cluster.DisposeAsync();

@@ -5,18 +5,18 @@ using Failover.Testing;
 
 namespace Failover.Benchmarks.Compared;
 
-/// <summary>The same faults on each contender, and one table.</summary>
+/// <summary>Injects the same faults into each system, and prints one table.</summary>
 [UnsupportedOSPlatform("windows")]
 internal static class ComparedSuite
 {
-    /// <summary>How many faults of each kind a slow contender meets.</summary>
+    /// <summary>The number of faults of each kind for a slow system.</summary>
     private const int SlowRuns = 2;
 
-    /// <summary>After that the members of one cluster have done what a fault gave them to do.</summary>
-    private static readonly TimeSpan Moment = TimeSpan.FromSeconds(0.5);
+    /// <summary>Separates one cluster's recovery from the next cluster's fault.</summary>
+    private static readonly TimeSpan Gap = TimeSpan.FromSeconds(0.5);
 
-    /// <summary>Whoever has no leader after that has none in any useful time.</summary>
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(60);
+    /// <summary>How long to wait for a new leader.</summary>
+    private static readonly TimeSpan MaxWaitTime = TimeSpan.FromSeconds(60);
 
     private static readonly (string What, ProcessSignal Signal)[] Faults =
     [
@@ -25,9 +25,9 @@ internal static class ComparedSuite
         ("Hang (SIGSTOP)", ProcessSignal.Stop),
     ];
 
-    /// <summary>Measures contenders in turns, and prints the table.</summary>
-    /// <param name="runs">How many faults of each kind.</param>
-    /// <param name="wanted">Which of them beside Failover, by what their members are started with, or <c>NAME=PROGRAM</c>; none for all.</param>
+    /// <summary>Measures the systems in interleaved runs, and prints the table.</summary>
+    /// <param name="runs">The number of faults of each kind.</param>
+    /// <param name="wanted">The systems to measure in addition to Failover, by key or as <c>NAME=PROGRAM</c>; empty for all.</param>
     public static async Task RunAsync(int runs, IReadOnlyList<string> wanted)
     {
         var directory = Directory.CreateTempSubdirectory("failover-compared-").FullName;
@@ -37,7 +37,7 @@ internal static class ComparedSuite
         }
         finally
         {
-            // Not before the servers have ended: they write there.
+            // The servers write there until they exit.
             Directory.Delete(directory, recursive: true);
         }
     }
@@ -60,19 +60,19 @@ internal static class ComparedSuite
 
         contenders.Add(Contender.Akka);
         contenders.RemoveAll(contender => wanted.Count > 0 && !wanted.Append(Contender.OfFailover).Contains(contender.Arguments[0]));
-        contenders.AddRange(wanted.Where(name => name.Contains('=', StringComparison.Ordinal)).Select(Form.Parse).Select(Contender.Release));
+        contenders.AddRange(wanted.Where(name => name.Contains('=', StringComparison.Ordinal)).Select(MemberBuild.Parse).Select(Contender.Release));
         Console.WriteLine("Median time without a leader in milliseconds, with the 95th percentile in parentheses:\n");
         PrintHeader(["System", .. Faults.Select(fault => fault.What), "Configuration"]);
-        Dictionary<Contender, Figures[]> results = [];
+        Dictionary<Contender, Samples[]> results = [];
 
-        // Those whose faults take a minute come alone: their idle processes would disturb the milliseconds of the others.
+        // Slow systems run separately, because their idle processes would disturb the measurements of the others.
         var isSlow = contenders.ToLookup(contender => contender.IsSlow);
         foreach (var group in isSlow[true].Select(contender => new[] { contender }).Prepend([.. isSlow[false]]))
         {
-            foreach (var (contender, figures) in group.Zip(await MeasureInTurnsAsync(group, group[0].IsSlow ? Math.Min(runs, SlowRuns) : runs)))
+            foreach (var (contender, samples) in group.Zip(await MeasureInterleavedAsync(group, group[0].IsSlow ? Math.Min(runs, SlowRuns) : runs)))
             {
-                results[contender] = figures;
-                PrintRow([contender.Name, .. figures.Select(ToCell), contender.Settings]);
+                results[contender] = samples;
+                PrintRow([contender.Name, .. samples.Select(ToCell), contender.Settings]);
             }
         }
 
@@ -88,9 +88,9 @@ internal static class ComparedSuite
         }
     }
 
-    /// <summary>Each contender meets a fault before any meets the next: so a slow minute of the machine is slow for all.</summary>
+    /// <summary>Injects a fault into each system before the next fault, so that a slow minute of the machine affects all.</summary>
     /// <returns>For each contender, the times of each kind of fault.</returns>
-    private static async Task<List<Figures[]>> MeasureInTurnsAsync(Contender[] contenders, int runs)
+    private static async Task<List<Samples[]>> MeasureInterleavedAsync(Contender[] contenders, int runs)
     {
         var settle = contenders.Max(contender => contender.Settle);
         List<ComparedCluster> clusters = [];
@@ -99,12 +99,12 @@ internal static class ComparedSuite
         {
             foreach (var contender in contenders)
             {
-                clusters.Add(new ComparedCluster(contender.Form, Patience));
+                clusters.Add(new ComparedCluster(contender.Build, MaxWaitTime));
                 await clusters[^1].StartAsync();
             }
 
-            // They still compile what they run often.
-            await Calm.WaitAsync(members, settle + TimeSpan.FromSeconds(10));
+            // Tiered compilation is still running.
+            await Quiescence.WaitAsync(members, settle + TimeSpan.FromSeconds(10));
             foreach (var (_, signal) in Faults)
             {
                 for (var run = 0; run < runs; run++)
@@ -112,16 +112,16 @@ internal static class ComparedSuite
                     ComparedCluster[] due = [.. clusters.Where(cluster => !cluster.TimesOf(signal).Contains(double.PositiveInfinity))];
                     foreach (var cluster in due)
                     {
-                        await cluster.HarmLeaderAsync(signal);
-                        await Task.Delay(Moment, TimeProvider.System);
+                        await cluster.SignalLeaderAsync(signal);
+                        await Task.Delay(Gap, TimeProvider.System);
                     }
 
                     await Task.WhenAll(due.Select(cluster => cluster.RestartAsync()));
-                    await Calm.WaitAsync(members, settle);
+                    await Quiescence.WaitAsync(members, settle);
                 }
             }
 
-            return [.. clusters.Select(cluster => Array.ConvertAll(Faults, fault => new Figures("", cluster.TimesOf(fault.Signal))))];
+            return [.. clusters.Select(cluster => Array.ConvertAll(Faults, fault => new Samples("", cluster.TimesOf(fault.Signal))))];
         }
         finally
         {
@@ -132,8 +132,8 @@ internal static class ComparedSuite
         }
     }
 
-    private static string ToCell(Figures times) => double.IsInfinity(times.Median)
-        ? string.Create(CultureInfo.InvariantCulture, $"none within {Patience.TotalSeconds:F0} s")
+    private static string ToCell(Samples times) => double.IsInfinity(times.Median)
+        ? string.Create(CultureInfo.InvariantCulture, $"none within {MaxWaitTime.TotalSeconds:F0} s")
         : string.Create(CultureInfo.InvariantCulture, $"{times.Median:F0} ({times.Percentile(95):F0})");
 
     private static void PrintHeader(string[] columns)

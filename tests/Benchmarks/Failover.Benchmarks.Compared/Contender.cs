@@ -1,10 +1,10 @@
 namespace Failover.Benchmarks.Compared;
 
-/// <summary>One way to have one leader.</summary>
-/// <param name="Name">How it is called in the figures.</param>
-/// <param name="Settings">How it was set, where that matters.</param>
-/// <param name="Arguments">What its member processes are started with, before what all are.</param>
-/// <param name="Settle">How long a member needs to come back as a successor.</param>
+/// <summary>A leader election system under comparison.</summary>
+/// <param name="Name">The name in the result tables.</param>
+/// <param name="Settings">Its relevant configuration.</param>
+/// <param name="Arguments">The arguments that precede the member's name, directory and ports.</param>
+/// <param name="Settle">How long a restarted member needs to become a candidate.</param>
 /// <param name="IsSlow">Whether a fault takes it most of a minute.</param>
 internal sealed record Contender(string Name, string Settings, IReadOnlyList<string> Arguments, TimeSpan Settle, bool IsSlow = false)
 {
@@ -15,7 +15,7 @@ internal sealed record Contender(string Name, string Settings, IReadOnlyList<str
     public const string OfAkka = "akka";
     public const string OfDotNext = "dotnext";
 
-    /// <summary>A member goes through a failover by itself some seconds after it has joined, and takes longer until then.</summary>
+    /// <summary>The settling time covers the warm-up, before which failover is slower.</summary>
     public static Contender Failover { get; } =
         new("Failover", "Defaults: 2 s lease", [OfFailover], TimeSpan.FromSeconds(4));
 
@@ -23,22 +23,22 @@ internal sealed record Contender(string Name, string Settings, IReadOnlyList<str
     {
         Name = "Failover, 500 ms lease",
         Settings = "Only `LeaseDuration` is set",
-        Form = Failover.Form with { Lease = TimeSpan.FromMilliseconds(500) },
+        Build = Failover.Build with { Lease = TimeSpan.FromMilliseconds(500) },
     };
 
-    /// <summary>The failure detector and the split-brain resolver take most of the time, so a member is back when the others have agreed.</summary>
+    /// <summary>The failure detector and the split-brain resolver take most of the time, and a restarted member must wait for them.</summary>
     public static Contender Akka { get; } =
         new("Akka.NET cluster singleton", "Defaults: split-brain resolver, stable after 20 s", [OfAkka], TimeSpan.FromSeconds(20), IsSlow: true);
 
-    /// <summary>The library under Failover, used alone.</summary>
+    /// <summary>The Raft library that Failover builds on, used alone.</summary>
     public static Contender DotNext { get; } =
         new("DotNext Raft over TCP", "Defaults: 150 to 300 ms election timeout, votes in memory", [OfDotNext], TimeSpan.FromSeconds(3));
 
-    /// <summary>What its members run: this program, unless it is another release of Failover.</summary>
-    public Form Form { get; private init; } = new(Name, Path.Combine(AppContext.BaseDirectory, "Failover.Benchmarks.Compared.dll"), [.. Arguments]);
+    /// <summary>The program that its members run.</summary>
+    public MemberBuild Build { get; private init; } = new(Name, Path.Combine(AppContext.BaseDirectory, "Failover.Benchmarks.Compared.dll"), [.. Arguments]);
 
     /// <summary>Another build of <c>Failover.Benchmarks</c>.</summary>
-    public static Contender Release(Form form) => Failover with { Name = form.Name, Form = form };
+    public static Contender Release(MemberBuild build) => Failover with { Name = build.Name, Build = build };
 
     public static Contender Etcd(string server) =>
         new("etcd election", $"One server; {Members.EtcdElection.LeaseSeconds} s lease, the shortest that it grants", [OfEtcd, server], TimeSpan.FromSeconds(3));

@@ -3,13 +3,11 @@ using Failover.Benchmarks;
 using Failover.Benchmarks.Compared;
 using Failover.Benchmarks.Compared.Members;
 
-// Measures, in turns and in one run, how long three processes are without a leader when theirs is killed, stopped or hangs: with
-// Failover, with DotNext alone, with an election in etcd, with an advisory lock in PostgreSQL, and with a cluster singleton of Akka.NET.
-//   dotnet run -c Release --project tests/Benchmarks/Failover.Benchmarks.Compared [-- runs [CONTENDER...]]
-// Contenders are dotnext, etcd, postgres, postgres-watched and akka; without any it measures all. NAME=PROGRAM is
-// Failover.Benchmarks.dll of another release.
-// etcd and PostgreSQL are the machine's own (in Debian: etcd-server, postgresql), started for this; what is not there is left out.
-// The same program is the member that is measured: "CONTENDER [SERVER] member NAME DIRECTORY PORTS...".
+// Compares the time without a leader after a crash, a shutdown and a hang, in interleaved runs.
+//   [RUNS [SYSTEM...]]
+// The systems are dotnext, etcd, postgres, postgres-watched and akka; the default is all. NAME=PROGRAM adds another build of
+// Failover.Benchmarks.dll. etcd and PostgreSQL are skipped unless they are installed (Debian: etcd-server, postgresql).
+// The suite starts this same program as its members.
 switch (args)
 {
     case [Contender.OfFailover, "member", var name, var directory, .. var ports]:

@@ -7,12 +7,11 @@ using Failover.Testing;
 
 namespace Failover.Benchmarks;
 
-/// <summary>Three real member processes, and what they print.</summary>
-/// <param name="form">What the processes run.</param>
-/// <param name="certificates">A folder with a certificate for each member, or null for plain connections.</param>
-internal sealed class BenchCluster(Form form, string? certificates = null) : IAsyncDisposable
+/// <summary>Three member processes, and the events that they print.</summary>
+/// <remarks>The members use TLS if <c>certificates</c> names a folder with a certificate for each.</remarks>
+internal sealed class BenchCluster(MemberBuild build, string? certificates = null) : IAsyncDisposable
 {
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan MaxWaitTime = TimeSpan.FromSeconds(30);
 
     private readonly string _directory = Directory.CreateTempSubdirectory("failover-bench-").FullName;
     private readonly ReservedPort[] _ports = [new(), new(), new()];
@@ -25,7 +24,7 @@ internal sealed class BenchCluster(Form form, string? certificates = null) : IAs
 
     public MemberProcess Member(string name) => _members[name];
 
-    /// <summary>Connects to a member, as whoever wants to see when the operating system closes its connections.</summary>
+    /// <summary>Connects to a member, to observe when the kernel closes its connections.</summary>
     public async Task<TcpClient> ConnectAsync(string name)
     {
         var client = new TcpClient();
@@ -33,7 +32,6 @@ internal sealed class BenchCluster(Form form, string? certificates = null) : IAs
         return client;
     }
 
-    /// <summary>Where a member keeps its data.</summary>
     public string DirectoryOf(string name) => Path.Combine(_directory, name);
 
     public void StartAll()
@@ -44,7 +42,7 @@ internal sealed class BenchCluster(Form form, string? certificates = null) : IAs
         }
     }
 
-    /// <summary>Starts a member, or a process that had joined again.</summary>
+    /// <summary>Starts a voter, or restarts a process of non-voting members.</summary>
     public void Start(string name)
     {
         if (_joined.TryGetValue(name, out var count))
@@ -56,7 +54,7 @@ internal sealed class BenchCluster(Form form, string? certificates = null) : IAs
         Run(name, "member", name, DirectoryOf(name));
     }
 
-    /// <summary>Starts a process with as many members without a vote.</summary>
+    /// <summary>Starts a process that hosts non-voting members.</summary>
     public void Join(string name, int count)
     {
         _joined[name] = count;
@@ -72,23 +70,23 @@ internal sealed class BenchCluster(Form form, string? certificates = null) : IAs
             environment[BenchMember.Certificates] = certificates;
         }
 
-        if (form.Lease is { } lease)
+        if (build.Lease is { } lease)
         {
             environment["Failover__LeaseDuration"] = lease.ToString();
         }
 
         _members[name] = MemberProcess.Start(
             name,
-            form.Program,
-            [.. form.Arguments, .. arguments, .. ports],
+            build.Program,
+            [.. build.Arguments, .. arguments, .. ports],
             line => Take(name, line),
             new ProcessSurroundings { Environment = environment });
     }
 
-    /// <summary>Waits for the next line of that kind, and forgets those before it.</summary>
-    public async Task<(string Member, string Value, long At)> NextAsync(string what, TimeSpan? patience = null)
+    /// <summary>Waits for the next line of that kind, and discards earlier lines.</summary>
+    public async Task<(string Member, string Value, long At)> NextAsync(string what, TimeSpan? timeout = null)
     {
-        using var ended = new CancellationTokenSource(patience ?? Patience);
+        using var ended = new CancellationTokenSource(timeout ?? MaxWaitTime);
         while (true)
         {
             await _arrived.WaitAsync(ended.Token);
@@ -111,13 +109,13 @@ internal sealed class BenchCluster(Form form, string? certificates = null) : IAs
         return member;
     }
 
-    public async Task<string> CoordinatorAsync(string askedMember)
+    public async Task<string> CoordinatorAsync(string observer)
     {
-        await Member(askedMember).WriteLineAsync("coordinator");
+        await Member(observer).WriteLineAsync("coordinator");
         return (await NextAsync("coordinator")).Value;
     }
 
-    /// <summary>What arrives within that time.</summary>
+    /// <summary>Collects the lines that arrive within the given time.</summary>
     public async Task<IReadOnlyList<(string What, long At)>> WithinAsync(TimeSpan time)
     {
         List<(string, long)> arrived = [];
@@ -133,10 +131,10 @@ internal sealed class BenchCluster(Form form, string? certificates = null) : IAs
         return arrived;
     }
 
-    /// <summary>Has a member say when it knows another coordinator than that one: a line "succeeded".</summary>
-    public async Task AwaitSuccessorAsync(string askedMember, string coordinator)
+    /// <summary>Makes a member print "succeeded" when it sees a different coordinator.</summary>
+    public async Task AwaitSuccessorAsync(string observer, string coordinator)
     {
-        await Member(askedMember).WriteLineAsync($"successor {coordinator}");
+        await Member(observer).WriteLineAsync($"successor {coordinator}");
         await NextAsync("coordinator");
     }
 

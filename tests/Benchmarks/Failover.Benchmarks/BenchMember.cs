@@ -6,7 +6,7 @@ using Microsoft.Extensions.Logging;
 
 namespace Failover.Benchmarks;
 
-/// <summary>The smallest member: its leader service prints when it begins and ends.</summary>
+/// <summary>A minimal member whose leader service prints when it starts and stops.</summary>
 internal static class BenchMember
 {
     public const string Election = "bench";
@@ -14,7 +14,7 @@ internal static class BenchMember
     /// <summary>The environment variable that names a folder of certificates.</summary>
     public const string Certificates = "FAILOVER_BENCH_CERTIFICATES";
 
-    /// <summary>What it logs: errors, if nothing else is asked for.</summary>
+    /// <summary>The minimum log level, which is Error unless FAILOVER_BENCH_LOG is set.</summary>
     public static readonly LogLevel Level =
         Enum.TryParse<LogLevel>(Environment.GetEnvironmentVariable("FAILOVER_BENCH_LOG"), out var level) ? level : LogLevel.Error;
 
@@ -34,7 +34,7 @@ internal static class BenchMember
         await builder.Build().RunAsync();
     }
 
-    /// <summary>Ends this process when the benchmark is gone: then its input closes.</summary>
+    /// <summary>Exits when standard input closes, so that no member outlives the benchmark.</summary>
     public static void EndWithInput() => new Thread(ReadToEnd) { IsBackground = true }.Start();
 
     public static void Print(string what, long number) =>
@@ -60,13 +60,13 @@ internal static class BenchMember
     {
         while (Console.In.ReadLine() is not null)
         {
-            // Nobody tells it anything.
+            // Only the end of the input matters.
         }
 
         Environment.Exit(0);
     }
 
-    /// <summary>Says when a leadership begins and ends.</summary>
+    /// <summary>Prints when a leadership begins and ends.</summary>
     internal sealed class Stopwatch : LeaderService
     {
         protected override async Task ExecuteAsync(Leadership leadership, CancellationToken lost)

@@ -3,12 +3,12 @@ using Failover.Testing;
 namespace Failover.Benchmarks;
 
 /// <summary>Clusters that run side by side, so that a slow minute of the machine affects all of them.</summary>
-internal sealed class ClusterGroup(IEnumerable<Form> forms) : IAsyncDisposable
+internal sealed class ClusterGroup(IEnumerable<MemberBuild> builds) : IAsyncDisposable
 {
     /// <summary>Covers the warm-up, and the ten seconds after which a coordinator that also leads steps down.</summary>
     private static readonly TimeSpan StartupTime = TimeSpan.FromSeconds(12);
 
-    public IReadOnlyList<BenchCluster> Clusters { get; } = [.. forms.Select(form => new BenchCluster(form))];
+    public IReadOnlyList<BenchCluster> Clusters { get; } = [.. builds.Select(build => new BenchCluster(build))];
 
     public IEnumerable<MemberProcess> Members => Clusters.SelectMany(cluster => cluster.Members);
 
@@ -21,7 +21,7 @@ internal sealed class ClusterGroup(IEnumerable<Form> forms) : IAsyncDisposable
             await cluster.NextAsync("began");
         }
 
-        await Calm.WaitAsync(Members, StartupTime);
+        await Quiescence.WaitAsync(Members, StartupTime);
     }
 
     public async ValueTask DisposeAsync()

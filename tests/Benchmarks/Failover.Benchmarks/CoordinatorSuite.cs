@@ -19,7 +19,7 @@ internal static class CoordinatorSuite
 
     public static async Task RunAsync(int kills)
     {
-        await using var group = new ClusterGroup(Enumerable.Repeat(Form.Own, Math.Min(kills, MaxClusters)));
+        await using var group = new ClusterGroup(Enumerable.Repeat(MemberBuild.Own, Math.Min(kills, MaxClusters)));
         await group.StartAsync();
         List<double> times = [];
         while (times.Count < kills)
@@ -39,11 +39,11 @@ internal static class CoordinatorSuite
             }
 
             killed.ForEach(each => each.Cluster.Start(each.Member));
-            await Calm.WaitAsync(group.Members, RestartTime);
+            await Quiescence.WaitAsync(group.Members, RestartTime);
         }
 
-        var figures = new Figures("", times);
-        var (median, p95) = (figures.Median, figures.Percentile(95));
+        var samples = new Samples("", times);
+        var (median, p95) = (samples.Median, samples.Percentile(95));
         Console.WriteLine("| Kills | Median (ms) | 95th percentile (ms) | Maximum (ms) | 95th percentile / median |");
         Console.WriteLine("| --- | --- | --- | --- | --- |");
         Console.WriteLine(string.Create(

@@ -5,7 +5,7 @@ using Microsoft.Extensions.Hosting;
 
 namespace Failover.Benchmarks;
 
-/// <summary>Takes commands from standard input, and ends the member when the benchmark is gone: then its input closes.</summary>
+/// <summary>Executes commands from standard input, and exits when it closes.</summary>
 internal sealed class InputCommands(
     [FromKeyedServices(BenchMember.Election)] ILeaderElection election,
     IFailoverCluster cluster,
@@ -33,7 +33,7 @@ internal sealed class InputCommands(
                     Console.Out.WriteLine($"coordinator {cluster.Coordinator ?? "-"}");
                     break;
                 case ["successor", var coordinator]:
-                    _ = TellSuccessorAsync(coordinator);
+                    _ = ReportSuccessorAsync(coordinator);
                     break;
             }
         }
@@ -41,8 +41,8 @@ internal sealed class InputCommands(
         Environment.Exit(0);
     }
 
-    /// <summary>Says when it is about to wait for another coordinator, and when it knows one.</summary>
-    private async Task TellSuccessorAsync(string coordinator)
+    /// <summary>Acknowledges the command, and prints a line when the coordinator changes.</summary>
+    private async Task ReportSuccessorAsync(string coordinator)
     {
         Console.Out.WriteLine($"coordinator {coordinator}");
         await foreach (var status in operations.WatchAsync())

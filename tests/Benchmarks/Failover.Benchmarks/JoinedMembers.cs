@@ -7,10 +7,7 @@ using Microsoft.Extensions.Logging;
 
 namespace Failover.Benchmarks;
 
-/// <summary>
-/// Members without a vote in one process: as many as are asked for. They are preferred, and print when all have joined, and when one of them
-/// begins and ends.
-/// </summary>
+/// <summary>Hosts many non-voting members in one process. They have a higher priority than the voters, so one of them leads.</summary>
 internal static class JoinedMembers
 {
     private static readonly TimeSpan Poll = TimeSpan.FromMilliseconds(100);

@@ -11,7 +11,7 @@ internal static class LeaseSuite
     /// <param name="rows">For each row, whether the cores are busy.</param>
     public static async Task RunAsync(TimeSpan duration, IEnumerable<bool> rows)
     {
-        await using var group = new ClusterGroup(Leases.Select(lease => Form.Own with { Lease = lease }));
+        await using var group = new ClusterGroup(Leases.Select(lease => MemberBuild.Own with { Lease = lease }));
         await group.StartAsync();
         var columns = Leases.Select(lease => string.Create(CultureInfo.InvariantCulture, $"{lease.TotalSeconds} s lease"));
         Console.WriteLine($"| Needless failovers in {duration.TotalSeconds:F0} s | {string.Join(" | ", columns)} |");

@@ -5,11 +5,11 @@ using Failover.Testing;
 
 namespace Failover.Benchmarks;
 
-/// <summary>Real member processes with many elections, and who leads what.</summary>
+/// <summary>Member processes with many elections, and the leader of each election.</summary>
 [UnsupportedOSPlatform("windows")]
-internal sealed class ScaleCluster(Form form, int size, int elections) : IAsyncDisposable
+internal sealed class ScaleCluster(MemberBuild build, int size, int elections) : IAsyncDisposable
 {
-    private static readonly TimeSpan Patience = TimeSpan.FromMinutes(2);
+    private static readonly TimeSpan MaxWaitTime = TimeSpan.FromMinutes(2);
     private static readonly TimeSpan Poll = TimeSpan.FromMilliseconds(2);
 
     private readonly string _directory = Directory.CreateTempSubdirectory("failover-scale-").FullName;
@@ -18,13 +18,12 @@ internal sealed class ScaleCluster(Form form, int size, int elections) : IAsyncD
     private readonly Lock _gate = new();
     private readonly Dictionary<string, string> _leaders = [];
 
-    /// <summary>The members' names.</summary>
     public IEnumerable<string> Names => Enumerable.Range(1, size).Select(number => string.Create(CultureInfo.InvariantCulture, $"n{number}"));
 
-    /// <summary>The processor time that the members have used so far.</summary>
+    /// <summary>The CPU time that the members have used so far.</summary>
     public TimeSpan ProcessorTime => _members.Values.Aggregate(TimeSpan.Zero, (sum, member) => sum + member.ProcessorTime);
 
-    /// <summary>How many leaderships ended although their member lives.</summary>
+    /// <summary>The number of leaderships that ended while their member was running.</summary>
     public int Lost { get; private set; }
 
     public void Start(string name)
@@ -32,7 +31,7 @@ internal sealed class ScaleCluster(Form form, int size, int elections) : IAsyncD
         string[] ports = [.. _ports.Select(port => port.Number.ToString(CultureInfo.InvariantCulture))];
         _members[name] = MemberProcess.Start(
             name,
-            form.Program,
+            build.Program,
             ["scale-member", name, Path.Combine(_directory, name), elections.ToString(CultureInfo.InvariantCulture), .. ports],
             line => Take(name, line));
     }
@@ -57,15 +56,15 @@ internal sealed class ScaleCluster(Form form, int size, int elections) : IAsyncD
         return victim;
     }
 
-    /// <summary>Waits until every election is led, and returns how long that took.</summary>
+    /// <summary>Waits until every election has a leader, and returns how long that took.</summary>
     public async Task<TimeSpan> AllLedAsync(long since)
     {
         while (CountLed() < elections)
         {
             var elapsed = Stopwatch.GetElapsedTime(since);
-            if (elapsed > Patience)
+            if (elapsed > MaxWaitTime)
             {
-                throw new TimeoutException($"After {elapsed.TotalSeconds:F0} s only {CountLed()} of {elections} elections are led.");
+                throw new TimeoutException($"After {elapsed.TotalSeconds:F0} s only {CountLed()} of {elections} elections have a leader.");
             }
 
             await Task.Delay(Poll, TimeProvider.System);

@@ -7,7 +7,7 @@ using Microsoft.Extensions.Logging;
 
 namespace Failover.Benchmarks;
 
-/// <summary>A member of many elections. It prints what it begins (+) and ceases (-) to lead, several on a line.</summary>
+/// <summary>A member of many elections. It prints the leaderships that it gains (+) and loses (-), several per line.</summary>
 internal static class ScaleMember
 {
     private static readonly TimeSpan PrintInterval = TimeSpan.FromMilliseconds(10);

@@ -4,7 +4,7 @@ using System.Runtime.Versioning;
 
 namespace Failover.Benchmarks;
 
-/// <summary>What grows with the number of elections and members. Processor time says more than the clock where the machine is small.</summary>
+/// <summary>Measures how the costs grow with elections and members. On a small machine, CPU time is more reliable than elapsed time.</summary>
 [UnsupportedOSPlatform("windows")]
 internal static class ScaleSuite
 {
@@ -13,34 +13,34 @@ internal static class ScaleSuite
     private static readonly string[] Elections = ["1", "100", "1000", "10000"];
     private static readonly int[] Members = [3, 5, 7];
     private static readonly TimeSpan Settle = TimeSpan.FromSeconds(15);
-    private static readonly TimeSpan Watched = TimeSpan.FromSeconds(10);
+    private static readonly TimeSpan SampleTime = TimeSpan.FromSeconds(10);
 
-    /// <summary>Measures each size of cluster with each program, in turns, and prints medians.</summary>
-    /// <param name="arguments">Sizes, such as <c>1000</c> or <c>3x1000</c>, and programs; without sizes all, without programs this one.</param>
+    /// <summary>Measures each cluster size with each build in interleaved runs, and prints medians.</summary>
+    /// <param name="arguments">Sizes, such as <c>1000</c> or <c>3x1000</c>, and builds. The defaults are all sizes and this build.</param>
     public static async Task RunAsync(IReadOnlyList<string> arguments)
     {
         var isProgram = arguments.ToLookup(argument => argument.Contains('=', StringComparison.Ordinal));
-        Form[] forms = [.. isProgram[true].Select(Form.Parse).DefaultIfEmpty(Form.Own)];
+        MemberBuild[] builds = [.. isProgram[true].Select(MemberBuild.Parse).DefaultIfEmpty(MemberBuild.Own)];
         var sizes = (isProgram[false].Any() ? isProgram[false] : Elections).SelectMany(ParseSize).Order().ToArray();
         Console.WriteLine(
-            "| members | elections | form | first start, all led (ms) | its processor time (s) | a killed member's share led again (ms) | " +
-            "processor time of its return (s) | idle (% of a core, all members) | leaderships lost by living members, all runs |");
+            "| Members | Elections | Build | First start (ms) | Its CPU time (s) | Failover of a killed member (ms) | " +
+            "CPU time of its restart (s) | Idle CPU of all members (% of a core) | Needless failovers in all runs |");
         Console.WriteLine("| --- | --- | --- | --- | --- | --- | --- | --- | --- |");
         foreach (var (members, elections) in sizes)
         {
             List<Run> runs = [];
-            foreach (var form in Enumerable.Repeat(forms, Runs).SelectMany(turn => turn))
+            foreach (var build in Enumerable.Repeat(builds, Runs).SelectMany(turn => turn))
             {
-                runs.Add(await MeasureAsync(form, members, elections));
+                runs.Add(await MeasureAsync(build, members, elections));
             }
 
-            foreach (var own in runs.GroupBy(run => run.Form))
+            foreach (var own in runs.GroupBy(run => run.Build))
             {
                 Console.WriteLine(string.Create(
                     CultureInfo.InvariantCulture,
                     $"| {members} | {elections} | {own.Key} | {Median(run => run.Start).TotalMilliseconds:F0} | " +
                     $"{Median(run => run.StartWork).TotalSeconds:F1} | {Median(run => run.Failover).TotalMilliseconds:F0} | " +
-                    $"{Median(run => run.ReturnWork).TotalSeconds:F1} | {Median(run => run.IdleWork) / Watched * 100:F1} | {own.Sum(run => run.Lost)} |"));
+                    $"{Median(run => run.ReturnWork).TotalSeconds:F1} | {Median(run => run.IdleWork) / SampleTime * 100:F1} | {own.Sum(run => run.Lost)} |"));
 
                 TimeSpan Median(Func<Run, TimeSpan> figure) => own.Select(figure).Order().ElementAt(Runs / 2);
             }
@@ -52,12 +52,12 @@ internal static class ScaleSuite
         {
             [> 0 and var elections] => Members.Select(members => (members, elections)),
             [> 2 and var members, > 0 and var elections] => [(members, elections)],
-            _ => throw new FormatException($"'{text}' is no size. Give elections, such as 1000, or three or more members with them: 5x1000."),
+            _ => throw new FormatException($"'{text}' is not a size. Use ELECTIONS or MEMBERSxELECTIONS with at least 3 members, such as 5x1000."),
         };
 
-    private static async Task<Run> MeasureAsync(Form form, int size, int elections)
+    private static async Task<Run> MeasureAsync(MemberBuild build, int size, int elections)
     {
-        await using var cluster = new ScaleCluster(form, size, elections);
+        await using var cluster = new ScaleCluster(build, size, elections);
         var began = Stopwatch.GetTimestamp();
         foreach (var name in cluster.Names)
         {
@@ -67,15 +67,15 @@ internal static class ScaleSuite
         var first = await cluster.AllLedAsync(began);
         var firstWork = cluster.ProcessorTime;
 
-        // Members warm up meanwhile, and share the processors.
+        // The members share the cores while they warm up.
         await Task.Delay(Settle * size / 3, TimeProvider.System);
-        var idle = await WorkWithinAsync(cluster, Watched);
+        var idle = await WorkWithinAsync(cluster, SampleTime);
         began = Stopwatch.GetTimestamp();
         var victim = await cluster.KillAsync();
         var again = await cluster.AllLedAsync(began);
         cluster.Start(victim);
         var returning = await WorkWithinAsync(cluster, Settle);
-        return new Run(form.Name, first, firstWork, again, returning, idle, cluster.Lost);
+        return new Run(build.Name, first, firstWork, again, returning, idle, cluster.Lost);
     }
 
     private static async Task<TimeSpan> WorkWithinAsync(ScaleCluster cluster, TimeSpan time)
@@ -85,5 +85,5 @@ internal static class ScaleSuite
         return cluster.ProcessorTime - before;
     }
 
-    private sealed record Run(string Form, TimeSpan Start, TimeSpan StartWork, TimeSpan Failover, TimeSpan ReturnWork, TimeSpan IdleWork, int Lost);
+    private sealed record Run(string Build, TimeSpan Start, TimeSpan StartWork, TimeSpan Failover, TimeSpan ReturnWork, TimeSpan IdleWork, int Lost);
 }

@@ -4,31 +4,30 @@ using Failover.Testing;
 
 namespace Failover.Benchmarks;
 
-/// <summary>The measurements, one after the other in one run.</summary>
+/// <summary>Measures every kind of failover, startup and idle cost, for one build after another.</summary>
 [UnsupportedOSPlatform("windows")]
 internal static class Suite
 {
-    public static async Task RunAsync(int runs, IReadOnlyList<Form> forms)
+    public static async Task RunAsync(int runs, IReadOnlyList<MemberBuild> builds)
     {
-        List<Figures> figures = [await Floor.ClosingAsync(runs), await Floor.FlushingAsync(runs), await Floor.RoundTripAsync(runs), await Floor.WakingAsync(runs)];
-        foreach (var form in forms)
+        List<Samples> samples = [await Baseline.ClosingAsync(runs), await Baseline.FlushingAsync(runs), await Baseline.RoundTripAsync(runs), await Baseline.WakingAsync(runs)];
+        foreach (var build in builds)
         {
-            figures.AddRange((await MeasureAsync(form, runs)).Select(figure => figure with { Form = form.Name }));
+            samples.AddRange((await MeasureAsync(build, runs)).Select(figure => figure with { Build = build.Name }));
         }
 
-        Console.WriteLine("| what | form | runs | min | p50 | p95 | max | target |");
-        Console.WriteLine("| --- | --- | --- | --- | --- | --- | --- | --- |");
-        foreach (var row in figures)
+        Console.WriteLine(Samples.Header);
+        foreach (var row in samples)
         {
             Console.WriteLine(row.ToRow());
         }
     }
 
-    private static async Task<IEnumerable<Figures>> MeasureAsync(Form form, int runs)
+    private static async Task<IEnumerable<Samples>> MeasureAsync(MemberBuild build, int runs)
     {
         var few = Math.Max(3, runs / 4);
-        var started = await StartingAsync(form, few);
-        await using var cluster = new BenchCluster(form);
+        var started = await StartingAsync(build, few);
+        await using var cluster = new BenchCluster(build);
         cluster.StartAll();
         var leader = (await cluster.NextAsync("began")).Member;
         await Task.Delay(TimeSpan.FromSeconds(20), TimeProvider.System);
@@ -41,41 +40,41 @@ internal static class Suite
         return [started, .. idle, .. killed, handedOver, terminated, stopped, .. coordinatorKilled, await BothKilledAsync(cluster, leader, few)];
     }
 
-    private static async Task<Figures> StartingAsync(Form form, int runs)
+    private static async Task<Samples> StartingAsync(MemberBuild build, int runs)
     {
         List<double> times = [];
         for (var run = 0; run < runs; run++)
         {
-            await using var cluster = new BenchCluster(form);
+            await using var cluster = new BenchCluster(build);
             var begun = Stopwatch.GetTimestamp();
             cluster.StartAll();
             times.Add(Milliseconds(begun, (await cluster.NextAsync("began")).At));
         }
 
-        return new Figures("three processes started, to the first leader (ms)", times, "<= 1500");
+        return new Samples("Startup of three processes, until the first leader (ms)", times);
     }
 
-    private static async Task<Figures[]> IdleAsync(BenchCluster cluster)
+    private static async Task<Samples[]> IdleAsync(BenchCluster cluster)
     {
         var period = TimeSpan.FromSeconds(10);
         var before = cluster.Members.ToDictionary(member => member.Name, member => member.ProcessorTime);
         await Task.Delay(period, TimeProvider.System);
         return
         [
-            new("idle member: processor (% of a core)", [.. cluster.Members.Select(member => (member.ProcessorTime - before[member.Name]) / period * 100)], "<= 1"),
-            new("idle member: resident memory (MB)", [.. cluster.Members.Select(member => member.ResidentBytes / 1e6)], "<= 80"),
+            new("Idle member: CPU (% of a core)", [.. cluster.Members.Select(member => (member.ProcessorTime - before[member.Name]) / period * 100)]),
+            new("Idle member: resident memory (MB)", [.. cluster.Members.Select(member => member.ResidentBytes / 1e6)]),
         ];
     }
 
-    /// <summary>Kills the leader as often as that, and restarts it each time.</summary>
-    public static async Task<(Figures[] Figures, string Leader)> KilledAsync(BenchCluster cluster, string leader, int runs)
+    /// <summary>Repeatedly kills and restarts the leader.</summary>
+    public static async Task<(Samples[] Samples, string Leader)> KilledAsync(BenchCluster cluster, string leader, int runs)
     {
         List<double> times = [];
         List<double> closings = [];
         for (var run = 0; run < runs; run++)
         {
             using var witness = await cluster.ConnectAsync(leader);
-            var closed = Floor.ClosedAsync(witness);
+            var closed = Baseline.ClosedAsync(witness);
             var at = Stopwatch.GetTimestamp();
             cluster.Member(leader).Send(ProcessSignal.Kill);
             var next = await cluster.NextAsync("began");
@@ -87,13 +86,13 @@ internal static class Suite
 
         return (
             [
-                new("leader killed, to the next leader acting (ms)", times, "p50 <= 10, p95 <= 40"),
-                new("meanwhile: until the operating system closed the files that the killed process's threads shared (ms)", closings, ""),
+                new("Leader killed (ms)", times),
+                new("Of that, until the kernel closed its connections (ms)", closings),
             ],
             leader);
     }
 
-    private static async Task<(Figures Figures, string Leader)> HandedOverAsync(BenchCluster cluster, string leader, int runs)
+    private static async Task<(Samples Samples, string Leader)> HandedOverAsync(BenchCluster cluster, string leader, int runs)
     {
         List<double> times = [];
         for (var run = 0; run < runs; run++)
@@ -105,10 +104,10 @@ internal static class Suite
             leader = next.Member;
         }
 
-        return (new Figures("hand-over, time without a leader (ms)", times, "p50 <= 8"), leader);
+        return (new Samples("Handover, time without a leader (ms)", times), leader);
     }
 
-    private static async Task<(Figures Figures, string Leader)> TerminatedAsync(BenchCluster cluster, string leader, int runs)
+    private static async Task<(Samples Samples, string Leader)> TerminatedAsync(BenchCluster cluster, string leader, int runs)
     {
         List<double> times = [];
         for (var run = 0; run < runs; run++)
@@ -121,10 +120,10 @@ internal static class Suite
             leader = next.Member;
         }
 
-        return (new Figures("graceful stop, time without a leader (ms)", times, "p50 <= 8"), leader);
+        return (new Samples("Graceful shutdown, time without a leader (ms)", times), leader);
     }
 
-    private static async Task<(Figures Figures, string Leader)> StoppedAsync(BenchCluster cluster, string leader, int runs)
+    private static async Task<(Samples Samples, string Leader)> StoppedAsync(BenchCluster cluster, string leader, int runs)
     {
         List<double> times = [];
         for (var run = 0; run < runs; run++)
@@ -138,10 +137,10 @@ internal static class Suite
             leader = next.Member;
         }
 
-        return (new Figures("leader stopped (SIGSTOP), to the next leader acting (ms)", times, "<= 2090"), leader);
+        return (new Samples("Leader frozen with SIGSTOP (ms)", times), leader);
     }
 
-    private static async Task<Figures[]> CoordinatorKilledAsync(BenchCluster cluster, string leader, int runs)
+    private static async Task<Samples[]> CoordinatorKilledAsync(BenchCluster cluster, string leader, int runs)
     {
         List<double> changes = [];
         List<double> times = [];
@@ -159,13 +158,13 @@ internal static class Suite
 
         return
         [
-            new("coordinator killed: leadership changes", changes, "0"),
-            new("coordinator killed, to the next coordinator (ms)", times, ""),
+            new("Coordinator killed: leadership changes", changes),
+            new("Coordinator killed, until its successor (ms)", times),
         ];
     }
 
-    /// <summary>In the seconds before it yields.</summary>
-    private static async Task<Figures> BothKilledAsync(BenchCluster cluster, string leader, int runs)
+    /// <summary>Kills a leader that is also the coordinator, before it steps down as coordinator.</summary>
+    private static async Task<Samples> BothKilledAsync(BenchCluster cluster, string leader, int runs)
     {
         List<double> times = [];
         for (var run = 0; run < runs; run++)
@@ -181,10 +180,10 @@ internal static class Suite
             leader = next.Member;
         }
 
-        return new Figures("leader killed that also coordinates, to the next leader acting (ms)", times, "");
+        return new Samples("Leader killed that is also the coordinator (ms)", times);
     }
 
-    /// <summary>Waits for a coordinator that does not lead: with one that does its leadership ends, of course. It yields after ten seconds.</summary>
+    /// <summary>Waits until the coordinator is not the leader. A coordinator that leads steps down after ten seconds.</summary>
     private static async Task<string> OtherThanLeaderAsync(BenchCluster cluster, string leader)
     {
         const int Tries = 20;
@@ -199,7 +198,7 @@ internal static class Suite
             await SettleAsync(cluster);
         }
 
-        throw new InvalidOperationException($"The leader, {leader}, has coordinated for too long, or nobody has.");
+        throw new InvalidOperationException($"The leader, {leader}, is still the coordinator, or there is no coordinator.");
     }
 
     public static async Task RestartAsync(BenchCluster cluster, string name)
@@ -209,8 +208,8 @@ internal static class Suite
         await SettleAsync(cluster);
     }
 
-    /// <summary>Time for a member to come back as a candidate, so that each run finds three, and to warm up.</summary>
-    private static Task SettleAsync(BenchCluster cluster) => Calm.WaitAsync(cluster.Members, TimeSpan.FromSeconds(7));
+    /// <summary>Waits for a restarted member to rejoin and warm up, so that every run has three candidates.</summary>
+    private static Task SettleAsync(BenchCluster cluster) => Quiescence.WaitAsync(cluster.Members, TimeSpan.FromSeconds(7));
 
     private static double Milliseconds(long from, long to) => Stopwatch.GetElapsedTime(from, to).TotalMilliseconds;
 }

@@ -4,7 +4,7 @@ using Failover.TestSupport;
 
 namespace Failover.Benchmarks;
 
-/// <summary>What certificates cost a failover: two clusters beside each other, whose leaders are killed in turns.</summary>
+/// <summary>Measures the effect of TLS on failover time, by alternately killing the leaders of two clusters.</summary>
 [UnsupportedOSPlatform("windows")]
 internal static class TlsSuite
 {
@@ -14,8 +14,8 @@ internal static class TlsSuite
         try
         {
             Issue(certificates.FullName, "n1", "n2", "n3");
-            await using var plain = new BenchCluster(Form.Own);
-            await using var encrypted = new BenchCluster(Form.Own, certificates.FullName);
+            await using var plain = new BenchCluster(MemberBuild.Own);
+            await using var encrypted = new BenchCluster(MemberBuild.Own, certificates.FullName);
             var (plainLeader, encryptedLeader) = (await StartAsync(plain), await StartAsync(encrypted));
             List<double> plainTimes = [];
             List<double> encryptedTimes = [];
@@ -25,10 +25,9 @@ internal static class TlsSuite
                 encryptedLeader = await KillAsync(encrypted, encryptedLeader, encryptedTimes);
             }
 
-            Console.WriteLine("| leader killed, to the next leader acting (ms) | | runs | min | p50 | p95 | max | |");
-            Console.WriteLine("| --- | --- | --- | --- | --- | --- | --- | --- |");
-            Console.WriteLine(new Figures("plain", plainTimes, "").ToRow());
-            Console.WriteLine(new Figures("with certificates", encryptedTimes, "").ToRow());
+            Console.WriteLine(Samples.Header);
+            Console.WriteLine(new Samples("Leader killed, without TLS (ms)", plainTimes).ToRow());
+            Console.WriteLine(new Samples("Leader killed, with TLS (ms)", encryptedTimes).ToRow());
         }
         finally
         {
@@ -46,8 +45,8 @@ internal static class TlsSuite
 
     private static async Task<string> KillAsync(BenchCluster cluster, string leader, List<double> times)
     {
-        var (figures, next) = await Suite.KilledAsync(cluster, leader, runs: 1);
-        times.AddRange(figures[0].Values);
+        var (samples, next) = await Suite.KilledAsync(cluster, leader, runs: 1);
+        times.AddRange(samples[0].Values);
         return next;
     }
 

@@ -5,18 +5,15 @@ using DotNext.Net.Cluster.Consensus.Raft.Membership;
 
 namespace Failover.Benchmarks.Compared.Members;
 
-/// <summary>
-/// A node of DotNext's Raft over TCP, set up as its documentation shows, with the list of members known from the start. Whoever coordinates
-/// leads.
-/// </summary>
-internal sealed class DotNextNode(RaftCluster cluster) : IElected
+/// <summary>A DotNext Raft node over TCP with static membership, set up as in its documentation. The Raft leader is the leader.</summary>
+internal sealed class DotNextNode(RaftCluster cluster) : IElection
 {
     public static async Task RunAsync(string member, string[] ports)
     {
         IPEndPoint[] members = [.. ports.Select(port => new IPEndPoint(IPAddress.Loopback, int.Parse(port, CultureInfo.InvariantCulture)))];
         var own = members[int.Parse(member.AsSpan(1), CultureInfo.InvariantCulture) - 1];
 
-        // Null is for a list in memory.
+        // Null keeps the membership in memory.
         var settings = new RaftCluster.TcpConfiguration(own) { ConfigurationStorage = null, ColdStart = false };
         var list = ((InMemoryClusterConfigurationStorage<EndPoint>)settings.ConfigurationStorage!).CreateInitialConfigurationBuilder();
         list.UnionWith(members);

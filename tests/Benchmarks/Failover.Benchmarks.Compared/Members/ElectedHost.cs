@@ -4,10 +4,10 @@ using Microsoft.Extensions.Logging;
 
 namespace Failover.Benchmarks.Compared.Members;
 
-/// <summary>A process that acts while it leads: it says when it begins and ends, as the member of the other benchmark does.</summary>
-internal sealed class ElectedHost(IElected elected) : BackgroundService
+/// <summary>A process that prints when its leadership begins and ends, like <see cref="BenchMember"/>.</summary>
+internal sealed class ElectedHost(IElection elected) : BackgroundService
 {
-    public static async Task RunAsync(IElected elected)
+    public static async Task RunAsync(IElection elected)
     {
         var builder = Host.CreateEmptyApplicationBuilder(null);
         builder.Logging.SetMinimumLevel(LogLevel.Error).AddSimpleConsole();
@@ -16,7 +16,7 @@ internal sealed class ElectedHost(IElected elected) : BackgroundService
         await builder.Build().RunAsync();
     }
 
-    /// <summary>Ends the process when the benchmark is gone: then its input closes.</summary>
+    /// <summary>Exits when standard input closes, so that no member outlives the benchmark.</summary>
     public static void EndWithInput() => new Thread(() =>
     {
         while (Console.In.ReadLine() is not null)

@@ -7,9 +7,9 @@ using V3Electionpb;
 namespace Failover.Benchmarks.Compared.Members;
 
 /// <summary>A campaign in an election of etcd, with a lease that is kept alive.</summary>
-internal sealed class EtcdElection(string server, string name) : IElected
+internal sealed class EtcdElection(string server, string name) : IElection
 {
-    /// <summary>etcd grants none that is shorter than one and a half of its own election timeouts, rounded up.</summary>
+    /// <summary>etcd's minimum lease is one and a half of its election timeouts, rounded up.</summary>
     public const int LeaseSeconds = 2;
 
     public async Task LeadAsync(Func<CancellationToken, Task> act, CancellationToken stopping)

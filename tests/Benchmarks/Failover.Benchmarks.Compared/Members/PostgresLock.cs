@@ -2,13 +2,13 @@ using Medallion.Threading.Postgres;
 
 namespace Failover.Benchmarks.Compared.Members;
 
-/// <summary>Who holds an advisory lock leads.</summary>
-/// <param name="connectionString">How to connect.</param>
+/// <summary>The holder of an advisory lock is the leader.</summary>
+/// <param name="connectionString">The server's connection string.</param>
 /// <param name="isWatched">
-/// Whether the holder wants to hear of the loss of its lock. DistributedLock then keeps a statement running on the connection that holds the lock, and while
-/// one runs PostgreSQL does not see that the client is gone.
+/// Whether the holder monitors its lock. DistributedLock then keeps a statement running on the lock's connection, which prevents
+/// PostgreSQL from noticing that the client is gone.
 /// </param>
-internal sealed class PostgresLock(string connectionString, bool isWatched) : IElected
+internal sealed class PostgresLock(string connectionString, bool isWatched) : IElection
 {
     private readonly PostgresDistributedLock _lock = new(new PostgresAdvisoryLockKey("failover-benchmark", allowHashing: true), connectionString);
 

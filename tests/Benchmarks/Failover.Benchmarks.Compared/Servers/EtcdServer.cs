@@ -7,7 +7,7 @@ internal sealed class EtcdServer(ServerProcess process, string address, Reserved
 {
     public string Address => address;
 
-    /// <summary>Null, and a word of it, where this machine has no etcd.</summary>
+    /// <summary>Prints a notice and returns null if etcd is not installed.</summary>
     public static async Task<EtcdServer?> TryStartAsync(string directory)
     {
         if (ServerProcess.Find("etcd") is not { } program)

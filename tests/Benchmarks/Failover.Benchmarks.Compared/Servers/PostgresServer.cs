@@ -10,7 +10,7 @@ internal sealed class PostgresServer(ServerProcess process, string connectionStr
 
     public string ConnectionString => connectionString;
 
-    /// <summary>Null, and a word of it, where this machine has no PostgreSQL.</summary>
+    /// <summary>Prints a notice and returns null if PostgreSQL is not installed.</summary>
     public static async Task<PostgresServer?> TryStartAsync(string directory)
     {
         var places = Directory.Exists("/usr/lib/postgresql") ? Directory.GetDirectories("/usr/lib/postgresql").Select(version => Path.Combine(version, "bin")) : [];
@@ -39,9 +39,9 @@ internal sealed class PostgresServer(ServerProcess process, string connectionStr
         var process = await ServerProcess.StartAsync(port.Number, command[0], command[1..]);
         return new PostgresServer(process, $"Host=127.0.0.1;Port={port.Number};Username={User};Database=postgres", port);
 
-        Task RunAsync(params string[] tool)
+        Task RunAsync(params string[] cli)
         {
-            string[] run = [.. asUser, .. tool];
+            string[] run = [.. asUser, .. cli];
             return ServerProcess.RunAsync(run[0], run[1..]);
         }
     }

@@ -3,21 +3,21 @@ using System.Net.Sockets;
 
 namespace Failover.Benchmarks.Compared.Servers;
 
-/// <summary>A server program of this machine, started for the benchmark, and ended after it.</summary>
+/// <summary>A locally installed server that runs for the duration of the benchmark.</summary>
 internal sealed class ServerProcess : IAsyncDisposable
 {
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan MaxWaitTime = TimeSpan.FromSeconds(30);
 
     private readonly Process _process;
 
     private ServerProcess(Process process) => _process = process;
 
-    /// <summary>The path of a program, or null where there is none of that name.</summary>
+    /// <summary>The path of a program, or null if it is not installed.</summary>
     public static string? Find(string name, params IEnumerable<string> moreDirectories) =>
         (Environment.GetEnvironmentVariable("PATH") ?? "").Split(Path.PathSeparator).Concat(moreDirectories)
             .Select(directory => Path.Combine(directory, name)).FirstOrDefault(File.Exists);
 
-    /// <summary>Starts it, and waits until its port answers.</summary>
+    /// <summary>Starts the server and waits until its port accepts connections.</summary>
     public static async Task<ServerProcess> StartAsync(int port, string program, params string[] arguments)
     {
         var start = new ProcessStartInfo(program, arguments) { RedirectStandardOutput = true, RedirectStandardError = true };
@@ -28,16 +28,16 @@ internal sealed class ServerProcess : IAsyncDisposable
         process.BeginOutputReadLine();
         process.BeginErrorReadLine();
         var server = new ServerProcess(process);
-        using var patience = new CancellationTokenSource(Patience);
+        using var timeout = new CancellationTokenSource(MaxWaitTime);
         while (!await AnswersAsync(port))
         {
-            await Task.Delay(TimeSpan.FromMilliseconds(100), TimeProvider.System, patience.Token);
+            await Task.Delay(TimeSpan.FromMilliseconds(100), TimeProvider.System, timeout.Token);
         }
 
         return server;
     }
 
-    /// <summary>Runs a program to its end.</summary>
+    /// <summary>Runs a program to completion.</summary>
     public static async Task RunAsync(string program, params string[] arguments)
     {
         using var process = Process.Start(new ProcessStartInfo(program, arguments) { RedirectStandardOutput = true })!;

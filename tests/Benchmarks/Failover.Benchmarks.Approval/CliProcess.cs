@@ -3,13 +3,13 @@ using System.Reflection;
 
 namespace Failover.Benchmarks.Approval;
 
-/// <summary>Runs the tool as its users do: as a process.</summary>
-/// <param name="native">The native form of the tool, or null for the one that .NET compiles as it goes.</param>
-internal sealed class ToolRun(string? native)
+/// <summary>Runs the CLI as a process.</summary>
+/// <param name="native">The path of a Native AOT build, or null for the JIT build.</param>
+internal sealed class CliProcess(string? native)
 {
-    private static readonly string Managed = typeof(ToolRun).Assembly.GetCustomAttributes<AssemblyMetadataAttribute>().Single(data => data.Key == "Tool").Value!;
+    private static readonly string Managed = typeof(CliProcess).Assembly.GetCustomAttributes<AssemblyMetadataAttribute>().Single(data => data.Key == "Tool").Value!;
 
-    /// <summary>Runs it to its end, and returns when it was started.</summary>
+    /// <summary>Runs a command to completion, and returns the timestamp of its start.</summary>
     public async Task<long> RunAsync(params string[] arguments)
     {
         var start = new ProcessStartInfo(native ?? "dotnet", native is null ? [Managed, .. arguments] : arguments) { RedirectStandardOutput = true, RedirectStandardError = true };
@@ -18,6 +18,6 @@ internal sealed class ToolRun(string? native)
         var output = process.StandardOutput.ReadToEndAsync();
         var error = await process.StandardError.ReadToEndAsync();
         await process.WaitForExitAsync();
-        return process.ExitCode == 0 ? at : throw new InvalidOperationException($"The tool ended with {process.ExitCode}: {error}{await output}");
+        return process.ExitCode == 0 ? at : throw new InvalidOperationException($"The CLI exited with code {process.ExitCode}: {error}{await output}");
     }
 }

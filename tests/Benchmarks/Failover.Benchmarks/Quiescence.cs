@@ -3,7 +3,7 @@ using Failover.Testing;
 namespace Failover.Benchmarks;
 
 /// <summary>Waits for members to start and warm up. A fault during that time would measure CPU contention.</summary>
-internal static class Calm
+internal static class Quiescence
 {
     /// <summary>The share of a core that idle members use at most: a base for background JIT compilation, and a part per member.</summary>
     private const double IdleShare = 0.2, IdleSharePerMember = 0.04;

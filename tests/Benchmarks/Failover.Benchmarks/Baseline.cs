@@ -4,11 +4,11 @@ using System.Net.Sockets;
 
 namespace Failover.Benchmarks;
 
-/// <summary>What this machine needs at least, measured in the same run.</summary>
-internal static class Floor
+/// <summary>Measures the machine's lower bounds, for comparison in the same run.</summary>
+internal static class Baseline
 {
     /// <summary>From killing a process to the end of its connection, as the peer sees it.</summary>
-    public static async Task<Figures> ClosingAsync(int runs)
+    public static async Task<Samples> ClosingAsync(int runs)
     {
         List<double> times = [];
         using var listener = new TcpListener(IPAddress.Loopback, 0);
@@ -25,7 +25,7 @@ internal static class Floor
             await process.WaitForExitAsync();
         }
 
-        return new Figures("floor: process killed, to its connection closed (ms)", times, "");
+        return new Samples("Baseline: process killed, until its connection closes (ms)", times);
     }
 
     /// <summary>Returns the timestamp at which the peer's end of a connection was closed.</summary>
@@ -33,7 +33,7 @@ internal static class Floor
     {
         var closed = new TaskCompletionSource<long>(TaskCreationOptions.RunContinuationsAsynchronously);
 
-        // A thread of its own, which only waits for this: the thread pool may be slow to notice.
+        // A dedicated thread, because the thread pool could add its own delay.
         new Thread(() =>
         {
             try
@@ -42,7 +42,7 @@ internal static class Floor
             }
             catch (IOException)
             {
-                // A reset tells the same.
+                // A reset is also a close.
             }
 
             closed.SetResult(Stopwatch.GetTimestamp());
@@ -52,7 +52,7 @@ internal static class Floor
     }
 
     /// <summary>Appending 300 bytes to a file, and flushing it to the disk.</summary>
-    public static async Task<Figures> FlushingAsync(int runs)
+    public static async Task<Samples> FlushingAsync(int runs)
     {
         List<double> times = [];
         var path = Path.GetTempFileName();
@@ -70,11 +70,11 @@ internal static class Floor
         }
 
         File.Delete(path);
-        return new Figures("floor: append and flush a file (ms)", times, "");
+        return new Samples("Baseline: append to and flush a file (ms)", times);
     }
 
-    /// <summary>A thread that sleeps for 5 ms, and wakes another, which sleeps again: what an idle member does all the time.</summary>
-    public static async Task<Figures> WakingAsync(int runs)
+    /// <summary>The CPU time to wake a sleeping thread, which is most of what an idle member does.</summary>
+    public static async Task<Samples> WakingAsync(int runs)
     {
         const int Wakes = 50;
         List<double> costs = [];
@@ -104,11 +104,11 @@ internal static class Floor
             costs.Add((Environment.CpuUsage.TotalTime - before).TotalMicroseconds / (2 * Wakes));
         }
 
-        return new Figures("floor: a thread wakes up (\u00b5s of a processor)", costs, "");
+        return new Samples("Baseline: a thread wakes up (\u00b5s of CPU time)", costs);
     }
 
-    /// <summary>A byte there and back over a loopback connection.</summary>
-    public static async Task<Figures> RoundTripAsync(int runs)
+    /// <summary>The round trip of one byte over loopback.</summary>
+    public static async Task<Samples> RoundTripAsync(int runs)
     {
         List<double> times = [];
         using var listener = new TcpListener(IPAddress.Loopback, 0);
@@ -128,6 +128,6 @@ internal static class Floor
             times.Add(Stopwatch.GetElapsedTime(at).TotalMilliseconds);
         }
 
-        return new Figures("floor: loopback round trip (ms)", times, "");
+        return new Samples("Baseline: loopback round trip (ms)", times);
     }
 }

@@ -3,8 +3,10 @@ using System.Globalization;
 namespace Failover.Benchmarks;
 
 /// <summary>The samples of one measurement.</summary>
-internal sealed record Figures(string What, IReadOnlyList<double> Values, string Target = "", string Form = "")
+internal sealed record Samples(string What, IReadOnlyList<double> Values, string Build = "")
 {
+    public const string Header = "| Measurement | Build | Runs | Min | Median | p95 | Max |\n| --- | --- | --- | --- | --- | --- | --- |";
+
     public double Median => Percentile(50);
 
     /// <summary>The nearest-rank percentile, which is always one of the samples.</summary>
@@ -13,5 +15,5 @@ internal sealed record Figures(string What, IReadOnlyList<double> Values, string
 
     public string ToRow() => string.Create(
         CultureInfo.InvariantCulture,
-        $"| {What} | {Form} | {Values.Count} | {Percentile(0):F1} | {Median:F1} | {Percentile(95):F1} | {Percentile(100):F1} | {Target} |");
+        $"| {What} | {Build} | {Values.Count} | {Percentile(0):F1} | {Median:F1} | {Percentile(95):F1} | {Percentile(100):F1} |");
 }
