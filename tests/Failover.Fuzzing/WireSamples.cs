@@ -43,7 +43,7 @@ internal static class WireSamples
     ];
 
     /// <summary>The frame that carries a Raft request.</summary>
-    public static byte[] Frame(RaftRequest request) => RaftFrame.Ask(RaftFrame.Kind.Question, question: 1, request.Encode());
+    public static byte[] Frame(RaftRequest request) => RaftFrame.EncodeRequest(RaftFrame.Kind.Request, number: 1, request.Encode());
 
     /// <summary>Raft requests that a member with an empty log grants, in this order.</summary>
     public static IReadOnlyList<RaftRequest> Raft(long raftTerm)
@@ -51,8 +51,8 @@ internal static class WireSamples
         var (first, second) = (Entry("a"), Entry("b"));
         return
         [
-            new RaftRequest.Vote(raftTerm, LastIndex: 0, LastTerm: 0, IsBinding: false),
-            new RaftRequest.Vote(raftTerm, LastIndex: 0, LastTerm: 0, IsBinding: true),
+            new RaftRequest.Vote(raftTerm, LastIndex: 0, LastTerm: 0, IsPreVote: true),
+            new RaftRequest.Vote(raftTerm, LastIndex: 0, LastTerm: 0, IsPreVote: false),
             new RaftRequest.Append(raftTerm, PrecedingIndex: 0, PrecedingTerm: 0, CommitIndex: 0, [first]),
             new RaftRequest.Append(raftTerm, PrecedingIndex: 0, PrecedingTerm: 0, CommitIndex: 1, [first, second]),
             new RaftRequest.Append(raftTerm, PrecedingIndex: 2, raftTerm, CommitIndex: 2, []),

@@ -23,7 +23,7 @@ internal sealed class ElectionBackoff(ConsensusSettings settings)
 
     private volatile int _factor = 1;
     private (TimeSpan At, long RaftTerm)? _windowBegan;
-    private (TimeSpan At, long RaftTerm) _calmSince;
+    private (TimeSpan At, long RaftTerm) _stableSince;
     private TimeSpan? _leaderlessSince;
 
     /// <summary>The period over which new Raft terms are counted, before scaling.</summary>
@@ -32,7 +32,7 @@ internal sealed class ElectionBackoff(ConsensusSettings settings)
     /// <summary>
     /// How long a coordinator must be stable before the timeouts are halved. Long, to avoid provoking the next burst of elections.
     /// </summary>
-    public static TimeSpan Calm { get; } = TimeSpan.FromSeconds(20);
+    public static TimeSpan StablePeriod { get; } = TimeSpan.FromSeconds(20);
 
     /// <summary>The current timeout multiplier, a power of two.</summary>
     public int Factor => _factor;
@@ -64,14 +64,14 @@ internal sealed class ElectionBackoff(ConsensusSettings settings)
             _windowBegan = (now, raftTerm);
         }
 
-        if (!hasLeader || raftTerm != _calmSince.RaftTerm)
+        if (!hasLeader || raftTerm != _stableSince.RaftTerm)
         {
-            _calmSince = (now, raftTerm);
+            _stableSince = (now, raftTerm);
         }
-        else if (now - _calmSince.At >= Calm && _factor > 1)
+        else if (now - _stableSince.At >= StablePeriod && _factor > 1)
         {
             _factor /= 2;
-            _calmSince = (now, raftTerm);
+            _stableSince = (now, raftTerm);
         }
     }
 }

@@ -9,8 +9,8 @@ namespace Failover.Raft;
 /// <param name="time">Measures the time between checks.</param>
 internal sealed class HangWatch(Func<TimeSpan?> busySince, Func<TimeSpan> limit, TimeSpan interval, TimeProvider time)
 {
-    private readonly TimeSpan _most = 2 * interval;
-    private long _lookedAt = time.GetTimestamp();
+    private readonly TimeSpan _maxStep = 2 * interval;
+    private long _checkedAt = time.GetTimestamp();
     private TimeSpan? _busySince;
 
     /// <summary>How long the current operation had been pending at the last check.</summary>
@@ -21,9 +21,9 @@ internal sealed class HangWatch(Func<TimeSpan?> busySince, Func<TimeSpan> limit,
     /// </summary>
     public bool IsHung()
     {
-        var (since, passed) = (busySince(), time.GetElapsedTime(_lookedAt));
-        _lookedAt = time.GetTimestamp();
-        BusyFor = since is null || since != _busySince ? TimeSpan.Zero : BusyFor + (passed < _most ? passed : _most);
+        var (since, passed) = (busySince(), time.GetElapsedTime(_checkedAt));
+        _checkedAt = time.GetTimestamp();
+        BusyFor = since is null || since != _busySince ? TimeSpan.Zero : BusyFor + (passed < _maxStep ? passed : _maxStep);
         _busySince = since;
         return BusyFor >= limit();
     }

@@ -61,7 +61,7 @@ internal sealed class MemberTarget : FuzzTarget
         channel.TrySend(frame);
         await foreach (var received in channel.ReadAllAsync(timeout.Token))
         {
-            var response = RaftFrame.ReadResponse(received).Answer;
+            var response = RaftFrame.ReadResponse(received).Response;
 
             // A mutated term that was accepted would make all later requests stale.
             _raftTerm = Math.Max(_raftTerm, response.RaftTerm);

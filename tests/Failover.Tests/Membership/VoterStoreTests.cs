@@ -134,7 +134,7 @@ public sealed class VoterStoreTests : IAsyncDisposable
         await late.Machine.UntilAsync("a", "b", "c");
 
         var entries = await storage.CopyAsync(first.Index + 1, storage.LastEntryIndex, TestContext.Current.CancellationToken);
-        var answer = await late.Log.Node.AnswerAsync(coordinator.Name, new RaftRequest.Append(
+        var answer = await late.Log.Node.HandleAsync(coordinator.Name, new RaftRequest.Append(
             storage.RaftTerm, first.Index, first.RaftTerm, storage.LastCommittedEntryIndex, [.. entries!.Select(entry => new SentEntry(entry.Term, entry.Content))]));
 
         Assert.NotEqual(RaftVerdict.No, answer.Verdict);

@@ -40,7 +40,7 @@ public sealed class CampaignTests
         {
             if (from == "m2" && ManualCluster.ResponseIn(frame) is { Verdict: RaftVerdict.No })
             {
-                rival.TrySetResult(third.Log.Node.AnswerAsync("m2", new RaftRequest.Vote(term + 1, 2, term, IsBinding: true)));
+                rival.TrySetResult(third.Log.Node.HandleAsync("m2", new RaftRequest.Vote(term + 1, 2, term, IsPreVote: false)));
             }
         };
 
@@ -58,10 +58,10 @@ public sealed class CampaignTests
         await cluster.Member("m1").Log.ResignAsync(Token);
 
         // The first heartbeat restarts DotNext's timer, so the campaign cannot begin before the second.
-        await second.Log.Node.AnswerAsync("m1", LateHeartbeat(term));
-        second.Log.Clock.Lost(term, rank: 1);
+        await second.Log.Node.HandleAsync("m1", LateHeartbeat(term));
+        second.Log.Timer.OnLeaderLost(term, rank: 1);
         second.Log.Node.Campaign();
-        await second.Log.Node.AnswerAsync("m1", LateHeartbeat(term));
+        await second.Log.Node.HandleAsync("m1", LateHeartbeat(term));
 
         Assert.Equal("m2", (await cluster.CoordinatorAsync()).Name);
     }
@@ -78,7 +78,7 @@ public sealed class CampaignTests
         {
             if (from == "m1" && ManualCluster.ResponseIn(frame) is { Verdict: RaftVerdict.Yes } vote && vote.RaftTerm > term && ++votes == 1)
             {
-                second.Log.Node.AnswerAsync("m1", LateHeartbeat(term)).GetAwaiter().GetResult();
+                second.Log.Node.HandleAsync("m1", LateHeartbeat(term)).GetAwaiter().GetResult();
             }
         };
 
@@ -98,13 +98,13 @@ public sealed class CampaignTests
         [
             new RaftRequest.Append(0, 0, 0, 0, []),
             new RaftRequest.Install(0, SnapshotFormat.Encode(new LogPosition(9, 0), "[]"u8)),
-            new RaftRequest.Vote(0, 0, 0, IsBinding: true),
+            new RaftRequest.Vote(0, 0, 0, IsPreVote: false),
         ];
 
         foreach (var request in stale)
         {
             await follower.UntilReadyToCampaignAsync();
-            Assert.Equal(RaftVerdict.No, (await follower.Log.Node.AnswerAsync("m3", request)).Verdict);
+            Assert.Equal(RaftVerdict.No, (await follower.Log.Node.HandleAsync("m3", request)).Verdict);
         }
 
         await follower.UntilReadyToCampaignAsync();

@@ -54,8 +54,8 @@ public sealed class CatchUpTests
         var term = cluster.Member("m2").Log.RaftTerm;
         var (follower, beyond) = (cluster.Member("m2").Log.Node, new RaftRequest.Append(term, 10, term, 10, []));
 
-        Assert.Null(follower.TryAnswer("m1", beyond));
-        Assert.Equal(new RaftResponse(term, RaftVerdict.No, LastIndex: 2), await follower.AnswerAsync("m1", beyond));
+        Assert.Null(follower.TryHandleHeartbeat("m1", beyond));
+        Assert.Equal(new RaftResponse(term, RaftVerdict.No, LastIndex: 2), await follower.HandleAsync("m1", beyond));
     }
 
     /// <summary>Raft paper, figure 13, steps 6 and 7.</summary>
@@ -66,17 +66,17 @@ public sealed class CatchUpTests
     {
         await using var cluster = ManualCluster.Create(3);
         var member = await cluster.StartAsync("m3");
-        await member.Log.Node.AnswerAsync("m1", new RaftRequest.Append(1, 0, 0, 0, [.. "12345".Select(text => Entry(1, $"{text}"))]));
+        await member.Log.Node.HandleAsync("m1", new RaftRequest.Append(1, 0, 0, 0, [.. "12345".Select(text => Entry(1, $"{text}"))]));
 
         var snapshot = SnapshotFormat.Encode(new LogPosition(3, snapshotTerm), "[]"u8);
-        await member.Log.Node.AnswerAsync("m2", new RaftRequest.Install(2, snapshot));
+        await member.Log.Node.HandleAsync("m2", new RaftRequest.Install(2, snapshot));
 
         Assert.Equal(lastIndex, member.Log.Storage.LastEntryIndex);
         await cluster.StopAsync("m3");
         member = await cluster.StartAsync("m3");
         Assert.Equal(lastIndex, member.Log.Storage.LastEntryIndex);
         Assert.Equal(snapshotTerm, await member.Log.Storage.ReadTermAsync(lastIndex));
-        await member.Log.Node.AnswerAsync("m2", new RaftRequest.Append(2, 3, snapshotTerm, 4, [Entry(2, "next")]));
+        await member.Log.Node.HandleAsync("m2", new RaftRequest.Append(2, 3, snapshotTerm, 4, [Entry(2, "next")]));
         await member.Machine.UntilAsync("next");
     }
 

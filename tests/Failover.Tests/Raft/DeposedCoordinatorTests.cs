@@ -33,7 +33,7 @@ public sealed class DeposedCoordinatorTests
         {
             await ManualCluster.UntilAsync(() =>
             {
-                coordinator.Log.Node.Beat();
+                coordinator.Log.Node.SendHeartbeats();
                 return !coordinator.Log.Node.Leads;
             });
         }
@@ -64,8 +64,8 @@ public sealed class DeposedCoordinatorTests
         await using var cluster = await ManualCluster.StartAsync(3);
         var coordinator = cluster.Member("m1").Log;
 
-        Assert.True(coordinator.Node.HearsLeader);
-        Assert.False(coordinator.Clock.HearsLeader);
+        Assert.True(coordinator.Node.HasLiveLeader);
+        Assert.False(coordinator.Timer.HasLiveLeader);
     }
 
     [Fact]

@@ -7,7 +7,7 @@ namespace Failover.Tests.Raft;
 
 public sealed class ElectionBackoffTests
 {
-    private readonly ElectionBackoff _pace = new(new ConsensusSettings
+    private readonly ElectionBackoff _backoff = new(new ConsensusSettings
     {
         ClusterId = "c",
         Self = "m1",
@@ -33,7 +33,7 @@ public sealed class ElectionBackoffTests
         _raftTerm += 2;
         Tick(TimeSpan.FromSeconds(60));
 
-        Assert.Equal(1, _pace.Factor);
+        Assert.Equal(1, _backoff.Factor);
     }
 
     [Fact]
@@ -45,27 +45,27 @@ public sealed class ElectionBackoffTests
             Tick(TimeSpan.FromSeconds(1));
         }
 
-        Assert.Equal(ElectionBackoff.MaxFactor, _pace.Factor);
+        Assert.Equal(ElectionBackoff.MaxFactor, _backoff.Factor);
 
-        Tick(ElectionBackoff.Calm * 3.5);
-        Assert.Equal(1, _pace.Factor);
+        Tick(ElectionBackoff.StablePeriod * 3.5);
+        Assert.Equal(1, _backoff.Factor);
     }
 
     [Fact]
     public void Without_a_leader_it_asks_the_others_and_is_more_patient_each_time_a_majority_is_there()
     {
         Tick(TimeSpan.FromMilliseconds(700), hasLeader: false);
-        Assert.False(_pace.IsLeaderlessTooLong(_now));
+        Assert.False(_backoff.IsLeaderlessTooLong(_now));
         Tick(TimeSpan.FromMilliseconds(200), hasLeader: false);
-        Assert.True(_pace.IsLeaderlessTooLong(_now));
+        Assert.True(_backoff.IsLeaderlessTooLong(_now));
 
-        _pace.OnElectionsFail();
-        _pace.RestartWait(_now);
+        _backoff.OnElectionsFail();
+        _backoff.RestartWait(_now);
         Tick(TimeSpan.FromMilliseconds(1_500), hasLeader: false);
-        Assert.Equal(2, _pace.Factor);
-        Assert.False(_pace.IsLeaderlessTooLong(_now));
+        Assert.Equal(2, _backoff.Factor);
+        Assert.False(_backoff.IsLeaderlessTooLong(_now));
         Tick(TimeSpan.FromMilliseconds(200), hasLeader: false);
-        Assert.True(_pace.IsLeaderlessTooLong(_now));
+        Assert.True(_backoff.IsLeaderlessTooLong(_now));
     }
 
     private void Tick(TimeSpan during, bool hasLeader = true)
@@ -73,7 +73,7 @@ public sealed class ElectionBackoffTests
         for (var end = _now + during; _now < end;)
         {
             _now += TimeSpan.FromMilliseconds(100);
-            _pace.Tick(_now, _raftTerm, hasLeader);
+            _backoff.Tick(_now, _raftTerm, hasLeader);
         }
     }
 }

@@ -40,9 +40,9 @@ public sealed class ElectionHoleTests
         cluster.Network.Loses = (from, to, frame) =>
         {
             var (kind, _, content) = RaftFrame.Read(frame);
-            if (kind == RaftFrame.Kind.Answer)
+            if (kind == RaftFrame.Kind.Response)
             {
-                var isVote = RaftFrame.ReadResponse(frame).Answer is { RaftTerm: 1, Verdict: RaftVerdict.Yes };
+                var isVote = RaftFrame.ReadResponse(frame).Response is { RaftTerm: 1, Verdict: RaftVerdict.Yes };
                 if (isVote && (from, to) == ("m1", "m2"))
                 {
                     hasVoted.Set();
@@ -56,13 +56,13 @@ public sealed class ElectionHoleTests
                 return false;
             }
 
-            var isBinding = RaftRequest.Decode(content) is RaftRequest.Vote { IsBinding: true };
-            if (isBinding && (from, to) == ("m1", "m3"))
+            var isVoteRequest = RaftRequest.Decode(content) is RaftRequest.Vote { IsPreVote: false };
+            if (isVoteRequest && (from, to) == ("m1", "m3"))
             {
                 hasAsked.TrySetResult();
             }
 
-            return isBinding && (from, to) is ("m1", "m2") or ("m2", "m3");
+            return isVoteRequest && (from, to) is ("m1", "m2") or ("m2", "m3");
         };
         await cluster.StartAllAsync();
         var first = cluster.Member("m1");

@@ -25,10 +25,10 @@ public sealed class ElectionTimerTests
     {
         var timer = CreateTimer(isSlower);
 
-        timer.Heard(raftTerm: 1);
+        timer.OnLeaderMessage(raftTerm: 1);
         _time.Advance(TimeSpan.FromMilliseconds(140));
 
-        Assert.Equal((isSlower, isSlower), (timer.HearsLeader, timer.UntilCampaign > TimeSpan.Zero));
+        Assert.Equal((isSlower, isSlower), (timer.HasLiveLeader, timer.UntilCampaign > TimeSpan.Zero));
     }
 
     [Fact]
@@ -36,11 +36,11 @@ public sealed class ElectionTimerTests
     {
         var timer = CreateTimer(isLeaderSlower: false);
 
-        timer.Lost(raftTerm: 1, rank: 0);
-        Assert.Equal(ShortLease.Timing.UpperElectionTimeout, timer.VoteLimit);
+        timer.OnLeaderLost(raftTerm: 1, rank: 0);
+        Assert.Equal(ShortLease.Timing.UpperElectionTimeout, timer.VoteTimeout);
 
-        timer.Campaigned(timer.Schedule);
-        Assert.Equal(ShortLease.Timing.RequestTimeout, timer.VoteLimit);
+        timer.OnCampaignEnded(timer.Schedule);
+        Assert.Equal(ShortLease.Timing.RequestTimeout, timer.VoteTimeout);
     }
 
     private ElectionTimer CreateTimer(bool isLeaderSlower) =>

@@ -106,7 +106,7 @@ public sealed class FailoverTests
 
         await Task.Run(() => coordinator.Log.ReplaceCoordinator(coordinator.Name, raftTerm, rank: 0), Token).WaitAsync(TimeSpan.FromMinutes(1), Token);
 
-        Assert.False(coordinator.Log.Clock.Replaces(raftTerm));
+        Assert.False(coordinator.Log.Timer.Replaces(raftTerm));
     }
 
     [Fact]

@@ -114,8 +114,8 @@ public sealed class HeartbeatTests
             other.Log.ReplaceCoordinator("m1", before, rank: 1);
             elected.Log.ReplaceCoordinator("m1", before, rank: 0);
             await other.Observer.Changed.UntilAsync(() => other.Observer.Coordinator == elected.Name, $"{other.Name} follows");
-            var (answer, raftTerm) = (elected.Log.Storage.Followers!.ProveAsync(), elected.Log.RaftTerm);
-            elected.Log.Node.Beat();
+            var (answer, raftTerm) = (elected.Log.Storage.Progress!.ConfirmAsync(), elected.Log.RaftTerm);
+            elected.Log.Node.SendHeartbeats();
             await answer.WaitAsync(Token);
 
             Assert.False(await elected.Log.ConfirmLeadershipAsync(raftTerm, isUrgent: true, Token));
@@ -184,12 +184,12 @@ public sealed class HeartbeatTests
         cluster.Member("m1").Log.Node.Campaign();
         var (coordinator, others) = await SettledAsync(cluster);
         var raftTerm = coordinator.Observer.LeadsIn!.Value;
-        Assert.True(others[0].Log.Clock.HearsLeader);
+        Assert.True(others[0].Log.Timer.HasLiveLeader);
 
         others[0].Log.ReplaceCoordinator(coordinator.Name, raftTerm, rank: 1);
-        others[0].Log.Clock.Heard(raftTerm);
+        others[0].Log.Timer.OnLeaderMessage(raftTerm);
 
-        Assert.False(others[0].Log.Clock.HearsLeader);
+        Assert.False(others[0].Log.Timer.HasLiveLeader);
     }
 
     /// <summary>What beats must not be delayed for an election timeout: by then a follower stands.</summary>

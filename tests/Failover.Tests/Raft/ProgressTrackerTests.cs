@@ -9,40 +9,40 @@ public sealed class ProgressTrackerTests
     [Fact]
     public void Of_five_members_the_leader_and_one_other_are_no_majority()
     {
-        var followers = Create(5);
-        followers.Stored("b", 9);
-        followers.Stored("c", 4);
+        var progress = Create(5);
+        progress.SetMatchIndex("b", 9);
+        progress.SetMatchIndex("c", 4);
 
-        Assert.Equal(4, followers.Limit(9));
+        Assert.Equal(4, progress.LimitCommit(9));
     }
 
     [Fact]
     public void What_a_majority_lacked_is_committed_as_soon_as_it_has_it()
     {
-        var followers = Create(5);
-        followers.Stored("b", 9);
-        followers.Stored("c", 4);
-        Assert.Equal(4, followers.Limit(9));
+        var progress = Create(5);
+        progress.SetMatchIndex("b", 9);
+        progress.SetMatchIndex("c", 4);
+        Assert.Equal(4, progress.LimitCommit(9));
 
-        Assert.False(followers.Stored("c", 4));
-        Assert.True(followers.Stored("d", 9));
-        Assert.Equal(9, followers.Limit(followers.Wanted));
-        Assert.False(followers.Stored("e", 9));
+        Assert.False(progress.SetMatchIndex("c", 4));
+        Assert.True(progress.SetMatchIndex("d", 9));
+        Assert.Equal(9, progress.LimitCommit(progress.RequestedCommitIndex));
+        Assert.False(progress.SetMatchIndex("e", 9));
     }
 
     /// <summary>It came back with an empty data directory, or with entries of another leader.</summary>
     [Fact]
     public void A_follower_that_has_less_than_before_counts_for_that()
     {
-        var followers = Create(3);
-        followers.Stored("b", 9);
-        followers.Stored("b", 0);
+        var progress = Create(3);
+        progress.SetMatchIndex("b", 9);
+        progress.SetMatchIndex("b", 0);
 
-        Assert.Equal(0, followers.Limit(9));
+        Assert.Equal(0, progress.LimitCommit(9));
     }
 
     [Fact]
-    public void A_cluster_of_one_is_its_own_majority() => Assert.Equal(9, Create(1).Limit(9));
+    public void A_cluster_of_one_is_its_own_majority() => Assert.Equal(9, Create(1).LimitCommit(9));
 
     [Theory]
     [InlineData(2)]
@@ -56,7 +56,7 @@ public sealed class ProgressTrackerTests
         for (var seed = 1; seed <= 200; seed++)
         {
             var random = new Random(seed);
-            var followers = Create(memberCount);
+            var progress = Create(memberCount);
             var names = Enumerable.Range(1, memberCount - 1).Select(NameOf).ToArray();
             var stored = new long[memberCount - 1];
             var committed = 0L;
@@ -66,20 +66,20 @@ public sealed class ProgressTrackerTests
                 if (random.Next(3) == 0)
                 {
                     last += random.Next(3);
-                    committed = Math.Max(committed, followers.Limit(last));
+                    committed = Math.Max(committed, progress.LimitCommit(last));
                 }
 
                 var follower = random.Next(stored.Length);
                 stored[follower] = random.NextInt64(stored[follower], last + 1);
-                if (followers.Stored(names[follower], stored[follower]))
+                if (progress.SetMatchIndex(names[follower], stored[follower]))
                 {
-                    committed = Math.Max(committed, followers.Limit(followers.Wanted));
+                    committed = Math.Max(committed, progress.LimitCommit(progress.RequestedCommitIndex));
                 }
 
                 var onMajority = Enumerable.Range(0, (int)last + 1).Last(index => 1 + stored.Count(end => end >= index) > memberCount / 2);
                 Assert.True(
-                    committed == Math.Min(followers.Wanted, onMajority),
-                    $"Seed {seed}, step {step}: {committed} of {followers.Wanted} is committed, and a majority has {onMajority}.");
+                    committed == Math.Min(progress.RequestedCommitIndex, onMajority),
+                    $"Seed {seed}, step {step}: {committed} of {progress.RequestedCommitIndex} is committed, and a majority has {onMajority}.");
             }
         }
     }
@@ -88,21 +88,21 @@ public sealed class ProgressTrackerTests
     [Fact]
     public void Rule2_a_leadership_is_proved_by_answers_to_later_questions_of_a_majority()
     {
-        var followers = Create(5);
-        var before = followers.NextQuestion();
-        var proof = followers.ProveAsync();
-        followers.Answered("b", before);
-        followers.Answered("c", before);
-        Assert.False(proof.IsCompleted);
+        var progress = Create(5);
+        var before = progress.NextRequest();
+        var confirmation = progress.ConfirmAsync();
+        progress.OnResponse("b", before);
+        progress.OnResponse("c", before);
+        Assert.False(confirmation.IsCompleted);
 
-        var after = followers.NextQuestion();
-        followers.Answered("b", after);
-        followers.Answered("b", followers.NextQuestion());
-        Assert.False(proof.IsCompleted);
+        var after = progress.NextRequest();
+        progress.OnResponse("b", after);
+        progress.OnResponse("b", progress.NextRequest());
+        Assert.False(confirmation.IsCompleted);
 
-        followers.Answered("d", after);
-        Assert.True(proof.IsCompletedSuccessfully);
-        Assert.True(Create(1).ProveAsync().IsCompletedSuccessfully);
+        progress.OnResponse("d", after);
+        Assert.True(confirmation.IsCompletedSuccessfully);
+        Assert.True(Create(1).ConfirmAsync().IsCompletedSuccessfully);
     }
 
     private static ProgressTracker Create(int members) =>

@@ -22,11 +22,11 @@ internal static class ManualCluster
 
     /// <summary>The request in a frame; null for a response.</summary>
     public static RaftRequest? RequestIn(ReadOnlyMemory<byte> frame) =>
-        RaftFrame.Read(frame) is (RaftFrame.Kind.Question, _, var content) ? RaftRequest.Decode(content) : null;
+        RaftFrame.Read(frame) is (RaftFrame.Kind.Request, _, var content) ? RaftRequest.Decode(content) : null;
 
     /// <summary>The response in a frame; null for a request.</summary>
     public static RaftResponse? ResponseIn(ReadOnlyMemory<byte> frame) =>
-        RaftFrame.Read(frame).Kind == RaftFrame.Kind.Answer ? RaftFrame.ReadResponse(frame).Answer : null;
+        RaftFrame.Read(frame).Kind == RaftFrame.Kind.Response ? RaftFrame.ReadResponse(frame).Response : null;
 
     /// <summary>Polls for a condition that raises no signal.</summary>
     public static async Task UntilAsync(Func<bool> condition)

@@ -4,11 +4,11 @@ namespace Failover.Raft;
 
 /// <summary>Runs this member's campaigns: waits for its turn, collects the votes, and settles a tie with another candidate.</summary>
 /// <param name="node">This member.</param>
-/// <param name="roster">The voters.</param>
-/// <param name="clock">Schedules the campaigns.</param>
+/// <param name="voters">The voters.</param>
+/// <param name="timer">Schedules the campaigns.</param>
 /// <param name="votes">Sends the vote requests.</param>
 /// <param name="time">Bounds the wait of a rival's request.</param>
-internal sealed class Candidacy(RaftNode node, VoterSet roster, ElectionTimer clock, VoteCollector votes, TimeProvider time)
+internal sealed class Candidacy(RaftNode node, VoterSet voters, ElectionTimer timer, VoteCollector votes, TimeProvider time)
 {
     /// <summary>
     /// The maximum time that a rival's request waits for this member's campaign. Bounded because shutdown waits for that request.
@@ -47,10 +47,10 @@ internal sealed class Candidacy(RaftNode node, VoterSet roster, ElectionTimer cl
         while (await Turn.WaitAsync(token).ConfigureAwait(false) && IsCurrent(ballot))
         {
             // Pre-vote first: a real vote would pull followers away from a live leader.
-            var isElected = await RunAsync(ballot, needsPreVote: !clock.IsLeaderGone, token).ConfigureAwait(false);
+            var isElected = await RunAsync(ballot, needsPreVote: !timer.IsLeaderGone, token).ConfigureAwait(false);
 
             // DotNext forgets the leader after a failed campaign, so it is not notified if that leader has turned out to be alive.
-            if (isElected || !clock.HearsLeader)
+            if (isElected || !timer.HasLiveLeader)
             {
                 return isElected;
             }
@@ -65,10 +65,10 @@ internal sealed class Candidacy(RaftNode node, VoterSet roster, ElectionTimer cl
     /// </summary>
     public async ValueTask<bool> YieldsToAsync(string candidate, RaftRequest.Vote vote)
     {
-        if (!vote.IsBinding
+        if (vote.IsPreVote
             || _campaign is not var (own, outcome)
             || own.RaftTerm != vote.RaftTerm
-            || (vote.LastTerm, vote.LastIndex, candidate).CompareTo((own.LastTerm, own.LastIndex, roster.Self)) > 0)
+            || (vote.LastTerm, vote.LastIndex, candidate).CompareTo((own.LastTerm, own.LastIndex, voters.Self)) > 0)
         {
             return true;
         }
@@ -84,23 +84,23 @@ internal sealed class Candidacy(RaftNode node, VoterSet roster, ElectionTimer cl
     private bool WasVictoryDiscarded(Ballot next) =>
         !_hasLed
         && _won is { } won
-        && (won.RaftTerm == next.RaftTerm || (won.RaftTerm == next.RaftTerm - 1 && node.Log.HasVotedFor(RaftMember.IdOf(roster.Self))));
+        && (won.RaftTerm == next.RaftTerm || (won.RaftTerm == next.RaftTerm - 1 && node.Log.HasVotedFor(RaftMember.IdOf(voters.Self))));
 
     private bool IsCurrent(Ballot ballot) => ballot.RaftTerm == node.Log.RaftTerm + 1 && ballot.LastIndex == node.Log.LastEntryIndex;
 
     private async Task<bool> RunAsync(Ballot ballot, bool needsPreVote, CancellationToken token)
     {
-        var schedule = clock.Schedule;
+        var schedule = timer.Schedule;
         var outcome = new TaskCompletionSource<bool>(TaskCreationOptions.RunContinuationsAsynchronously);
         try
         {
-            if (!node.MayCampaign || (needsPreVote && !await HasVotesAsync(ballot, isBinding: false, token).ConfigureAwait(false)))
+            if (!node.MayCampaign || (needsPreVote && !await HasVotesAsync(ballot, isPreVote: true, token).ConfigureAwait(false)))
             {
                 return false;
             }
 
             _campaign = new Campaign(ballot, outcome.Task);
-            if (!await HasVotesAsync(ballot, isBinding: true, token).ConfigureAwait(false))
+            if (!await HasVotesAsync(ballot, isPreVote: false, token).ConfigureAwait(false))
             {
                 return false;
             }
@@ -117,16 +117,16 @@ internal sealed class Candidacy(RaftNode node, VoterSet roster, ElectionTimer cl
         finally
         {
             outcome.TrySetResult(false);
-            clock.Campaigned(schedule);
+            timer.OnCampaignEnded(schedule);
             Turn.End();
             Ended?.Invoke();
         }
     }
 
-    private async Task<bool> HasVotesAsync(Ballot ballot, bool isBinding, CancellationToken token)
+    private async Task<bool> HasVotesAsync(Ballot ballot, bool isPreVote, CancellationToken token)
     {
         await node.PrepareAsync(token).ConfigureAwait(false);
-        var request = new RaftRequest.Vote(ballot.RaftTerm, ballot.LastIndex, ballot.LastTerm, isBinding);
+        var request = new RaftRequest.Vote(ballot.RaftTerm, ballot.LastIndex, ballot.LastTerm, isPreVote);
         var (areEnough, latest) = await votes.CollectAsync(request, token).ConfigureAwait(false);
         if (!areEnough)
         {

@@ -31,7 +31,7 @@ internal sealed class DurableLog : WriteAheadLog, IPersistentState
     private Task? _initialization;
     private long _lastTerm;
     private bool _isClosing;
-    private volatile ProgressTracker? _followers;
+    private volatile ProgressTracker? _progress;
 
     public DurableLog(DataDirectory directory, StateMachineAdapter machine, Func<long> freeSpace, Action<Exception> fail)
         : base(
@@ -60,7 +60,7 @@ internal sealed class DurableLog : WriteAheadLog, IPersistentState
     long IPersistentState.Term => _hardState.RaftTerm;
 
     /// <summary>Whether the current Raft term and vote are persisted, so that messages may be sent.</summary>
-    public bool IsHardStatePersisted => _hardState.AreKept;
+    public bool IsHardStatePersisted => _hardState.IsPersisted;
 
     /// <summary>Whether this member has voted for the given member in the current Raft term.</summary>
     public bool HasVotedFor(in ClusterMemberId member) => _hardState.HasVotedFor(member);
@@ -72,7 +72,7 @@ internal sealed class DurableLog : WriteAheadLog, IPersistentState
     public TimeSpan? WritingSince => _hardState.Clock.Since ?? _flusher.Clock.Since;
 
     /// <summary>The followers' acknowledgements in this member's leadership; null once another leader is known.</summary>
-    public ProgressTracker? Followers => _followers;
+    public ProgressTracker? Progress => _progress;
 
     /// <summary>How many entries have been read to be sent. For tests.</summary>
     public long CopiedEntries => _copier.Copied;
@@ -84,14 +84,14 @@ internal sealed class DurableLog : WriteAheadLog, IPersistentState
     /// Called when this member is elected, before it sends anything in the new Raft term. From then on, only entries stored by a majority
     /// are committed (docs/design/raft.md). Must not block or throw.
     /// </summary>
-    public void BeginLeading(ProgressTracker followers) => _followers = followers;
+    public void BeginLeading(ProgressTracker progress) => _progress = progress;
 
     /// <summary>Verifies the log's checksums before its committed entries are applied. Runs only once.</summary>
     public override Task InitializeAsync(CancellationToken token = default) => _initialization ??= VerifyAndReplayAsync(token);
 
     /// <summary>Persists the current Raft term and vote. Call this before sending a message.</summary>
     /// <exception cref="IOException">The write failed; nothing more may be sent.</exception>
-    public ValueTask PersistHardStateAsync(CancellationToken token) => _hardState.KeepAsync(token);
+    public ValueTask PersistHardStateAsync(CancellationToken token) => _hardState.PersistAsync(token);
 
     /// <inheritdoc />
     bool IPersistentState.IsVotedFor(in ClusterMemberId id) => _hardState.MayVoteFor(id);
@@ -152,11 +152,11 @@ internal sealed class DurableLog : WriteAheadLog, IPersistentState
     /// <summary>
     /// Records a member's match index, which must be an entry of this leadership or 0, and commits the entries that waited for it.
     /// </summary>
-    public void Stored(ProgressTracker followers, string member, long lastIndex)
+    public void SetMatchIndex(ProgressTracker progress, string member, long lastIndex)
     {
-        if (followers.Stored(member, lastIndex))
+        if (progress.SetMatchIndex(member, lastIndex))
         {
-            _ = RunInBackgroundAsync(() => CommitWantedAsync(followers));
+            _ = RunInBackgroundAsync(() => CommitRequestedAsync(progress));
         }
     }
 
@@ -199,7 +199,7 @@ internal sealed class DurableLog : WriteAheadLog, IPersistentState
         bool skipCommitted,
         CancellationToken token)
     {
-        _followers = null; // Another member leads, and DotNext has ended this one's leadership.
+        _progress = null; // Another member leads, and DotNext has ended this one's leadership.
         using (await _appendTurn.AcquireAsync(token).ConfigureAwait(false))
         {
             while (await ReceivedEntries.ReadBatchAsync(entries, token).ConfigureAwait(false) is { Count: > 0 } batch)
@@ -224,7 +224,7 @@ internal sealed class DurableLog : WriteAheadLog, IPersistentState
         }
 
         RaftTermGuard.EnsurePlausible(entry.Term, RaftTerm);
-        _followers = null; // Another member leads, and DotNext has ended this one's leadership.
+        _progress = null; // Another member leads, and DotNext has ended this one's leadership.
         using var appendTurn = await _appendTurn.AcquireAsync(token).ConfigureAwait(false);
         using var flushTurn = await _flusher.TakeTurnAsync(CancellationToken.None).ConfigureAwait(false);
         if (startIndex <= LastCommittedEntryIndex)
@@ -243,7 +243,7 @@ internal sealed class DurableLog : WriteAheadLog, IPersistentState
     /// <inheritdoc />
     async ValueTask<long> IAuditTrail.CommitAsync(long endIndex, CancellationToken token)
     {
-        endIndex = _followers?.Limit(endIndex) ?? endIndex;
+        endIndex = _progress?.LimitCommit(endIndex) ?? endIndex;
         if (endIndex <= LastCommittedEntryIndex)
         {
             return 0;
@@ -285,12 +285,12 @@ internal sealed class DurableLog : WriteAheadLog, IPersistentState
         }
     }
 
-    private async ValueTask CommitWantedAsync(ProgressTracker followers)
+    private async ValueTask CommitRequestedAsync(ProgressTracker progress)
     {
         using var turn = await _appendTurn.AcquireAsync(CancellationToken.None).ConfigureAwait(false);
-        if (!_isClosing && _followers == followers)
+        if (!_isClosing && _progress == progress)
         {
-            await ((IAuditTrail)this).CommitAsync(followers.Wanted, CancellationToken.None).ConfigureAwait(false);
+            await ((IAuditTrail)this).CommitAsync(progress.RequestedCommitIndex, CancellationToken.None).ConfigureAwait(false);
         }
     }
 

@@ -5,7 +5,7 @@ using Failover.Storage;
 namespace Failover.Raft;
 
 /// <summary>
-/// This member's Raft term and vote. DotNext changes them in memory. <see cref="KeepAsync"/> persists all changes with one flush before any
+/// This member's Raft term and vote. DotNext changes them in memory. <see cref="PersistAsync"/> persists all changes with one flush before any
 /// message is sent and before an entry counts as durable (safety rule 10).
 /// </summary>
 /// <remarks>
@@ -19,7 +19,7 @@ internal sealed class HardStateStore : IAsyncDisposable
     private readonly HardStateFile _file;
     private readonly SemaphoreSlim _turn = new(1, 1);
     private volatile State _state;
-    private volatile State _kept;
+    private volatile State _persisted;
     private Task _copying = Task.CompletedTask;
 
     /// <param name="directory">Stores the Raft term and vote.</param>
@@ -29,7 +29,7 @@ internal sealed class HardStateStore : IAsyncDisposable
         _directory = directory;
         _fail = fail;
         _file = directory.OpenHardState();
-        _state = _kept = State.Of(directory.Promised);
+        _state = _persisted = State.Of(directory.Promised);
     }
 
     public long RaftTerm => _state.RaftTerm;
@@ -38,7 +38,7 @@ internal sealed class HardStateStore : IAsyncDisposable
     public WriteClock Clock { get; } = new(TimeProvider.System);
 
     /// <summary>Whether the current Raft term and vote are persisted.</summary>
-    public bool AreKept => _state == _kept;
+    public bool IsPersisted => _state == _persisted;
 
     /// <summary>Whether this member may vote for the given member in the current Raft term.</summary>
     public bool MayVoteFor(in ClusterMemberId member) => _state.Vote is not { } vote || vote == member;
@@ -56,19 +56,19 @@ internal sealed class HardStateStore : IAsyncDisposable
     /// <summary>Measures the disk's flush time, which the first vote's timeout depends on.</summary>
     public async ValueTask MeasureAsync()
     {
-        await WriteAsync(_kept).ConfigureAwait(false);
-        await WriteAsync(_kept).ConfigureAwait(false);
+        await WriteAsync(_persisted).ConfigureAwait(false);
+        await WriteAsync(_persisted).ConfigureAwait(false);
     }
 
     /// <summary>Persists the current Raft term and vote.</summary>
     /// <exception cref="IOException">The write failed; nothing more may be sent.</exception>
-    public ValueTask KeepAsync(CancellationToken token) => AreKept ? ValueTask.CompletedTask : new ValueTask(WriteChangedAsync(token));
+    public ValueTask PersistAsync(CancellationToken token) => IsPersisted ? ValueTask.CompletedTask : new ValueTask(WriteChangedAsync(token));
 
     /// <summary>Completes the copies for earlier releases. DotNext's log must be closed first.</summary>
     public async ValueTask DisposeAsync()
     {
         await _copying.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        _directory.CopyHardState(_kept.ToHardState());
+        _directory.CopyHardState(_persisted.ToHardState());
         _file.Dispose();
         _turn.Dispose();
     }
@@ -79,7 +79,7 @@ internal sealed class HardStateStore : IAsyncDisposable
         try
         {
             var state = _state;
-            if (state == _kept)
+            if (state == _persisted)
             {
                 return;
             }
@@ -87,7 +87,7 @@ internal sealed class HardStateStore : IAsyncDisposable
             Failpoints.Reach(Failpoint.PromiseNotWritten);
             await WriteAsync(state).ConfigureAwait(false);
             Failpoints.Reach(Failpoint.PromiseWritten);
-            _kept = state;
+            _persisted = state;
             if (_copying.IsCompleted)
             {
                 _copying = Task.Run(CopyAsync, CancellationToken.None);
@@ -114,9 +114,9 @@ internal sealed class HardStateStore : IAsyncDisposable
     {
         try
         {
-            for (State? copied = null; copied != _kept;)
+            for (State? copied = null; copied != _persisted;)
             {
-                copied = _kept;
+                copied = _persisted;
                 var (raftTerm, vote) = copied.ToHardState();
                 _directory.Keep(record => record with { RaftTerm = raftTerm, Vote = vote });
                 _directory.CopyHardState(copied.ToHardState());

@@ -35,8 +35,8 @@ internal sealed class LeadershipWatcher : IAsyncDisposable
     /// <summary>Completes when the observer has been notified of all changes that preceded this call.</summary>
     public Task SettleAsync()
     {
-        var told = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
-        return _notices.Writer.TryWrite(new Notice.Settle(told)) ? told.Task : Task.CompletedTask;
+        var completion = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        return _notices.Writer.TryWrite(new Notice.Settle(completion)) ? completion.Task : Task.CompletedTask;
     }
 
     public async ValueTask DisposeAsync()
@@ -88,7 +88,7 @@ internal sealed class LeadershipWatcher : IAsyncDisposable
                     End(ended.RaftTerm);
                     break;
                 case Notice.Settle settle:
-                    settle.Told.TrySetResult();
+                    settle.Completion.TrySetResult();
                     break;
             }
         }
@@ -146,6 +146,6 @@ internal sealed class LeadershipWatcher : IAsyncDisposable
 
         public sealed record Ended(long RaftTerm) : Notice;
 
-        public sealed record Settle(TaskCompletionSource Told) : Notice;
+        public sealed record Settle(TaskCompletionSource Completion) : Notice;
     }
 }

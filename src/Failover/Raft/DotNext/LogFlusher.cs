@@ -52,9 +52,9 @@ internal sealed class LogFlusher(
         await WriteAsync(async () =>
         {
             var lastIndex = log.LastEntryIndex;
-            var keeping = hardState.KeepAsync(CancellationToken.None);
+            var persisting = hardState.PersistAsync(CancellationToken.None);
             await FlushAsync().ConfigureAwait(false);
-            await keeping.ConfigureAwait(false);
+            await persisting.ConfigureAwait(false);
             Failpoints.Reach(Failpoint.EntriesFlushed);
             Record(lastIndex);
             Failpoints.Reach(Failpoint.ProgressWritten);

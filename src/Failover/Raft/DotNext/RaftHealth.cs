@@ -14,8 +14,8 @@ internal sealed class RaftHealth(
     RaftNode node,
     DurableLog log,
     ConsensusSettings settings,
-    VoterSet roster,
-    ElectionBackoff pace,
+    VoterSet voters,
+    ElectionBackoff backoff,
     IReadOnlyDictionary<string, MemberLink> links,
     InboundChannels inbound,
     Action<Exception> fail,
@@ -29,7 +29,7 @@ internal sealed class RaftHealth(
     /// The check interval while there is a leader. Each check costs a dozen context switches. A long interval is safe, because a failed log
     /// acknowledges nothing.
     /// </summary>
-    private static readonly TimeSpan CalmInterval = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan StableInterval = TimeSpan.FromSeconds(1);
 
     /// <summary>Long enough for another voter to open its log and connect.</summary>
     private static readonly TimeSpan UnreachableWarningDelay = TimeSpan.FromSeconds(5);
@@ -50,7 +50,7 @@ internal sealed class RaftHealth(
                 return;
             }
 
-            AdaptPace(time.GetElapsedTime(began));
+            AdaptTimeouts(time.GetElapsedTime(began));
             WarnIfFarApart();
             WarnIfUnreachable();
             foreach (var link in links.Values)
@@ -58,7 +58,7 @@ internal sealed class RaftHealth(
                 link.RefreshRoundTrip();
             }
 
-            var interval = node.Leader is not null && CalmInterval > settings.Timing.UpperElectionTimeout ? CalmInterval : settings.Timing.UpperElectionTimeout;
+            var interval = node.Leader is not null && StableInterval > settings.Timing.UpperElectionTimeout ? StableInterval : settings.Timing.UpperElectionTimeout;
             if (timer.Period != interval)
             {
                 timer.Period = interval;
@@ -66,23 +66,23 @@ internal sealed class RaftHealth(
         }
     }
 
-    private void AdaptPace(TimeSpan now)
+    private void AdaptTimeouts(TimeSpan now)
     {
-        var factor = pace.Factor;
-        pace.Tick(now, log.RaftTerm, node.Leader is not null);
-        if (pace.IsLeaderlessTooLong(now))
+        var factor = backoff.Factor;
+        backoff.Tick(now, log.RaftTerm, node.Leader is not null);
+        if (backoff.IsLeaderlessTooLong(now))
         {
-            if (node.MayCampaign && roster.ReachedByQuorum(member => links[member].IsOpen ? 1 : 0) > 0)
+            if (node.MayCampaign && voters.ReachedByQuorum(member => links[member].IsOpen ? 1 : 0) > 0)
             {
-                pace.OnElectionsFail();
+                backoff.OnElectionsFail();
             }
 
-            pace.RestartWait(now);
+            backoff.RestartWait(now);
         }
 
-        if (pace.Factor != factor)
+        if (backoff.Factor != factor)
         {
-            logger.PaceChanged(settings.Timing.LowerElectionTimeout * pace.Factor, settings.Timing.UpperElectionTimeout * pace.Factor);
+            logger.PaceChanged(settings.Timing.LowerElectionTimeout * backoff.Factor, settings.Timing.UpperElectionTimeout * backoff.Factor);
         }
     }
 
@@ -92,9 +92,9 @@ internal sealed class RaftHealth(
     /// </summary>
     private void WarnIfFarApart()
     {
-        var roundTrip = new TimeSpan(-roster.ReachedByQuorum(
+        var roundTrip = new TimeSpan(-voters.ReachedByQuorum(
             member => -(links[member].IsOpen ? links[member].FastestRoundTrip : TimeSpan.MaxValue).Ticks));
-        var isTooFar = roster.Quorum > 1 && roundTrip > settings.Timing.LowerElectionTimeout && roundTrip < TimeSpan.MaxValue;
+        var isTooFar = voters.Quorum > 1 && roundTrip > settings.Timing.LowerElectionTimeout && roundTrip < TimeSpan.MaxValue;
         _timesTooFar = isTooFar ? _timesTooFar + 1 : 0;
         if (_timesTooFar == ChecksUntilFarApart)
         {

@@ -19,7 +19,7 @@ internal sealed class RaftLog : IReplicatedLog
     private readonly EpochRegistry _epochs;
     private readonly ILogger _logger;
     private readonly TimeProvider _time;
-    private readonly ElectionBackoff _pace;
+    private readonly ElectionBackoff _backoff;
     private readonly FatalError _failure;
     private readonly OneRun _disposal;
     private readonly Stack<IAsyncDisposable> _parts = new();
@@ -52,7 +52,7 @@ internal sealed class RaftLog : IReplicatedLog
         _epochs = epochs;
         _logger = logger;
         _time = time;
-        _pace = new ElectionBackoff(settings);
+        _backoff = new ElectionBackoff(settings);
         _failure = new FatalError(observer, logger);
         _disposal = new OneRun(CloseAsync);
     }
@@ -70,7 +70,7 @@ internal sealed class RaftLog : IReplicatedLog
     internal RaftNode Node => _member!.Node;
 
     /// <summary>The campaign schedule. For tests.</summary>
-    internal ElectionTimer Clock => _member!.Clock;
+    internal ElectionTimer Timer => _member!.Timer;
 
     /// <summary>Bytes free on the disk of the data directory. Tests lower it.</summary>
     internal Func<string, long> FreeSpace { get; init; } = DiskSpace.Free;
@@ -140,21 +140,21 @@ internal sealed class RaftLog : IReplicatedLog
     /// <inheritdoc />
     public async Task<bool> ConfirmLeadershipAsync(long raftTerm, bool isUrgent, CancellationToken cancellationToken)
     {
-        if (LeadershipIn(raftTerm) is not { } leadership || Storage.Followers is not { } followers || followers.RaftTerm != raftTerm)
+        if (LeadershipIn(raftTerm) is not { } leadership || Storage.Progress is not { } progress || progress.RaftTerm != raftTerm)
         {
             return false;
         }
 
-        var proof = followers.ProveAsync();
+        var confirmation = progress.ConfirmAsync();
         if (isUrgent)
         {
-            Node.Beat();
+            Node.SendHeartbeats();
         }
 
         using var either = CancellationTokenSource.CreateLinkedTokenSource(leadership.Ended, cancellationToken);
         try
         {
-            await proof.WaitAsync(either.Token).ConfigureAwait(false);
+            await confirmation.WaitAsync(either.Token).ConfigureAwait(false);
 
             // A committed entry that is not yet applied here may end this member's role as coordinator (docs/design/membership.md).
             await Storage.WaitForApplyAsync(Storage.LastCommittedEntryIndex, either.Token).ConfigureAwait(false);
@@ -187,7 +187,7 @@ internal sealed class RaftLog : IReplicatedLog
             && _member is { } member
             && (raftTerm ?? member.Leadership.RaftTermOf(coordinator)) is { } ended
             && ended == RaftTerm
-            && member.Clock.Lost(ended, rank))
+            && member.Timer.OnLeaderLost(ended, rank))
         {
             _logger.CampaigningEarly(coordinator, ended);
             member.Heartbeats.Wake();
@@ -213,8 +213,8 @@ internal sealed class RaftLog : IReplicatedLog
             await storage.PersistHardStateAsync(token).ConfigureAwait(false);
         }
 
-        var roster = new VoterSet(_settings.Self, [.. _settings.Members.Keys]);
-        var clock = new ElectionTimer(_settings, _pace, () => storage.FlushTime, _time)
+        var voters = new VoterSet(_settings.Self, [.. _settings.Members.Keys]);
+        var timer = new ElectionTimer(_settings, _backoff, () => storage.FlushTime, _time)
         {
             MayHaveSlowerLeader = () => _observer.MayHaveSlowerCoordinator,
         };
@@ -223,10 +223,10 @@ internal sealed class RaftLog : IReplicatedLog
             _logger.RaftTermRefused(member, theirs, storage.RaftTerm);
             _observer.OnRaftTermRefused(member);
         });
-        var links = roster.Others.ToDictionary(
-            member => member, member => Add(new MemberLink(member, _port, _settings, () => clock.Patience, _time)));
+        var links = voters.Others.ToDictionary(
+            member => member, member => Add(new MemberLink(member, _port, _settings, () => timer.ResponseTimeout, _time)));
         var inbound = new InboundChannels(links.Values, _time);
-        var node = new RaftNode(roster, links.Values, clock, terms, _failure, () => _epochs.MayCampaign && IsReachable(), _logger, _time)
+        var node = new RaftNode(voters, links.Values, timer, terms, _failure, () => _epochs.MayCampaign && IsReachable(), _logger, _time)
         {
             AuditTrail = storage,
         };
@@ -235,27 +235,27 @@ internal sealed class RaftLog : IReplicatedLog
         Add(node);
         var driver = Watch(() => _observer.BusySince);
         var heartbeats = Add(
-            new HeartbeatLoop(node, clock, _settings, _failure, driver, Watch(() => storage.WritingSince), IsReachable, _logger));
+            new HeartbeatLoop(node, timer, _settings, _failure, driver, Watch(() => storage.WritingSince), IsReachable, _logger));
 
         // Set before the node starts, because the observer may call back as soon as this member leads.
-        _member = new Member(node, leadership, clock, heartbeats);
+        _member = new Member(node, leadership, timer, heartbeats);
 
         // Notify followers of a commit immediately instead of with the next heartbeat.
-        storage.Committed = node.Beat;
+        storage.Committed = node.SendHeartbeats;
         await node.JoinAsync(
             _settings.Members.Select(each => new RaftMember(each.Key, each.Value, node, links.GetValueOrDefault(each.Key), _logger)),
             token)
             .ConfigureAwait(false);
         Add(new RaftServer(_port, node, inbound));
         heartbeats.Wake();
-        var health = new RaftHealth(node, storage, _settings, roster, _pace, links, inbound, _failure.Report, _logger, _time);
+        var health = new RaftHealth(node, storage, _settings, voters, _backoff, links, inbound, _failure.Report, _logger, _time);
         Add(new BackgroundLoop(health.RunAsync));
         Add(new BackgroundLoop(new EpochAnnouncer(_epochs, _settings, _probe, _time).RunAsync));
 
-        bool IsReachable() => _port.IsReachable && !clock.IsUnreachable(inbound.MissingFor);
+        bool IsReachable() => _port.IsReachable && !timer.IsUnreachable(inbound.MissingFor);
 
         HangWatch Watch(Func<TimeSpan?> busySince) =>
-            new(busySince, () => (_settings.HungDriverTimeout * _pace.Factor) + (8 * storage.FlushTime), _settings.Timing.HeartbeatInterval, _time);
+            new(busySince, () => (_settings.HungDriverTimeout * _backoff.Factor) + (8 * storage.FlushTime), _settings.Timing.HeartbeatInterval, _time);
 
         TPart Add<TPart>(TPart part)
             where TPart : IAsyncDisposable
@@ -306,5 +306,5 @@ internal sealed class RaftLog : IReplicatedLog
     }
 
     /// <summary>The components that participate in the cluster.</summary>
-    private sealed record Member(RaftNode Node, LeadershipWatcher Leadership, ElectionTimer Clock, HeartbeatLoop Heartbeats);
+    private sealed record Member(RaftNode Node, LeadershipWatcher Leadership, ElectionTimer Timer, HeartbeatLoop Heartbeats);
 }

@@ -40,7 +40,7 @@ internal sealed class RaftMember(string name, EndPoint address, RaftNode node, M
     public MemberLink? Link => link;
 
     /// <summary>Whether this follower is missing entries. A stalled follower is retried after a heartbeat.</summary>
-    public bool NeedsRound => link is { IsOpen: true } && !_isStalled && node.Log.Followers?.StoredBy(name) < node.Log.LastEntryIndex;
+    public bool NeedsRound => link is { IsOpen: true } && !_isStalled && node.Log.Progress?.MatchIndexOf(name) < node.Log.LastEntryIndex;
 
     /// <inheritdoc />
     public EndPoint EndPoint => address;
@@ -63,19 +63,19 @@ internal sealed class RaftMember(string name, EndPoint address, RaftNode node, M
     public static ClusterMemberId IdOf(string name) => new(SHA256.HashData(Encoding.UTF8.GetBytes(name)));
 
     /// <summary>Sends this follower a heartbeat with the commit index, if this process leads. Does not wait.</summary>
-    public void Beat()
+    public void SendHeartbeat()
     {
-        if (!node.Leads || node.Log.Followers is not { } followers || !node.Log.IsHardStatePersisted || node.HasFailed)
+        if (!node.Leads || node.Log.Progress is not { } progress || !node.Log.IsHardStatePersisted || node.HasFailed)
         {
             return;
         }
 
         // Never send a commit index beyond what the follower is known to have stored.
-        var (stored, question) = (followers.StoredBy(name), followers.NextQuestion());
+        var (stored, number) = (progress.MatchIndexOf(name), progress.NextRequest());
         var commitIndex = Math.Min(stored, node.Log.LastCommittedEntryIndex);
-        link!.Ask(
-            new RaftRequest.Append(followers.RaftTerm, stored, stored == 0 ? 0 : followers.RaftTerm, commitIndex, []),
-            answer => OnHeartbeatResponse(followers, question, answer));
+        link!.Send(
+            new RaftRequest.Append(progress.RaftTerm, stored, stored == 0 ? 0 : progress.RaftTerm, commitIndex, []),
+            response => OnHeartbeatResponse(progress, number, response));
     }
 
     /// <inheritdoc />
@@ -120,15 +120,15 @@ internal sealed class RaftMember(string name, EndPoint address, RaftNode node, M
         where TEntry : IRaftLogEntry
         where TList : IReadOnlyList<TEntry>
     {
-        var (followers, batch) = (FollowersIn(term), entries as IReadOnlyList<BinaryLogEntry> ?? []);
-        if (batch.Count == 0 && followers.StoredBy(name) >= prevLogIndex)
+        var (progress, batch) = (ProgressIn(term), entries as IReadOnlyList<BinaryLogEntry> ?? []);
+        if (batch.Count == 0 && progress.MatchIndexOf(name) >= prevLogIndex)
         {
             return IdleAsync(term, prevLogIndex, token);
         }
 
         _wasIdle = false;
         return SendOrSkipAsync(
-            () => AppendAsync(followers, batch, (prevLogIndex, prevLogTerm), commitIndex, token),
+            () => AppendAsync(progress, batch, (prevLogIndex, prevLogTerm), commitIndex, token),
             ResultOf(new RaftResponse(term, RaftVerdict.Yes), prevLogIndex + batch.Count),
             token);
     }
@@ -137,25 +137,25 @@ internal sealed class RaftMember(string name, EndPoint address, RaftNode node, M
     public Task<Result<HeartbeatResult>> InstallSnapshotAsync(
         long term, IRaftLogEntry snapshot, long snapshotIndex, IDataTransferObject configuration, long configurationVersion, CancellationToken token)
     {
-        var followers = FollowersIn(term);
+        var progress = ProgressIn(term);
         return SendOrSkipAsync(
-            () => InstallAsync(followers, (StoredSnapshot)snapshot, token), new() { Term = term, Value = HeartbeatResult.Replicated }, token);
+            () => InstallAsync(progress, (StoredSnapshot)snapshot, token), new() { Term = term, Value = HeartbeatResult.Replicated }, token);
     }
 
-    private void OnHeartbeatResponse(ProgressTracker followers, long question, RaftResponse answer)
+    private void OnHeartbeatResponse(ProgressTracker progress, long number, RaftResponse response)
     {
-        if (!node.Answered(followers, name, question, answer))
+        if (!node.OnResponse(progress, name, number, response))
         {
             return;
         }
 
-        if (answer.Verdict == RaftVerdict.No)
+        if (response.Verdict == RaftVerdict.No)
         {
             // The follower has lost entries that it had acknowledged.
-            node.Log.Stored(followers, name, 0);
+            node.Log.SetMatchIndex(progress, name, 0);
         }
 
-        node.BeginRoundIfLater(followers.StoredBy(name));
+        node.BeginRoundIfLater(progress.MatchIndexOf(name));
     }
 
     /// <summary>Completes a round that has nothing for this follower, without a request: heartbeats carry the commit index.</summary>
@@ -178,10 +178,10 @@ internal sealed class RaftMember(string name, EndPoint address, RaftNode node, M
 
     /// <summary>Sends a batch, and the earlier entries that the follower lacks. DotNext would take several rounds.</summary>
     private async Task<Result<ReplicationStatus>> AppendAsync(
-        ProgressTracker followers, IReadOnlyList<BinaryLogEntry> batch, (long Index, long Term) before, long commitIndex,
+        ProgressTracker progress, IReadOnlyList<BinaryLogEntry> batch, (long Index, long Term) before, long commitIndex,
         CancellationToken token)
     {
-        var (log, term, target) = (node.Log, followers.RaftTerm, before.Index + batch.Count);
+        var (log, term, target) = (node.Log, progress.RaftTerm, before.Index + batch.Count);
 
         // An empty request would pass as a heartbeat, whose response proves nothing about the follower's log. So the last entry is sent.
         var preceding = Math.Min(before.Index, target - 1);
@@ -192,7 +192,7 @@ internal sealed class RaftMember(string name, EndPoint address, RaftNode node, M
             if ((copied ?? await log.CopyAsync(preceding + 1, target, token).ConfigureAwait(false)) is not { } entries)
             {
                 // A snapshot has replaced them. This result makes DotNext send it.
-                log.Stored(followers, name, 0);
+                log.SetMatchIndex(progress, name, 0);
                 node.BeginRound();
                 return ResultOf(new RaftResponse(term, RaftVerdict.No), preceding);
             }
@@ -200,58 +200,58 @@ internal sealed class RaftMember(string name, EndPoint address, RaftNode node, M
             // After this leadership the log may hold another leader's entries.
             token.ThrowIfCancellationRequested();
             SentEntry[] sent = [.. entries.Select(entry => new SentEntry(entry.Term, entry.Content))];
-            var answer = await AskAsync(
-                followers, new RaftRequest.Append(term, preceding, precedingTerm, commitIndex, sent), token).ConfigureAwait(false);
-            if (answer.Verdict == RaftVerdict.No)
+            var response = await SendAsync(
+                progress, new RaftRequest.Append(term, preceding, precedingTerm, commitIndex, sent), token).ConfigureAwait(false);
+            if (response.Verdict == RaftVerdict.No)
             {
-                preceding = Math.Min(preceding - 1, answer.LastIndex);
-                if (answer.RaftTerm > term || preceding < 0)
+                preceding = Math.Min(preceding - 1, response.LastIndex);
+                if (response.RaftTerm > term || preceding < 0)
                 {
                     // Another round would be rejected in the same way.
                     _isStalled = true;
-                    return ResultOf(answer, Math.Max(answer.LastIndex, 0));
+                    return ResultOf(response, Math.Max(response.LastIndex, 0));
                 }
 
                 continue;
             }
 
             preceding += sent.Length;
-            log.Stored(followers, name, answer.Verdict == RaftVerdict.Stored ? preceding : 0);
+            log.SetMatchIndex(progress, name, response.Verdict == RaftVerdict.Stored ? preceding : 0);
             if (preceding == target)
             {
                 node.BeginRoundIfLater(target);
                 if (log.LastCommittedEntryIndex > commitIndex)
                 {
                     // More entries were committed in the meantime.
-                    Beat();
+                    SendHeartbeat();
                 }
 
-                return ResultOf(answer, target);
+                return ResultOf(response, target);
             }
         }
     }
 
-    private async Task<Result<HeartbeatResult>> InstallAsync(ProgressTracker followers, StoredSnapshot snapshot, CancellationToken token)
+    private async Task<Result<HeartbeatResult>> InstallAsync(ProgressTracker progress, StoredSnapshot snapshot, CancellationToken token)
     {
-        var term = followers.RaftTerm;
+        var term = progress.RaftTerm;
         if (await ReadOrReplaceAsync(snapshot, token).ConfigureAwait(false) is not { } content)
         {
             return new() { Term = term, Value = HeartbeatResult.Rejected };
         }
 
-        var answer = await AskAsync(followers, new RaftRequest.Install(term, content), token).ConfigureAwait(false);
-        if (answer.Verdict == RaftVerdict.No)
+        var response = await SendAsync(progress, new RaftRequest.Install(term, content), token).ConfigureAwait(false);
+        if (response.Verdict == RaftVerdict.No)
         {
             _isStalled = true;
         }
         else
         {
             // A follower that had committed those entries already responds with Yes, whatever the snapshot's Raft term.
-            node.Log.Stored(followers, name, snapshot.Term == term ? snapshot.Index : 0);
+            node.Log.SetMatchIndex(progress, name, snapshot.Term == term ? snapshot.Index : 0);
             node.BeginRoundIfLater(snapshot.Index);
         }
 
-        return new() { Term = answer.RaftTerm, Value = ResultOf(answer, snapshot.Index).Value.Result };
+        return new() { Term = response.RaftTerm, Value = ResultOf(response, snapshot.Index).Value.Result };
     }
 
     /// <returns>Null if the file is damaged or gone; the next round sends its replacement.</returns>
@@ -314,13 +314,13 @@ internal sealed class RaftMember(string name, EndPoint address, RaftNode node, M
         node.BeginRound();
     }
 
-    private static Result<ReplicationStatus> ResultOf(RaftResponse answer, long lastIndex) => new()
+    private static Result<ReplicationStatus> ResultOf(RaftResponse response, long lastIndex) => new()
     {
-        Term = answer.RaftTerm,
+        Term = response.RaftTerm,
         Value = new ReplicationStatus
         {
             LastIndex = lastIndex,
-            Result = answer.Verdict switch
+            Result = response.Verdict switch
             {
                 RaftVerdict.Stored => HeartbeatResult.ReplicatedWithLeaderTerm,
                 RaftVerdict.Yes => HeartbeatResult.Replicated,
@@ -330,18 +330,18 @@ internal sealed class RaftMember(string name, EndPoint address, RaftNode node, M
     };
 
     /// <exception cref="MemberUnavailableException">This member has failed, or no longer leads in that Raft term.</exception>
-    private ProgressTracker FollowersIn(long term) => !node.HasFailed && node.Log.Followers is { } followers && followers.RaftTerm == term
-        ? followers
+    private ProgressTracker ProgressIn(long term) => !node.HasFailed && node.Log.Progress is { } progress && progress.RaftTerm == term
+        ? progress
         : throw new MemberUnavailableException(this, "This member no longer leads.");
 
-    private async Task<RaftResponse> AskAsync(ProgressTracker followers, RaftRequest request, CancellationToken token)
+    private async Task<RaftResponse> SendAsync(ProgressTracker progress, RaftRequest request, CancellationToken token)
     {
         _isStalled = true;
         await node.PrepareAsync(token).ConfigureAwait(false);
-        var question = followers.NextQuestion();
-        var answer = await link!.AskAsync(request, limit: null, token).ConfigureAwait(false);
-        node.Answered(followers, name, question, answer);
+        var number = progress.NextRequest();
+        var response = await link!.SendAsync(request, limit: null, token).ConfigureAwait(false);
+        node.OnResponse(progress, name, number, response);
         _isStalled = false;
-        return answer;
+        return response;
     }
 }

@@ -13,48 +13,48 @@ namespace Failover.Raft;
 /// </summary>
 internal sealed class RaftNode : RaftCluster<RaftMember>
 {
-    private readonly VoterSet _roster;
-    private readonly ElectionTimer _clock;
+    private readonly VoterSet _voters;
+    private readonly ElectionTimer _timer;
     private readonly RaftTermGuard _terms;
     private readonly FatalError _failure;
     private readonly Func<bool> _mayCampaign;
     private readonly Dictionary<string, RaftMember> _members = new(StringComparer.Ordinal);
     private readonly TimeProvider _time;
 
-    /// <param name="roster">The voters.</param>
+    /// <param name="voters">The voters.</param>
     /// <param name="links">The channels to the other voters.</param>
-    /// <param name="clock">Schedules the campaigns.</param>
+    /// <param name="timer">Schedules the campaigns.</param>
     /// <param name="terms">Rejects Raft terms that are far ahead.</param>
     /// <param name="failure">Stops all messages after a fatal error.</param>
     /// <param name="mayCampaign">See <see cref="MayCampaign"/>.</param>
     /// <param name="logger">Receives DotNext's warnings and errors.</param>
     /// <param name="time">Measures the time since a majority last responded.</param>
     public RaftNode(
-        VoterSet roster,
+        VoterSet voters,
         IReadOnlyCollection<MemberLink> links,
-        ElectionTimer clock,
+        ElectionTimer timer,
         RaftTermGuard terms,
         FatalError failure,
         Func<bool> mayCampaign,
         ILogger logger,
         TimeProvider time)
-        : base(new NodeConfiguration(roster.Members.Length))
+        : base(new NodeConfiguration(voters.Members.Length))
     {
-        _roster = roster;
-        _clock = clock;
+        _voters = voters;
+        _timer = timer;
         _terms = terms;
         _failure = failure;
         _mayCampaign = mayCampaign;
         _time = time;
         Logger = new DotNextLogger(logger, () => Leads, time, LifecycleToken);
         IdleRounds = new IdleRounds(() => Log.IsCommitted && !Others.Any(member => member.NeedsRound), time);
-        Candidacy = new Candidacy(this, roster, clock, new VoteCollector(roster, links, clock, terms), time);
-        Candidacy.Ended += () => Turned?.Invoke();
+        Candidacy = new Candidacy(this, voters, timer, new VoteCollector(voters, links, timer, terms), time);
+        Candidacy.Ended += () => StateChanged?.Invoke();
         LeaderChanged += OnLeaderChanged;
     }
 
     /// <summary>The leader has changed, or a campaign has ended. DotNext's lock may be held, so handlers must return at once.</summary>
-    public event Action? Turned;
+    public event Action? StateChanged;
 
     public DurableLog Log => (DurableLog)AuditTrail;
 
@@ -70,10 +70,10 @@ internal sealed class RaftNode : RaftCluster<RaftMember>
 
     /// <summary>Whether this member is the Raft leader, even if its first entry is not committed yet.</summary>
     /// <remarks>DotNext keeps reporting a leader that has resigned until it learns of the next one.</remarks>
-    public bool Leads => Leader is { IsRemote: false } && Log.Followers is { Ended.IsCancellationRequested: false };
+    public bool Leads => Leader is { IsRemote: false } && Log.Progress is { Ended.IsCancellationRequested: false };
 
     /// <summary>Whether a leader's message arrived recently, or this member leads and a majority responded recently.</summary>
-    public bool HearsLeader => Leads && Log.Followers is { } followers ? !_clock.IsTooLong(followers.Unproved) : _clock.HearsLeader;
+    public bool HasLiveLeader => Leads && Log.Progress is { } progress ? !_timer.IsTooLong(progress.TimeSinceQuorum) : _timer.HasLiveLeader;
 
     /// <inheritdoc />
     protected override ILogger Logger { get; }
@@ -103,11 +103,11 @@ internal sealed class RaftNode : RaftCluster<RaftMember>
     /// <summary>
     /// Responds to a heartbeat from the current leader without waiting for the disk or DotNext's lock. Returns null for any other request.
     /// </summary>
-    public RaftResponse? TryAnswer(string sender, RaftRequest request)
+    public RaftResponse? TryHandleHeartbeat(string sender, RaftRequest request)
     {
-        if (request is not RaftRequest.Append { Entries.Count: 0 } beat
-            || beat.RaftTerm != Log.RaftTerm
-            || beat.PrecedingIndex > Log.LastEntryIndex
+        if (request is not RaftRequest.Append { Entries.Count: 0 } heartbeat
+            || heartbeat.RaftTerm != Log.RaftTerm
+            || heartbeat.PrecedingIndex > Log.LastEntryIndex
             || Leader?.Name != sender
             || !Log.IsHardStatePersisted
             || _failure.HasOccurred)
@@ -115,21 +115,21 @@ internal sealed class RaftNode : RaftCluster<RaftMember>
             return null;
         }
 
-        Heard(beat.RaftTerm);
-        return new RaftResponse(beat.RaftTerm, RaftVerdict.Yes);
+        OnLeaderMessage(heartbeat.RaftTerm);
+        return new RaftResponse(heartbeat.RaftTerm, RaftVerdict.Yes);
     }
 
     /// <summary>Whether a heartbeat advances the commit index, and must therefore be passed to DotNext.</summary>
-    public bool IsNews(RaftRequest request) => request is RaftRequest.Append append && append.CommitIndex > Log.LastCommittedEntryIndex;
+    public bool AdvancesCommitIndex(RaftRequest request) => request is RaftRequest.Append append && append.CommitIndex > Log.LastCommittedEntryIndex;
 
     /// <summary>Handles a request, and returns the response once the state that it depends on is persisted.</summary>
     /// <exception cref="InvalidDataException">The request's Raft term is rejected, or its content is corrupt.</exception>
     /// <exception cref="IOException">This member has failed and no longer responds.</exception>
-    public async Task<RaftResponse> AnswerAsync(string sender, RaftRequest request)
+    public async Task<RaftResponse> HandleAsync(string sender, RaftRequest request)
     {
         _terms.Check(sender, request.RaftTerm);
         var member = _members[sender];
-        var answer = request switch
+        var response = request switch
         {
             RaftRequest.Vote vote => await OnVoteAsync(member, vote).ConfigureAwait(false),
             RaftRequest.Append append => await OnAppendAsync(member, append).ConfigureAwait(false),
@@ -137,7 +137,7 @@ internal sealed class RaftNode : RaftCluster<RaftMember>
             _ => throw new InvalidDataException("unknown Raft request type"),
         };
         await PrepareAsync(LifecycleToken).ConfigureAwait(false);
-        return answer;
+        return response;
     }
 
     /// <summary>Persists the Raft term and vote, so that this member may send a message.</summary>
@@ -147,28 +147,28 @@ internal sealed class RaftNode : RaftCluster<RaftMember>
         : Log.PersistHardStateAsync(token);
 
     /// <summary>Sends a heartbeat to all followers if this member leads. Does not wait.</summary>
-    public void Beat()
+    public void SendHeartbeats()
     {
         foreach (var member in Others)
         {
-            member.Beat();
+            member.SendHeartbeat();
         }
     }
 
     /// <summary>Records a response as proof of this leadership, or ends the leadership if it has a later Raft term.</summary>
     /// <returns>Whether the leadership continues.</returns>
     /// <exception cref="InvalidDataException">Its Raft term is rejected.</exception>
-    public bool Answered(ProgressTracker followers, string member, long question, RaftResponse answer)
+    public bool OnResponse(ProgressTracker progress, string member, long number, RaftResponse response)
     {
-        _terms.Check(member, answer.RaftTerm);
-        if (answer.RaftTerm > followers.RaftTerm)
+        _terms.Check(member, response.RaftTerm);
+        if (response.RaftTerm > progress.RaftTerm)
         {
             // DotNext never sees a heartbeat's response, and discards every response that arrives after a majority.
-            _ = Task.Run(() => StepDownAsync(followers, answer.RaftTerm));
+            _ = Task.Run(() => StepDownAsync(progress, response.RaftTerm));
             return false;
         }
 
-        followers.Answered(member, question);
+        progress.OnResponse(member, number);
         return true;
     }
 
@@ -215,7 +215,7 @@ internal sealed class RaftNode : RaftCluster<RaftMember>
     /// </summary>
     public async ValueTask<bool> ResignLocallyAsync(CancellationToken token)
     {
-        _clock.Resigned();
+        _timer.OnResigned();
         Candidacy.Turn.End();
         return await ResignAsync(token).ConfigureAwait(false);
     }
@@ -226,7 +226,7 @@ internal sealed class RaftNode : RaftCluster<RaftMember>
         if (raftTerm > Log.RaftTerm)
         {
             // A request with an empty log gets no vote, but DotNext adopts the Raft term under its own lock.
-            await RequestVoteAsync(RaftMember.IdOf(_roster.Self), new Ballot(raftTerm, 0, 0)).ConfigureAwait(false);
+            await RequestVoteAsync(RaftMember.IdOf(_voters.Self), new Ballot(raftTerm, 0, 0)).ConfigureAwait(false);
         }
 
         return raftTerm <= Log.RaftTerm;
@@ -243,13 +243,13 @@ internal sealed class RaftNode : RaftCluster<RaftMember>
     /// DotNext would discard a campaign that it had requested before its timer restarted, so that wait is interrupted. No other wait may
     /// be: DotNext would take that for a failed election, and forget its leader.
     /// </summary>
-    private static void OnTimerRestarted(TaskCompletionSource<bool> earlierWait) => earlierWait.TrySetResult(false);
+    private static void OnTimerRestarted(TaskCompletionSource<bool> previousWait) => previousWait.TrySetResult(false);
 
-    private async Task StepDownAsync(ProgressTracker followers, long laterTerm)
+    private async Task StepDownAsync(ProgressTracker progress, long laterTerm)
     {
         try
         {
-            if (Leads && Log.Followers == followers)
+            if (Leads && Log.Progress == progress)
             {
                 await ResignLocallyAsync(LifecycleToken).ConfigureAwait(false);
             }
@@ -275,29 +275,29 @@ internal sealed class RaftNode : RaftCluster<RaftMember>
 
             // A single voter leads for as long as it runs, and DotNext raises this event before its token exists.
             Log.BeginLeading(
-                new ProgressTracker(_roster, AuditTrail.Term, _time) { Ended = _roster.Quorum == 1 ? default : ConsensusToken });
-            _clock.Elected();
+                new ProgressTracker(_voters, AuditTrail.Term, _time) { Ended = _voters.Quorum == 1 ? default : ConsensusToken });
+            _timer.OnElected();
             Candidacy.Turn.End();
         }
 
-        Turned?.Invoke();
+        StateChanged?.Invoke();
     }
 
     private async Task<RaftResponse> OnVoteAsync(RaftMember candidate, RaftRequest.Vote vote)
     {
         var yields = await Candidacy.YieldsToAsync(candidate.Name, vote).ConfigureAwait(false);
-        while (yields && !HearsLeader)
+        while (yields && !HasLiveLeader)
         {
-            if (!vote.IsBinding)
+            if (vote.IsPreVote)
             {
-                var promise = await PreVoteAsync(candidate.Id, vote.RaftTerm, vote.LastIndex, vote.LastTerm, AuditTrail.Version, LifecycleToken)
+                var preVote = await PreVoteAsync(candidate.Id, vote.RaftTerm, vote.LastIndex, vote.LastTerm, AuditTrail.Version, LifecycleToken)
                     .ConfigureAwait(false);
-                return new RaftResponse(Log.RaftTerm, promise.Value == PreVoteResult.Accepted ? RaftVerdict.Yes : RaftVerdict.No);
+                return new RaftResponse(Log.RaftTerm, preVote.Value == PreVoteResult.Accepted ? RaftVerdict.Yes : RaftVerdict.No);
             }
 
             if (await RequestVoteAsync(candidate.Id, new Ballot(vote.RaftTerm, vote.LastIndex, vote.LastTerm)).ConfigureAwait(false))
             {
-                _clock.Voted();
+                _timer.OnVoted();
                 Candidacy.Turn.End();
                 return new RaftResponse(Log.RaftTerm, RaftVerdict.Yes);
             }
@@ -341,7 +341,7 @@ internal sealed class RaftNode : RaftCluster<RaftMember>
             [.. fresh.Entries.Select(entry => new BinaryLogEntry { Term = entry.Term, Content = entry.Content })]);
         await using var entriesDisposal = entries.ConfigureAwait(false);
         var wait = Candidacy.Turn.CurrentWait;
-        var answer = await AppendEntriesAsync(
+        var response = await AppendEntriesAsync(
             leader.Id,
             append.RaftTerm,
             entries,
@@ -350,15 +350,15 @@ internal sealed class RaftNode : RaftCluster<RaftMember>
             fresh.CommitIndex,
             AuditTrail.Version,
             LifecycleToken).ConfigureAwait(false);
-        if (answer.Term <= append.RaftTerm)
+        if (response.Term <= append.RaftTerm)
         {
-            Heard(append.RaftTerm);
+            OnLeaderMessage(append.RaftTerm);
             OnTimerRestarted(wait);
         }
 
         var hadAll = fresh.Entries.Count == 0 && append.Entries is [.., var last] && last.Term == append.RaftTerm;
-        var result = hadAll && answer.Value.Result == HeartbeatResult.Replicated ? HeartbeatResult.ReplicatedWithLeaderTerm : answer.Value.Result;
-        return new RaftResponse(answer.Term, VerdictOf(result), answer.Value.LastIndex);
+        var result = hadAll && response.Value.Result == HeartbeatResult.Replicated ? HeartbeatResult.ReplicatedWithLeaderTerm : response.Value.Result;
+        return new RaftResponse(response.Term, VerdictOf(result), response.Value.LastIndex);
     }
 
     private async Task<RaftResponse> OnInstallAsync(RaftMember leader, RaftRequest.Install install)
@@ -375,20 +375,20 @@ internal sealed class RaftNode : RaftCluster<RaftMember>
         }
 
         var (snapshot, wait) = (new ReceivedSnapshot(position, install.Snapshot), Candidacy.Turn.CurrentWait);
-        var answer = await InstallSnapshotAsync(leader.Id, install.RaftTerm, snapshot, position.Index, AuditTrail.Version, LifecycleToken)
+        var response = await InstallSnapshotAsync(leader.Id, install.RaftTerm, snapshot, position.Index, AuditTrail.Version, LifecycleToken)
             .ConfigureAwait(false);
-        if (answer.Value != HeartbeatResult.Rejected)
+        if (response.Value != HeartbeatResult.Rejected)
         {
-            Heard(install.RaftTerm);
+            OnLeaderMessage(install.RaftTerm);
             OnTimerRestarted(wait);
         }
 
-        return new RaftResponse(answer.Term, VerdictOf(answer.Value));
+        return new RaftResponse(response.Term, VerdictOf(response.Value));
     }
 
-    private void Heard(long raftTerm)
+    private void OnLeaderMessage(long raftTerm)
     {
-        if (_clock.Heard(raftTerm))
+        if (_timer.OnLeaderMessage(raftTerm))
         {
             Candidacy.Turn.End();
         }

@@ -4,11 +4,11 @@ using Failover.Storage;
 namespace Failover.Raft;
 
 /// <summary>Requests the votes of the other voters.</summary>
-/// <param name="roster">Defines the majority.</param>
+/// <param name="voters">Defines the majority.</param>
 /// <param name="links">The channels to the other voters.</param>
-/// <param name="clock">Supplies the timeout of a vote.</param>
+/// <param name="timer">Supplies the timeout of a vote.</param>
 /// <param name="terms">Rejects Raft terms that are far ahead.</param>
-internal sealed class VoteCollector(VoterSet roster, IReadOnlyCollection<MemberLink> links, ElectionTimer clock, RaftTermGuard terms)
+internal sealed class VoteCollector(VoterSet voters, IReadOnlyCollection<MemberLink> links, ElectionTimer timer, RaftTermGuard terms)
 {
     /// <summary>Returns as soon as there are enough votes, or no connected voter is left to respond.</summary>
     /// <param name="request">The vote or pre-vote request.</param>
@@ -21,15 +21,15 @@ internal sealed class VoteCollector(VoterSet roster, IReadOnlyCollection<MemberL
         try
         {
             var responses = links.Select(link => RequestAsync(link, request, denied.Task, token));
-            await foreach (var response in Task.WhenEach(responses).ConfigureAwait(false))
+            await foreach (var completed in Task.WhenEach(responses).ConfigureAwait(false))
             {
-                var answer = await response.ConfigureAwait(false);
-                latest = Math.Max(latest, answer.RaftTerm);
-                if (answer.Verdict == RaftVerdict.No)
+                var response = await completed.ConfigureAwait(false);
+                latest = Math.Max(latest, response.RaftTerm);
+                if (response.Verdict == RaftVerdict.No)
                 {
                     denied.TrySetResult();
                 }
-                else if (++votes >= roster.Quorum)
+                else if (++votes >= voters.Quorum)
                 {
                     return (true, latest);
                 }
@@ -57,9 +57,9 @@ internal sealed class VoteCollector(VoterSet roster, IReadOnlyCollection<MemberL
         {
             if (link.IsOpen)
             {
-                var answer = await link.AskAsync(request, clock.VoteLimit, token).ConfigureAwait(false);
-                terms.Check(link.Member, answer.RaftTerm);
-                return answer;
+                var response = await link.SendAsync(request, timer.VoteTimeout, token).ConfigureAwait(false);
+                terms.Check(link.Member, response.RaftTerm);
+                return response;
             }
         }
         catch (Exception error) when (error is IOException or TimeoutException or InvalidDataException or OperationCanceledException)

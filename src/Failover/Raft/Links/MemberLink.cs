@@ -13,40 +13,40 @@ namespace Failover.Raft;
 /// </remarks>
 internal sealed class MemberLink : IAsyncDisposable
 {
-    private static readonly TimeSpan MaxDialTime = TimeSpan.FromSeconds(2);
+    private static readonly TimeSpan MaxConnectTime = TimeSpan.FromSeconds(2);
 
     /// <summary>The delay before reconnecting after a refused or lost connection.</summary>
     private static readonly TimeSpan RetryDelay = TimeSpan.FromMilliseconds(50);
 
     private readonly IRaftPort _port;
     private readonly ConsensusSettings _settings;
-    private readonly Func<TimeSpan> _patience;
+    private readonly Func<TimeSpan> _responseTimeout;
     private readonly TimeProvider _time;
     private readonly CancellationTokenSource _stopping = new();
     private readonly RoundTripEstimate _roundTrip = new();
     private readonly Task _running;
 
     /// <summary>The pending requests. Each callback is invoked once, with the response, or with null if the channel has closed.</summary>
-    private readonly ConcurrentDictionary<long, Action<RaftResponse?>> _open = new();
+    private readonly ConcurrentDictionary<long, Action<RaftResponse?>> _pending = new();
 
     private volatile Connection? _connection;
     private volatile TaskCompletionSource _opened = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private long _lostAt;
     private long _waitingSince;
     private long _openedAt;
-    private long _last;
+    private long _lastNumber;
 
     /// <param name="member">The peer's name.</param>
     /// <param name="port">Opens channels.</param>
     /// <param name="settings">Supplies the initial connect timeout.</param>
-    /// <param name="patience">Returns the response timeout, excluding the round trip.</param>
+    /// <param name="responseTimeout">Returns the response timeout, excluding the round trip.</param>
     /// <param name="time">The clock for all timeouts.</param>
-    public MemberLink(string member, IRaftPort port, ConsensusSettings settings, Func<TimeSpan> patience, TimeProvider time)
+    public MemberLink(string member, IRaftPort port, ConsensusSettings settings, Func<TimeSpan> responseTimeout, TimeProvider time)
     {
         Member = member;
         _port = port;
         _settings = settings;
-        _patience = patience;
+        _responseTimeout = responseTimeout;
         _time = time;
         _lostAt = time.GetTimestamp();
         _running = Task.Run(RunAsync);
@@ -65,7 +65,7 @@ internal sealed class MemberLink : IAsyncDisposable
     /// <inheritdoc cref="RoundTripEstimate.Fastest" />
     public TimeSpan FastestRoundTrip => _roundTrip.Fastest;
 
-    private TimeSpan Limit => _patience() + (4 * RoundTrip);
+    private TimeSpan Limit => _responseTimeout() + (4 * RoundTrip);
 
     /// <summary>Whether a request is pending and the peer has sent nothing for too long.</summary>
     private bool IsSilent => Volatile.Read(ref _waitingSince) is not 0 and var since && _time.GetElapsedTime(since) > Limit;
@@ -78,35 +78,35 @@ internal sealed class MemberLink : IAsyncDisposable
     /// <param name="token">Cancels the wait.</param>
     /// <exception cref="IOException">The peer is not connected, or the channel closed.</exception>
     /// <exception cref="TimeoutException">The peer did not respond in time.</exception>
-    public async Task<RaftResponse> AskAsync(RaftRequest request, TimeSpan? limit, CancellationToken token)
+    public async Task<RaftResponse> SendAsync(RaftRequest request, TimeSpan? limit, CancellationToken token)
     {
         var message = request.Encode().AsMemory();
-        var question = Interlocked.Increment(ref _last);
+        var number = Interlocked.Increment(ref _lastNumber);
         for (; message.Length > RaftFrame.PieceLength; message = message[RaftFrame.PieceLength..])
         {
-            await AskAsync(RaftFrame.Kind.Piece, question, message[..RaftFrame.PieceLength], limit, token).ConfigureAwait(false);
+            await SendAsync(RaftFrame.Kind.Piece, number, message[..RaftFrame.PieceLength], limit, token).ConfigureAwait(false);
         }
 
-        return await AskAsync(RaftFrame.Kind.Question, question, message, limit, token).ConfigureAwait(false);
+        return await SendAsync(RaftFrame.Kind.Request, number, message, limit, token).ConfigureAwait(false);
     }
 
     /// <summary>
     /// Sends a request that needs no disk access, without waiting. The callback runs on the thread that reads the response.
     /// </summary>
-    public void Ask(RaftRequest request, Action<RaftResponse> answered)
+    public void Send(RaftRequest request, Action<RaftResponse> onResponse)
     {
         if (_connection is not { } connection)
         {
             return;
         }
 
-        var askedAt = _time.GetTimestamp();
-        TrySend(connection, RaftFrame.Kind.Question, Interlocked.Increment(ref _last), request.Encode(), answer =>
+        var sentAt = _time.GetTimestamp();
+        TrySend(connection, RaftFrame.Kind.Request, Interlocked.Increment(ref _lastNumber), request.Encode(), response =>
         {
-            if (answer is { } given)
+            if (response is { } received)
             {
-                _roundTrip.Add(_time.GetElapsedTime(askedAt));
-                answered(given);
+                _roundTrip.Add(_time.GetElapsedTime(sentAt));
+                onResponse(received);
             }
         });
     }
@@ -120,7 +120,7 @@ internal sealed class MemberLink : IAsyncDisposable
         if (4 * RoundTrip > _settings.Timing.RequestTimeout)
         {
             // A pre-vote for Raft term 0 changes nothing, and every release responds to it.
-            Ask(new RaftRequest.Vote(0, 0, 0, IsBinding: false), static _ => { });
+            Send(new RaftRequest.Vote(0, 0, 0, IsPreVote: true), static _ => { });
         }
     }
 
@@ -136,10 +136,10 @@ internal sealed class MemberLink : IAsyncDisposable
     }
 
     /// <summary>Returns whether a request to the peer completes within the usual response time.</summary>
-    public async Task<bool> IsInTimeAsync(Task asking)
+    public async Task<bool> IsInTimeAsync(Task request)
     {
-        await asking.WaitAsync(Limit, _time).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        return asking.IsCompleted;
+        await request.WaitAsync(Limit, _time).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        return request.IsCompleted;
     }
 
     public async ValueTask DisposeAsync()
@@ -149,14 +149,14 @@ internal sealed class MemberLink : IAsyncDisposable
         _stopping.Dispose();
     }
 
-    private async Task<RaftResponse> AskAsync(
-        RaftFrame.Kind kind, long question, ReadOnlyMemory<byte> piece, TimeSpan? limit, CancellationToken token)
+    private async Task<RaftResponse> SendAsync(
+        RaftFrame.Kind kind, long number, ReadOnlyMemory<byte> piece, TimeSpan? limit, CancellationToken token)
     {
         var connection = _connection ?? throw Ended();
-        var answer = new TaskCompletionSource<RaftResponse>(TaskCreationOptions.RunContinuationsAsynchronously);
-        var isSent = TrySend(connection, kind, question, piece, given =>
+        var response = new TaskCompletionSource<RaftResponse>(TaskCreationOptions.RunContinuationsAsynchronously);
+        var isSent = TrySend(connection, kind, number, piece, received =>
         {
-            _ = given is { } value ? answer.TrySetResult(value) : answer.TrySetException(Ended());
+            _ = received is { } value ? response.TrySetResult(value) : response.TrySetException(Ended());
         });
         if (!isSent)
         {
@@ -170,7 +170,7 @@ internal sealed class MemberLink : IAsyncDisposable
             {
                 try
                 {
-                    return await answer.Task.WaitAsync(limit + (4 * RoundTrip) ?? Limit, _time, token).ConfigureAwait(false);
+                    return await response.Task.WaitAsync(limit + (4 * RoundTrip) ?? Limit, _time, token).ConfigureAwait(false);
                 }
                 catch (TimeoutException) when (limit is null && !IsSilent && _time.GetElapsedTime(began) < _settings.SnapshotTimeout)
                 {
@@ -180,12 +180,12 @@ internal sealed class MemberLink : IAsyncDisposable
         }
         finally
         {
-            _open.TryRemove(question, out _);
+            _pending.TryRemove(number, out _);
         }
     }
 
     private bool TrySend(
-        Connection connection, RaftFrame.Kind kind, long question, ReadOnlyMemory<byte> piece, Action<RaftResponse?> answered)
+        Connection connection, RaftFrame.Kind kind, long number, ReadOnlyMemory<byte> piece, Action<RaftResponse?> onResponse)
     {
         if (IsSilent)
         {
@@ -194,13 +194,13 @@ internal sealed class MemberLink : IAsyncDisposable
         }
 
         Interlocked.CompareExchange(ref _waitingSince, _time.GetTimestamp(), 0);
-        _open[question] = answered;
-        if (connection.Channel.TrySend(RaftFrame.Ask(kind, question, piece.Span)) && _connection == connection)
+        _pending[number] = onResponse;
+        if (connection.Channel.TrySend(RaftFrame.EncodeRequest(kind, number, piece.Span)) && _connection == connection)
         {
             return true;
         }
 
-        _open.TryRemove(question, out _);
+        _pending.TryRemove(number, out _);
         return false;
     }
 
@@ -213,15 +213,15 @@ internal sealed class MemberLink : IAsyncDisposable
             var began = _time.GetTimestamp();
             try
             {
-                var channel = await DialAsync(limit).ConfigureAwait(false);
+                var channel = await ConnectAsync(limit).ConfigureAwait(false);
                 var took = _time.GetElapsedTime(began);
-                first = limit = new TimeSpan(Math.Max(shortest.Ticks, Math.Min(4 * took.Ticks, 2 * MaxDialTime.Ticks)));
+                first = limit = new TimeSpan(Math.Max(shortest.Ticks, Math.Min(4 * took.Ticks, 2 * MaxConnectTime.Ticks)));
                 await UseAsync(channel, took / 2).ConfigureAwait(false);
             }
             catch (TimeoutException)
             {
                 // Retry sooner than the OS would retransmit a lost packet, and double the timeout for a distant member.
-                limit = limit < MaxDialTime ? 2 * limit : first;
+                limit = limit < MaxConnectTime ? 2 * limit : first;
                 continue;
             }
             catch (Exception)
@@ -233,7 +233,7 @@ internal sealed class MemberLink : IAsyncDisposable
         }
     }
 
-    private async Task<IFrameChannel> DialAsync(TimeSpan limit)
+    private async Task<IFrameChannel> ConnectAsync(TimeSpan limit)
     {
         using var deadline = new CancellationTokenSource(limit, _time);
         using var either = CancellationTokenSource.CreateLinkedTokenSource(deadline.Token, _stopping.Token);
@@ -262,10 +262,10 @@ internal sealed class MemberLink : IAsyncDisposable
             await foreach (var frame in channel.ReadAllAsync(connection.Reading).ConfigureAwait(false))
             {
                 Volatile.Write(ref _waitingSince, 0);
-                var (question, answer) = RaftFrame.ReadResponse(frame);
-                if (_open.TryRemove(question, out var answered))
+                var (number, response) = RaftFrame.ReadResponse(frame);
+                if (_pending.TryRemove(number, out var onResponse))
                 {
-                    answered(answer);
+                    onResponse(response);
                 }
             }
         }
@@ -274,11 +274,11 @@ internal sealed class MemberLink : IAsyncDisposable
             _opened = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
             Volatile.Write(ref _lostAt, _time.GetTimestamp());
             _connection = null;
-            foreach (var question in _open.Keys)
+            foreach (var number in _pending.Keys)
             {
-                if (_open.TryRemove(question, out var answered))
+                if (_pending.TryRemove(number, out var onResponse))
                 {
-                    answered(null);
+                    onResponse(null);
                 }
             }
 

@@ -20,52 +20,52 @@ internal static class RaftFrame
         Piece = 1,
 
         /// <summary>The last or only piece of a request.</summary>
-        Question = 2,
+        Request = 2,
 
-        Answer = 3,
+        Response = 3,
     }
 
-    public static byte[] Ask(Kind kind, long question, ReadOnlySpan<byte> piece)
+    public static byte[] EncodeRequest(Kind kind, long number, ReadOnlySpan<byte> piece)
     {
         var frame = new byte[HeaderLength + piece.Length];
-        WriteHeader(frame, kind, question);
+        WriteHeader(frame, kind, number);
         piece.CopyTo(frame.AsSpan(HeaderLength));
         return frame;
     }
 
-    public static byte[] Answer(long question, RaftResponse answer)
+    public static byte[] EncodeResponse(long number, RaftResponse response)
     {
         var frame = new byte[ResponseLength];
-        WriteHeader(frame, Kind.Answer, question);
-        BinaryPrimitives.WriteInt64LittleEndian(frame.AsSpan(HeaderLength), answer.RaftTerm);
-        frame[HeaderLength + sizeof(long)] = (byte)answer.Verdict;
-        BinaryPrimitives.WriteInt64LittleEndian(frame.AsSpan(HeaderLength + sizeof(long) + 1), answer.LastIndex);
+        WriteHeader(frame, Kind.Response, number);
+        BinaryPrimitives.WriteInt64LittleEndian(frame.AsSpan(HeaderLength), response.RaftTerm);
+        frame[HeaderLength + sizeof(long)] = (byte)response.Verdict;
+        BinaryPrimitives.WriteInt64LittleEndian(frame.AsSpan(HeaderLength + sizeof(long) + 1), response.LastIndex);
         return frame;
     }
 
     /// <exception cref="InvalidDataException">The frame is too short.</exception>
-    public static (Kind Kind, long Question, ReadOnlyMemory<byte> Content) Read(ReadOnlyMemory<byte> frame) => frame.Length >= HeaderLength
+    public static (Kind Kind, long Number, ReadOnlyMemory<byte> Content) Read(ReadOnlyMemory<byte> frame) => frame.Length >= HeaderLength
         ? ((Kind)frame.Span[0], BinaryPrimitives.ReadInt64LittleEndian(frame.Span[1..]), frame[HeaderLength..])
         : throw new InvalidDataException($"a Raft frame of {frame.Length} bytes is too short");
 
     /// <exception cref="InvalidDataException">The frame is not a response.</exception>
-    public static (long Question, RaftResponse Answer) ReadResponse(ReadOnlyMemory<byte> frame)
+    public static (long Number, RaftResponse Response) ReadResponse(ReadOnlyMemory<byte> frame)
     {
-        if (frame.Length < ResponseLength || frame.Span[0] != (byte)Kind.Answer)
+        if (frame.Length < ResponseLength || frame.Span[0] != (byte)Kind.Response)
         {
             throw new InvalidDataException("the response to a Raft request is malformed");
         }
 
-        var (_, question, rest) = Read(frame);
-        return (question, new RaftResponse(
+        var (_, number, rest) = Read(frame);
+        return (number, new RaftResponse(
             BinaryPrimitives.ReadInt64LittleEndian(rest.Span),
             (RaftVerdict)rest.Span[sizeof(long)],
             BinaryPrimitives.ReadInt64LittleEndian(rest.Span[(sizeof(long) + 1)..])));
     }
 
-    private static void WriteHeader(Span<byte> frame, Kind kind, long question)
+    private static void WriteHeader(Span<byte> frame, Kind kind, long number)
     {
         frame[0] = (byte)kind;
-        BinaryPrimitives.WriteInt64LittleEndian(frame[1..], question);
+        BinaryPrimitives.WriteInt64LittleEndian(frame[1..], number);
     }
 }

@@ -19,7 +19,7 @@ internal abstract record RaftRequest(long RaftTerm)
         {
             case Vote vote:
                 Write(writer, Kind.Vote, [RaftTerm, vote.LastIndex, vote.LastTerm]);
-                writer.Write(vote.IsBinding);
+                writer.Write(!vote.IsPreVote);
                 break;
             case Append append:
                 Write(writer, Kind.Append, [RaftTerm, append.PrecedingIndex, append.PrecedingTerm, append.CommitIndex]);
@@ -49,7 +49,7 @@ internal abstract record RaftRequest(long RaftTerm)
         {
             return (Kind)reader.ReadByte() switch
             {
-                Kind.Vote => new Vote(reader.ReadInt64(), reader.ReadInt64(), reader.ReadInt64(), reader.ReadBoolean()),
+                Kind.Vote => new Vote(reader.ReadInt64(), reader.ReadInt64(), reader.ReadInt64(), !reader.ReadBoolean()),
                 Kind.Append => new Append(reader.ReadInt64(), reader.ReadInt64(), reader.ReadInt64(), reader.ReadInt64(), ReadEntries(reader)),
                 Kind.Install => new Install(reader.ReadInt64(), reader.ReadBytes((int)(stream.Length - stream.Position))),
                 var kind => throw new InvalidDataException($"unknown Raft message kind {(byte)kind}"),
@@ -91,8 +91,8 @@ internal abstract record RaftRequest(long RaftTerm)
     /// <param name="RaftTerm">The Raft term in which the candidate wants to lead.</param>
     /// <param name="LastIndex">The index of its last log entry.</param>
     /// <param name="LastTerm">The Raft term of that entry.</param>
-    /// <param name="IsBinding">True for a vote, false for a pre-vote.</param>
-    public sealed record Vote(long RaftTerm, long LastIndex, long LastTerm, bool IsBinding) : RaftRequest(RaftTerm);
+    /// <param name="IsPreVote">True for a pre-vote, which changes nothing at the voter.</param>
+    public sealed record Vote(long RaftTerm, long LastIndex, long LastTerm, bool IsPreVote) : RaftRequest(RaftTerm);
 
     /// <summary>Raft's AppendEntries.</summary>
     /// <param name="RaftTerm">The leader's Raft term.</param>

@@ -59,36 +59,36 @@ internal sealed class RaftServer : IAsyncDisposable
     {
         // Do not block the accept loop.
         await Task.CompletedTask.ConfigureAwait(ConfigureAwaitOptions.ForceYielding);
-        using var places = new SemaphoreSlim(MaxRequests, MaxRequests);
+        using var slots = new SemaphoreSlim(MaxRequests, MaxRequests);
         var pieces = new Pieces();
-        var news = Task.CompletedTask;
+        var committing = Task.CompletedTask;
         _inbound.OnOpened();
         try
         {
             await foreach (var frame in channel.ReadAllAsync(_stopping.Token).ConfigureAwait(false))
             {
-                var (kind, question, content) = RaftFrame.Read(frame);
+                var (kind, number, content) = RaftFrame.Read(frame);
                 if (kind == RaftFrame.Kind.Piece)
                 {
-                    pieces.Add(question, content.Span);
-                    channel.TrySend(RaftFrame.Answer(question, new RaftResponse(0, RaftVerdict.Yes)));
+                    pieces.Add(number, content.Span);
+                    channel.TrySend(RaftFrame.EncodeResponse(number, new RaftResponse(0, RaftVerdict.Yes)));
                     continue;
                 }
 
-                var request = RaftRequest.Decode(pieces.Complete(question, content));
-                if (_node.TryAnswer(channel.Remote.Member, request) is { } known)
+                var request = RaftRequest.Decode(pieces.Complete(number, content));
+                if (_node.TryHandleHeartbeat(channel.Remote.Member, request) is { } immediate)
                 {
-                    channel.TrySend(RaftFrame.Answer(question, known));
-                    if (_node.IsNews(request))
+                    channel.TrySend(RaftFrame.EncodeResponse(number, immediate));
+                    if (_node.AdvancesCommitIndex(request))
                     {
-                        Track(news = NoteAsync(channel, request, news));
+                        Track(committing = CommitAsync(channel, request, committing));
                     }
 
                     continue;
                 }
 
-                await places.WaitAsync(_stopping.Token).ConfigureAwait(false);
-                Track(AnswerAsync(channel, question, request, places));
+                await slots.WaitAsync(_stopping.Token).ConfigureAwait(false);
+                Track(RespondAsync(channel, number, request, slots));
             }
         }
         catch (Exception error) when (error is IOException or InvalidDataException or OperationCanceledException)
@@ -100,26 +100,26 @@ internal sealed class RaftServer : IAsyncDisposable
             _inbound.OnClosed();
 
             // Wait for pending requests to release the semaphore before it is disposed.
-            for (var place = 0; place < MaxRequests; place++)
+            for (var slot = 0; slot < MaxRequests; slot++)
             {
-                await places.WaitAsync().ConfigureAwait(false);
+                await slots.WaitAsync().ConfigureAwait(false);
             }
 
             _ = channel.DisposeAsync().AsTask();
         }
     }
 
-    private async Task NoteAsync(IFrameChannel channel, RaftRequest request, Task earlier)
+    private async Task CommitAsync(IFrameChannel channel, RaftRequest request, Task previous)
     {
-        await earlier.ConfigureAwait(ConfigureAwaitOptions.ForceYielding);
-        if (!_node.IsNews(request))
+        await previous.ConfigureAwait(ConfigureAwaitOptions.ForceYielding);
+        if (!_node.AdvancesCommitIndex(request))
         {
             return;
         }
 
         try
         {
-            await _node.AnswerAsync(channel.Remote.Member, request).ConfigureAwait(false);
+            await _node.HandleAsync(channel.Remote.Member, request).ConfigureAwait(false);
         }
         catch (Exception)
         {
@@ -127,14 +127,14 @@ internal sealed class RaftServer : IAsyncDisposable
         }
     }
 
-    private async Task AnswerAsync(IFrameChannel channel, long question, RaftRequest request, SemaphoreSlim places)
+    private async Task RespondAsync(IFrameChannel channel, long number, RaftRequest request, SemaphoreSlim slots)
     {
         // Yield, because the request may write to disk and must not delay the next heartbeat.
         await Task.CompletedTask.ConfigureAwait(ConfigureAwaitOptions.ForceYielding);
         try
         {
-            var answer = await _node.AnswerAsync(channel.Remote.Member, request).ConfigureAwait(false);
-            channel.TrySend(RaftFrame.Answer(question, answer));
+            var response = await _node.HandleAsync(channel.Remote.Member, request).ConfigureAwait(false);
+            channel.TrySend(RaftFrame.EncodeResponse(number, response));
         }
         catch (Exception)
         {
@@ -144,7 +144,7 @@ internal sealed class RaftServer : IAsyncDisposable
         }
         finally
         {
-            places.Release();
+            slots.Release();
         }
     }
 
@@ -152,13 +152,13 @@ internal sealed class RaftServer : IAsyncDisposable
     private sealed class Pieces
     {
         private ArrayBufferWriter<byte> _content = new();
-        private long _question;
+        private long _number;
 
-        public void Add(long question, ReadOnlySpan<byte> piece)
+        public void Add(long number, ReadOnlySpan<byte> piece)
         {
-            if (question != _question)
+            if (number != _number)
             {
-                (_question, _content) = (question, new ArrayBufferWriter<byte>());
+                (_number, _content) = (number, new ArrayBufferWriter<byte>());
             }
 
             if (_content.WrittenCount + piece.Length > MaxRequestBytes)
@@ -169,14 +169,14 @@ internal sealed class RaftServer : IAsyncDisposable
             _content.Write(piece);
         }
 
-        public ReadOnlyMemory<byte> Complete(long question, ReadOnlyMemory<byte> last)
+        public ReadOnlyMemory<byte> Complete(long number, ReadOnlyMemory<byte> last)
         {
-            if (question != _question || _content.WrittenCount == 0)
+            if (number != _number || _content.WrittenCount == 0)
             {
                 return last;
             }
 
-            Add(question, last.Span);
+            Add(number, last.Span);
             var whole = _content.WrittenMemory;
             _content = new ArrayBufferWriter<byte>();
             return whole;

@@ -12,10 +12,10 @@ namespace Failover.Raft;
 /// order, when the leader is known to be gone (docs/design/raft.md). All timeouts grow with the pace and the local flush time. Thread-safe.
 /// </remarks>
 /// <param name="settings">Supplies the election timeouts.</param>
-/// <param name="pace">Scales them while the machine is busy.</param>
+/// <param name="backoff">Scales them while the machine is busy.</param>
 /// <param name="flushTime">Returns the local flush time. A vote waits for a flush on both the candidate and the voter.</param>
 /// <param name="time">The clock for all timeouts.</param>
-internal sealed class ElectionTimer(ConsensusSettings settings, ElectionBackoff pace, Func<TimeSpan> flushTime, TimeProvider time)
+internal sealed class ElectionTimer(ConsensusSettings settings, ElectionBackoff backoff, Func<TimeSpan> flushTime, TimeProvider time)
 {
     /// <summary>
     /// Members campaign at intervals of this fraction of an election timeout, which usually suffices to elect the previous one.
@@ -29,7 +29,7 @@ internal sealed class ElectionTimer(ConsensusSettings settings, ElectionBackoff 
     private bool _isLeaderGone;
     private long _schedule;
     private long _countsFrom = time.GetTimestamp();
-    private TimeSpan _patience = Between(settings.Timing.LowerElectionTimeout, settings.Timing.UpperElectionTimeout);
+    private TimeSpan _responseTimeout = Between(settings.Timing.LowerElectionTimeout, settings.Timing.UpperElectionTimeout);
 
     /// <summary>While this returns true, the election timeouts are at least as long as the default ones.</summary>
     public Func<bool> MayHaveSlowerLeader { get; init; } = static () => false;
@@ -39,13 +39,13 @@ internal sealed class ElectionTimer(ConsensusSettings settings, ElectionBackoff 
     /// The short timeout avoids waiting for a hung leader. Once the leader is known to be gone, giving up on a slow voter only loses time:
     /// it still grants its vote, and then postpones its own campaign.
     /// </remarks>
-    public TimeSpan VoteLimit => IsLeaderGone ? Patience : Stretch(settings.Timing.RequestTimeout) + (2 * flushTime());
+    public TimeSpan VoteTimeout => IsLeaderGone ? ResponseTimeout : Stretch(settings.Timing.RequestTimeout) + (2 * flushTime());
 
     /// <summary>How long a peer may be unresponsive, excluding the round trip.</summary>
-    public TimeSpan Patience => Stretch(settings.Timing.UpperElectionTimeout) + (2 * flushTime());
+    public TimeSpan ResponseTimeout => Stretch(settings.Timing.UpperElectionTimeout) + (2 * flushTime());
 
     /// <summary>Whether a leader's message arrived so recently that this member denies votes.</summary>
-    public bool HearsLeader
+    public bool HasLiveLeader
     {
         get
         {
@@ -84,7 +84,7 @@ internal sealed class ElectionTimer(ConsensusSettings settings, ElectionBackoff 
         {
             lock (_lock)
             {
-                return Stretch(_patience) - time.GetElapsedTime(_countsFrom);
+                return Stretch(_responseTimeout) - time.GetElapsedTime(_countsFrom);
             }
         }
     }
@@ -104,7 +104,7 @@ internal sealed class ElectionTimer(ConsensusSettings settings, ElectionBackoff 
 
     /// <summary>Records that the leader of the Raft term is alive.</summary>
     /// <returns>False for a late message from a leader that is being replaced.</returns>
-    public bool Heard(long raftTerm)
+    public bool OnLeaderMessage(long raftTerm)
     {
         lock (_lock)
         {
@@ -121,7 +121,7 @@ internal sealed class ElectionTimer(ConsensusSettings settings, ElectionBackoff 
     }
 
     /// <summary>Records that this member leads. That is no leader's message: once deposed, it may vote for a successor at once.</summary>
-    public void Elected()
+    public void OnElected()
     {
         lock (_lock)
         {
@@ -133,7 +133,7 @@ internal sealed class ElectionTimer(ConsensusSettings settings, ElectionBackoff 
     /// <summary>Records that the leader of the Raft term is gone. Returns false if that was already known.</summary>
     /// <param name="raftTerm">The Raft term.</param>
     /// <param name="rank">The number of members that campaign before this one.</param>
-    public bool Lost(long raftTerm, int rank)
+    public bool OnLeaderLost(long raftTerm, int rank)
     {
         lock (_lock)
         {
@@ -150,7 +150,7 @@ internal sealed class ElectionTimer(ConsensusSettings settings, ElectionBackoff 
     }
 
     /// <summary>Postpones the next campaign after a vote, to give the candidate time to take over.</summary>
-    public void Voted()
+    public void OnVoted()
     {
         lock (_lock)
         {
@@ -160,7 +160,7 @@ internal sealed class ElectionTimer(ConsensusSettings settings, ElectionBackoff 
     }
 
     /// <summary>Postpones the next campaign after a resignation, so that the other members campaign first.</summary>
-    public void Resigned()
+    public void OnResigned()
     {
         lock (_lock)
         {
@@ -174,7 +174,7 @@ internal sealed class ElectionTimer(ConsensusSettings settings, ElectionBackoff 
     /// The value of <see cref="Schedule"/> when the campaign began. A later heartbeat, vote or lost leader has already scheduled the next
     /// campaign.
     /// </param>
-    public void Campaigned(long schedule)
+    public void OnCampaignEnded(long schedule)
     {
         lock (_lock)
         {
@@ -193,13 +193,13 @@ internal sealed class ElectionTimer(ConsensusSettings settings, ElectionBackoff 
 
     private void CampaignAfter(TimeSpan wait)
     {
-        (_countsFrom, _patience) = (time.GetTimestamp(), wait);
+        (_countsFrom, _responseTimeout) = (time.GetTimestamp(), wait);
         Interlocked.Increment(ref _schedule);
     }
 
     private TimeSpan Stretch(TimeSpan wait)
     {
         var minFactor = MayHaveSlowerLeader() ? Timing.Default.LowerElectionTimeout / settings.Timing.LowerElectionTimeout : 1;
-        return wait == TimeSpan.Zero ? wait : (wait * Math.Max(pace.Factor, minFactor)) + (2 * flushTime());
+        return wait == TimeSpan.Zero ? wait : (wait * Math.Max(backoff.Factor, minFactor)) + (2 * flushTime());
     }
 }

@@ -12,7 +12,7 @@ namespace Failover.Raft;
 internal sealed class HeartbeatLoop : IAsyncDisposable
 {
     private readonly RaftNode _node;
-    private readonly ElectionTimer _clock;
+    private readonly ElectionTimer _timer;
     private readonly ConsensusSettings _settings;
     private readonly FatalError _failure;
     private readonly HangWatch _driver;
@@ -27,7 +27,7 @@ internal sealed class HeartbeatLoop : IAsyncDisposable
 
     /// <summary>Starts the thread.</summary>
     /// <param name="node">The local Raft node.</param>
-    /// <param name="clock">Schedules the campaigns.</param>
+    /// <param name="timer">Schedules the campaigns.</param>
     /// <param name="settings">Supplies the heartbeat interval.</param>
     /// <param name="failure">Stops heartbeats and campaigns after a fatal error.</param>
     /// <param name="driver">Detects a hung driver.</param>
@@ -36,7 +36,7 @@ internal sealed class HeartbeatLoop : IAsyncDisposable
     /// <param name="logger">Receives events 4010 and 4014.</param>
     public HeartbeatLoop(
         RaftNode node,
-        ElectionTimer clock,
+        ElectionTimer timer,
         ConsensusSettings settings,
         FatalError failure,
         HangWatch driver,
@@ -45,14 +45,14 @@ internal sealed class HeartbeatLoop : IAsyncDisposable
         ILogger logger)
     {
         _node = node;
-        _clock = clock;
+        _timer = timer;
         _settings = settings;
         _failure = failure;
         _driver = driver;
         _disk = disk;
         _isReachable = isReachable;
         _logger = logger;
-        _node.Turned += Wake;
+        _node.StateChanged += Wake;
         _thread = new Thread(Run) { IsBackground = true, Name = "Failover heartbeats", Priority = ThreadPriority.AboveNormal };
         _thread.Start();
     }
@@ -62,7 +62,7 @@ internal sealed class HeartbeatLoop : IAsyncDisposable
 
     public async ValueTask DisposeAsync()
     {
-        _node.Turned -= Wake;
+        _node.StateChanged -= Wake;
         _isClosing = true;
         _wake.Set();
         await Task.Run(_thread.Join).ConfigureAwait(false);
@@ -86,7 +86,7 @@ internal sealed class HeartbeatLoop : IAsyncDisposable
         var isDriverHung = _driver.IsHung() && _node.Log.IsCommitted;
         var isDiskHung = _disk.IsHung();
         var isUnreachable = !_isReachable() && _node.Log.IsCommitted;
-        if (isDriverHung || isDiskHung || isUnreachable || _node.Log.Followers is { } followers && _clock.IsQuorumLost(followers.Unproved))
+        if (isDriverHung || isDiskHung || isUnreachable || _node.Log.Progress is { } progress && _timer.IsQuorumLost(progress.TimeSinceQuorum))
         {
             if (_resignation.IsCompleted)
             {
@@ -95,7 +95,7 @@ internal sealed class HeartbeatLoop : IAsyncDisposable
         }
         else
         {
-            _node.Beat();
+            _node.SendHeartbeats();
         }
 
         return _settings.Timing.HeartbeatInterval;
@@ -104,15 +104,15 @@ internal sealed class HeartbeatLoop : IAsyncDisposable
     /// <returns>The maximum delay until the next check.</returns>
     private TimeSpan Follow()
     {
-        var left = _clock.UntilCampaign;
+        var left = _timer.UntilCampaign;
         if (left > TimeSpan.Zero)
         {
             return left;
         }
 
         // A member with a blocked driver lets the others campaign first, and campaigns only if none of them is elected.
-        var hadOthersTheirTurn = left < -(_settings.Timing.LowerElectionTimeout + _settings.Timing.UpperElectionTimeout);
-        if (!_disk.IsHung() && (!_driver.IsHung() || hadOthersTheirTurn))
+        var haveOthersCampaigned = left < -(_settings.Timing.LowerElectionTimeout + _settings.Timing.UpperElectionTimeout);
+        if (!_disk.IsHung() && (!_driver.IsHung() || haveOthersCampaigned))
         {
             _node.Campaign();
         }

@@ -8,11 +8,11 @@ namespace Failover.Raft;
 /// (docs/design/raft.md). They also confirm that this member still leads (safety rule 2).
 /// </summary>
 /// <remarks>Thread-safe.</remarks>
-internal sealed class ProgressTracker(VoterSet roster, long raftTerm, TimeProvider time)
+internal sealed class ProgressTracker(VoterSet voters, long raftTerm, TimeProvider time)
 {
     private readonly Lock _lock = new();
     private readonly Dictionary<string, long> _stored = new(StringComparer.Ordinal);
-    private readonly Dictionary<string, long> _answered = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, long> _onResponse = new(StringComparer.Ordinal);
     private readonly List<(long Since, TaskCompletionSource Proof)> _waiting = [];
     private long _provedAt = time.GetTimestamp();
     private long _proved;
@@ -26,7 +26,7 @@ internal sealed class ProgressTracker(VoterSet roster, long raftTerm, TimeProvid
     public CancellationToken Ended { get; init; }
 
     /// <summary>The highest index that DotNext has tried to commit.</summary>
-    public long Wanted
+    public long RequestedCommitIndex
     {
         get
         {
@@ -38,13 +38,13 @@ internal sealed class ProgressTracker(VoterSet roster, long raftTerm, TimeProvid
     }
 
     /// <summary>The time since a majority last confirmed that it knew of no later Raft term.</summary>
-    public TimeSpan Unproved => time.GetElapsedTime(Volatile.Read(ref _provedAt));
+    public TimeSpan TimeSinceQuorum => time.GetElapsedTime(Volatile.Read(ref _provedAt));
 
     /// <summary>Returns an increasing sequence number for a request that is about to be sent.</summary>
-    public long NextQuestion() => Interlocked.Increment(ref _questions);
+    public long NextRequest() => Interlocked.Increment(ref _questions);
 
     /// <summary>Returns a member's match index if that entry is from this Raft term; otherwise 0.</summary>
-    public long StoredBy(string member)
+    public long MatchIndexOf(string member)
     {
         lock (_lock)
         {
@@ -53,12 +53,12 @@ internal sealed class ProgressTracker(VoterSet roster, long raftTerm, TimeProvid
     }
 
     /// <summary>Records that a member responded to a request without a later Raft term.</summary>
-    public void Answered(string member, long question)
+    public void OnResponse(string member, long number)
     {
         lock (_lock)
         {
-            _answered[member] = Math.Max(question, _answered.GetValueOrDefault(member));
-            var proved = roster.ReachedByQuorum(other => _answered.GetValueOrDefault(other));
+            _onResponse[member] = Math.Max(number, _onResponse.GetValueOrDefault(member));
+            var proved = voters.ReachedByQuorum(other => _onResponse.GetValueOrDefault(other));
             if (proved <= _proved)
             {
                 return;
@@ -71,18 +71,18 @@ internal sealed class ProgressTracker(VoterSet roster, long raftTerm, TimeProvid
     }
 
     /// <summary>Completes when a majority has responded to a request that was sent after this call.</summary>
-    public Task ProveAsync()
+    public Task ConfirmAsync()
     {
-        if (roster.Quorum == 1)
+        if (voters.Quorum == 1)
         {
             return Task.CompletedTask;
         }
 
-        var proof = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        var confirmation = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
         lock (_lock)
         {
-            _waiting.Add((Interlocked.Read(ref _questions), proof));
-            return proof.Task;
+            _waiting.Add((Interlocked.Read(ref _questions), confirmation));
+            return confirmation.Task;
         }
     }
 
@@ -90,7 +90,7 @@ internal sealed class ProgressTracker(VoterSet roster, long raftTerm, TimeProvid
     /// <param name="member">The member.</param>
     /// <param name="lastIndex">An entry of this Raft term, or 0.</param>
     /// <returns>Whether a commit that was held back can now advance.</returns>
-    public bool Stored(string member, long lastIndex)
+    public bool SetMatchIndex(string member, long lastIndex)
     {
         lock (_lock)
         {
@@ -99,8 +99,8 @@ internal sealed class ProgressTracker(VoterSet roster, long raftTerm, TimeProvid
         }
     }
 
-    /// <summary>Caps DotNext's commit index at what a majority has stored. The rest waits for <see cref="Stored"/>.</summary>
-    public long Limit(long wanted)
+    /// <summary>Caps DotNext's commit index at what a majority has stored. The rest waits for <see cref="SetMatchIndex"/>.</summary>
+    public long LimitCommit(long wanted)
     {
         lock (_lock)
         {
@@ -110,5 +110,5 @@ internal sealed class ProgressTracker(VoterSet roster, long raftTerm, TimeProvid
         }
     }
 
-    private long StoredByQuorum() => roster.ReachedByQuorum(member => _stored.GetValueOrDefault(member));
+    private long StoredByQuorum() => voters.ReachedByQuorum(member => _stored.GetValueOrDefault(member));
 }
