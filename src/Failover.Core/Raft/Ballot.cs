@@ -1,7 +1,13 @@
 namespace Failover.Raft;
 
-/// <summary>The Raft term and log position with which a member campaigns.</summary>
-/// <param name="RaftTerm">The Raft term in which it wants to lead.</param>
-/// <param name="LastIndex">The index of its last log entry.</param>
-/// <param name="LastTerm">The Raft term of that entry.</param>
-internal sealed record Ballot(long RaftTerm, long LastIndex, long LastTerm);
+/// <summary>The Raft term in which a candidate wants to lead, and the index and Raft term of its last log entry.</summary>
+internal sealed record Ballot(long RaftTerm, long LastIndex, long LastTerm)
+{
+    public RaftRequest.Vote ToRequest(bool isPreVote) => new(RaftTerm, LastIndex, LastTerm, isPreVote);
+
+    /// <summary>Of two members that campaign for the same Raft term, the better log or else the greater name has priority.</summary>
+    public bool HasPriorityOver(RaftRequest.Vote vote, string rival, string self) =>
+        !vote.IsPreVote
+        && vote.RaftTerm == RaftTerm
+        && (vote.LastTerm, vote.LastIndex, rival).CompareTo((LastTerm, LastIndex, self)) <= 0;
+}

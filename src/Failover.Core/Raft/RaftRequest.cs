@@ -107,6 +107,13 @@ internal abstract record RaftRequest(long RaftTerm)
         long CommitIndex,
         IReadOnlyList<SentEntry> Entries) : RaftRequest(RaftTerm)
     {
+        /// <summary>Whether the last entry is from the sender's Raft term, so that storing it counts for a commit.</summary>
+        public bool EndsInLeaderTerm => Entries is [.., var last] && last.Term == RaftTerm;
+
+        /// <summary>Whether a follower with this Raft term and last index can accept the request without reading its log.</summary>
+        public bool IsHeartbeatFor(long raftTerm, long lastIndex) =>
+            Entries.Count == 0 && RaftTerm == raftTerm && PrecedingIndex <= lastIndex;
+
         /// <summary>Returns this request without the entries up to the given index, which the receiver already has.</summary>
         public Append After(long index, long raftTerm) => this with
         {

@@ -1,5 +1,3 @@
-using System.Net;
-using Failover.Configuration;
 using Failover.Raft;
 using Failover.Sessions;
 
@@ -7,20 +5,7 @@ namespace Failover.Tests.Raft;
 
 public sealed class ElectionBackoffTests
 {
-    private readonly ElectionBackoff _backoff = new(new ConsensusSettings
-    {
-        ClusterId = "c",
-        Self = "m1",
-        Members = new Dictionary<string, EndPoint>(),
-        DataDirectory = "",
-        Timing = new Timing
-        {
-            LowerElectionTimeout = TimeSpan.FromMilliseconds(150),
-            UpperElectionTimeout = TimeSpan.FromMilliseconds(200),
-            RequestTimeout = TimeSpan.FromMilliseconds(50),
-            ConnectTimeout = TimeSpan.FromMilliseconds(50),
-        },
-    });
+    private readonly ElectionBackoff _backoff = new(new Timing { UpperElectionTimeout = TimeSpan.FromMilliseconds(200) });
 
     private TimeSpan _now;
     private long _raftTerm = 7;
@@ -37,7 +22,7 @@ public sealed class ElectionBackoffTests
     }
 
     [Fact]
-    public void Elections_that_follow_each_other_make_it_patient_and_calm_makes_it_quick_again()
+    public void Repeated_elections_double_the_timeouts_and_a_stable_leader_restores_them()
     {
         for (var second = 0; second < 40; second++)
         {
@@ -52,28 +37,33 @@ public sealed class ElectionBackoffTests
     }
 
     [Fact]
-    public void Without_a_leader_it_asks_the_others_and_is_more_patient_each_time_a_majority_is_there()
+    public void Without_a_leader_the_timeouts_double_after_every_four_upper_timeouts()
     {
-        Tick(TimeSpan.FromMilliseconds(700), hasLeader: false);
-        Assert.False(_backoff.IsLeaderlessTooLong(_now));
-        Tick(TimeSpan.FromMilliseconds(200), hasLeader: false);
-        Assert.True(_backoff.IsLeaderlessTooLong(_now));
+        Tick(TimeSpan.FromMilliseconds(800), hasLeader: false);
+        Assert.Equal(1, _backoff.Factor);
+        Tick(TimeSpan.FromMilliseconds(100), hasLeader: false);
+        Assert.Equal(2, _backoff.Factor);
 
-        _backoff.OnElectionsFail();
-        _backoff.RestartWait(_now);
         Tick(TimeSpan.FromMilliseconds(1_500), hasLeader: false);
         Assert.Equal(2, _backoff.Factor);
-        Assert.False(_backoff.IsLeaderlessTooLong(_now));
-        Tick(TimeSpan.FromMilliseconds(200), hasLeader: false);
-        Assert.True(_backoff.IsLeaderlessTooLong(_now));
+        Tick(TimeSpan.FromMilliseconds(100), hasLeader: false);
+        Assert.Equal(4, _backoff.Factor);
     }
 
-    private void Tick(TimeSpan during, bool hasLeader = true)
+    [Fact]
+    public void Without_a_connected_majority_the_timeouts_do_not_change()
+    {
+        Tick(TimeSpan.FromSeconds(60), hasLeader: false, isElectable: false);
+
+        Assert.Equal(1, _backoff.Factor);
+    }
+
+    private void Tick(TimeSpan during, bool hasLeader = true, bool isElectable = true)
     {
         for (var end = _now + during; _now < end;)
         {
             _now += TimeSpan.FromMilliseconds(100);
-            _backoff.Tick(_now, _raftTerm, hasLeader);
+            _backoff.Tick(_now, _raftTerm, hasLeader, isElectable);
         }
     }
 }

@@ -1,20 +1,13 @@
-using System.Net;
 using Failover.Configuration;
 using Failover.Raft;
+using Failover.Sessions;
 using Microsoft.Extensions.Time.Testing;
 
 namespace Failover.Tests.Raft;
 
 public sealed class ElectionTimerTests
 {
-    private static readonly ConsensusSettings ShortLease = new()
-    {
-        ClusterId = "test",
-        Self = "m1",
-        Members = new Dictionary<string, EndPoint>(),
-        DataDirectory = "",
-        Timing = new TimingSettings().For(TimeSpan.FromMilliseconds(500)),
-    };
+    private static readonly Timing ShortLease = new TimingSettings().For(TimeSpan.FromMilliseconds(500));
 
     private readonly FakeTimeProvider _time = new();
 
@@ -37,10 +30,10 @@ public sealed class ElectionTimerTests
         var timer = CreateTimer(isLeaderSlower: false);
 
         timer.OnLeaderLost(raftTerm: 1, rank: 0);
-        Assert.Equal(ShortLease.Timing.UpperElectionTimeout, timer.VoteTimeout);
+        Assert.Equal(ShortLease.UpperElectionTimeout, timer.VoteTimeout);
 
-        timer.OnCampaignEnded(timer.Schedule);
-        Assert.Equal(ShortLease.Timing.RequestTimeout, timer.VoteTimeout);
+        timer.OnCampaignEnded(timer.Version);
+        Assert.Equal(ShortLease.RequestTimeout, timer.VoteTimeout);
     }
 
     private ElectionTimer CreateTimer(bool isLeaderSlower) =>

@@ -3,9 +3,11 @@ using Failover.Sessions;
 
 namespace Failover.Tests.Raft;
 
-/// <summary>Rule 10: committed means on a majority, and an answer to a part of the log counts for that part only (docs/design/raft.md).</summary>
+/// <summary>Rule 10: committed means on a majority, and a response for part of the log counts for that part only.</summary>
 public sealed class ProgressTrackerTests
 {
+    private static readonly RaftResponse Accepted = new(RaftTerm: 1, RaftVerdict.Yes);
+
     [Fact]
     public void Of_five_members_the_leader_and_one_other_are_no_majority()
     {
@@ -51,7 +53,7 @@ public sealed class ProgressTrackerTests
     [InlineData(5)]
     [InlineData(6)]
     [InlineData(7)]
-    public void Whatever_is_answered_in_whatever_order_all_that_a_majority_has_is_committed_and_no_more(int memberCount)
+    public void In_any_order_of_responses_all_that_a_majority_has_is_committed_and_no_more(int memberCount)
     {
         for (var seed = 1; seed <= 200; seed++)
         {
@@ -84,23 +86,23 @@ public sealed class ProgressTrackerTests
         }
     }
 
-    /// <summary>Rule 2: what was asked before the question proves nothing, and neither does one answer of five.</summary>
+    /// <summary>Rule 2: responses to earlier requests confirm nothing, and neither does one response of five.</summary>
     [Fact]
-    public void Rule2_a_leadership_is_proved_by_answers_to_later_questions_of_a_majority()
+    public void Rule2_a_leadership_is_confirmed_by_a_majority_of_responses_to_later_requests()
     {
         var progress = Create(5);
         var before = progress.NextRequest();
         var confirmation = progress.ConfirmAsync();
-        progress.OnResponse("b", before);
-        progress.OnResponse("c", before);
+        progress.OnResponse("b", before, Accepted);
+        progress.OnResponse("c", before, Accepted);
         Assert.False(confirmation.IsCompleted);
 
         var after = progress.NextRequest();
-        progress.OnResponse("b", after);
-        progress.OnResponse("b", progress.NextRequest());
+        progress.OnResponse("b", after, Accepted);
+        progress.OnResponse("b", progress.NextRequest(), Accepted);
         Assert.False(confirmation.IsCompleted);
 
-        progress.OnResponse("d", after);
+        progress.OnResponse("d", after, Accepted);
         Assert.True(confirmation.IsCompletedSuccessfully);
         Assert.True(Create(1).ConfirmAsync().IsCompletedSuccessfully);
     }

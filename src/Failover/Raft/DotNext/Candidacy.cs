@@ -59,16 +59,10 @@ internal sealed class Candidacy(RaftNode node, VoterSet voters, ElectionTimer ti
         return false;
     }
 
-    /// <summary>
-    /// Whether this member may vote for a candidate. Of two that campaign for the same Raft term, the one with the better log or else the
-    /// greater name has priority; it yields as soon as its own campaign has failed.
-    /// </summary>
+    /// <summary>Whether this member may vote for a candidate. If its own campaign has priority, it yields once that has failed.</summary>
     public async ValueTask<bool> YieldsToAsync(string candidate, RaftRequest.Vote vote)
     {
-        if (vote.IsPreVote
-            || _campaign is not var (own, outcome)
-            || own.RaftTerm != vote.RaftTerm
-            || (vote.LastTerm, vote.LastIndex, candidate).CompareTo((own.LastTerm, own.LastIndex, voters.Self)) > 0)
+        if (_campaign is not var (own, outcome) || !own.HasPriorityOver(vote, candidate, voters.Self))
         {
             return true;
         }
@@ -90,7 +84,7 @@ internal sealed class Candidacy(RaftNode node, VoterSet voters, ElectionTimer ti
 
     private async Task<bool> RunAsync(Ballot ballot, bool needsPreVote, CancellationToken token)
     {
-        var schedule = timer.Schedule;
+        var version = timer.Version;
         var outcome = new TaskCompletionSource<bool>(TaskCreationOptions.RunContinuationsAsynchronously);
         try
         {
@@ -117,7 +111,7 @@ internal sealed class Candidacy(RaftNode node, VoterSet voters, ElectionTimer ti
         finally
         {
             outcome.TrySetResult(false);
-            timer.OnCampaignEnded(schedule);
+            timer.OnCampaignEnded(version);
             Turn.End();
             Ended?.Invoke();
         }
@@ -126,15 +120,14 @@ internal sealed class Candidacy(RaftNode node, VoterSet voters, ElectionTimer ti
     private async Task<bool> HasVotesAsync(Ballot ballot, bool isPreVote, CancellationToken token)
     {
         await node.PrepareAsync(token).ConfigureAwait(false);
-        var request = new RaftRequest.Vote(ballot.RaftTerm, ballot.LastIndex, ballot.LastTerm, isPreVote);
-        var (areEnough, latest) = await votes.CollectAsync(request, token).ConfigureAwait(false);
-        if (!areEnough)
+        var tally = await votes.CollectAsync(ballot.ToRequest(isPreVote), token).ConfigureAwait(false);
+        if (!tally.IsWon)
         {
             // Otherwise a member with a better log and a lower Raft term would never be elected.
-            await node.TryAdoptTermAsync(latest).ConfigureAwait(false);
+            await node.TryAdoptTermAsync(tally.LatestTerm).ConfigureAwait(false);
         }
 
-        return areEnough;
+        return tally.IsWon;
     }
 
     private sealed record Campaign(Ballot Ballot, Task<bool> Outcome);

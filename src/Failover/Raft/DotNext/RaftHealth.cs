@@ -58,7 +58,8 @@ internal sealed class RaftHealth(
                 link.RefreshRoundTrip();
             }
 
-            var interval = node.Leader is not null && StableInterval > settings.Timing.UpperElectionTimeout ? StableInterval : settings.Timing.UpperElectionTimeout;
+            var upper = settings.Timing.UpperElectionTimeout;
+            var interval = node.Leader is not null && StableInterval > upper ? StableInterval : upper;
             if (timer.Period != interval)
             {
                 timer.Period = interval;
@@ -68,21 +69,13 @@ internal sealed class RaftHealth(
 
     private void AdaptTimeouts(TimeSpan now)
     {
-        var factor = backoff.Factor;
-        backoff.Tick(now, log.RaftTerm, node.Leader is not null);
-        if (backoff.IsLeaderlessTooLong(now))
-        {
-            if (node.MayCampaign && voters.ReachedByQuorum(member => links[member].IsOpen ? 1 : 0) > 0)
-            {
-                backoff.OnElectionsFail();
-            }
-
-            backoff.RestartWait(now);
-        }
-
+        var (factor, hasLeader) = (backoff.Factor, node.Leader is not null);
+        var isElectable = !hasLeader && node.MayCampaign && voters.ReachedByQuorum(member => links[member].IsOpen ? 1 : 0) > 0;
+        backoff.Tick(now, log.RaftTerm, hasLeader, isElectable);
         if (backoff.Factor != factor)
         {
-            logger.PaceChanged(settings.Timing.LowerElectionTimeout * backoff.Factor, settings.Timing.UpperElectionTimeout * backoff.Factor);
+            logger.PaceChanged(
+                settings.Timing.LowerElectionTimeout * backoff.Factor, settings.Timing.UpperElectionTimeout * backoff.Factor);
         }
     }
 

@@ -52,7 +52,7 @@ internal sealed class RaftLog : IReplicatedLog
         _epochs = epochs;
         _logger = logger;
         _time = time;
-        _backoff = new ElectionBackoff(settings);
+        _backoff = new ElectionBackoff(settings.Timing);
         _failure = new FatalError(observer, logger);
         _disposal = new OneRun(CloseAsync);
     }
@@ -214,7 +214,7 @@ internal sealed class RaftLog : IReplicatedLog
         }
 
         var voters = new VoterSet(_settings.Self, [.. _settings.Members.Keys]);
-        var timer = new ElectionTimer(_settings, _backoff, () => storage.FlushTime, _time)
+        var timer = new ElectionTimer(_settings.Timing, _backoff, () => storage.FlushTime, _time)
         {
             MayHaveSlowerLeader = () => _observer.MayHaveSlowerCoordinator,
         };
@@ -224,7 +224,7 @@ internal sealed class RaftLog : IReplicatedLog
             _observer.OnRaftTermRefused(member);
         });
         var links = voters.Others.ToDictionary(
-            member => member, member => Add(new MemberLink(member, _port, _settings, () => timer.ResponseTimeout, _time)));
+            member => member, member => Add(new MemberLink(member, _port, _settings, () => timer.Timeouts.Response, _time)));
         var inbound = new InboundChannels(links.Values, _time);
         var node = new RaftNode(voters, links.Values, timer, terms, _failure, () => _epochs.MayCampaign && IsReachable(), _logger, _time)
         {
@@ -252,10 +252,11 @@ internal sealed class RaftLog : IReplicatedLog
         Add(new BackgroundLoop(health.RunAsync));
         Add(new BackgroundLoop(new EpochAnnouncer(_epochs, _settings, _probe, _time).RunAsync));
 
-        bool IsReachable() => _port.IsReachable && !timer.IsUnreachable(inbound.MissingFor);
+        bool IsReachable() => _port.IsReachable && !timer.Timeouts.IsQuorumLost(inbound.MissingFor);
 
-        HangWatch Watch(Func<TimeSpan?> busySince) =>
-            new(busySince, () => (_settings.HungDriverTimeout * _backoff.Factor) + (8 * storage.FlushTime), _settings.Timing.HeartbeatInterval, _time);
+        HangWatch Watch(Func<TimeSpan?> busySince) => new(busySince, HangTimeout, _settings.Timing.HeartbeatInterval, _time);
+
+        TimeSpan HangTimeout() => (_settings.HungDriverTimeout * _backoff.Factor) + (8 * storage.FlushTime);
 
         TPart Add<TPart>(TPart part)
             where TPart : IAsyncDisposable

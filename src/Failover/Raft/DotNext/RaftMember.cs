@@ -70,12 +70,8 @@ internal sealed class RaftMember(string name, EndPoint address, RaftNode node, M
             return;
         }
 
-        // Never send a commit index beyond what the follower is known to have stored.
-        var (stored, number) = (progress.MatchIndexOf(name), progress.NextRequest());
-        var commitIndex = Math.Min(stored, node.Log.LastCommittedEntryIndex);
-        link!.Send(
-            new RaftRequest.Append(progress.RaftTerm, stored, stored == 0 ? 0 : progress.RaftTerm, commitIndex, []),
-            response => OnHeartbeatResponse(progress, number, response));
+        var (number, request) = progress.NextHeartbeat(name, node.Log.LastCommittedEntryIndex);
+        link!.Send(request, response => OnHeartbeatResponse(progress, number, response));
     }
 
     /// <inheritdoc />
@@ -135,7 +131,8 @@ internal sealed class RaftMember(string name, EndPoint address, RaftNode node, M
 
     /// <inheritdoc />
     public Task<Result<HeartbeatResult>> InstallSnapshotAsync(
-        long term, IRaftLogEntry snapshot, long snapshotIndex, IDataTransferObject configuration, long configurationVersion, CancellationToken token)
+        long term, IRaftLogEntry snapshot, long snapshotIndex, IDataTransferObject configuration, long configurationVersion,
+        CancellationToken token)
     {
         var progress = ProgressIn(term);
         return SendOrSkipAsync(
@@ -182,12 +179,11 @@ internal sealed class RaftMember(string name, EndPoint address, RaftNode node, M
         CancellationToken token)
     {
         var (log, term, target) = (node.Log, progress.RaftTerm, before.Index + batch.Count);
-
-        // An empty request would pass as a heartbeat, whose response proves nothing about the follower's log. So the last entry is sent.
-        var preceding = Math.Min(before.Index, target - 1);
+        var cursor = AppendCursor.Start(term, before.Index, target);
         for (var copied = batch.Count > 0 ? batch : null; ; copied = null)
         {
             // The term is read first: if a snapshot covers that entry by then, the copy fails.
+            var preceding = cursor.PrecedingIndex;
             var precedingTerm = copied is null ? await log.ReadTermAsync(preceding).ConfigureAwait(false) : before.Term;
             if ((copied ?? await log.CopyAsync(preceding + 1, target, token).ConfigureAwait(false)) is not { } entries)
             {
@@ -204,20 +200,19 @@ internal sealed class RaftMember(string name, EndPoint address, RaftNode node, M
                 progress, new RaftRequest.Append(term, preceding, precedingTerm, commitIndex, sent), token).ConfigureAwait(false);
             if (response.Verdict == RaftVerdict.No)
             {
-                preceding = Math.Min(preceding - 1, response.LastIndex);
-                if (response.RaftTerm > term || preceding < 0)
+                if (cursor.Backtrack(response) is not { } earlier)
                 {
-                    // Another round would be rejected in the same way.
                     _isStalled = true;
                     return ResultOf(response, Math.Max(response.LastIndex, 0));
                 }
 
+                cursor = earlier;
                 continue;
             }
 
-            preceding += sent.Length;
-            log.SetMatchIndex(progress, name, response.Verdict == RaftVerdict.Stored ? preceding : 0);
-            if (preceding == target)
+            (cursor, var matchIndex) = cursor.Advance(sent.Length, response);
+            log.SetMatchIndex(progress, name, matchIndex);
+            if (cursor.IsComplete)
             {
                 node.BeginRoundIfLater(target);
                 if (log.LastCommittedEntryIndex > commitIndex)
@@ -246,8 +241,7 @@ internal sealed class RaftMember(string name, EndPoint address, RaftNode node, M
         }
         else
         {
-            // A follower that had committed those entries already responds with Yes, whatever the snapshot's Raft term.
-            node.Log.SetMatchIndex(progress, name, snapshot.Term == term ? snapshot.Index : 0);
+            node.Log.SetMatchIndex(progress, name, AppendCursor.MatchIndexOfSnapshot(term, snapshot.Index, snapshot.Term));
             node.BeginRoundIfLater(snapshot.Index);
         }
 

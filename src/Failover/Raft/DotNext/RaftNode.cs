@@ -73,7 +73,8 @@ internal sealed class RaftNode : RaftCluster<RaftMember>
     public bool Leads => Leader is { IsRemote: false } && Log.Progress is { Ended.IsCancellationRequested: false };
 
     /// <summary>Whether a leader's message arrived recently, or this member leads and a majority responded recently.</summary>
-    public bool HasLiveLeader => Leads && Log.Progress is { } progress ? !_timer.IsTooLong(progress.TimeSinceQuorum) : _timer.HasLiveLeader;
+    public bool HasLiveLeader =>
+        Leads && Log.Progress is { } progress ? _timer.Timeouts.IsLeaderLive(progress.TimeSinceQuorum) : _timer.HasLiveLeader;
 
     /// <inheritdoc />
     protected override ILogger Logger { get; }
@@ -105,9 +106,8 @@ internal sealed class RaftNode : RaftCluster<RaftMember>
     /// </summary>
     public RaftResponse? TryHandleHeartbeat(string sender, RaftRequest request)
     {
-        if (request is not RaftRequest.Append { Entries.Count: 0 } heartbeat
-            || heartbeat.RaftTerm != Log.RaftTerm
-            || heartbeat.PrecedingIndex > Log.LastEntryIndex
+        if (request is not RaftRequest.Append heartbeat
+            || !heartbeat.IsHeartbeatFor(Log.RaftTerm, Log.LastEntryIndex)
             || Leader?.Name != sender
             || !Log.IsHardStatePersisted
             || _failure.HasOccurred)
@@ -120,7 +120,8 @@ internal sealed class RaftNode : RaftCluster<RaftMember>
     }
 
     /// <summary>Whether a heartbeat advances the commit index, and must therefore be passed to DotNext.</summary>
-    public bool AdvancesCommitIndex(RaftRequest request) => request is RaftRequest.Append append && append.CommitIndex > Log.LastCommittedEntryIndex;
+    public bool AdvancesCommitIndex(RaftRequest request) =>
+        request is RaftRequest.Append append && append.CommitIndex > Log.LastCommittedEntryIndex;
 
     /// <summary>Handles a request, and returns the response once the state that it depends on is persisted.</summary>
     /// <exception cref="InvalidDataException">The request's Raft term is rejected, or its content is corrupt.</exception>
@@ -155,21 +156,20 @@ internal sealed class RaftNode : RaftCluster<RaftMember>
         }
     }
 
-    /// <summary>Records a response as proof of this leadership, or ends the leadership if it has a later Raft term.</summary>
+    /// <summary>Records a response as a confirmation of this leadership, or ends the leadership if it has a later Raft term.</summary>
     /// <returns>Whether the leadership continues.</returns>
     /// <exception cref="InvalidDataException">Its Raft term is rejected.</exception>
     public bool OnResponse(ProgressTracker progress, string member, long number, RaftResponse response)
     {
         _terms.Check(member, response.RaftTerm);
-        if (response.RaftTerm > progress.RaftTerm)
+        if (progress.OnResponse(member, number, response))
         {
-            // DotNext never sees a heartbeat's response, and discards every response that arrives after a majority.
-            _ = Task.Run(() => StepDownAsync(progress, response.RaftTerm));
-            return false;
+            return true;
         }
 
-        progress.OnResponse(member, number);
-        return true;
+        // DotNext never sees a heartbeat's response, and discards every response that arrives after a majority.
+        _ = Task.Run(() => StepDownAsync(progress, response.RaftTerm));
+        return false;
     }
 
     /// <summary>Begins a round of replication if this member leads, without waiting for it.</summary>
@@ -290,8 +290,8 @@ internal sealed class RaftNode : RaftCluster<RaftMember>
         {
             if (vote.IsPreVote)
             {
-                var preVote = await PreVoteAsync(candidate.Id, vote.RaftTerm, vote.LastIndex, vote.LastTerm, AuditTrail.Version, LifecycleToken)
-                    .ConfigureAwait(false);
+                var preVote = await PreVoteAsync(
+                    candidate.Id, vote.RaftTerm, vote.LastIndex, vote.LastTerm, AuditTrail.Version, LifecycleToken).ConfigureAwait(false);
                 return new RaftResponse(Log.RaftTerm, preVote.Value == PreVoteResult.Accepted ? RaftVerdict.Yes : RaftVerdict.No);
             }
 
@@ -356,9 +356,9 @@ internal sealed class RaftNode : RaftCluster<RaftMember>
             OnTimerRestarted(wait);
         }
 
-        var hadAll = fresh.Entries.Count == 0 && append.Entries is [.., var last] && last.Term == append.RaftTerm;
-        var result = hadAll && response.Value.Result == HeartbeatResult.Replicated ? HeartbeatResult.ReplicatedWithLeaderTerm : response.Value.Result;
-        return new RaftResponse(response.Term, VerdictOf(result), response.Value.LastIndex);
+        var verdict = VerdictOf(response.Value.Result);
+        var hadAll = verdict == RaftVerdict.Yes && fresh.Entries.Count == 0 && append.EndsInLeaderTerm;
+        return new RaftResponse(response.Term, hadAll ? RaftVerdict.Stored : verdict, response.Value.LastIndex);
     }
 
     private async Task<RaftResponse> OnInstallAsync(RaftMember leader, RaftRequest.Install install)

@@ -11,12 +11,9 @@ namespace Failover.Raft;
 internal sealed class VoteCollector(VoterSet voters, IReadOnlyCollection<MemberLink> links, ElectionTimer timer, RaftTermGuard terms)
 {
     /// <summary>Returns as soon as there are enough votes, or no connected voter is left to respond.</summary>
-    /// <param name="request">The vote or pre-vote request.</param>
-    /// <param name="token">Ends the wait.</param>
-    /// <returns>Whether they are enough with this member's own, and the latest Raft term in a response.</returns>
-    public async Task<(bool AreEnough, long LatestTerm)> CollectAsync(RaftRequest.Vote request, CancellationToken token)
+    public async Task<VoteTally> CollectAsync(RaftRequest.Vote request, CancellationToken token)
     {
-        var (votes, latest) = (1, 0L);
+        var tally = new VoteTally(voters);
         var denied = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
         try
         {
@@ -24,18 +21,18 @@ internal sealed class VoteCollector(VoterSet voters, IReadOnlyCollection<MemberL
             await foreach (var completed in Task.WhenEach(responses).ConfigureAwait(false))
             {
                 var response = await completed.ConfigureAwait(false);
-                latest = Math.Max(latest, response.RaftTerm);
+                tally.Count(response);
                 if (response.Verdict == RaftVerdict.No)
                 {
                     denied.TrySetResult();
                 }
-                else if (++votes >= voters.Quorum)
+                else if (tally.IsWon)
                 {
-                    return (true, latest);
+                    break;
                 }
             }
 
-            return (false, latest);
+            return tally;
         }
         finally
         {

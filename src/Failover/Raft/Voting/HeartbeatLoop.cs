@@ -86,7 +86,8 @@ internal sealed class HeartbeatLoop : IAsyncDisposable
         var isDriverHung = _driver.IsHung() && _node.Log.IsCommitted;
         var isDiskHung = _disk.IsHung();
         var isUnreachable = !_isReachable() && _node.Log.IsCommitted;
-        if (isDriverHung || isDiskHung || isUnreachable || _node.Log.Progress is { } progress && _timer.IsQuorumLost(progress.TimeSinceQuorum))
+        var isQuorumLost = _node.Log.Progress is { } progress && _timer.Timeouts.IsQuorumLost(progress.TimeSinceQuorum);
+        if (isDriverHung || isDiskHung || isUnreachable || isQuorumLost)
         {
             if (_resignation.IsCompleted)
             {

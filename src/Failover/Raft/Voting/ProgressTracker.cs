@@ -2,72 +2,48 @@ using Failover.Sessions;
 
 namespace Failover.Raft;
 
-/// <summary>
-/// Tracks what followers have acknowledged during one leadership: their match indexes, and that they knew of no later Raft term. The
-/// majority's acknowledgements limit what may be committed, because DotNext 6.12 miscounts majorities of more than two
-/// (docs/design/raft.md). They also confirm that this member still leads (safety rule 2).
-/// </summary>
-/// <remarks>Thread-safe.</remarks>
+/// <summary>Runs one leadership's <see cref="ReplicationProgress"/> under a lock, and completes its waiters. Thread-safe.</summary>
 internal sealed class ProgressTracker(VoterSet voters, long raftTerm, TimeProvider time)
 {
     private readonly Lock _lock = new();
-    private readonly Dictionary<string, long> _stored = new(StringComparer.Ordinal);
-    private readonly Dictionary<string, long> _onResponse = new(StringComparer.Ordinal);
-    private readonly List<(long Since, TaskCompletionSource Proof)> _waiting = [];
-    private long _provedAt = time.GetTimestamp();
-    private long _proved;
-    private long _questions;
-    private long _wanted;
-    private long _allowed;
+    private readonly long _start = time.GetTimestamp();
+    private readonly ReplicationProgress _progress = new(voters, raftTerm, TimeSpan.Zero);
+    private readonly List<(long After, TaskCompletionSource Confirmation)> _waiting = [];
 
     public long RaftTerm => raftTerm;
 
     /// <summary>Cancelled when the leadership ends.</summary>
     public CancellationToken Ended { get; init; }
 
-    /// <summary>The highest index that DotNext has tried to commit.</summary>
-    public long RequestedCommitIndex
-    {
-        get
-        {
-            lock (_lock)
-            {
-                return _wanted;
-            }
-        }
-    }
+    public long RequestedCommitIndex => Locked(static progress => progress.RequestedCommitIndex);
 
     /// <summary>The time since a majority last confirmed that it knew of no later Raft term.</summary>
-    public TimeSpan TimeSinceQuorum => time.GetElapsedTime(Volatile.Read(ref _provedAt));
+    public TimeSpan TimeSinceQuorum => time.GetElapsedTime(_start) - Locked(static progress => progress.ConfirmedAt);
 
-    /// <summary>Returns an increasing sequence number for a request that is about to be sent.</summary>
-    public long NextRequest() => Interlocked.Increment(ref _questions);
+    public long NextRequest() => Locked(static progress => progress.NextRequest());
 
-    /// <summary>Returns a member's match index if that entry is from this Raft term; otherwise 0.</summary>
     public long MatchIndexOf(string member)
     {
-        lock (_lock)
-        {
-            return _stored.GetValueOrDefault(member);
-        }
+        using var scope = _lock.EnterScope();
+        return _progress.MatchIndexOf(member);
     }
 
-    /// <summary>Records that a member responded to a request without a later Raft term.</summary>
-    public void OnResponse(string member, long number)
+    public (long Number, RaftRequest.Append Request) NextHeartbeat(string member, long commitIndex)
     {
-        lock (_lock)
-        {
-            _onResponse[member] = Math.Max(number, _onResponse.GetValueOrDefault(member));
-            var proved = voters.ReachedByQuorum(other => _onResponse.GetValueOrDefault(other));
-            if (proved <= _proved)
-            {
-                return;
-            }
+        using var scope = _lock.EnterScope();
+        return (_progress.NextRequest(), _progress.HeartbeatFor(member, commitIndex));
+    }
 
-            _proved = proved;
-            Volatile.Write(ref _provedAt, time.GetTimestamp());
-            _waiting.RemoveAll(waiting => waiting.Since < proved && waiting.Proof.TrySetResult());
+    public bool OnResponse(string member, long request, RaftResponse response)
+    {
+        using var scope = _lock.EnterScope();
+        var isCurrent = _progress.OnResponse(member, request, response, time.GetElapsedTime(_start));
+        if (_waiting.Count > 0)
+        {
+            _waiting.RemoveAll(waiting => _progress.IsConfirmedAfter(waiting.After) && waiting.Confirmation.TrySetResult());
         }
+
+        return isCurrent;
     }
 
     /// <summary>Completes when a majority has responded to a request that was sent after this call.</summary>
@@ -79,36 +55,26 @@ internal sealed class ProgressTracker(VoterSet voters, long raftTerm, TimeProvid
         }
 
         var confirmation = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
-        lock (_lock)
-        {
-            _waiting.Add((Interlocked.Read(ref _questions), confirmation));
-            return confirmation.Task;
-        }
+        using var scope = _lock.EnterScope();
+        _waiting.Add((_progress.LastRequest, confirmation));
+        return confirmation.Task;
     }
 
-    /// <summary>Records a member's match index.</summary>
-    /// <param name="member">The member.</param>
-    /// <param name="lastIndex">An entry of this Raft term, or 0.</param>
-    /// <returns>Whether a commit that was held back can now advance.</returns>
-    public bool SetMatchIndex(string member, long lastIndex)
+    public bool SetMatchIndex(string member, long index)
     {
-        lock (_lock)
-        {
-            _stored[member] = lastIndex;
-            return Math.Min(_wanted, StoredByQuorum()) > _allowed;
-        }
+        using var scope = _lock.EnterScope();
+        return _progress.SetMatchIndex(member, index);
     }
 
-    /// <summary>Caps DotNext's commit index at what a majority has stored. The rest waits for <see cref="SetMatchIndex"/>.</summary>
-    public long LimitCommit(long wanted)
+    public long LimitCommit(long requested)
     {
-        lock (_lock)
-        {
-            _wanted = Math.Max(_wanted, wanted);
-            _allowed = Math.Max(_allowed, Math.Min(wanted, StoredByQuorum()));
-            return Math.Min(wanted, _allowed);
-        }
+        using var scope = _lock.EnterScope();
+        return _progress.LimitCommit(requested);
     }
 
-    private long StoredByQuorum() => voters.ReachedByQuorum(member => _stored.GetValueOrDefault(member));
+    private T Locked<T>(Func<ReplicationProgress, T> use)
+    {
+        using var scope = _lock.EnterScope();
+        return use(_progress);
+    }
 }

@@ -1,4 +1,4 @@
-using Failover.Configuration;
+using Failover.Sessions;
 
 namespace Failover.Raft;
 
@@ -10,7 +10,7 @@ namespace Failover.Raft;
 /// <remarks>
 /// Safety does not depend on these timeouts. <see cref="Tick"/> must be called by one thread at a time; reads are thread-safe.
 /// </remarks>
-internal sealed class ElectionBackoff(ConsensusSettings settings)
+internal sealed class ElectionBackoff(Timing timing)
 {
     /// <summary>Turns a 150 ms timeout into 1.2 s, which is then the time needed to detect a lost coordinator.</summary>
     public const int MaxFactor = 8;
@@ -37,21 +37,8 @@ internal sealed class ElectionBackoff(ConsensusSettings settings)
     /// <summary>The current timeout multiplier, a power of two.</summary>
     public int Factor => _factor;
 
-    /// <summary>Whether there has been no leader for so long that elections count as failing.</summary>
-    public bool IsLeaderlessTooLong(TimeSpan now) =>
-        now - _leaderlessSince >= settings.Timing.UpperElectionTimeout * (ThresholdInTimeouts * Factor);
-
-    /// <summary>Restarts the wait for a leader.</summary>
-    public void RestartWait(TimeSpan now) => _leaderlessSince = now;
-
-    /// <summary>Doubles the timeouts, because elections fail although a majority is reachable.</summary>
-    public void OnElectionsFail() => _factor = Math.Min(_factor * 2, MaxFactor);
-
-    /// <summary>Records whether there is a leader, and in which Raft term.</summary>
-    /// <param name="now">The time since an arbitrary fixed instant.</param>
-    /// <param name="raftTerm">The current Raft term.</param>
-    /// <param name="hasLeader">Whether a leader is known.</param>
-    public void Tick(TimeSpan now, long raftTerm, bool hasLeader)
+    /// <summary>Records whether there is a leader, and in which Raft term. Without one, whether this member could be elected.</summary>
+    public void Tick(TimeSpan now, long raftTerm, bool hasLeader, bool isElectable)
     {
         _leaderlessSince = hasLeader ? null : _leaderlessSince ?? now;
         if (_windowBegan is not { } window || now - window.At > Window * Factor)
@@ -60,7 +47,7 @@ internal sealed class ElectionBackoff(ConsensusSettings settings)
         }
         else if (raftTerm - window.RaftTerm >= TooManyTerms)
         {
-            OnElectionsFail();
+            DoubleTimeouts();
             _windowBegan = (now, raftTerm);
         }
 
@@ -73,5 +60,16 @@ internal sealed class ElectionBackoff(ConsensusSettings settings)
             _factor /= 2;
             _stableSince = (now, raftTerm);
         }
+
+        if (now - _leaderlessSince >= timing.UpperElectionTimeout * (ThresholdInTimeouts * Factor))
+        {
+            _leaderlessSince = now;
+            if (isElectable)
+            {
+                DoubleTimeouts();
+            }
+        }
     }
+
+    private void DoubleTimeouts() => _factor = Math.Min(_factor * 2, MaxFactor);
 }
