@@ -1,7 +1,6 @@
 namespace Failover.Raft;
 
 /// <summary>A Raft request, encoded as in protocol version 2.</summary>
-/// <param name="RaftTerm">The sender's Raft term.</param>
 internal abstract record RaftRequest(long RaftTerm)
 {
     private enum Kind : byte
@@ -50,7 +49,8 @@ internal abstract record RaftRequest(long RaftTerm)
             return (Kind)reader.ReadByte() switch
             {
                 Kind.Vote => new Vote(reader.ReadInt64(), reader.ReadInt64(), reader.ReadInt64(), !reader.ReadBoolean()),
-                Kind.Append => new Append(reader.ReadInt64(), reader.ReadInt64(), reader.ReadInt64(), reader.ReadInt64(), ReadEntries(reader)),
+                Kind.Append => new Append(
+                    reader.ReadInt64(), reader.ReadInt64(), reader.ReadInt64(), reader.ReadInt64(), ReadEntries(reader)),
                 Kind.Install => new Install(reader.ReadInt64(), reader.ReadBytes((int)(stream.Length - stream.Position))),
                 var kind => throw new InvalidDataException($"unknown Raft message kind {(byte)kind}"),
             };
@@ -87,19 +87,10 @@ internal abstract record RaftRequest(long RaftTerm)
         }
     }
 
-    /// <summary>Raft's RequestVote.</summary>
-    /// <param name="RaftTerm">The Raft term in which the candidate wants to lead.</param>
-    /// <param name="LastIndex">The index of its last log entry.</param>
-    /// <param name="LastTerm">The Raft term of that entry.</param>
-    /// <param name="IsPreVote">True for a pre-vote, which changes nothing at the voter.</param>
+    /// <summary>Raft's RequestVote, for the Raft term in which the candidate wants to lead.</summary>
     public sealed record Vote(long RaftTerm, long LastIndex, long LastTerm, bool IsPreVote) : RaftRequest(RaftTerm);
 
-    /// <summary>Raft's AppendEntries.</summary>
-    /// <param name="RaftTerm">The leader's Raft term.</param>
-    /// <param name="PrecedingIndex">The index of the entry that precedes the new ones.</param>
-    /// <param name="PrecedingTerm">The Raft term of that entry.</param>
-    /// <param name="CommitIndex">The leader's commit index.</param>
-    /// <param name="Entries">The new entries; empty in a heartbeat.</param>
+    /// <summary>Raft's AppendEntries. A heartbeat has no entries.</summary>
     public sealed record Append(
         long RaftTerm,
         long PrecedingIndex,
@@ -127,7 +118,5 @@ internal abstract record RaftRequest(long RaftTerm)
     }
 
     /// <summary>Raft's InstallSnapshot, sent when the leader no longer has the entries that a follower lacks.</summary>
-    /// <param name="RaftTerm">The leader's Raft term.</param>
-    /// <param name="Snapshot">The content of the snapshot file.</param>
     public sealed record Install(long RaftTerm, ReadOnlyMemory<byte> Snapshot) : RaftRequest(RaftTerm);
 }

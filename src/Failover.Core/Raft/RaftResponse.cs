@@ -1,11 +1,10 @@
 namespace Failover.Raft;
 
 /// <summary>The response to a Raft request. The verdict's numeric values are part of the wire format.</summary>
-/// <param name="RaftTerm">
-/// The responder's highest known Raft term. Only a candidate can receive one that is lower than its request's.
-/// </param>
-/// <param name="Verdict">The result.</param>
-/// <param name="LastIndex">The responder's last entry, if its log did not match the leader's expectation.</param>
+/// <remarks>
+/// Only a candidate can receive a Raft term that is lower than its request's. <c>LastIndex</c> is the responder's last entry, if its log
+/// did not match.
+/// </remarks>
 internal readonly record struct RaftResponse(long RaftTerm, RaftVerdict Verdict, long LastIndex = 0);
 
 /// <summary>The result of a Raft request.</summary>

@@ -1,6 +1,4 @@
 namespace Failover.Raft;
 
-/// <summary>A log entry as it is sent to another member.</summary>
-/// <param name="Term">The Raft term in which it was proposed.</param>
-/// <param name="Content">Its stored content.</param>
+/// <summary>A log entry as it is sent to another member, with the Raft term in which it was proposed.</summary>
 internal readonly record struct SentEntry(long Term, ReadOnlyMemory<byte> Content);

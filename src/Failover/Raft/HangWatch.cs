@@ -1,12 +1,9 @@
 namespace Failover.Raft;
 
 /// <summary>
-/// Detects that the driver's oldest input, or a disk write, has been pending for too long (docs/design/raft.md). Not thread-safe.
+/// Detects that the driver's oldest input, or a disk write, has been pending for too long (docs/design/raft.md).
+/// <c>busySince</c> returns null while idle, and <c>interval</c> is the time between checks. Not thread-safe.
 /// </summary>
-/// <param name="busySince">Returns when the current operation began, or null while idle.</param>
-/// <param name="limit">Returns the timeout.</param>
-/// <param name="interval">The interval between checks.</param>
-/// <param name="time">Measures the time between checks.</param>
 internal sealed class HangWatch(Func<TimeSpan?> busySince, Func<TimeSpan> limit, TimeSpan interval, TimeProvider time)
 {
     private readonly TimeSpan _maxStep = 2 * interval;

@@ -1,6 +1,4 @@
 namespace Failover.Raft;
 
-/// <summary>One Raft leadership of this member.</summary>
-/// <param name="RaftTerm">The Raft term of this leadership.</param>
-/// <param name="Ended">Cancelled when it ends.</param>
+/// <summary>One Raft leadership of this member, with a token that is cancelled when it ends.</summary>
 internal sealed record RaftLeadership(long RaftTerm, CancellationToken Ended);

@@ -3,11 +3,6 @@ using Failover.Sessions;
 namespace Failover.Raft;
 
 /// <summary>Runs this member's campaigns: waits for its turn, collects the votes, and settles a tie with another candidate.</summary>
-/// <param name="node">This member.</param>
-/// <param name="voters">The voters.</param>
-/// <param name="timer">Schedules the campaigns.</param>
-/// <param name="votes">Sends the vote requests.</param>
-/// <param name="time">Bounds the wait of a rival's request.</param>
 internal sealed class Candidacy(RaftNode node, VoterSet voters, ElectionTimer timer, VoteCollector votes, TimeProvider time)
 {
     /// <summary>

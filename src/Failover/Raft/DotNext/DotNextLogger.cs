@@ -4,10 +4,6 @@ using Microsoft.Extensions.Logging;
 namespace Failover.Raft;
 
 /// <summary>Forwards DotNext's warnings and errors as events 3100 and 3101, except those that it logs in normal operation.</summary>
-/// <param name="logger">Receives them.</param>
-/// <param name="isLeading">Whether this member is the Raft leader.</param>
-/// <param name="time">Limits repetitions.</param>
-/// <param name="stopping">Cancelled when the node shuts down, which makes its pending work fail.</param>
 internal sealed class DotNextLogger(ILogger logger, Func<bool> isLeading, TimeProvider time, CancellationToken stopping) : ILogger
 {
     /// <summary>Replication to a member threw. That is expected of a request that outlives its leadership.</summary>

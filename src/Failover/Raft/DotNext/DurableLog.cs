@@ -372,7 +372,6 @@ internal sealed class DurableLog : WriteAheadLog, IPersistentState
             return;
         }
 
-        // During a planned stop, the entry that promotes this member is its first sign of the failover.
         var fresh = batch[known..];
         startIndex += known;
         Failpoints.Reach(Failpoint.EntriesReceived);

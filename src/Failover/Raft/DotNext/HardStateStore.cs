@@ -5,8 +5,8 @@ using Failover.Storage;
 namespace Failover.Raft;
 
 /// <summary>
-/// This member's Raft term and vote. DotNext changes them in memory. <see cref="PersistAsync"/> persists all changes with one flush before any
-/// message is sent and before an entry counts as durable (safety rule 10).
+/// This member's Raft term and vote. DotNext changes them in memory. <see cref="PersistAsync"/> persists all changes with one flush before
+/// any message is sent and before an entry counts as durable (safety rule 10).
 /// </summary>
 /// <remarks>
 /// The copies for earlier releases and the storage epoch (docs/design/storage.md) are written in the background. A copy that a crash
@@ -22,8 +22,6 @@ internal sealed class HardStateStore : IAsyncDisposable
     private volatile State _persisted;
     private Task _copying = Task.CompletedTask;
 
-    /// <param name="directory">Stores the Raft term and vote.</param>
-    /// <param name="fail">Receives write failures, after which nothing may be sent.</param>
     public HardStateStore(DataDirectory directory, Action<Exception> fail)
     {
         _directory = directory;
@@ -62,7 +60,8 @@ internal sealed class HardStateStore : IAsyncDisposable
 
     /// <summary>Persists the current Raft term and vote.</summary>
     /// <exception cref="IOException">The write failed; nothing more may be sent.</exception>
-    public ValueTask PersistAsync(CancellationToken token) => IsPersisted ? ValueTask.CompletedTask : new ValueTask(WriteChangedAsync(token));
+    public ValueTask PersistAsync(CancellationToken token) =>
+        IsPersisted ? ValueTask.CompletedTask : new ValueTask(WriteChangedAsync(token));
 
     /// <summary>Completes the copies for earlier releases. DotNext's log must be closed first.</summary>
     public async ValueTask DisposeAsync()

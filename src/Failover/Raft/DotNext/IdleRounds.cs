@@ -5,8 +5,6 @@ namespace Failover.Raft;
 /// timeouts, which is 10 ms here, but only after the previous one has ended. So an idle round is held until the next is requested.
 /// </summary>
 /// <remarks>Thread-safe.</remarks>
-/// <param name="isIdle">Whether everything is committed and no follower is waiting for entries.</param>
-/// <param name="time">Limits how long a round is held.</param>
 internal sealed class IdleRounds(Func<bool> isIdle, TimeProvider time)
 {
     /// <summary>The interval of rounds in an idle cluster.</summary>
@@ -14,6 +12,7 @@ internal sealed class IdleRounds(Func<bool> isIdle, TimeProvider time)
 
     private TaskCompletionSource _released = NewSignal();
 
+    /// <summary>Whether everything is committed and no follower is waiting for entries.</summary>
     public bool IsIdle => isIdle();
 
     /// <summary>Ends the round that is being held.</summary>

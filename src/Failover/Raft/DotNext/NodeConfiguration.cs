@@ -3,7 +3,6 @@ using DotNext.Net.Cluster.Consensus.Raft;
 namespace Failover.Raft;
 
 /// <summary>The settings of DotNext's timer, which does not decide when this member campaigns: see <see cref="RaftNode"/>.</summary>
-/// <param name="voters">The number of voters.</param>
 internal sealed class NodeConfiguration(int voters) : IClusterMemberConfiguration
 {
     /// <summary>

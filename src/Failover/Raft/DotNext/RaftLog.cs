@@ -26,14 +26,6 @@ internal sealed class RaftLog : IReplicatedLog
     private OpenLog? _log;
     private volatile Member? _member;
 
-    /// <param name="settings">The cluster settings.</param>
-    /// <param name="machine">The state machine to which entries are applied.</param>
-    /// <param name="observer">Is notified of coordinator changes and failures.</param>
-    /// <param name="port">Opens and accepts Raft channels.</param>
-    /// <param name="probe">Performs a handshake with the named member, without throwing on failure.</param>
-    /// <param name="epochs">Receives the data directory once it is open.</param>
-    /// <param name="logger">The logger.</param>
-    /// <param name="time">The clock for all timeouts.</param>
     public RaftLog(
         ConsensusSettings settings,
         IReplicatedStateMachine machine,

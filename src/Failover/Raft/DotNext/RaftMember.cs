@@ -9,11 +9,6 @@ using Microsoft.Extensions.Logging;
 namespace Failover.Raft;
 
 /// <summary>DotNext's proxy for a voter, which sends its requests over our transport.</summary>
-/// <param name="name">The voter's name.</param>
-/// <param name="address">Its address, used only in DotNext's messages.</param>
-/// <param name="node">The local node.</param>
-/// <param name="link">The channel to the voter; null for the local member.</param>
-/// <param name="logger">Receives event 3102.</param>
 internal sealed class RaftMember(string name, EndPoint address, RaftNode node, MemberLink? link, ILogger logger)
     : IRaftClusterMember, IDisposable
 {
@@ -136,7 +131,9 @@ internal sealed class RaftMember(string name, EndPoint address, RaftNode node, M
     {
         var progress = ProgressIn(term);
         return SendOrSkipAsync(
-            () => InstallAsync(progress, (StoredSnapshot)snapshot, token), new() { Term = term, Value = HeartbeatResult.Replicated }, token);
+            () => InstallAsync(progress, (StoredSnapshot)snapshot, token),
+            new() { Term = term, Value = HeartbeatResult.Replicated },
+            token);
     }
 
     private void OnHeartbeatResponse(ProgressTracker progress, long number, RaftResponse response)

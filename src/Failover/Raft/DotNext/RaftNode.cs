@@ -21,14 +21,6 @@ internal sealed class RaftNode : RaftCluster<RaftMember>
     private readonly Dictionary<string, RaftMember> _members = new(StringComparer.Ordinal);
     private readonly TimeProvider _time;
 
-    /// <param name="voters">The voters.</param>
-    /// <param name="links">The channels to the other voters.</param>
-    /// <param name="timer">Schedules the campaigns.</param>
-    /// <param name="terms">Rejects Raft terms that are far ahead.</param>
-    /// <param name="failure">Stops all messages after a fatal error.</param>
-    /// <param name="mayCampaign">See <see cref="MayCampaign"/>.</param>
-    /// <param name="logger">Receives DotNext's warnings and errors.</param>
-    /// <param name="time">Measures the time since a majority last responded.</param>
     public RaftNode(
         VoterSet voters,
         IReadOnlyCollection<MemberLink> links,

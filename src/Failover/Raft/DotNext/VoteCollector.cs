@@ -4,10 +4,6 @@ using Failover.Storage;
 namespace Failover.Raft;
 
 /// <summary>Requests the votes of the other voters.</summary>
-/// <param name="voters">Defines the majority.</param>
-/// <param name="links">The channels to the other voters.</param>
-/// <param name="timer">Supplies the timeout of a vote.</param>
-/// <param name="terms">Rejects Raft terms that are far ahead.</param>
 internal sealed class VoteCollector(VoterSet voters, IReadOnlyCollection<MemberLink> links, ElectionTimer timer, RaftTermGuard terms)
 {
     /// <summary>Returns as soon as there are enough votes, or no connected voter is left to respond.</summary>

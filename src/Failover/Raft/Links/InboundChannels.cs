@@ -4,8 +4,6 @@ namespace Failover.Raft;
 /// Counts the Raft channels that other voters have opened to this one. Every running voter keeps one open, so having none while this
 /// member's own channels work means that its recorded address does not lead to it. Thread-safe.
 /// </summary>
-/// <param name="links">This member's channels to the other voters.</param>
-/// <param name="time">Measures for how long there has been none.</param>
 internal sealed class InboundChannels(IReadOnlyCollection<MemberLink> links, TimeProvider time)
 {
     private long _closedAt = time.GetTimestamp();

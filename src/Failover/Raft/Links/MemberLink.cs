@@ -36,11 +36,6 @@ internal sealed class MemberLink : IAsyncDisposable
     private long _openedAt;
     private long _lastNumber;
 
-    /// <param name="member">The peer's name.</param>
-    /// <param name="port">Opens channels.</param>
-    /// <param name="settings">Supplies the initial connect timeout.</param>
-    /// <param name="responseTimeout">Returns the response timeout, excluding the round trip.</param>
-    /// <param name="time">The clock for all timeouts.</param>
     public MemberLink(string member, IRaftPort port, ConsensusSettings settings, Func<TimeSpan> responseTimeout, TimeProvider time)
     {
         Member = member;
@@ -70,12 +65,10 @@ internal sealed class MemberLink : IAsyncDisposable
     /// <summary>Whether a request is pending and the peer has sent nothing for too long.</summary>
     private bool IsSilent => Volatile.Read(ref _waitingSince) is not 0 and var since && _time.GetElapsedTime(since) > Limit;
 
-    /// <summary>Sends a request and waits for the response.</summary>
-    /// <param name="request">The request.</param>
-    /// <param name="limit">
-    /// The timeout, excluding the round trip; null to wait while the peer is responsive, up to the snapshot timeout.
-    /// </param>
-    /// <param name="token">Cancels the wait.</param>
+    /// <summary>
+    /// Sends a request and waits for the response. The limit excludes the round trip; null waits while the peer is responsive, up to the
+    /// snapshot timeout.
+    /// </summary>
     /// <exception cref="IOException">The peer is not connected, or the channel closed.</exception>
     /// <exception cref="TimeoutException">The peer did not respond in time.</exception>
     public async Task<RaftResponse> SendAsync(RaftRequest request, TimeSpan? limit, CancellationToken token)

@@ -52,7 +52,8 @@ internal sealed class RaftServer : IAsyncDisposable
     private void Track(Task work)
     {
         _work[work] = true;
-        _ = work.ContinueWith(done => _work.TryRemove(done, out _), CancellationToken.None, TaskContinuationOptions.ExecuteSynchronously, TaskScheduler.Default);
+        _ = work.ContinueWith(
+            done => _work.TryRemove(done, out _), CancellationToken.None, TaskContinuationOptions.ExecuteSynchronously, TaskScheduler.Default);
     }
 
     private async Task ServeAsync(IFrameChannel channel)

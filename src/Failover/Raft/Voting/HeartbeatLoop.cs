@@ -26,14 +26,6 @@ internal sealed class HeartbeatLoop : IAsyncDisposable
     private volatile bool _isClosing;
 
     /// <summary>Starts the thread.</summary>
-    /// <param name="node">The local Raft node.</param>
-    /// <param name="timer">Schedules the campaigns.</param>
-    /// <param name="settings">Supplies the heartbeat interval.</param>
-    /// <param name="failure">Stops heartbeats and campaigns after a fatal error.</param>
-    /// <param name="driver">Detects a hung driver.</param>
-    /// <param name="disk">Detects a hung disk.</param>
-    /// <param name="isReachable">Returns whether peers can open channels to this member.</param>
-    /// <param name="logger">Receives events 4010 and 4014.</param>
     public HeartbeatLoop(
         RaftNode node,
         ElectionTimer timer,
