@@ -290,7 +290,9 @@ internal sealed class DurableLog : WriteAheadLog, IPersistentState
         using var turn = await _appendTurn.AcquireAsync(CancellationToken.None).ConfigureAwait(false);
         if (!_isClosing && _progress == progress)
         {
-            await ((IAuditTrail)this).CommitAsync(progress.RequestedCommitIndex, CancellationToken.None).ConfigureAwait(false);
+            // Limited here, because another leader's request may clear the field before the commit reads it.
+            await ((IAuditTrail)this).CommitAsync(progress.LimitCommit(progress.RequestedCommitIndex), CancellationToken.None)
+                .ConfigureAwait(false);
         }
     }
 
