@@ -251,6 +251,13 @@ internal sealed class DurableLog : WriteAheadLog, IPersistentState
 
         await _flusher.EnsureDurableAsync(endIndex).ConfigureAwait(false);
         using var turn = await _flusher.TakeTurnAsync(token).ConfigureAwait(false);
+        if (endIndex > _flusher.DurableIndex)
+        {
+            var error = new InvalidOperationException($"Entry {endIndex} must not be committed: the log ends at {_flusher.DurableIndex}.");
+            _fail(error);
+            throw error;
+        }
+
         Failpoints.Reach(Failpoint.Committing);
         var committed = await CommitAsync(endIndex, token).ConfigureAwait(false);
         Failpoints.Reach(Failpoint.Committed);

@@ -45,11 +45,11 @@ internal sealed class HardStateStore : IAsyncDisposable
     public bool HasVotedFor(in ClusterMemberId member) => _state.Vote == member;
 
     /// <summary>DotNext calls this and the other mutators under its own lock.</summary>
-    public long Increment(ClusterMemberId vote) => (_state = new State(_state.RaftTerm + 1, vote)).RaftTerm;
+    public long Increment(ClusterMemberId vote) => Change(new State(_state.RaftTerm + 1, vote)).RaftTerm;
 
-    public void Raise(long raftTerm, bool forgetVote) => _state = new State(raftTerm, forgetVote ? null : _state.Vote);
+    public void Raise(long raftTerm, bool forgetVote) => Change(new State(raftTerm, forgetVote ? null : _state.Vote));
 
-    public void Vote(ClusterMemberId member) => _state = _state with { Vote = member };
+    public void Vote(ClusterMemberId member) => Change(_state with { Vote = member });
 
     /// <summary>Measures the disk's flush time, which the first vote's timeout depends on.</summary>
     public async ValueTask MeasureAsync()
@@ -70,6 +70,19 @@ internal sealed class HardStateStore : IAsyncDisposable
         _directory.CopyHardState(_persisted.ToHardState());
         _file.Dispose();
         _turn.Dispose();
+    }
+
+    /// <summary>Enforces that the Raft term never decreases, and that a vote is final within its Raft term.</summary>
+    private State Change(State next)
+    {
+        if (next.RaftTerm < RaftTerm || (next.RaftTerm == RaftTerm && _state.Vote is { } vote && next.Vote != vote))
+        {
+            var error = new InvalidOperationException($"The Raft term and vote must not change from {_state} to {next}.");
+            _fail(error);
+            throw error;
+        }
+
+        return _state = next;
     }
 
     private async Task WriteChangedAsync(CancellationToken token)

@@ -62,8 +62,10 @@ internal sealed class LogFlusher(
     }
 
     /// <summary>Rolls the progress record back to before an entry that is about to be replaced. Requires the flush lock.</summary>
+    /// <exception cref="ArgumentOutOfRangeException">The entry is committed.</exception>
     public void Withdraw(long index)
     {
+        ArgumentOutOfRangeException.ThrowIfLessThanOrEqual(index, log.LastCommittedEntryIndex);
         if (DurableIndex >= index)
         {
             Record(index - 1);
