@@ -12,20 +12,17 @@ internal interface IReplicatedLog : IAsyncDisposable
     /// <summary>The highest Raft term that this member knows; 0 before it starts.</summary>
     long RaftTerm { get; }
 
-    /// <summary>Appends an entry, and completes when it is committed and applied to this member's state machine.</summary>
-    /// <param name="entry">The entry, at most 4 MiB.</param>
-    /// <param name="raftTerm">The Raft term in which this member leads; the entry is appended in no other.</param>
-    /// <param name="cancellationToken">Ends the wait; the entry may still be committed.</param>
-    /// <returns>The entry's index.</returns>
+    /// <summary>
+    /// Appends an entry of at most 4 MiB, and returns its index when it is committed and applied to this member's state machine. After a
+    /// cancellation, the entry may still be committed.
+    /// </summary>
     /// <exception cref="NotCoordinatorException">
     /// This member does not lead in that Raft term, or no longer does. The entry may still be committed.
     /// </exception>
     Task<long> ProposeAsync(ReadOnlyMemory<byte> entry, long raftTerm, CancellationToken cancellationToken);
 
     /// <summary>Confirms with a majority that this member was the leader in the Raft term at some instant after the call.</summary>
-    /// <param name="raftTerm">The Raft term.</param>
-    /// <param name="isUrgent">Whether to send a heartbeat immediately instead of waiting for the next one.</param>
-    /// <param name="cancellationToken">Cancels the wait.</param>
+    /// <remarks>An urgent call sends a heartbeat immediately instead of waiting for the next one.</remarks>
     /// <returns>False if the leadership could not be confirmed, for any reason.</returns>
     Task<bool> ConfirmLeadershipAsync(long raftTerm, bool isUrgent, CancellationToken cancellationToken);
 

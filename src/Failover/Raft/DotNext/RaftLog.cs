@@ -124,8 +124,7 @@ internal sealed class RaftLog : IReplicatedLog
         _ = storage.FlushInBackgroundAsync(appended);
         await using var registration = leadership.Ended.UnsafeRegister(
             static pending => ((PendingProposal)pending!).Abandon("The leadership ended before the entry was committed."),
-            proposal)
-        .ConfigureAwait(false);
+            proposal).ConfigureAwait(false);
         return await proposal.Applied.WaitAsync(cancellationToken).ConfigureAwait(false);
     }
 
@@ -228,6 +227,7 @@ internal sealed class RaftLog : IReplicatedLog
         var driver = Watch(() => _observer.BusySince);
         var heartbeats = Add(
             new HeartbeatLoop(node, timer, _settings, _failure, driver, Watch(() => storage.WritingSince), IsReachable, _logger));
+        heartbeats.Start();
 
         // Set before the node starts, because the observer may call back as soon as this member leads.
         _member = new Member(node, leadership, timer, heartbeats);

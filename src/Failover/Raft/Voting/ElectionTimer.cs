@@ -15,57 +15,40 @@ internal sealed class ElectionTimer(Timing timing, ElectionBackoff backoff, Func
 
     public TimeSpan VoteTimeout => Timeouts.Vote(IsLeaderGone);
 
-    public bool HasLiveLeader => Read(Timeouts, static (schedule, timeouts, now) => schedule.HasLiveLeader(now, timeouts));
+    public bool HasLiveLeader => Locked(Timeouts, static (schedule, timeouts, now) => schedule.HasLiveLeader(now, timeouts));
 
-    public TimeSpan UntilCampaign => Read(Timeouts, static (schedule, timeouts, now) => schedule.UntilCampaign(now, timeouts));
+    public TimeSpan UntilCampaign => Locked(Timeouts, static (schedule, timeouts, now) => schedule.UntilCampaign(now, timeouts));
 
-    public bool IsLeaderGone => Read(0, static (schedule, _, _) => schedule.IsLeaderGone);
+    public bool IsLeaderGone => Locked(0, static (schedule, _, _) => schedule.IsLeaderGone);
 
-    public long Version => Read(0, static (schedule, _, _) => schedule.Version);
+    public long Version => Locked(0, static (schedule, _, _) => schedule.Version);
 
     private TimeSpan Now => time.GetElapsedTime(_start);
 
-    public bool Replaces(long raftTerm) => Read(raftTerm, static (schedule, term, now) => schedule.Replaces(term, now));
+    public bool Replaces(long raftTerm) => Locked(raftTerm, static (schedule, term, now) => schedule.Replaces(term, now));
 
-    public bool OnLeaderMessage(long raftTerm)
+    public bool OnLeaderMessage(long raftTerm) => Locked(raftTerm, static (schedule, term, now) => schedule.OnLeaderMessage(term, now));
+
+    public void OnElected() => Update(static (schedule, now) => schedule.OnElected(now));
+
+    public void OnVoted() => Update(static (schedule, now) => schedule.OnVoted(now));
+
+    public void OnResigned() => Update(static (schedule, now) => schedule.OnResigned(now));
+
+    public void OnCampaignEnded(long version) => Update((schedule, now) => schedule.OnCampaignEnded(version, now));
+
+    public bool OnLeaderLost(long raftTerm, int rank) => Locked(0, (schedule, _, now) => schedule.OnLeaderLost(raftTerm, rank, now));
+
+    private void Update(Action<ElectionSchedule, TimeSpan> update)
     {
         using var scope = _lock.EnterScope();
-        return _schedule.OnLeaderMessage(raftTerm, Now);
+        update(_schedule, Now);
     }
 
-    public bool OnLeaderLost(long raftTerm, int rank)
+    /// <summary>Takes the argument separately, so that the calls for each heartbeat allocate no closure.</summary>
+    private TResult Locked<TArgument, TResult>(TArgument argument, Func<ElectionSchedule, TArgument, TimeSpan, TResult> use)
     {
         using var scope = _lock.EnterScope();
-        return _schedule.OnLeaderLost(raftTerm, rank, Now);
-    }
-
-    public void OnElected()
-    {
-        using var scope = _lock.EnterScope();
-        _schedule.OnElected(Now);
-    }
-
-    public void OnVoted()
-    {
-        using var scope = _lock.EnterScope();
-        _schedule.OnVoted(Now);
-    }
-
-    public void OnResigned()
-    {
-        using var scope = _lock.EnterScope();
-        _schedule.OnResigned(Now);
-    }
-
-    public void OnCampaignEnded(long version)
-    {
-        using var scope = _lock.EnterScope();
-        _schedule.OnCampaignEnded(version, Now);
-    }
-
-    private TResult Read<TArgument, TResult>(TArgument argument, Func<ElectionSchedule, TArgument, TimeSpan, TResult> read)
-    {
-        using var scope = _lock.EnterScope();
-        return read(_schedule, argument, Now);
+        return use(_schedule, argument, Now);
     }
 }

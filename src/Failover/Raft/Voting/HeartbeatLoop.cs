@@ -9,42 +9,25 @@ namespace Failover.Raft;
 /// thread, so that neither thread pool starvation nor a slow driver makes a coordinator appear lost. It resigns if the driver or the disk
 /// hangs, or if no majority responds (docs/design/raft.md).
 /// </summary>
-internal sealed class HeartbeatLoop : IAsyncDisposable
+internal sealed class HeartbeatLoop(
+    RaftNode node,
+    ElectionTimer timer,
+    ConsensusSettings settings,
+    FatalError failure,
+    HangWatch driver,
+    HangWatch disk,
+    Func<bool> isReachable,
+    ILogger logger) : IAsyncDisposable
 {
-    private readonly RaftNode _node;
-    private readonly ElectionTimer _timer;
-    private readonly ConsensusSettings _settings;
-    private readonly FatalError _failure;
-    private readonly HangWatch _driver;
-    private readonly HangWatch _disk;
-    private readonly Func<bool> _isReachable;
-    private readonly ILogger _logger;
     private readonly AutoResetEvent _wake = new(initialState: false);
-    private readonly Thread _thread;
+    private Thread? _thread;
     private Task _resignation = Task.CompletedTask;
     private Task _report = Task.CompletedTask;
     private volatile bool _isClosing;
 
-    /// <summary>Starts the thread.</summary>
-    public HeartbeatLoop(
-        RaftNode node,
-        ElectionTimer timer,
-        ConsensusSettings settings,
-        FatalError failure,
-        HangWatch driver,
-        HangWatch disk,
-        Func<bool> isReachable,
-        ILogger logger)
+    public void Start()
     {
-        _node = node;
-        _timer = timer;
-        _settings = settings;
-        _failure = failure;
-        _driver = driver;
-        _disk = disk;
-        _isReachable = isReachable;
-        _logger = logger;
-        _node.StateChanged += Wake;
+        node.StateChanged += Wake;
         _thread = new Thread(Run) { IsBackground = true, Name = "Failover heartbeats", Priority = ThreadPriority.AboveNormal };
         _thread.Start();
     }
@@ -54,10 +37,10 @@ internal sealed class HeartbeatLoop : IAsyncDisposable
 
     public async ValueTask DisposeAsync()
     {
-        _node.StateChanged -= Wake;
+        node.StateChanged -= Wake;
         _isClosing = true;
         _wake.Set();
-        await Task.Run(_thread.Join).ConfigureAwait(false);
+        await Task.Run(_thread!.Join).ConfigureAwait(false);
 
         // The event is not disposed: a late message may still set it.
     }
@@ -66,7 +49,7 @@ internal sealed class HeartbeatLoop : IAsyncDisposable
     {
         while (!_isClosing)
         {
-            var wait = _failure.HasOccurred || _settings.Members.Count == 1 ? Timeout.InfiniteTimeSpan : _node.Leads ? Lead() : Follow();
+            var wait = failure.HasOccurred || settings.Members.Count == 1 ? Timeout.InfiniteTimeSpan : node.Leads ? Lead() : Follow();
             _wake.WaitOne(wait == Timeout.InfiniteTimeSpan ? Timeout.Infinite : (int)Math.Ceiling(wait.TotalMilliseconds));
         }
     }
@@ -75,49 +58,49 @@ internal sealed class HeartbeatLoop : IAsyncDisposable
     private TimeSpan Lead()
     {
         // Replicate all entries before resigning. Otherwise only this member could be elected.
-        var isDriverHung = _driver.IsHung() && _node.Log.IsCommitted;
-        var isDiskHung = _disk.IsHung();
-        var isUnreachable = !_isReachable() && _node.Log.IsCommitted;
-        var isQuorumLost = _node.Log.Progress is { } progress && _timer.Timeouts.IsQuorumLost(progress.TimeSinceQuorum);
+        var isDriverHung = driver.IsHung() && node.Log.IsCommitted;
+        var isDiskHung = disk.IsHung();
+        var isUnreachable = !isReachable() && node.Log.IsCommitted;
+        var isQuorumLost = node.Log.Progress is { } progress && timer.Timeouts.IsQuorumLost(progress.TimeSinceQuorum);
         if (isDriverHung || isDiskHung || isUnreachable || isQuorumLost)
         {
             if (_resignation.IsCompleted)
             {
-                _resignation = ResignAsync(isDriverHung ? _driver.BusyFor : null, isDiskHung ? _disk.BusyFor : null);
+                _resignation = ResignAsync(isDriverHung ? driver.BusyFor : null, isDiskHung ? disk.BusyFor : null);
             }
         }
         else
         {
-            _node.SendHeartbeats();
+            node.SendHeartbeats();
         }
 
-        return _settings.Timing.HeartbeatInterval;
+        return settings.Timing.HeartbeatInterval;
     }
 
     /// <returns>The maximum delay until the next check.</returns>
     private TimeSpan Follow()
     {
-        var left = _timer.UntilCampaign;
+        var left = timer.UntilCampaign;
         if (left > TimeSpan.Zero)
         {
             return left;
         }
 
         // A member with a blocked driver lets the others campaign first, and campaigns only if none of them is elected.
-        var haveOthersCampaigned = left < -(_settings.Timing.LowerElectionTimeout + _settings.Timing.UpperElectionTimeout);
-        if (!_disk.IsHung() && (!_driver.IsHung() || haveOthersCampaigned))
+        var haveOthersCampaigned = left < -(settings.Timing.LowerElectionTimeout + settings.Timing.UpperElectionTimeout);
+        if (!disk.IsHung() && (!driver.IsHung() || haveOthersCampaigned))
         {
-            _node.Campaign();
+            node.Campaign();
         }
 
-        return _settings.Timing.HeartbeatInterval;
+        return settings.Timing.HeartbeatInterval;
     }
 
     private async Task ResignAsync(TimeSpan? driverBusyFor, TimeSpan? diskBusyFor)
     {
         try
         {
-            var hasResigned = await Task.Run(async () => await _node.ResignLocallyAsync(CancellationToken.None).ConfigureAwait(false))
+            var hasResigned = await Task.Run(async () => await node.ResignLocallyAsync(CancellationToken.None).ConfigureAwait(false))
                 .ConfigureAwait(false);
             if (hasResigned && _report.IsCompleted)
             {
@@ -133,13 +116,13 @@ internal sealed class HeartbeatLoop : IAsyncDisposable
 
     private void Report(TimeSpan? driverBusyFor, TimeSpan? diskBusyFor)
     {
-        if (driverBusyFor is { } driver)
+        if (driverBusyFor is { } driverTime)
         {
-            _logger.GaveUpHung(driver);
+            logger.GaveUpHung(driverTime);
         }
-        else if (diskBusyFor is { } disk)
+        else if (diskBusyFor is { } diskTime)
         {
-            _logger.GaveUpOnDisk(_settings.DataDirectory, disk);
+            logger.GaveUpOnDisk(settings.DataDirectory, diskTime);
         }
     }
 }
