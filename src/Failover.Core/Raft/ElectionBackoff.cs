@@ -7,9 +7,7 @@ namespace Failover.Raft;
 /// never elect a coordinator or depose each one immediately. All timeouts therefore double when elections fail or repeat although a
 /// majority is reachable, and halve step by step while the coordinator is stable.
 /// </summary>
-/// <remarks>
-/// Safety does not depend on these timeouts. <see cref="Tick"/> must be called by one thread at a time; reads are thread-safe.
-/// </remarks>
+/// <remarks>Safety does not depend on these timeouts. Only <see cref="Factor"/> is thread-safe.</remarks>
 internal sealed class ElectionBackoff(Timing timing)
 {
     /// <summary>Turns a 150 ms timeout into 1.2 s, which is then the time needed to detect a lost coordinator.</summary>
@@ -29,9 +27,7 @@ internal sealed class ElectionBackoff(Timing timing)
     /// <summary>The period over which new Raft terms are counted, before scaling.</summary>
     public static TimeSpan Window { get; } = TimeSpan.FromSeconds(5);
 
-    /// <summary>
-    /// How long a coordinator must be stable before the timeouts are halved. Long, to avoid provoking the next burst of elections.
-    /// </summary>
+    /// <summary>How long a coordinator must be stable before the timeouts are halved. Long, to avoid another burst of elections.</summary>
     public static TimeSpan StablePeriod { get; } = TimeSpan.FromSeconds(20);
 
     /// <summary>The current timeout multiplier, a power of two.</summary>

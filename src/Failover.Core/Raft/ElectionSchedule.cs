@@ -9,9 +9,7 @@ namespace Failover.Raft;
 /// </remarks>
 internal sealed class ElectionSchedule(Timing timing, TimeSpan start, Func<double> random)
 {
-    /// <summary>
-    /// Members campaign at intervals of this fraction of an election timeout, which usually suffices to elect the previous one.
-    /// </summary>
+    /// <summary>Members campaign this fraction of an election timeout apart, which usually suffices to elect the previous one.</summary>
     private const int TurnsPerTimeout = 6;
 
     private TimeSpan? _leaderMessageAt;

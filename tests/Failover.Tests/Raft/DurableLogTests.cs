@@ -252,6 +252,31 @@ public sealed class DurableLogTests : IAsyncDisposable
         Assert.Null(_failure);
     }
 
+    [Theory]
+    [InlineData("an earlier term")]
+    [InlineData("a second vote")]
+    [InlineData("a forgotten vote")]
+    [InlineData("a commit beyond the log")]
+    public async Task A_broken_Raft_invariant_is_fatal_and_changes_nothing(string violation)
+    {
+        await using var log = await OpenAsync();
+        IPersistentState state = log.Storage;
+        await state.UpdateTermAsync(7, resetLastVote: true, Token);
+        await state.UpdateVotedForAsync(RaftMember.IdOf("m2"), Token);
+
+        var error = await Assert.ThrowsAsync<InvalidOperationException>(() => violation switch
+        {
+            "an earlier term" => state.UpdateTermAsync(6, resetLastVote: true, Token).AsTask(),
+            "a second vote" => state.UpdateVotedForAsync(RaftMember.IdOf("m3"), Token).AsTask(),
+            "a forgotten vote" => state.UpdateTermAsync(7, resetLastVote: true, Token).AsTask(),
+            _ => state.CommitAsync(1, Token).AsTask(),
+        });
+
+        Assert.Same(error, _failure);
+        Assert.Equal((7, 0), (state.Term, state.LastCommittedEntryIndex));
+        Assert.True(log.Storage.HasVotedFor(RaftMember.IdOf("m2")));
+    }
+
     public async ValueTask DisposeAsync() => await _cluster.DisposeAsync();
 
     private static Task AppendAsync(OpenLog log, long index, FakeEntries entries) =>

@@ -1,7 +1,6 @@
 using Failover.Raft;
-using Failover.Sessions;
 
-namespace Failover.Tests.Raft;
+namespace Failover.Core.Tests.Raft;
 
 public sealed class ElectionBackoffTests
 {
