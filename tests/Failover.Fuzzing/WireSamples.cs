@@ -29,7 +29,8 @@ internal static class WireSamples
            from marks in AllMarks
            from joinedPort in new int?[] { null, 7400 }
            let request = new HandshakeRequest(
-               sender.Versions, kind, sender.ClusterId, sender.Identity, target, sender.Roster, marks, sender.ConfigurationFor(target))
+               sender.Versions, kind, sender.ClusterId, sender.Identity, target, sender.Voters.Value.Hash, marks,
+               sender.ConfigurationFor(target, sender.Voters.Value))
            select (request with { JoinedPort = joinedPort, History = joinedPort is null ? null : SomeHistory }).Encode(),
     ];
 
@@ -39,7 +40,8 @@ internal static class WireSamples
         .. from code in Enum.GetValues<ResponseCode>()
            from marks in AllMarks
            select new HandshakeResponse(
-               sender.Versions, code, sender.Identity, 7, marks, "127.0.0.1:50000 127.0.0.1:7400", sender.ConfigurationFor(target)).Encode(),
+               sender.Versions, code, sender.Identity, 7, marks, "127.0.0.1:50000 127.0.0.1:7400",
+               sender.ConfigurationFor(target, sender.Voters.Value)).Encode(),
     ];
 
     /// <summary>The frame that carries a Raft request.</summary>

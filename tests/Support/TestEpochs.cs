@@ -1,5 +1,5 @@
+using Failover.Elections;
 using Failover.Storage;
-using Failover.Transport;
 using Microsoft.Extensions.Logging.Abstractions;
 
 namespace Failover.TestSupport;
@@ -7,7 +7,7 @@ namespace Failover.TestSupport;
 /// <summary>Books of marks for members that nobody shakes hands with.</summary>
 internal static class TestEpochs
 {
-    public static EpochRegistry Create() => Create(() => MembershipInfo.First);
+    public static EpochRegistry Create() => Create(() => VoterList.First);
 
     public static EpochRegistry Create(Func<long> generation) =>
         new(TimeProvider.System, NullLogger<EpochRegistry>.Instance) { FindGeneration = generation };

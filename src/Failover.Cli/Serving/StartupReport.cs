@@ -21,20 +21,19 @@ internal static class StartupReport
         }
 
         dashboards.ForEach(dashboard => call.Printer.Line("Dashboard: ", dashboard));
-        call.Printer.Line("Applications join with: ", Piece.Command(JoinVariables(host.Settings)));
+        call.Printer.Line("Applications join with: ", Piece.Command(JoinVariables(host.Settings, host.Voters)));
         call.Printer.Deliver();
     }
 
     private static string WithoutWildcard(string url) =>
         url.Replace("//[::]:", "//localhost:", StringComparison.Ordinal).Replace("//0.0.0.0:", "//localhost:", StringComparison.Ordinal);
 
-    private static string JoinVariables(ClusterSettings settings)
+    private static string JoinVariables(ClusterSettings settings, VoterConfiguration current)
     {
-        var voters = settings.Members
-            .Where(voter => !voter.Value.Equals(VoterRegistry.Unknown))
-            .OrderBy(voter => voter.Key, StringComparer.Ordinal)
+        var voters = current.Members
+            .Where(voter => !voter.Value.Equals(VoterConfiguration.UnknownAddress))
             .Select(voter => $"{voter.Key}={EndPointText.Format(voter.Value)}")
-            .Concat(settings.Join.Except(settings.Members.Values).Select(EndPointText.Format));
+            .Concat(settings.IsJoined ? current.Join.Except(current.Members.Values).Select(EndPointText.Format) : []);
         var cluster = settings.ClusterId == new FailoverOptions().ClusterId ? "" : $"Failover__ClusterId={settings.ClusterId} ";
         return $"{cluster}Failover__Join={string.Join(',', voters)}";
     }

@@ -76,6 +76,8 @@ internal sealed class VoterHost : IAsyncDisposable
     /// <summary>The member's validated settings.</summary>
     public ClusterSettings Settings => _app.Services.GetRequiredService<ClusterSettings>();
 
+    public VoterConfiguration Voters => _app.Services.GetRequiredService<CurrentVoters>().Value;
+
     /// <summary>The HTTP addresses, available after startup.</summary>
     public ICollection<string> Urls => _app.Urls;
 

@@ -15,6 +15,7 @@ internal static class ClusterStatusMapping
     public static ClusterStatus Of(
         ClusterState state,
         ClusterSettings settings,
+        VoterConfiguration voters,
         string? coordinator,
         string? outage,
         SessionLease? lease,
@@ -33,7 +34,7 @@ internal static class ClusterStatusMapping
             LeaseMs = settings.Timing.Lease.TotalMilliseconds,
             Index = state.Index,
             MembersRevision = state.Generation,
-            Members = Members(state, settings, coordinator),
+            Members = Members(state, voters, coordinator),
             Elections = elections,
             PartitionSets = PartitionSetStatus.Summarize(elections),
             AuditCount = state.Audit.Count,
@@ -43,14 +44,13 @@ internal static class ClusterStatusMapping
         }.WithOutageMarked();
     }
 
-    private static MemberStatus[] Members(ClusterState state, ClusterSettings settings, string? coordinator)
+    private static MemberStatus[] Members(ClusterState state, VoterConfiguration voters, string? coordinator)
     {
         var led = state.Elections.Values.Where(election => election.Leader is not null)
             .ToLookup(election => election.Leader!.Value.Member, StringComparer.Ordinal);
 
-        // The settings pick up a membership change shortly after the replicated state does.
-        var (addresses, voters) = (settings.Members, state.Voters);
-        var names = state.VotersOr([.. addresses.Keys]);
+        // The voter configuration picks up a membership change shortly after the replicated state does.
+        var names = state.VotersOr([.. voters.Members.Keys]);
         return
         [
             .. names.Order(StringComparer.Ordinal).Select(member => Describe(member, AddressOf(member), isJoined: false)),
@@ -58,9 +58,9 @@ internal static class ClusterStatusMapping
                 .Select(member => Describe(member.Name, member.Session?.EndPoint ?? "", isJoined: true)),
         ];
 
-        string AddressOf(string member) => addresses.TryGetValue(member, out var address)
+        string AddressOf(string member) => voters.Members.TryGetValue(member, out var address)
             ? EndPointText.Format(address)
-            : voters?.Voters.FirstOrDefault(voter => voter.Name == member)?.Address ?? "";
+            : state.Voters?.Voters.FirstOrDefault(voter => voter.Name == member)?.Address ?? "";
 
         MemberStatus Describe(string member, string clusterAddress, bool isJoined)
         {

@@ -16,6 +16,7 @@ namespace Failover.Administration;
 /// <summary>Implements the management operations on this member. Thread-safe.</summary>
 internal sealed class FailoverOperations(
     ClusterSettings settings,
+    CurrentVoters voters,
     FailoverRegistrations registrations,
     MemberDriverProxy driver,
     HostStart start,
@@ -36,7 +37,7 @@ internal sealed class FailoverOperations(
 
     /// <inheritdoc/>
     public ClusterStatus Status => ClusterStatusMapping.Of(
-        feed.State, settings, feed.Coordinator, feed.Outage, lease.Value, metrics.Certificates);
+        feed.State, settings, voters.Value, feed.Coordinator, feed.Outage, lease.Value, metrics.Certificates);
 
     /// <inheritdoc/>
     public string? Outage => lease.Value?.Remaining > TimeSpan.Zero ? null : OutageText.Of(settings.Self, feed.Outage);
@@ -260,9 +261,10 @@ internal sealed class FailoverOperations(
         }
 
         var missing = await driver.FindMissingAsync().ConfigureAwait(false);
+        var total = voters.Value.Members.Count;
         return missing.Count == 0
             ? "; all members are reachable"
-            : $"; no response from {string.Join(", ", missing)} ({settings.Members.Count - missing.Count} of {settings.Members.Count} " +
-                $"members are reachable, and a quorum is {VoterSet.QuorumOf(settings.Members.Count)})";
+            : $"; no response from {string.Join(", ", missing)} ({total - missing.Count} of {total} " +
+                $"members are reachable, and a quorum is {VoterSet.QuorumOf(total)})";
     }
 }

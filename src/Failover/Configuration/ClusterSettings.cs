@@ -3,7 +3,7 @@ using Failover.Sessions;
 
 namespace Failover.Configuration;
 
-/// <summary>The validated options in the form that the driver uses. Only <see cref="Members"/> changes at run time.</summary>
+/// <summary>The validated options, with defaults applied and addresses parsed. They do not change at run time.</summary>
 internal sealed record ClusterSettings
 {
     /// <summary>The name of this member when no members are configured.</summary>
@@ -13,23 +13,20 @@ internal sealed record ClusterSettings
 
     public required string ClusterId { get; init; }
 
-    /// <summary>The name of this member. It is a key of <see cref="Members"/> unless the member joins.</summary>
+    /// <summary>The name of this member.</summary>
     public required string Self { get; init; }
 
-    /// <summary>The addresses of the voters that this member joins; empty if it starts as a voter.</summary>
-    public IReadOnlyList<EndPoint> Join { get; init; } = [];
-
     /// <summary>Whether this member starts as a non-voting member.</summary>
-    public bool IsJoined => Join.Count > 0;
+    public bool IsJoined => !InitialVoters.HasVote;
 
     /// <summary>Whether this member has a data directory, so that it is or can become a voter.</summary>
     public bool CanVote => DataDirectory.Length > 0;
 
     /// <summary>
-    /// The voters by name, each an <see cref="IPEndPoint"/> or a <see cref="DnsEndPoint"/>. Without configured members the only port is 0,
-    /// so the operating system chooses it. For a non-voting member, these are the voters known so far.
+    /// The voters before the data directory is opened; <see cref="CurrentVoters"/> has the latest. Without configured members the only
+    /// port is 0, so the operating system chooses it.
     /// </summary>
-    public required VoterRegistry Members { get; init; }
+    public required VoterConfiguration InitialVoters { get; init; }
 
     /// <summary>The address under which a member that joins expects to be reached as a voter; null if its settings have none.</summary>
     public EndPoint? ClusterAddress { get; init; }
@@ -106,12 +103,12 @@ internal sealed record ClusterSettings
     /// <summary>Warnings about valid but doubtful settings, for the log.</summary>
     public required IReadOnlyList<string> Advice { get; init; }
 
-    /// <summary>The replicated log's settings.</summary>
-    public ConsensusSettings ToConsensusSettings() => new()
+    /// <summary>The settings of the Raft group of a voter set.</summary>
+    public ConsensusSettings ToConsensusSettings(VoterConfiguration voters) => new()
     {
         ClusterId = ClusterId,
         Self = Self,
-        Members = Members,
+        Members = voters.Members,
         DataDirectory = DataDirectory,
         PreviousDirectory = PreviousDirectory,
         StandaloneMember = StandaloneMember,

@@ -46,6 +46,18 @@ internal sealed partial record MemberAddress(EndPoint EndPoint, bool IsLoopback)
         return TryParseHost(host, port, out address, out problem);
     }
 
+    /// <summary>Parses the addresses of named members, and skips those that are invalid.</summary>
+    public static IEnumerable<KeyValuePair<string, EndPoint>> ParseValid(IEnumerable<KeyValuePair<string, string>> members)
+    {
+        foreach (var (name, text) in members)
+        {
+            if (TryParse(text, out var address, out _))
+            {
+                yield return KeyValuePair.Create(name, address.EndPoint);
+            }
+        }
+    }
+
     /// <summary>Parses a listen address, whose host may also be a wildcard: <c>*</c>, <c>0.0.0.0</c> or <c>[::]</c>.</summary>
     public static bool TryParseListen(string text, [NotNullWhen(true)] out MemberAddress? address, [NotNullWhen(false)] out string? problem)
     {

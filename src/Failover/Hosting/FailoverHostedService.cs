@@ -15,6 +15,7 @@ namespace Failover.Hosting;
 /// </summary>
 internal sealed class FailoverHostedService(
     ClusterSettings settings,
+    CurrentVoters voters,
     Func<ClusterSettings, IMemberRuntime> createRuntime,
     RegistrationCheck registrations,
     HostStart start,
@@ -31,7 +32,7 @@ internal sealed class FailoverHostedService(
 
     private readonly ILogger _logger = loggers.CreateLogger(LogCategories.FailoverHostedService);
     private readonly Lock _gate = new();
-    private readonly LiveMembers _members = new(feed, settings, lease);
+    private readonly LiveMembers _members = new(feed, voters, lease);
 
     /// <summary>Completes when this member has left, or has given up trying.</summary>
     private readonly TaskCompletionSource _left = new(TaskCreationOptions.RunContinuationsAsynchronously);

@@ -17,6 +17,7 @@ internal sealed class JoinedRuntime : IMemberRuntime
 
     public JoinedRuntime(
         ClusterSettings settings,
+        CurrentVoters voters,
         IClusterNetwork network,
         LeaseWatchdog watchdog,
         CurrentLease lease,
@@ -28,19 +29,18 @@ internal sealed class JoinedRuntime : IMemberRuntime
     {
         var loggers = new ThrottledLoggerFactory(loggerFactory, timeProvider);
         var process = Guid.NewGuid();
-        var certificates = settings.LoadCertificates(timeProvider, loggers.CreateLogger(LogCategories.CertificateStore));
+        var certificates = settings.LoadCertificates(voters, timeProvider, loggers.CreateLogger(LogCategories.CertificateStore));
         metrics.Certificates = certificates;
         var epochs = new NullEpochRegistry();
         _port = new ClusterPort(
-            settings.ToPortOptions(
-                process, certificates, static () => new MembershipInfo(HasVote: false, MembershipInfo.None), timeProvider),
+            settings.ToPortOptions(voters, process, certificates, timeProvider),
             network,
             () => 0,
             epochs,
             timeProvider,
             loggers.CreateLogger(LogCategories.ClusterPort));
         Driver = new MemberDriver(
-            settings.ToDriverSettings(process),
+            settings.ToDriverSettings(voters, process),
             _port,
             timeProvider,
             watchdog,
@@ -51,8 +51,8 @@ internal sealed class JoinedRuntime : IMemberRuntime
             loggers.CreateLogger(LogCategories.MemberDriver));
         Driver.StateMachine.HistoryEntered = _port.Options.History.Enter;
         _log = new NonVoterLog(
-            settings.Members,
-            new VoterConnector(settings.Members, network, _port.DialStateAsync, settings.Timing.Lease, timeProvider),
+            voters,
+            new VoterConnector(voters, network, _port.DialStateAsync, settings.Timing.Lease, timeProvider),
             Driver.StateMachine,
             Driver,
             _port.Options.History,
@@ -63,13 +63,14 @@ internal sealed class JoinedRuntime : IMemberRuntime
         var reporter = new FollowReporter(
             () => _log,
             () => lease.Value is not null,
-            settings.Members,
+            voters,
             _port.ProbeAsync,
             feed,
             timeProvider,
             loggers.CreateLogger(LogCategories.NonVoterLog));
         var trial = new CertificateTrial(
-            _port.Options, network, epochs, _port.Peers, settings.ToMemberNames(), settings.Tls?.Mode ?? TlsMode.Required, timeProvider);
+            _port.Options, network, epochs, _port.Peers, settings.ToMemberNames(voters), settings.Tls?.Mode ?? TlsMode.Required,
+            timeProvider);
         _reports = BackgroundLoop.EverySecond(
             async token =>
             {

@@ -32,6 +32,7 @@ internal sealed class MemberRuntime : IMemberRuntime
 
     public MemberRuntime(
         ClusterSettings settings,
+        CurrentVoters voters,
         IClusterNetwork network,
         LeaseWatchdog watchdog,
         CurrentLease lease,
@@ -51,12 +52,12 @@ internal sealed class MemberRuntime : IMemberRuntime
         {
             Senders = new SenderCheck((member, cancellationToken) => _port!.ProbeAsync(member, cancellationToken)),
             ListsMayDiffer = network.ListsMayDiffer,
-            FindGeneration = () => _log!.Membership.Generation,
+            FindGeneration = () => voters.Value.Generation,
         };
-        var certificates = settings.LoadCertificates(timeProvider, loggers.CreateLogger(LogCategories.CertificateStore));
+        var certificates = settings.LoadCertificates(voters, timeProvider, loggers.CreateLogger(LogCategories.CertificateStore));
         _metrics.Certificates = certificates;
         _port = new ClusterPort(
-            settings.ToPortOptions(process, certificates, () => _log!.Membership, timeProvider) with
+            settings.ToPortOptions(voters, process, certificates, timeProvider) with
             {
                 FindFormat = () => Driver!.StateMachine.State.Format,
             },
@@ -69,7 +70,7 @@ internal sealed class MemberRuntime : IMemberRuntime
             LaterListSeen = address => _log!.OnLaterListSeen(address),
         };
         Driver = new MemberDriver(
-            settings.ToDriverSettings(process) with { ProbeAddresses = new AddressProber(_port, network, timeProvider).ProbeAsync },
+            settings.ToDriverSettings(voters, process) with { ProbeAddresses = new AddressProber(_port, network, timeProvider).ProbeAsync },
             _port,
             timeProvider,
             watchdog,
@@ -81,10 +82,11 @@ internal sealed class MemberRuntime : IMemberRuntime
         var history = _port.Options.History;
         var recoveries = new RecoveryStore(settings.DataDirectory);
         Driver.StateMachine.HistoryEntered = history.Enter;
-        _formerVoters = new FormerVoterProbe(recoveries, settings.Members, _port.DialStateAsync, timeProvider);
+        _formerVoters = new FormerVoterProbe(recoveries, voters, _port.DialStateAsync, timeProvider);
         _disk = new DiskWatch(settings.DataDirectory, timeProvider, loggers.CreateLogger(LogCategories.DiskWatch));
         _log = new ReconfigurableLog(
-            settings, Driver.StateMachine, history, Driver, timeProvider, loggers.CreateLogger(LogCategories.ReconfigurableLog))
+            settings, voters, Driver.StateMachine, history, Driver, timeProvider,
+            loggers.CreateLogger(LogCategories.ReconfigurableLog))
         {
             CreateOwn = (consensus, machine) => new RaftLog(
                 consensus, machine, Driver, _port, _port.ProbeAsync, _epochs, loggers.CreateLogger(LogCategories.RaftLog), timeProvider)
@@ -92,8 +94,8 @@ internal sealed class MemberRuntime : IMemberRuntime
                 Disk = _disk,
             },
             CreateFollowed = (machine, state) => new NonVoterLog(
-                settings.Members,
-                new VoterConnector(settings.Members, network, _port.DialStateAsync, settings.Timing.Lease, timeProvider),
+                voters,
+                new VoterConnector(voters, network, _port.DialStateAsync, settings.Timing.Lease, timeProvider),
                 machine,
                 Driver,
                 history,
@@ -102,7 +104,7 @@ internal sealed class MemberRuntime : IMemberRuntime
                 timeProvider,
                 loggers.CreateLogger(LogCategories.NonVoterLog)),
             CatchUp = new CatchUp(
-                settings, process, history, Driver.StateMachine, _port.DialStateAsync, timeProvider,
+                settings, voters, process, history, Driver.StateMachine, _port.DialStateAsync, timeProvider,
                 loggers.CreateLogger(LogCategories.ReconfigurableLog)),
             Recovery = new Recovery(recoveries, new PresenceProbe(network, timeProvider), timeProvider),
             EndSession = Driver.EndSession,
@@ -113,13 +115,12 @@ internal sealed class MemberRuntime : IMemberRuntime
             },
         };
         var trial = new CertificateTrial(
-            _port.Options, network, _epochs, _port.Peers, settings.ToMemberNames(), settings.Tls?.Mode ?? TlsMode.Required, timeProvider)
+            _port.Options, network, _epochs, _port.Peers, settings.ToMemberNames(voters), settings.Tls?.Mode ?? TlsMode.Required,
+            timeProvider)
         {
             Joined = () => FindJoined(feed.State),
         };
-        var voters = settings.Members;
-        _states = new StateServer(
-            Driver.StateMachine.Recent!, feed, voters, () => _log.Membership.HasVote && history.Abandonment is null, timeProvider);
+        _states = new StateServer(Driver.StateMachine.Recent!, feed, voters, history, timeProvider);
         _locator = new VoterLocator(voters, _port, network, feed, timeProvider, _logger);
         _formerHosts = settings.Tls is null ? null : new FormerHostFile(settings.DataDirectory, voters);
         _reports = CreateReports(lease, feed, certificates, trial, timeProvider, loggers.CreateLogger(LogCategories.ClusterPort));
@@ -236,7 +237,7 @@ internal sealed class MemberRuntime : IMemberRuntime
             Awaited = () => _epochs.Awaited,
         };
         var following = new FollowReporter(
-            () => _log.Followed, () => lease.Value is not null, _settings.Members, _port.ProbeAsync, feed, timeProvider, logger);
+            () => _log.Followed, () => lease.Value is not null, options.Voters, _port.ProbeAsync, feed, timeProvider, logger);
         var applications = new ApplicationReporter(
             options, _port.Peers, () => feed.State.Elections.Values.Select(election => election.Candidates.Keys), logger);
         return BackgroundLoop.EverySecond(
@@ -249,7 +250,7 @@ internal sealed class MemberRuntime : IMemberRuntime
                     await certificates.RefreshWhenDueAsync(trial.FindRefusalAsync, token).ConfigureAwait(false);
                 }
 
-                if (!_log.Membership.HasVote)
+                if (!options.Voters.Value.HasVote)
                 {
                     await following.CheckAsync(token).ConfigureAwait(false);
                     return;

@@ -11,6 +11,7 @@ namespace Failover.Membership;
 /// <summary>Fetches the state from a member that has a later voter set, and decides whether this voter may continue with it.</summary>
 internal sealed class CatchUp(
     ClusterSettings settings,
+    CurrentVoters current,
     Guid process,
     HistoryGuard history,
     ClusterStateMachine machine,
@@ -69,12 +70,13 @@ internal sealed class CatchUp(
     /// </summary>
     private async Task<bool> IsOwnReplacementAsync(Voter? replaced, CancellationToken cancellationToken)
     {
-        if (replaced is null || settings.Members.Count > 1 || !MemberAddress.TryParse(replaced.Address, out var recorded, out _))
+        var voters = current.Value.Members;
+        if (replaced is null || voters.Count > 1 || !MemberAddress.TryParse(replaced.Address, out var recorded, out _))
         {
             return false;
         }
 
-        if (recorded.EndPoint.Equals(settings.Members[settings.Self]))
+        if (recorded.EndPoint.Equals(voters[settings.Self]))
         {
             return true;
         }

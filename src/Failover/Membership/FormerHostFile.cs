@@ -4,10 +4,10 @@ using Failover.Storage;
 namespace Failover.Membership;
 
 /// <summary>
-/// Persists <see cref="VoterRegistry.FormerHosts"/>, so that a removed voter's certificate stays valid across restarts. Earlier releases
-/// ignore the file. Losing it affects only certificates without the cluster's URI, so a failure never stops the member.
+/// Persists <see cref="VoterConfiguration.FormerHosts"/>, so that a removed voter's certificate stays valid across restarts. Earlier
+/// releases ignore the file. Losing it affects only certificates without the cluster's URI, so a failure never stops the member.
 /// </summary>
-internal sealed class FormerHostFile(string directory, VoterRegistry voters)
+internal sealed class FormerHostFile(string directory, CurrentVoters voters)
 {
     private readonly string _path = Path.Combine(directory, "former-hosts");
     private Dictionary<string, string> _saved = [];
@@ -17,7 +17,7 @@ internal sealed class FormerHostFile(string directory, VoterRegistry voters)
         try
         {
             _saved = (File.Exists(_path) ? CheckedFile.Read(_path, ConsensusJson.Default.DictionaryStringString) : null) ?? [];
-            voters.RememberFormer(_saved);
+            voters.Update(current => current.WithHosts(_saved));
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException)
         {
@@ -28,7 +28,7 @@ internal sealed class FormerHostFile(string directory, VoterRegistry voters)
     /// <summary>Writes the file if the former voters have changed. Call it only while this member is a voter and owns the directory.</summary>
     public void Save()
     {
-        var former = voters.FormerHosts.ToDictionary();
+        var former = voters.Value.FormerHosts.ToDictionary();
         try
         {
             if (former.Except(_saved).Any())

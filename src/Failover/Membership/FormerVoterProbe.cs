@@ -16,7 +16,7 @@ namespace Failover.Membership;
 /// <param name="timeProvider">Measures the interval.</param>
 internal sealed class FormerVoterProbe(
     RecoveryStore store,
-    IReadOnlyDictionary<string, EndPoint> voters,
+    CurrentVoters voters,
     Func<EndPoint, CancellationToken, Task<IFrameChannel>> connect,
     TimeProvider timeProvider)
 {
@@ -28,7 +28,8 @@ internal sealed class FormerVoterProbe(
         var former = store.ReadFormerVoters();
         while (former.Length > 0)
         {
-            await Task.WhenAll(former.Except(voters.Values.Select(EndPointText.Format)).Select(address => ProbeAsync(address, stopping)))
+            var current = voters.Value.Members.Values.Select(EndPointText.Format);
+            await Task.WhenAll(former.Except(current).Select(address => ProbeAsync(address, stopping)))
                 .ConfigureAwait(false);
             await Task.Delay(Interval, timeProvider, stopping).ConfigureAwait(false);
         }

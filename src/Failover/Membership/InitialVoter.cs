@@ -21,8 +21,9 @@ internal static class InitialVoter
             return settings;
         }
 
+        var join = settings.InitialVoters.Join;
         var addresses = names.ToDictionary(name => name, name => FindAddress(settings, name), StringComparer.Ordinal);
-        if (names.Length == 1 && !settings.Join.All(addresses[settings.Self].Equals))
+        if (names.Length == 1 && !join.All(addresses[settings.Self].Equals))
         {
             // Using this vote could start a second leader next to the cluster that Join points to.
             return settings with
@@ -37,7 +38,7 @@ internal static class InitialVoter
             };
         }
 
-        if (File.Exists(files.Recover) && addresses.ContainsValue(VoterRegistry.Unknown))
+        if (File.Exists(files.Recover) && addresses.ContainsValue(VoterConfiguration.UnknownAddress))
         {
             throw new DataDirectoryException(
                 files.Root,
@@ -46,15 +47,15 @@ internal static class InitialVoter
                 "or in Join as NAME=HOST:PORT, and start this member again.");
         }
 
-        return settings with { Join = [], Members = new VoterRegistry(settings.Join, addresses) };
+        return settings with { InitialVoters = new VoterConfiguration(addresses) { Join = join } };
     }
 
     private static EndPoint FindAddress(ClusterSettings settings, string member) =>
         (member == settings.Self ? settings.ClusterAddress : null)
-        ?? settings.Members.GetValueOrDefault(member)
-        ?? settings.Join.FirstOrDefault(address => VoterAddress.IsNamedAfter(EndPointText.Format(address), member))
-        ?? (member == settings.Self ? settings.Join.FirstOrDefault(address => address.Equals(settings.ListenEndPoint)) : null)
-        ?? VoterRegistry.Unknown;
+        ?? settings.InitialVoters.Members.GetValueOrDefault(member)
+        ?? settings.InitialVoters.Join.FirstOrDefault(address => VoterAddress.IsNamedAfter(EndPointText.Format(address), member))
+        ?? (member == settings.Self ? settings.InitialVoters.Join.FirstOrDefault(address => address.Equals(settings.ListenEndPoint)) : null)
+        ?? VoterConfiguration.UnknownAddress;
 
     /// <summary>
     /// The initial voters, if this member has taken part in a Raft election with them and has adopted no later voter set.

@@ -5,7 +5,7 @@ using Failover.Leases;
 namespace Failover.Membership;
 
 /// <summary>Lists the members that have an open session, for application code. Thread-safe.</summary>
-internal sealed class LiveMembers(ClusterFeed feed, ClusterSettings settings, CurrentLease lease)
+internal sealed class LiveMembers(ClusterFeed feed, CurrentVoters current, CurrentLease lease)
 {
     public IReadOnlyList<LiveMember> Current
     {
@@ -18,7 +18,7 @@ internal sealed class LiveMembers(ClusterFeed feed, ClusterSettings settings, Cu
             }
 
             var state = feed.State;
-            var voters = state.VotersOr([.. settings.Members.Keys]);
+            var voters = state.VotersOr([.. current.Value.Members.Keys]);
             return
             [
                 .. from member in state.Members.Values

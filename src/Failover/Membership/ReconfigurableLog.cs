@@ -1,4 +1,3 @@
-using System.Collections.Frozen;
 using System.Net;
 using System.Threading.Channels;
 using Failover.Configuration;
@@ -22,7 +21,7 @@ internal sealed class ReconfigurableLog : IReplicatedLog
     private static readonly TimeSpan AskInterval = TimeSpan.FromMilliseconds(50);
 
     private readonly ClusterSettings _settings;
-    private readonly VoterRegistry _book;
+    private readonly CurrentVoters _voters;
     private readonly VoterStore _store;
     private readonly RecoveryStore _recoveries;
     private readonly HistoryGuard _history;
@@ -38,6 +37,7 @@ internal sealed class ReconfigurableLog : IReplicatedLog
 
     public ReconfigurableLog(
         ClusterSettings settings,
+        CurrentVoters voters,
         ClusterStateMachine machine,
         HistoryGuard history,
         IReplicatedLogObserver observer,
@@ -45,7 +45,7 @@ internal sealed class ReconfigurableLog : IReplicatedLog
         ILogger logger)
     {
         _settings = settings;
-        _book = settings.Members;
+        _voters = voters;
         _store = new VoterStore(settings.DataDirectory, settings.ClusterId, settings.Self);
         _machine = machine;
         _observer = observer;
@@ -55,7 +55,7 @@ internal sealed class ReconfigurableLog : IReplicatedLog
         _history = history;
         history.IsLoading = true;
         history.Abandoned += _ => _changes.Writer.TryWrite(AbandonAsync);
-        history.Switched += () => _present?.Configuration.OnHistorySwitched();
+        history.Switched += OnHistorySwitched;
     }
 
     /// <summary>Creates the log of a voter.</summary>
@@ -76,11 +76,6 @@ internal sealed class ReconfigurableLog : IReplicatedLog
     /// <summary>Called when this voter has stopped serving because a recovery has replaced its history.</summary>
     public Action<Abandonment>? Abandoned { get; init; }
 
-    /// <summary>The voter set that this member currently uses.</summary>
-    public MembershipInfo Membership => _present?.Configuration is { } active
-        ? new MembershipInfo(active.HasVote, active.Generation, active.Id)
-        : new MembershipInfo(HasVote: !_settings.IsJoined);
-
     /// <summary>The followed log while this member is not a voter; otherwise null.</summary>
     public NonVoterLog? Followed => _present?.Log as NonVoterLog;
 
@@ -98,21 +93,17 @@ internal sealed class ReconfigurableLog : IReplicatedLog
         }
 
         var voters = _store.Open();
-        if (voters is not null)
+        var initial = _settings.InitialVoters;
+        if (voters is not null && initial.HasVote && !voters.Names.Order(StringComparer.Ordinal).SequenceEqual(initial.Members.Keys))
         {
-            if (!_settings.IsJoined && !voters.Names.Order(StringComparer.Ordinal).SequenceEqual(_book.Keys))
-            {
-                _logger.VotersAreOthers(string.Join(", ", _book.Keys), string.Join(", ", voters.Names));
-            }
-
-            _book.Replace(voters);
+            _logger.VotersAreOthers(initial.Names, string.Join(", ", voters.Names));
         }
-        else if (_settings.IsJoined)
+        else if (voters is null && !initial.HasVote)
         {
             _store.Lock();
         }
 
-        _present = CreateGroup(ActiveConfiguration.AtStart(_settings.Self, voters, _settings.IsJoined));
+        Activate(ActiveConfiguration.AtStart(_settings.Self, voters, _settings.IsJoined), voters);
     }
 
     /// <inheritdoc />
@@ -123,7 +114,7 @@ internal sealed class ReconfigurableLog : IReplicatedLog
             await RecoverAsync(request, cancellationToken).ConfigureAwait(false);
         }
 
-        if (Membership.HasVote && _history.Abandonment is not null)
+        if (_voters.Value.HasVote && _history.Abandonment is not null)
         {
             await AbandonAsync().ConfigureAwait(false);
         }
@@ -160,7 +151,7 @@ internal sealed class ReconfigurableLog : IReplicatedLog
     /// <summary>Called when the member at an address has a later voter set. Does not block.</summary>
     public void OnLaterListSeen(EndPoint address)
     {
-        if (Membership.HasVote && _history.Abandonment is null && !_stopping.IsCancellationRequested
+        if (_voters.Value.HasVote && _history.Abandonment is null && !_stopping.IsCancellationRequested
             && Interlocked.Exchange(ref _isAsking, 1) == 0)
         {
             _ = AskAsync(address);
@@ -180,35 +171,44 @@ internal sealed class ReconfigurableLog : IReplicatedLog
         _store.Dispose();
     }
 
-    private ActiveGroup CreateGroup(ActiveConfiguration configuration)
+    /// <summary>Publishes a voter set, which is null for the configured one, and creates its log.</summary>
+    private ActiveGroup Activate(ActiveConfiguration configuration, VoterList? voters)
     {
+        _voters.Update(current => voters is null ? current : current.Adopt(voters, configuration.HasVote));
         var fence = new ConfigurationFence(_machine, configuration, EndWith);
-        return new ActiveGroup(
-            configuration.HasVote ? CreateOwn(SettingsOf(configuration.Generation), fence) : CreateFollowed(fence, _machine.State),
-            configuration);
+        return _present = new ActiveGroup(
+            configuration.HasVote ? CreateOwn(SettingsOf(_voters.Value), fence) : CreateFollowed(fence, _machine.State), configuration);
     }
 
-    private ConsensusSettings SettingsOf(long generation)
+    private void OnHistorySwitched()
     {
-        var settings = _settings.ToConsensusSettings() with { Members = _book.ToFrozenDictionary() };
-        return generation == VoterList.First
+        if (_present?.Configuration is { HasVote: false } configuration)
+        {
+            configuration.OnHistorySwitched();
+            _voters.Update(current => current with { Generation = configuration.Generation });
+        }
+    }
+
+    private ConsensusSettings SettingsOf(VoterConfiguration voters)
+    {
+        var settings = _settings.ToConsensusSettings(voters);
+        return voters.Generation == VoterList.First
             ? settings
-            : settings with { DataDirectory = _store.PathOf(generation), PreviousDirectory = null, StandaloneMember = null };
+            : settings with { DataDirectory = _store.PathOf(voters.Generation), PreviousDirectory = null, StandaloneMember = null };
     }
 
     private async Task RecoverAsync(RecoveryRequest request, CancellationToken cancellationToken)
     {
-        if (Membership is not { HasVote: true, Generation: var before })
+        if (_voters.Value is not { HasVote: true, Generation: var before } voters)
         {
             throw _recoveries.Reject("This member is not a voter, and has no data to recover from. Recover a voter instead.");
         }
 
-        var (taken, formerVoters) = await Recovery.PrepareAsync(request, SettingsOf(before), before, cancellationToken)
+        var (taken, formerVoters) = await Recovery.PrepareAsync(request, SettingsOf(voters), before, cancellationToken)
             .ConfigureAwait(false);
         _store.Begin(taken.Voters, before, new LogPosition(taken.Index, taken.RaftTerm), taken.State.Span);
         _recoveries.Complete(formerVoters);
-        _book.Replace(taken.Voters);
-        _present = CreateGroup(_present!.Configuration.Next(taken.Voters));
+        Activate(_present!.Configuration.Next(taken.Voters), taken.Voters);
         _logger.Recovered(taken.Index);
     }
 
@@ -279,13 +279,11 @@ internal sealed class ReconfigurableLog : IReplicatedLog
         var next = before.Configuration.Next(voters);
         if (next.HasVote)
         {
-            var previous = before.Configuration.IsOtherHistory ? MembershipInfo.None : before.Configuration.Generation;
+            var previous = before.Configuration.IsOtherHistory ? VoterConfiguration.NoGeneration : before.Configuration.Generation;
             _store.Begin(voters, previous, new LogPosition(taken.Index, taken.RaftTerm), taken.State.Span);
         }
 
-        _book.Replace(voters);
-        var present = CreateGroup(next);
-        _present = present;
+        var present = Activate(next, voters);
         _logger.TakesOver(voters.Generation, string.Join(", ", voters.Names), next.HasVote ? "is a voter" : "is non-voting");
         Failpoints.Reach(Failpoint.NextLogOpening);
         await present.Log.StartAsync(_stopping.Token).ConfigureAwait(false);

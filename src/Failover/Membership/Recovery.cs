@@ -57,16 +57,10 @@ internal sealed class Recovery(RecoveryStore store, PresenceProbe probe, TimePro
     }
 
     /// <summary>The log may end with a membership change that the others have committed. Its voters may be serving.</summary>
-    private static IEnumerable<KeyValuePair<string, EndPoint>> FindProposed(ClusterState state, long generation)
-    {
-        foreach (var voter in state.Generation > generation ? state.Voters!.Voters : [])
-        {
-            if (MemberAddress.TryParse(voter.Address, out var address, out _))
-            {
-                yield return KeyValuePair.Create(voter.Name, address.EndPoint);
-            }
-        }
-    }
+    private static IEnumerable<KeyValuePair<string, EndPoint>> FindProposed(ClusterState state, long generation) =>
+        state.Generation > generation
+            ? MemberAddress.ParseValid(state.Voters!.Voters.Select(voter => KeyValuePair.Create(voter.Name, voter.Address)))
+            : [];
 
     private static string FindReason(RecoveryRequest request) =>
         PlainText.OneLine(request.Reason) is { Length: > 0 and <= CommandLimits.Reason } text && PlainText.IsPlain(text) ? text : "no reason given";

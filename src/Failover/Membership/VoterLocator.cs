@@ -11,33 +11,28 @@ namespace Failover.Membership;
 /// <summary>
 /// Finds the missing addresses of an <see cref="InitialVoter"/> through its <c>Join</c> addresses. It never changes a known address.
 /// </summary>
-/// <param name="voters">The voters, some of them at <see cref="VoterRegistry.Unknown"/>.</param>
-/// <param name="port">This member's port.</param>
-/// <param name="network">Resolves host names.</param>
-/// <param name="feed">The current state and coordinator.</param>
-/// <param name="timeProvider">Bounds each request.</param>
-/// <param name="logger">Receives event 4051.</param>
 internal sealed class VoterLocator(
-    VoterRegistry voters, ClusterPort port, IClusterNetwork network, ClusterFeed feed, TimeProvider timeProvider, ILogger logger)
+    CurrentVoters voters, ClusterPort port, IClusterNetwork network, ClusterFeed feed, TimeProvider timeProvider, ILogger logger)
 {
     private const int SearchesBeforeWarning = 10;
 
     private int _searches;
 
-    private string[] Missing => [.. voters.Where(voter => VoterRegistry.Unknown.Equals(voter.Value)).Select(voter => voter.Key)];
+    private string[] Missing =>
+        [.. voters.Value.Members.Where(voter => VoterConfiguration.UnknownAddress.Equals(voter.Value)).Select(voter => voter.Key)];
 
     /// <summary>To be called about once a second, never concurrently.</summary>
     public async Task CheckAsync(CancellationToken cancellationToken)
     {
         // Without a coordinator the search also runs, because its handshakes reveal a voter set that has replaced the initial one.
-        if (voters.Join.Count == 0 || voters.Stored is not null || (Missing.Length == 0 && feed.Coordinator is not null))
+        if (voters.Value is not { Join: { Count: > 0 } join, Stored: null } || (Missing.Length == 0 && feed.Coordinator is not null))
         {
             return;
         }
 
         using var deadline = new CancellationTokenSource(port.Options.HandshakeTimeout, timeProvider);
         using var ended = CancellationTokenSource.CreateLinkedTokenSource(deadline.Token, cancellationToken);
-        await Task.WhenAll(voters.Join.Select(address => SearchAsync(address, ended.Token))).ConfigureAwait(false);
+        await Task.WhenAll(join.Select(address => SearchAsync(address, ended.Token))).ConfigureAwait(false);
         if (++_searches == SearchesBeforeWarning && Missing is { Length: > 0 } missing)
         {
             logger.VoterAddressesUnknown(string.Join(", ", missing));
@@ -61,12 +56,12 @@ internal sealed class VoterLocator(
                     && new DnsEndPoint($"{member}.{service.Host}", service.Port) is var pod
                     && await RequestVotersAsync(pod, cancellationToken).ConfigureAwait(false) == member)
                 {
-                    voters.Locate(member, pod);
+                    voters.Update(current => current.WithLocated(member, pod));
                 }
                 else if (found.Length == 1 && targets.Count <= 2)
                 {
                     // A single host has at most an IPv4 and an IPv6 address.
-                    voters.Locate(member, address);
+                    voters.Update(current => current.WithLocated(member, address));
                 }
             }
         }
@@ -93,17 +88,14 @@ internal sealed class VoterLocator(
                 .ConfigureAwait(false);
             var news = connection.News;
             if ((news.Origin is not null && state.Origin is not null && news.Origin != state.Origin)
-                || !news.Voters.Keys.Order(StringComparer.Ordinal).SequenceEqual(voters.Keys))
+                || !news.Voters.Keys.Order(StringComparer.Ordinal).SequenceEqual(voters.Value.Members.Keys))
             {
                 return null;
             }
 
-            foreach (var (member, text) in news.Voters)
+            foreach (var (member, published) in MemberAddress.ParseValid(news.Voters))
             {
-                if (MemberAddress.TryParse(text, out var parsed, out _))
-                {
-                    voters.Locate(member, parsed.EndPoint);
-                }
+                voters.Update(current => current.WithLocated(member, published));
             }
 
             return channel.Remote.Member;

@@ -87,7 +87,7 @@ internal sealed class ClusterPort : IClusterPort
     public ChannelReader<IFrameChannel> AcceptedFollowers => _streams.Followers;
 
     /// <inheritdoc />
-    public long Roster => _options.Roster;
+    public long Roster => _options.Voters.Value.Hash;
 
     /// <summary>
     /// Called with the address of a member that has a newer voter set. May be called repeatedly and on any thread, and must not block or

@@ -1,7 +1,4 @@
-using System.Buffers.Binary;
 using System.Net;
-using System.Security.Cryptography;
-using System.Text;
 using Failover.Configuration;
 using Failover.Elections;
 
@@ -15,17 +12,13 @@ internal sealed record ClusterPortOptions
     /// <summary>This member's name. For a voter, it is a key of <see cref="Members"/>.</summary>
     public required string Self { get; init; }
 
-    /// <summary>Returns the current membership. Default: the configured voter set, with this member as a voter.</summary>
-    public Func<MembershipInfo> FindMembership { get; init; } = static () => new MembershipInfo(HasVote: true);
+    public required CurrentVoters Voters { get; init; }
 
     /// <summary>The history that this process belongs to. Default: none.</summary>
     public HistoryGuard History { get; init; } = new();
 
     /// <summary>Whether a process that is not a known voter may report a recovery, which stops this member. Default: true.</summary>
     public bool TrustsNonVoters { get; init; } = true;
-
-    /// <summary>Whether this is a non-voting member. If so, <see cref="Members"/> holds the voters that it has discovered.</summary>
-    public bool IsJoined => !FindMembership().HasVote;
 
     /// <summary>
     /// Whether this member serves the state. Every member with a data directory does, because it may be the last one that knows the voter
@@ -36,8 +29,8 @@ internal sealed record ClusterPortOptions
     /// <summary>The random id of this process; see <see cref="PeerIdentity.Process"/>.</summary>
     public required Guid Process { get; init; }
 
-    /// <summary>The address at which other members connect to each voter, by name.</summary>
-    public required IReadOnlyDictionary<string, EndPoint> Members { get; init; }
+    /// <summary>A snapshot of the voters' addresses, for a decision that needs nothing else from <see cref="Voters"/>.</summary>
+    public IReadOnlyDictionary<string, EndPoint> Members => Voters.Value.Members;
 
     /// <summary>
     /// The listening address, if it differs from the address of <see cref="Self"/>, as it does behind NAT. Default: null.
@@ -95,23 +88,10 @@ internal sealed record ClusterPortOptions
     /// <summary>How connections are secured. Default: plain TCP.</summary>
     public IConnectionSecurity Security { get; init; } = PlainConnections.Instance;
 
-    /// <summary>The members' names, for messages.</summary>
-    public string MemberNames => string.Join(", ", Members.Keys.Order(StringComparer.Ordinal));
-
-    /// <summary>
-    /// A hash that identifies the voter set, or 0 for a non-voting member. Members with different voter sets reject each other, because
-    /// they could form disjoint majorities.
-    /// </summary>
-    public long Roster => FindMembership() is { HasVote: true } membership
-        ? BinaryPrimitives.ReadInt64LittleEndian(SHA256.HashData(Encoding.UTF8.GetBytes(membership.ListId ?? MemberNames)))
-        : 0;
-
     /// <summary>The identity that this process sends in handshakes.</summary>
     public PeerIdentity Identity => new(Self, Process);
 
     /// <summary>Returns the configuration that this process reports to a peer.</summary>
-    public PeerConfiguration ConfigurationFor(string peer) => new(Application, AddressOf(Self), AddressOf(peer));
-
-    /// <summary>Formats a voter's address, or returns an empty string for any other member.</summary>
-    public string AddressOf(string member) => Members.TryGetValue(member, out var address) ? EndPointText.Format(address) : "";
+    public PeerConfiguration ConfigurationFor(string peer, VoterConfiguration voters) =>
+        new(Application, voters.AddressOf(Self), voters.AddressOf(peer));
 }

@@ -26,21 +26,24 @@ internal sealed class PortDialler(
     public Action<EndPoint>? LaterListSeen { get; set; }
 
     /// <summary>Encodes the handshake request for a member.</summary>
-    public byte[] Greeting(StreamKind kind, string target) =>
-        new HandshakeRequest(
+    public byte[] Greeting(StreamKind kind, string target)
+    {
+        var voters = options.Voters.Value;
+        return new HandshakeRequest(
             options.Versions,
             kind,
             options.ClusterId,
             options.Identity,
             target,
-            options.Roster,
-            options.Members.ContainsKey(target) ? epochs.For(target) : default,
-            options.ConfigurationFor(target))
+            voters.Hash,
+            voters.Members.ContainsKey(target) ? epochs.For(target) : default,
+            options.ConfigurationFor(target, voters))
         {
-            JoinedPort = options.IsJoined ? Port : null,
-            Generation = options.FindMembership().Generation,
+            JoinedPort = voters.HasVote ? null : Port,
+            Generation = voters.Generation,
             History = options.History.Stated,
         }.Encode();
+    }
 
     /// <summary>Connects and sends the handshake request, without waiting for the response.</summary>
     /// <exception cref="System.Net.Sockets.SocketException">The connection failed.</exception>
@@ -152,7 +155,7 @@ internal sealed class PortDialler(
         }
 
         var history = JudgeHistory(answer, target);
-        if (answer.Generation > options.FindMembership().Generation && connection.RemoteEndPoint is { } there)
+        if (answer.Generation > options.Voters.Value.Generation && connection.RemoteEndPoint is { } there)
         {
             LaterListSeen?.Invoke(there);
         }
@@ -177,8 +180,9 @@ internal sealed class PortDialler(
 
         // A non-voting member has no persisted Raft state and records no epochs. An epoch recorded before a membership change does not
         // apply to this member's current data directory.
-        var heard = answer.Generation == options.FindMembership().Generation ? HistoryRules.Filter(answer.Marks, history) : default;
-        var verdict = options.Members.ContainsKey(target) ? epochs.Hear(target, heard) : EpochVerdict.Fits;
+        var voters = options.Voters.Value;
+        var heard = answer.Generation == voters.Generation ? HistoryRules.Filter(answer.Marks, history) : default;
+        var verdict = voters.Members.ContainsKey(target) ? epochs.Hear(target, heard) : EpochVerdict.Fits;
         return verdict == EpochVerdict.Fits || (isProbe && verdict == EpochVerdict.Undecided)
             ? answer
             : throw new HandshakeException(HandshakeRules.Explain(verdict), ResponseCode.NotServing);

@@ -2,6 +2,7 @@ using System.Globalization;
 using System.IO.Pipelines;
 using System.Net;
 using System.Net.Sockets;
+using Failover.Configuration;
 using Failover.Diagnostics;
 using Failover.Elections;
 using Microsoft.AspNetCore.Connections;
@@ -191,20 +192,20 @@ internal sealed class PortListener : IAsyncDisposable
             var request = await HandshakeReader.ReadRequestAsync(connection.Transport.Input, _options.Versions, cancellationToken)
                 .ConfigureAwait(false);
             _options.Security.Check(connection, request);
-            var membership = _options.FindMembership();
-            var history = JudgeHistory(request);
-            Follow(request, connection, membership.Generation);
+            var voters = _options.Voters.Value;
+            var history = JudgeHistory(request, voters);
+            Follow(request, connection, voters.Generation);
             if (HistoryRules.FindRejection(history, request.Kind) is { } rejection)
             {
                 throw rejection;
             }
 
-            var code = HandshakeRules.Judge(request, _options);
-            var isVoter = request.JoinedPort is null && membership.HasVote && request.Generation == membership.Generation;
+            var code = HandshakeRules.Judge(request, _options, voters);
+            var isVoter = request.JoinedPort is null && voters.HasVote && request.Generation == voters.Generation;
             var sender = code == ResponseCode.Accepted && isVoter
                 ? await _epochs.CheckSenderAsync(request.Sender, wait: request.Kind == StreamKind.Raft, cancellationToken).ConfigureAwait(false)
                 : SenderCheckResult.Unknown;
-            if (_options.FindMembership().Generation != membership.Generation)
+            if (_options.Voters.Value.Generation != voters.Generation)
             {
                 // The voter set changed during the wait, so the peer's recorded epoch may refer to a previous data directory.
                 throw new HandshakeException("a membership change is in progress", ResponseCode.NotServing);
@@ -221,7 +222,7 @@ internal sealed class PortListener : IAsyncDisposable
             code = code == ResponseCode.Accepted ? _streams.Reserve(request.Kind, connection) : code;
             if (code != ResponseCode.Accepted)
             {
-                throw new HandshakeException(HandshakeRules.Explain(code, request, _options), code);
+                throw new HandshakeException(HandshakeRules.Explain(code, request, _options, voters), code);
             }
 
             if (isVoter && sender != SenderCheckResult.Another && history == HistoryVerdict.Compatible)
@@ -260,10 +261,10 @@ internal sealed class PortListener : IAsyncDisposable
         return false;
     }
 
-    private HistoryVerdict JudgeHistory(HandshakeRequest request)
+    private HistoryVerdict JudgeHistory(HandshakeRequest request, VoterConfiguration voters)
     {
         // Only a sender that claims a voter's name has had to present a voter's certificate.
-        var isVoter = request.JoinedPort is null && _options.Members.ContainsKey(request.Sender.Member);
+        var isVoter = request.JoinedPort is null && voters.Members.ContainsKey(request.Sender.Member);
         return request.ClusterId == _options.ClusterId
             ? _options.History.Judge(request.History, request.Sender.Member, isVoter || _options.TrustsNonVoters)
             : HistoryVerdict.Compatible; // Rejected for its cluster id, which is the clearer reason.
@@ -288,10 +289,12 @@ internal sealed class PortListener : IAsyncDisposable
     private async Task AnswerAsync(
         ConnectionContext connection, ResponseCode code, string peer, EpochExchange epochs, CancellationToken cancellationToken)
     {
+        var voters = _options.Voters.Value;
         var answer = new HandshakeResponse(
-            _options.Versions, code, _options.Identity, _raftTerm(), epochs, Route.OfAccepted(connection), _options.ConfigurationFor(peer))
+            _options.Versions, code, _options.Identity, _raftTerm(), epochs, Route.OfAccepted(connection),
+            _options.ConfigurationFor(peer, voters))
         {
-            Generation = _options.FindMembership().Generation,
+            Generation = voters.Generation,
             History = _options.History.Stated,
         };
         await connection.Transport.Output.WriteAsync(answer.Encode(), cancellationToken).ConfigureAwait(false);

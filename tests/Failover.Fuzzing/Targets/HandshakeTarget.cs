@@ -14,7 +14,7 @@ internal sealed class HandshakeTarget : FuzzTarget
         ClusterId = "failover",
         Self = "n1",
         Process = StateBuilder.ProcessOf("n1"),
-        Members = new[] { "n1", "n2", "n3" }.ToDictionary(name => name, EndPoint (_) => new IPEndPoint(IPAddress.Loopback, 1)),
+        Voters = new(new(new[] { "n1", "n2", "n3" }.ToDictionary(name => name, EndPoint (_) => new IPEndPoint(IPAddress.Loopback, 1)))),
     };
 
     private readonly IReadOnlyList<byte[]>[] _samples =
@@ -38,7 +38,8 @@ internal sealed class HandshakeTarget : FuzzTarget
             {
                 case 0:
                     var request = await HandshakeReader.ReadRequestAsync(input, ProtocolVersions.Current, CancellationToken.None);
-                    Assert.NotEmpty(HandshakeRules.Explain(HandshakeRules.Judge(request, Options), request, Options));
+                    var code = HandshakeRules.Judge(request, Options, Options.Voters.Value);
+                    Assert.NotEmpty(HandshakeRules.Explain(code, request, Options, Options.Voters.Value));
                     break;
                 case 1:
                     var answer = await HandshakeReader.ReadResponseAsync(input, ProtocolVersions.Current, CancellationToken.None);

@@ -95,7 +95,7 @@ internal sealed class MemberTarget : FuzzTarget
                 ClusterId = "failover",
                 Self = Peer,
                 Process = StateBuilder.ProcessOf(Peer),
-                Members = _cluster.Names.ToDictionary(name => name, _cluster.Network.AddressOf),
+                Voters = new(new(_cluster.Names.ToDictionary(name => name, _cluster.Network.AddressOf))),
             },
             _network,
             () => 0,

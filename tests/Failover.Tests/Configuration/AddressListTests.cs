@@ -15,7 +15,8 @@ public sealed class AddressListTests
     [InlineData("JOIN", " n1=127.0.0.1:7101 ; n2=localhost:7102, ")]
     [InlineData("Join:0", "127.0.0.1:7101, 127.0.0.1:7102")]
     public void One_value_of_Join_may_hold_several_addresses(string key, string value) => Assert.Equal(
-        [new IPEndPoint(IPAddress.Loopback, 7101), new IPEndPoint(IPAddress.Loopback, 7102)], OptionsTester.Accept((key, value)).Join);
+        [new IPEndPoint(IPAddress.Loopback, 7101), new IPEndPoint(IPAddress.Loopback, 7102)],
+        OptionsTester.Accept((key, value)).InitialVoters.Join);
 
     [Theory]
     [InlineData("Members")]
@@ -24,7 +25,7 @@ public sealed class AddressListTests
     {
         var settings = OptionsTester.Accept(("Member", "n2"), (key, "n1=127.0.0.1:7101,n2=[::1]:7102, n3=localhost:7103"));
 
-        Assert.Equal(["n1", "n2", "n3"], settings.Members.Keys.Order());
+        Assert.Equal(["n1", "n2", "n3"], settings.InitialVoters.Members.Keys.Order());
         Assert.Empty(settings.Advice);
     }
 
@@ -67,7 +68,7 @@ public sealed class AddressListTests
     {
         var settings = OptionsTester.Accept(("Join", "127.0.0.1:7109"), ("Join:0", "127.0.0.1:7101"));
 
-        Assert.Equal([new IPEndPoint(IPAddress.Loopback, 7101)], settings.Join);
+        Assert.Equal([new IPEndPoint(IPAddress.Loopback, 7101)], settings.InitialVoters.Join);
         Assert.StartsWith("Failover:Join = '127.0.0.1:7109' is ignored", Assert.Single(settings.Advice), StringComparison.Ordinal);
     }
 

@@ -16,7 +16,7 @@ public sealed class BindingTests
         var settings = OptionsTester.Accept();
 
         Assert.Equal(("failover", "local"), (settings.ClusterId, settings.Self));
-        var (name, address) = Assert.Single(settings.Members);
+        var (name, address) = Assert.Single(settings.InitialVoters.Members);
         Assert.Equal(("local", new IPEndPoint(IPAddress.Loopback, 0)), (name, (IPEndPoint)address));
         Assert.Equal(TimeSpan.FromSeconds(2), settings.Timing.Lease);
         Assert.Equal(TimeSpan.FromMilliseconds(200), settings.Timing.SafetyMargin);
@@ -72,9 +72,9 @@ public sealed class BindingTests
 
         Assert.Equal(("shop", "n2", "http://shop-2:8080", true), (settings.ClusterId, settings.Self, settings.AdvertisedAddress, settings.IsWitness));
         Assert.Equal(IPEndPoint.Parse("127.0.0.1:7999"), settings.ListenEndPoint);
-        Assert.Equal(new IPEndPoint(IPAddress.Loopback, 7001), settings.Members["n1"]);
-        Assert.Equal(new IPEndPoint(IPAddress.IPv6Loopback, 7002), settings.Members["n2"]);
-        Assert.Equal(new IPEndPoint(IPAddress.Loopback, 7003), settings.Members["n3"]);
+        Assert.Equal(new IPEndPoint(IPAddress.Loopback, 7001), settings.InitialVoters.Members["n1"]);
+        Assert.Equal(new IPEndPoint(IPAddress.IPv6Loopback, 7002), settings.InitialVoters.Members["n2"]);
+        Assert.Equal(new IPEndPoint(IPAddress.Loopback, 7003), settings.InitialVoters.Members["n3"]);
         Assert.Equal("a", settings.Labels["zone"]);
         Assert.Equal(Path.GetFullPath("/var/lib/shop"), settings.DataDirectory);
         Assert.Equal(0.05, settings.Timing.ClockRateTolerance);
@@ -89,7 +89,8 @@ public sealed class BindingTests
             ]);
 
         // The coordinator carries out what an operator asks.
-        Assert.Equal(TimeSpan.FromSeconds(7), settings.ToDriverSettings(Guid.NewGuid()).Coordinator.ResignationQuarantine);
+        var driver = settings.ToDriverSettings(new CurrentVoters(settings.InitialVoters), Guid.NewGuid());
+        Assert.Equal(TimeSpan.FromSeconds(7), driver.Coordinator.ResignationQuarantine);
         var orders = settings.Elections["orders"];
         Assert.Equal((10, TimeSpan.FromSeconds(9)), (orders.Priority, orders.StopTimeout));
         Assert.Equal(ServiceFailureAction.Restart, orders.ServiceFailureAction);
@@ -102,8 +103,8 @@ public sealed class BindingTests
         var settings = OptionsTester.Accept(
             ("Member", "b"), ("Members:0", "a=127.0.0.1:7001"), ("Members:1", "b=127.0.0.1:7002"), ("Members:2", "c = 127.0.0.1:7003"));
 
-        Assert.Equal(["a", "b", "c"], settings.Members.Keys.Order());
-        Assert.Equal(new IPEndPoint(IPAddress.Loopback, 7003), settings.Members["c"]);
+        Assert.Equal(["a", "b", "c"], settings.InitialVoters.Members.Keys.Order());
+        Assert.Equal(new IPEndPoint(IPAddress.Loopback, 7003), settings.InitialVoters.Members["c"]);
     }
 
     [Fact]
@@ -112,8 +113,8 @@ public sealed class BindingTests
         var settings = OptionsTester.Accept(
             ("Member", "n1"), ("Members:n1", "node1.example.org:7000"), ("Members:n2", "10.0.0.2:7000"), ("TrustNetwork", "true"));
 
-        Assert.Equal(new DnsEndPoint("node1.example.org", 7000), settings.Members["n1"]);
-        Assert.Equal(new IPEndPoint(IPAddress.Parse("10.0.0.2"), 7000), settings.Members["n2"]);
+        Assert.Equal(new DnsEndPoint("node1.example.org", 7000), settings.InitialVoters.Members["n1"]);
+        Assert.Equal(new IPEndPoint(IPAddress.Parse("10.0.0.2"), 7000), settings.InitialVoters.Members["n2"]);
     }
 
     [Fact]

@@ -12,11 +12,11 @@ public sealed class JoinTests
         var settings = OptionsTester.Accept(("Join:0", "localhost:7101"), ("Join:1", "127.0.0.1:7102"));
 
         Assert.True(settings.IsJoined);
-        Assert.Equal([new IPEndPoint(IPAddress.Loopback, 7101), new IPEndPoint(IPAddress.Loopback, 7102)], settings.Join);
+        Assert.Equal([new IPEndPoint(IPAddress.Loopback, 7101), new IPEndPoint(IPAddress.Loopback, 7102)], settings.InitialVoters.Join);
         Assert.Equal(new IPEndPoint(IPAddress.Loopback, 0), settings.ListenEndPoint);
         Assert.Contains($"-{Environment.ProcessId}-", settings.Self, StringComparison.Ordinal);
         Assert.Empty(settings.DataDirectory);
-        Assert.Empty(settings.Members);
+        Assert.Empty(settings.InitialVoters.Members);
     }
 
     [Fact]
@@ -24,8 +24,8 @@ public sealed class JoinTests
     {
         var settings = OptionsTester.Accept(("Join:0", "n1=localhost:7101"), ("Join:1", "127.0.0.1:7102"));
 
-        Assert.Equal([new IPEndPoint(IPAddress.Loopback, 7101), new IPEndPoint(IPAddress.Loopback, 7102)], settings.Join);
-        Assert.Equal(settings.Join[0], Assert.Single(settings.Members, member => member.Key == "n1").Value);
+        Assert.Equal([new IPEndPoint(IPAddress.Loopback, 7101), new IPEndPoint(IPAddress.Loopback, 7102)], settings.InitialVoters.Join);
+        Assert.Equal(settings.InitialVoters.Join[0], Assert.Single(settings.InitialVoters.Members, member => member.Key == "n1").Value);
     }
 
     [Fact]
@@ -73,17 +73,16 @@ public sealed class JoinTests
     public void It_learns_who_votes_and_keeps_to_the_addresses_that_answered()
     {
         var (first, moved) = (new DnsEndPoint("outside", 7101), new DnsEndPoint("n3", 7103));
-        var voters = new VoterRegistry([first], new Dictionary<string, EndPoint>());
-        voters.Answered("n1", first);
+        var voters = new VoterConfiguration([]).WithResponse("n1", first);
 
-        voters.Replace(new Dictionary<string, string> { ["n1"] = "inside:7101", ["n3"] = "n3:7103" });
+        voters = voters.WithPublished(new Dictionary<string, string> { ["n1"] = "inside:7101", ["n3"] = "n3:7103" });
 
-        Assert.Equal(first, voters["n1"]);
-        Assert.Equal(moved, voters["n3"]);
-        Assert.Equal([first, moved, new DnsEndPoint("inside", 7101)], voters.Addresses);
+        Assert.Equal(first, voters.Members["n1"]);
+        Assert.Equal(moved, voters.Members["n3"]);
+        Assert.Equal([first, moved, new DnsEndPoint("inside", 7101)], voters.AllAddresses);
 
-        voters.Answered("n3", first);
-        voters.Replace(new Dictionary<string, string> { ["n1"] = "inside:7101", ["n3"] = "n3:7103" });
-        Assert.Equal((new DnsEndPoint("inside", 7101), first), (voters["n1"], voters["n3"]));
+        voters = voters.WithResponse("n3", first);
+        voters = voters.WithPublished(new Dictionary<string, string> { ["n1"] = "inside:7101", ["n3"] = "n3:7103" });
+        Assert.Equal((new DnsEndPoint("inside", 7101), first), (voters.Members["n1"], voters.Members["n3"]));
     }
 }

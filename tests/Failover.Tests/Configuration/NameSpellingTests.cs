@@ -35,8 +35,8 @@ public sealed class NameSpellingTests
         var settings = host.Services.GetRequiredService<ClusterSettings>();
 
         Assert.Equal("n2", settings.Self);
-        Assert.Equal(["n1", "n2", "n3"], settings.Members.Keys.Order());
-        Assert.Equal("127.0.0.1:7203", settings.Members["n3"].ToString());
+        Assert.Equal(["n1", "n2", "n3"], settings.InitialVoters.Members.Keys.Order());
+        Assert.Equal("127.0.0.1:7203", settings.InitialVoters.Members["n3"].ToString());
         Assert.Equal("a", settings.Labels["zone"]);
         Assert.Equal(["dispatcher", "stock"], settings.Elections.Keys.Order());
         Assert.Equal((10, 5), (settings.Elections["dispatcher"].Priority, settings.Elections["stock"].Priority));

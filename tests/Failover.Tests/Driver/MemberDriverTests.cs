@@ -33,7 +33,7 @@ public sealed class MemberDriverTests
                 ClusterId = "test",
                 Self = "a",
                 Process = OwnProcess,
-                Members = new Dictionary<string, EndPoint> { ["a"] = new IPEndPoint(IPAddress.Loopback, 1) },
+                Voters = new(new(new Dictionary<string, EndPoint> { ["a"] = new IPEndPoint(IPAddress.Loopback, 1) })),
             },
             new NoNetwork(),
             () => 1,

@@ -19,7 +19,7 @@ public sealed class NonVoterLogTests
     {
         var time = new ManualTime();
         var dials = 0;
-        var voters = new VoterRegistry([new IPEndPoint(IPAddress.Loopback, 7101)], new Dictionary<string, EndPoint>());
+        var voters = new CurrentVoters(new VoterConfiguration([]) { Join = [new IPEndPoint(IPAddress.Loopback, 7101)] });
         await using var log = new NonVoterLog(
             voters,
             new VoterConnector(

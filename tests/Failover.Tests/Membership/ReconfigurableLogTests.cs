@@ -1,3 +1,4 @@
+using Failover.Configuration;
 using Failover.Diagnostics;
 using Failover.Elections;
 using Failover.Hosting;
@@ -32,7 +33,7 @@ public sealed class ReconfigurableLogTests : IDisposable
     [Fact]
     public async Task Once_its_list_has_ended_a_coordinator_confirms_no_renewal_and_decides_nothing()
     {
-        await using var log = Create();
+        await using var log = Create(out var voters);
         using var closes = new ManualResetEventSlim();
         var hasEnded = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
         Failpoints.Reached = step =>
@@ -59,7 +60,7 @@ public sealed class ReconfigurableLogTests : IDisposable
             closes.Set();
             var after = await LeadsAfterAsync(before);
             Assert.True(await log.ConfirmLeadershipAsync(after, isUrgent: true, Token));
-            Assert.Equal(2, log.Membership.Generation);
+            Assert.Equal(2, voters.Value.Generation);
         }
         finally
         {
@@ -81,12 +82,13 @@ public sealed class ReconfigurableLogTests : IDisposable
         return CoreCodec.Encode(new LogEntry("a", DateTimeOffset.UnixEpoch, [new Command.ChangeVoters(["a"], next)]));
     }
 
-    private ReconfigurableLog Create()
+    private ReconfigurableLog Create(out CurrentVoters voters)
     {
         var options = new FailoverOptions { ClusterId = "test", Member = "a", Members = { ["a"] = "127.0.0.1:1" }, DataDirectory = _directory.FullName };
         var settings = ClusterSettingsFactory.Create(options, "test");
+        voters = new CurrentVoters(settings.InitialVoters);
         return new ReconfigurableLog(
-            settings, new ClusterStateMachine((_, _) => { }, _ => { }), new HistoryGuard(), _observer, TimeProvider.System,
+            settings, voters, new ClusterStateMachine((_, _) => { }, _ => { }), new HistoryGuard(), _observer, TimeProvider.System,
             NullLogger<ReconfigurableLog>.Instance)
         {
             CreateOwn = (consensus, machine) => new RaftLog(

@@ -22,8 +22,8 @@ public sealed class VoterConnectorTests
     [Fact]
     public async Task A_current_voter_is_tried_before_the_join_addresses()
     {
-        var voters = Book(At(1), At(2), At(3));
-        voters.Replace(new Dictionary<string, string> { ["n4"] = At(4).ToString() });
+        var voters = Joining(At(1), At(2), At(3));
+        voters = voters.WithPublished(new Dictionary<string, string> { ["n4"] = At(4).ToString() });
         _listening[At(4)] = () => new FakeVoter("n4", Ready);
 
         await using var connection = await ConnectAsync(Connector(voters, new FakeTimeProvider()));
@@ -35,8 +35,8 @@ public sealed class VoterConnectorTests
     [Fact]
     public async Task Voters_that_hang_do_not_delay_the_next_address_until_they_time_out()
     {
-        var voters = Book(At(3));
-        voters.Replace(new Dictionary<string, string> { ["n1"] = At(1).ToString(), ["n2"] = At(2).ToString() });
+        var voters = Joining(At(3));
+        voters = voters.WithPublished(new Dictionary<string, string> { ["n1"] = At(1).ToString(), ["n2"] = At(2).ToString() });
         _listening[At(3)] = () => new FakeVoter("n3", Ready);
 
         await using var connection = await ConnectAsync(Connector(voters));
@@ -51,7 +51,7 @@ public sealed class VoterConnectorTests
         _listening[At(2)] = () => new FakeVoter("self", new StateUpdate { IsJoined = true });
         _listening[At(4)] = () => new FakeVoter("n4", Ready);
 
-        await using var connection = await ConnectAsync(Connector(Book(Name)));
+        await using var connection = await ConnectAsync(Connector(Joining(Name)));
 
         Assert.Equal(("n4", Name), (connection!.Channel.Remote.Member, connection.Address));
     }
@@ -61,8 +61,8 @@ public sealed class VoterConnectorTests
     {
         var (partitioned, healthy) = (new FakeVoter("n1", new StateUpdate()), new FakeVoter("n2", new StateUpdate()));
         healthy.Publish(Ready);
-        var voters = Book(At(2));
-        voters.Replace(new Dictionary<string, string> { ["n1"] = At(1).ToString() });
+        var voters = Joining(At(2));
+        voters = voters.WithPublished(new Dictionary<string, string> { ["n1"] = At(1).ToString() });
         (_listening[At(1)], _listening[At(2)]) = (() => partitioned, () => healthy);
 
         await using var connection = await ConnectAsync(Connector(voters));
@@ -75,7 +75,7 @@ public sealed class VoterConnectorTests
     public async Task Only_a_DNS_answer_of_the_current_search_is_fresh()
     {
         var time = new FakeTimeProvider();
-        var connector = Connector(Book(Name), time);
+        var connector = Connector(Joining(Name), time);
         _dns = [1];
         _listening[At(1)] = () => new FakeVoter("n1", Ready);
         await using var fresh = await ConnectAsync(connector, RequireFresh);
@@ -95,18 +95,18 @@ public sealed class VoterConnectorTests
     [Fact]
     public void The_address_at_which_a_voter_responded_is_forgotten_when_it_moves()
     {
-        var voters = Book(At(1));
-        voters.Replace(new Dictionary<string, string> { ["n1"] = At(1).ToString() });
-        voters.Answered("n1", At(1));
+        var voters = Joining(At(1));
+        voters = voters.WithPublished(new Dictionary<string, string> { ["n1"] = At(1).ToString() });
+        voters = voters.WithResponse("n1", At(1));
 
-        voters.Replace(new Dictionary<string, string> { ["n1"] = At(2).ToString() });
+        voters = voters.WithPublished(new Dictionary<string, string> { ["n1"] = At(2).ToString() });
 
-        Assert.Equal(At(2), voters["n1"]);
+        Assert.Equal(At(2), voters.Members["n1"]);
     }
 
     private static IPEndPoint At(int host) => new(new IPAddress([127, 0, 0, (byte)host]), Name.Port);
 
-    private static VoterRegistry Book(params EndPoint[] join) => new(join, new Dictionary<string, EndPoint>());
+    private static VoterConfiguration Joining(params EndPoint[] join) => new([]) { Join = [.. join] };
 
     private static VoterRating Rate(VoterConnection connection) =>
         connection.News.IsJoined ? throw new IOException("not a voter")
@@ -117,8 +117,9 @@ public sealed class VoterConnectorTests
         connector.ConnectAsync(new StateQuery(null, 0, 1), rate ?? Rate, TestContext.Current.CancellationToken)
             .WaitAsync(TimeSpan.FromMinutes(1), TimeProvider.System);
 
-    private VoterConnector Connector(VoterRegistry voters, TimeProvider? time = null) => new(
-        voters, new TcpClusterNetwork(time ?? TimeProvider.System, LookUpAsync), OpenAsync, TimeSpan.FromHours(1), time ?? TimeProvider.System);
+    private VoterConnector Connector(VoterConfiguration voters, TimeProvider? time = null) => new(
+        new CurrentVoters(voters), new TcpClusterNetwork(time ?? TimeProvider.System, LookUpAsync), OpenAsync, TimeSpan.FromHours(1),
+        time ?? TimeProvider.System);
 
     private Task<IPAddress[]> LookUpAsync(DnsEndPoint name) => _dns.Length == 0
         ? Task.FromException<IPAddress[]>(new SocketException((int)SocketError.HostNotFound))

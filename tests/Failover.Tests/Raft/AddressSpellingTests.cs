@@ -73,7 +73,8 @@ public sealed class AddressSpellingTests
 
         public Member(string name, Dictionary<string, EndPoint> addresses, string directory)
         {
-            var options = new ClusterPortOptions { ClusterId = "test", Self = name, Process = Guid.NewGuid(), Members = addresses };
+            var voters = new CurrentVoters(new VoterConfiguration(addresses));
+            var options = new ClusterPortOptions { ClusterId = "test", Self = name, Process = Guid.NewGuid(), Voters = voters };
             var marks = TestEpochs.Create();
             _port = new ClusterPort(options, new NamesNetwork(), () => Log!.RaftTerm, marks, TimeProvider.System, NullLogger.Instance);
             var settings = new ConsensusSettings

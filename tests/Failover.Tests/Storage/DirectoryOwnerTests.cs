@@ -1,3 +1,4 @@
+using Failover.Configuration;
 using Failover.Elections;
 using Failover.Hosting;
 using Failover.Membership;
@@ -93,8 +94,10 @@ public sealed class DirectoryOwnerTests : IDisposable
             options.Members[member] = "127.0.0.1:1";
         }
 
+        var settings = ClusterSettingsFactory.Create(options, "test");
         return new ReconfigurableLog(
-            ClusterSettingsFactory.Create(options, "test"),
+            settings,
+            new CurrentVoters(settings.InitialVoters),
             new ClusterStateMachine((_, _) => { }, _ => { }),
             new HistoryGuard(),
             new RecordingObserver(),

@@ -31,7 +31,7 @@ public sealed class EndPointTests
         await cluster.StartAsync("b");
         var endPoint = (await a.ProbeAsync("b", Cancellation)).EndPoint;
 
-        cluster.Members["b"] = new IPEndPoint(IPAddress.Loopback, FindFreePort());
+        cluster.Move("b", new IPEndPoint(IPAddress.Loopback, FindFreePort()));
         Assert.Equal(ProbeOutcome.Answered, (await a.ProbeAsync("b", endPoint, Cancellation)).Outcome);
     }
 
@@ -43,8 +43,8 @@ public sealed class EndPointTests
         await cluster.StartAsync("b");
         using var proxy = new TcpListener(IPAddress.Loopback, 0);
         proxy.Start();
-        var forwarding = ForwardAsync(proxy, (IPEndPoint)cluster.Members["b"]);
-        cluster.Members["b"] = proxy.LocalEndpoint;
+        var forwarding = ForwardAsync(proxy, (IPEndPoint)cluster.Addresses["b"]);
+        cluster.Move("b", proxy.LocalEndpoint);
 
         var result = await a.ProbeAsync("b", Cancellation);
         Assert.Equal((ProbeOutcome.Answered, null), (result.Outcome, result.EndPoint));
@@ -57,10 +57,8 @@ public sealed class EndPointTests
     {
         await using var cluster = new PortCluster();
         await cluster.StartAsync("b");
-        var options = cluster.OptionsOf("a") with
-        {
-            Members = new Dictionary<string, EndPoint>(cluster.Addresses) { ["b"] = new DnsEndPoint("host-b", ((IPEndPoint)cluster.Members["b"]).Port) },
-        };
+        cluster.Move("b", new DnsEndPoint("host-b", ((IPEndPoint)cluster.Addresses["b"]).Port));
+        var options = cluster.OptionsOf("a");
         await using var a = new ClusterPort(options, new LoopbackNames(), () => 7, cluster.Marks["a"], TimeProvider.System, cluster.Log);
 
         var result = await a.ProbeAsync("b", Cancellation);
@@ -75,8 +73,8 @@ public sealed class EndPointTests
         await cluster.StartAsync("b");
         using var proxy = new TcpListener(IPAddress.Loopback, 0);
         proxy.Start();
-        var forwarding = ForwardAsync(proxy, (IPEndPoint)cluster.Members["b"]);
-        cluster.Members["b"] = proxy.LocalEndpoint;
+        var forwarding = ForwardAsync(proxy, (IPEndPoint)cluster.Addresses["b"]);
+        cluster.Move("b", proxy.LocalEndpoint);
 
         Assert.Equal(proxy.LocalEndpoint.ToString(), (await a.ProbeAsync("b", Cancellation)).EndPoint);
         await forwarding.SoonAsync();

@@ -155,7 +155,7 @@ public sealed class HandshakeTests
         await using var cluster = new PortCluster();
         var a = await cluster.StartAsync("a", options => options with { ClusterId = "other" });
         await cluster.StartAsync("b");
-        cluster.Members["c"] = cluster.Members["b"];
+        cluster.Move("c", cluster.Addresses["b"]);
         var c = cluster.Create("a");
 
         var wrongCluster = await Assert.ThrowsAsync<IOException>(() => a.DialSessionAsync("b", Cancellation));

@@ -28,7 +28,7 @@ public sealed class ListenFailureTests
         await using var cluster = new PortCluster();
         using var other = new TcpListener(IPAddress.Loopback, 0);
         other.Start();
-        cluster.Members["a"] = other.LocalEndpoint;
+        cluster.Move("a", other.LocalEndpoint);
 
         var error = await Assert.ThrowsAsync<SocketException>(() => cluster.StartAsync("a", options => options with { ListenEndPoint = null }));
 
@@ -39,7 +39,7 @@ public sealed class ListenFailureTests
     public async Task An_address_of_another_machine_leads_to_the_setting_for_published_ports()
     {
         await using var cluster = new PortCluster();
-        cluster.Members["a"] = new IPEndPoint(IPAddress.Parse("192.0.2.10"), 7101);
+        cluster.Move("a", new IPEndPoint(IPAddress.Parse("192.0.2.10"), 7101));
 
         var error = await Assert.ThrowsAsync<SocketException>(() => cluster.StartAsync("a", options => options with { ListenEndPoint = null }));
 

@@ -108,7 +108,7 @@ public sealed class NameTests
         var b = await cluster.StartAsync("b", options => options with { ListenEndPoint = new IPEndPoint(Other, 0) });
         var port = ((IPEndPoint)b.LocalEndPoint!).Port;
         await using var wrong = await TryListenAsync(cluster, port);
-        cluster.Members["b"] = new DnsEndPoint("member.test", port);
+        cluster.Move("b", new DnsEndPoint("member.test", port));
         var network = new TcpClusterNetwork(TimeProvider.System, lookUp: _ => Task.FromResult(new[] { One, Other }));
         await using var a = new ClusterPort(cluster.OptionsOf("a"), network, () => 1, cluster.Marks["a"], TimeProvider.System, cluster.Log);
 

@@ -18,7 +18,7 @@ public sealed class ProbeTests
         await cluster.StartAsync("b", options => options with { Process = process });
 
         Assert.Equal(
-            new ProbeResult(ProbeOutcome.Answered, new PeerIdentity("b", process), 42, cluster.Members["b"].ToString()),
+            new ProbeResult(ProbeOutcome.Answered, new PeerIdentity("b", process), 42, cluster.Addresses["b"].ToString()),
             await a.ProbeAsync("b", Cancellation));
     }
 
@@ -59,7 +59,7 @@ public sealed class ProbeTests
         await using var cluster = new PortCluster();
         var a = await cluster.StartAsync("a", PortCluster.ProbeBriefly);
         using var listener = Listen();
-        cluster.Members["b"] = listener.LocalEndPoint!;
+        cluster.Move("b", listener.LocalEndPoint!);
 
         Assert.Equal(ProbeOutcome.Silent, (await a.ProbeAsync("b", Cancellation)).Outcome);
     }
@@ -70,7 +70,7 @@ public sealed class ProbeTests
         await using var cluster = new PortCluster();
         var a = await cluster.StartAsync("a");
         using var listener = Listen();
-        cluster.Members["b"] = listener.LocalEndPoint!;
+        cluster.Move("b", listener.LocalEndPoint!);
         var echo = EchoAsync(listener);
 
         Assert.Equal(ProbeOutcome.Silent, (await a.ProbeAsync("b", Cancellation)).Outcome);
@@ -83,7 +83,7 @@ public sealed class ProbeTests
         await using var cluster = new PortCluster();
         var a = await cluster.StartAsync("a");
         await cluster.StartAsync("b");
-        cluster.Members["c"] = cluster.Members["b"];
+        cluster.Move("c", cluster.Addresses["b"]);
 
         Assert.Equal(ProbeOutcome.Silent, (await a.ProbeAsync("c", Cancellation)).Outcome);
         await cluster.Log.WaitForAsync(3011, "belongs to member 'b', not to 'c'");
@@ -95,7 +95,7 @@ public sealed class ProbeTests
         await using var cluster = new PortCluster();
         var a = await cluster.StartAsync("a");
         using var listener = Listen();
-        cluster.Members["b"] = listener.LocalEndPoint!;
+        cluster.Move("b", listener.LocalEndPoint!);
 
         var probe = a.ProbeAsync("b", Cancellation);
         using (var accepted = await listener.AcceptAsync(Cancellation))
@@ -112,7 +112,7 @@ public sealed class ProbeTests
         await using var cluster = new PortCluster();
         var a = await cluster.StartAsync("a");
         using var listener = Listen();
-        cluster.Members["b"] = listener.LocalEndPoint!;
+        cluster.Move("b", listener.LocalEndPoint!);
 
         var probe = a.ProbeAsync("b", Cancellation);
         for (var resets = 0; resets < 5; resets++)
@@ -130,7 +130,7 @@ public sealed class ProbeTests
     {
         await using var cluster = new PortCluster();
         var a = await cluster.StartAsync("a", PortCluster.ProbeBriefly);
-        cluster.Members["b"] = new DnsEndPoint("no-such-host.invalid", 7400);
+        cluster.Move("b", new DnsEndPoint("no-such-host.invalid", 7400));
 
         Assert.Equal(ProbeOutcome.Silent, (await a.ProbeAsync("b", Cancellation)).Outcome);
         Assert.Equal(ProbeOutcome.Silent, (await a.ProbeAsync("nobody", Cancellation)).Outcome);
@@ -142,7 +142,7 @@ public sealed class ProbeTests
         await using var cluster = new PortCluster();
         var a = await cluster.StartAsync("a");
         using var listener = Listen();
-        cluster.Members["b"] = listener.LocalEndPoint!;
+        cluster.Move("b", listener.LocalEndPoint!);
         using var cancellation = new CancellationTokenSource();
 
         var probe = a.ProbeAsync("b", cancellation.Token);

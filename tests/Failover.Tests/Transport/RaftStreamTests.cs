@@ -1,3 +1,6 @@
+using Failover.Configuration;
+using Failover.Elections;
+using Failover.Operations;
 using Failover.Testing;
 using Failover.Transport;
 
@@ -51,15 +54,21 @@ public sealed class RaftStreamTests
     public async Task A_member_that_goes_by_another_list_gets_no_channel_for_Raft(long list, long other)
     {
         await using var cluster = new PortCluster();
-        var a = await cluster.StartAsync("a", options => options with { FindMembership = () => Under(list, "one") });
-        await cluster.StartAsync("b", options => options with { FindMembership = () => Under(other, "another") });
+        await cluster.StartAsync("b", options => options with { Voters = Under(other, "another") });
+        var a = await cluster.StartAsync("a", options => options with { Voters = Under(list, "one") });
 
         var refused = await Assert.ThrowsAsync<IOException>(() => a.DialRaftAsync("b", Cancellation).SoonAsync());
 
         var code = Assert.IsType<HandshakeException>(refused.InnerException).Code;
         Assert.Equal(list == other ? ResponseCode.WrongMembers : ResponseCode.NotServing, code);
 
-        static MembershipInfo Under(long list, string id) => new(HasVote: true, list, list == MembershipInfo.First ? null : id);
+        CurrentVoters Under(long generation, string key)
+        {
+            var configured = new VoterConfiguration(cluster.Addresses);
+            var by = new OperatorNote("ann", "a test", key, "password");
+            var next = new VoterList(generation, [.. configured.Members.Keys.Select(name => new Voter(name, ""))], by);
+            return new CurrentVoters(generation == VoterList.First ? configured : configured.Adopt(next, hasVote: true));
+        }
     }
 
     /// <summary>Streams between members change with their protocol. Both sides say so, and where to read on.</summary>

@@ -49,12 +49,13 @@ public sealed class SlowHandshakeTests
     [Theory]
     [InlineData(1, (int)ResponseCode.NotServing)]
     [InlineData(2, (int)ResponseCode.DuplicateMember)]
-    [InlineData(MembershipInfo.None, (int)ResponseCode.DuplicateMember)]
+    [InlineData(VoterConfiguration.NoGeneration, (int)ResponseCode.DuplicateMember)]
     public async Task A_new_voter_that_has_not_applied_the_change_is_not_taken_for_a_duplicate(long generation, int expected)
     {
         await using var cluster = new PortCluster(_network);
-        await cluster.StartAsync("a", options => options with { FindMembership = () => new MembershipInfo(HasVote: true, 2, "2 add-b") });
-        var b = await cluster.StartAsync("b", options => options with { FindMembership = () => new(HasVote: false, generation) });
+        await cluster.StartAsync("a", options => options with { Voters = new(options.Voters.Value with { Generation = 2 }) });
+        var b = await cluster.StartAsync(
+            "b", options => options with { Voters = new(options.Voters.Value with { HasVote = false, Generation = generation }) });
 
         var error = await Assert.ThrowsAsync<IOException>(() => b.DialSessionAsync("a", TestContext.Current.CancellationToken));
 

@@ -79,6 +79,7 @@ internal static class FailoverServices
     {
         services.AddSingleton<ClusterFeed>();
         services.AddSingleton<CurrentLease>();
+        services.AddSingleton(provider => new CurrentVoters(provider.GetRequiredService<ClusterSettings>().InitialVoters));
         services.AddSingleton<MemberDriverProxy>();
         services.AddSingleton(CreateMetrics);
         services.AddSingleton(provider => new LeaseWatchdog(
@@ -96,17 +97,19 @@ internal static class FailoverServices
         var lease = provider.GetRequiredService<CurrentLease>();
         var feed = provider.GetRequiredService<ClusterFeed>();
         var settings = provider.GetRequiredService<ClusterSettings>();
+        var voters = provider.GetRequiredService<CurrentVoters>();
         return new FailoverMetrics(
             () => lease.Value?.Remaining,
             provider.GetService<IMeterFactory>(),
             settings.ClusterId,
             () => feed.State,
-            () => feed.State.HealthOfVoters([.. settings.Members.Keys]));
+            () => feed.State.HealthOfVoters([.. voters.Value.Members.Keys]));
     }
 
     private static IMemberRuntime CreateRuntime(IServiceProvider provider, ClusterSettings settings)
     {
         var network = provider.GetRequiredService<IClusterNetwork>();
+        var voters = provider.GetRequiredService<CurrentVoters>();
         var watchdog = provider.GetRequiredService<LeaseWatchdog>();
         var lease = provider.GetRequiredService<CurrentLease>();
         var metrics = provider.GetRequiredService<FailoverMetrics>();
@@ -114,8 +117,8 @@ internal static class FailoverServices
         var policies = provider.GetRequiredService<PromotionPolicyInvoker>();
         var loggers = provider.GetRequiredService<ILoggerFactory>();
         return settings.CanVote
-            ? new MemberRuntime(settings, network, watchdog, lease, metrics, feed, policies, LeaseClock(provider), loggers)
-            : new JoinedRuntime(settings, network, watchdog, lease, metrics, feed, policies, LeaseClock(provider), loggers);
+            ? new MemberRuntime(settings, voters, network, watchdog, lease, metrics, feed, policies, LeaseClock(provider), loggers)
+            : new JoinedRuntime(settings, voters, network, watchdog, lease, metrics, feed, policies, LeaseClock(provider), loggers);
     }
 
     private static void AddElections(IServiceCollection services)
@@ -146,7 +149,7 @@ internal static class FailoverServices
     /// <summary>The lease clock. It stops at breakpoints if no member runs in another process.</summary>
     private static TimeProvider LeaseClock(IServiceProvider provider)
     {
-        var isAlone = provider.GetRequiredService<ClusterSettings>().Members.Count == 1
+        var isAlone = provider.GetRequiredService<ClusterSettings>().InitialVoters.Members.Count == 1
             || provider.GetRequiredService<IClusterNetwork>() is not TcpClusterNetwork;
         return isAlone && Clock(provider) == BootTimeProvider.Instance ? BreakpointClock.Instance : Clock(provider);
     }

@@ -1,6 +1,7 @@
 using System.Collections.Frozen;
 using System.Net;
 using Failover.Configuration;
+using Failover.Elections;
 using Failover.Membership;
 using Failover.Shared;
 
@@ -42,15 +43,18 @@ internal static class ClusterSettingsFactory
         EndPoint anywhere = join.All(address => address.IsLoopback) && join[0].EndPoint is IPEndPoint { Address: var loopback }
             ? new IPEndPoint(loopback, 0)
             : new DnsEndPoint("*", 0);
+        var named = entries.Where(entry => entry.Name.Length > 0).ToFrozenDictionary(entry => entry.Name, entry => entry.Address.EndPoint);
         return CreateCommon(
             options,
             string.IsNullOrEmpty(options.Member) ? DefaultMemberName.Create() : options.Member,
-            new VoterRegistry(
-                [.. join.Select(address => address.EndPoint)],
-                entries.Where(entry => entry.Name.Length > 0).ToFrozenDictionary(entry => entry.Name, entry => entry.Address.EndPoint)),
+            new VoterConfiguration(named)
+            {
+                HasVote = false,
+                Generation = options.DataDirectory is null ? VoterConfiguration.NoGeneration : VoterList.First,
+                Join = [.. join.Select(address => address.EndPoint)],
+            },
             options.DataDirectory is { } directory ? Path.GetFullPath(directory) : "") with
         {
-            Join = [.. join.Select(address => address.EndPoint)],
             ClusterAddress = JoinRules.FindClusterAddress(options),
             ListenEndPoint = options.ListenAddress is { } listen ? ParseListen(listen) : anywhere,
         };
@@ -66,7 +70,7 @@ internal static class ClusterSettingsFactory
         }
 
         var directory = Path.GetFullPath(options.DataDirectory ?? DefaultDirectory(applicationName, options.ClusterId, self));
-        return CreateCommon(options, self, new VoterRegistry([], members), directory) with
+        return CreateCommon(options, self, new VoterConfiguration(members), directory) with
         {
             ClusterAddress = options.ClusterAddress is { } own ? Read(own).EndPoint : null,
             ListenEndPoint = options.ListenAddress is { } address ? ParseListen(address) : null,
@@ -78,11 +82,11 @@ internal static class ClusterSettingsFactory
     }
 
     private static ClusterSettings CreateCommon(
-        FailoverOptions options, string self, VoterRegistry members, string dataDirectory) => new()
+        FailoverOptions options, string self, VoterConfiguration voters, string dataDirectory) => new()
         {
             ClusterId = options.ClusterId,
             Self = self,
-            Members = members,
+            InitialVoters = voters,
             DataDirectory = dataDirectory,
             Elections = options.Elections.ToDictionary(),
             Labels = options.Labels.ToFrozenDictionary(),

@@ -17,16 +17,15 @@ internal static class ClusterSettingsMapping
 
     /// <summary>The cluster port's settings.</summary>
     public static ClusterPortOptions ToPortOptions(
-        this ClusterSettings settings, Guid process, CertificateStore? certificates, Func<MembershipInfo> membership,
-        TimeProvider timeProvider) => new()
+        this ClusterSettings settings, CurrentVoters voters, Guid process, CertificateStore? certificates, TimeProvider timeProvider) =>
+        new()
         {
             ClusterId = settings.ClusterId,
             Self = settings.Self,
-            FindMembership = membership,
             ServesState = settings.CanVote,
             TrustsNonVoters = settings.NonVoterCommands == NonVoterCommands.All,
             Process = process,
-            Members = settings.Members,
+            Voters = voters,
             ListenEndPoint = settings.ListenEndPoint,
             Application = settings.Application,
             ProbeTimeout = settings.ProbeTimeout,
@@ -34,29 +33,30 @@ internal static class ClusterSettingsMapping
             TrustsProxies = settings.CrashDetection == CrashDetection.ConnectionRefusedByProxy,
             Security = certificates is null
                 ? PlainConnections.Instance
-                : new TlsConnections(settings.ToMemberNames(), settings.Tls!.Mode, () => certificates.Current, timeProvider),
+                : new TlsConnections(settings.ToMemberNames(voters), settings.Tls!.Mode, () => certificates.Current, timeProvider),
         };
 
     /// <summary>The names that identify each member in a certificate.</summary>
-    public static MemberNames ToMemberNames(this ClusterSettings settings) => new(settings.ClusterId, settings.Members)
+    public static MemberNames ToMemberNames(this ClusterSettings settings, CurrentVoters voters) => new(settings.ClusterId, voters)
     {
         FindKnownHost = member => member == settings.Self && settings.ClusterAddress is { } own
             ? EndPointText.HostOf(own)
             : settings.Tls?.JoiningHosts.Where(entry => entry.Member == member).Select(entry => entry.Host).FirstOrDefault()
-                ?? settings.Members.FormerHosts.GetValueOrDefault(member),
+                ?? voters.Value.FormerHosts.GetValueOrDefault(member),
     };
 
     /// <summary>Loads this member's certificates; null without TLS.</summary>
-    public static CertificateStore? LoadCertificates(this ClusterSettings settings, TimeProvider timeProvider, ILogger logger) =>
+    public static CertificateStore? LoadCertificates(
+        this ClusterSettings settings, CurrentVoters voters, TimeProvider timeProvider, ILogger logger) =>
         settings.Tls is { } tls
             ? new CertificateStore(
-                new CertificateLoader(tls, settings.ToMemberNames().JudgeOf(settings.Self, settings.IsJoined, settings.CanVote)).Load,
+                new CertificateLoader(tls, settings.ToMemberNames(voters).JudgeOf(settings.Self, settings.IsJoined, settings.CanVote)).Load,
                 timeProvider,
                 logger)
             : null;
 
     /// <summary>The settings of the driver and the core.</summary>
-    public static DriverSettings ToDriverSettings(this ClusterSettings settings, Guid process)
+    public static DriverSettings ToDriverSettings(this ClusterSettings settings, CurrentVoters voters, Guid process)
     {
         var session = new MemberSettings
         {
@@ -84,13 +84,12 @@ internal static class ClusterSettingsMapping
                 .Select(election => election.Key)
                 .ToFrozenSet(StringComparer.Ordinal),
         };
-        var voters = settings.Members;
         var coordinator = new CoordinatorSettings
         {
             Self = settings.Self,
-            Members = [.. settings.Members.Keys.Order(StringComparer.Ordinal)],
-            FindConfiguredAddress = member => voters.FindConfigured(member) is { } address ? EndPointText.Format(address) : null,
-            FindStoredVoters = () => voters.Stored,
+            Members = [.. settings.InitialVoters.Members.Keys],
+            FindConfiguredAddress = member => voters.Value.FindConfiguredAddress(member),
+            FindStoredVoters = () => voters.Value.Stored,
             Timing = settings.Timing,
             ProbeTimeout = settings.ProbeTimeout + LookMargin,
             NonVoterCommands = settings.NonVoterCommands,

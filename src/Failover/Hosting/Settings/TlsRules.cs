@@ -35,13 +35,8 @@ internal static class TlsRules
 
     private static void CheckCertificates(FailoverOptions options, ConfigurationProblems problems)
     {
-        var members = MemberList.Read(options.Members)
-            .Where(member => MemberAddress.TryParse(member.Address, out _, out _))
-            .DistinctBy(member => member.Name)
-            .ToDictionary(
-                member => member.Name,
-                member => MemberAddress.TryParse(member.Address, out var address, out _) ? address.EndPoint : null!);
-        var names = new MemberNames(options.ClusterId, members)
+        var members = MemberList.Read(options.Members).Select(member => KeyValuePair.Create(member.Name, member.Address));
+        var names = new MemberNames(options.ClusterId, MemberAddress.ParseValid(members).DistinctBy(member => member.Key))
         {
             FindKnownHost = _ => JoinRules.FindClusterAddress(options) is { } own ? EndPointText.HostOf(own) : null,
         };

@@ -37,7 +37,7 @@ internal sealed class WarmUpService(
 
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
-        var isAlone = settings.Members.Count == 1 && !settings.IsJoined;
+        var isAlone = settings.InitialVoters is { HasVote: true, Members.Count: 1 };
         if (!RuntimeFeature.IsDynamicCodeCompiled || !settings.WarmUp || isAlone || network is not TcpClusterNetwork || Debugger.IsAttached)
         {
             return;

@@ -1,4 +1,3 @@
-using System.Net;
 using Failover.Configuration;
 using Failover.Diagnostics;
 using Failover.Transport;
@@ -17,7 +16,7 @@ namespace Failover.Membership;
 internal sealed class FollowReporter(
     Func<NonVoterLog?> findLog,
     Func<bool> hasSession,
-    IReadOnlyDictionary<string, EndPoint> voters,
+    CurrentVoters voters,
     Func<string, CancellationToken, Task<ProbeResult>> probe,
     ClusterFeed feed,
     TimeProvider timeProvider,
@@ -75,7 +74,7 @@ internal sealed class FollowReporter(
     private async Task<(string Member, string Address)?> FindUnreachableCoordinatorAsync(CancellationToken cancellationToken) =>
         !hasSession()
         && feed.Coordinator is { } coordinator
-        && voters.TryGetValue(coordinator, out var address)
+        && voters.Value.Members.TryGetValue(coordinator, out var address)
         && (await probe(coordinator, cancellationToken).ConfigureAwait(false)).Outcome != ProbeOutcome.Answered
             ? (coordinator, EndPointText.Format(address))
             : null;

@@ -23,7 +23,7 @@ namespace Failover.Membership;
 /// <param name="timeProvider">Measures the time since the last response.</param>
 /// <param name="logger">Logs which voter this member follows.</param>
 internal sealed class NonVoterLog(
-    VoterRegistry voters,
+    CurrentVoters voters,
     VoterConnector connector,
     IReplicatedStateMachine stateMachine,
     IReplicatedLogObserver observer,
@@ -156,7 +156,7 @@ internal sealed class NonVoterLog(
             if (isCurrent && !isFollowed)
             {
                 isFollowed = true;
-                voters.Answered(member, connection.Address);
+                voters.Update(current => current.WithResponse(member, connection.Address));
                 logger.Follows(member);
             }
 
@@ -193,8 +193,7 @@ internal sealed class NonVoterLog(
 
         if (!news.IsJoined || !news.IsEmpty)
         {
-            voters.RememberFormer(news.FormerVoters);
-            voters.Replace(news.Voters);
+            voters.Update(current => current.WithHosts(news.FormerVoters).WithPublished(news.Voters));
         }
 
         if (news.Snapshot is { } snapshot)

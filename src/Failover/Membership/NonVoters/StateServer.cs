@@ -10,15 +10,12 @@ namespace Failover.Membership;
 /// <param name="recent">The state and the recent entries.</param>
 /// <param name="feed">Signals changes, and names the coordinator.</param>
 /// <param name="voters">The voters.</param>
-/// <param name="hasVote">Whether this member is a voter.</param>
+/// <param name="history">A member whose history is abandoned no longer presents itself as a voter.</param>
 /// <param name="timeProvider">Measures how long a request has waited.</param>
 internal sealed class StateServer(
-    RecentEntries recent, ClusterFeed feed, VoterRegistry voters, Func<bool> hasVote, TimeProvider timeProvider)
+    RecentEntries recent, ClusterFeed feed, CurrentVoters voters, HistoryGuard history, TimeProvider timeProvider)
 {
     private static readonly TimeSpan MaxWait = TimeSpan.FromMinutes(1);
-
-    private Dictionary<string, string> Voters =>
-        voters.ToDictionary(voter => voter.Key, voter => EndPointText.Format(voter.Value), StringComparer.Ordinal);
 
     /// <summary>Serves incoming channels until the port closes.</summary>
     public async Task RunAsync(ChannelReader<IFrameChannel> channels)
@@ -68,13 +65,15 @@ internal sealed class StateServer(
         {
             // Taken first, so that no change is missed.
             var change = feed.NextChange;
-            var news = recent.FindUpdate(query) with
+            var news = recent.FindUpdate(query);
+            var current = voters.Value;
+            news = news with
             {
                 Coordinator = feed.Coordinator,
                 Outage = feed.Outage,
-                Voters = Voters,
-                FormerVoters = voters.FormerHosts is { Count: > 0 } former ? former : null,
-                IsJoined = !hasVote(),
+                Voters = current.Members.Keys.ToDictionary(name => name, current.AddressOf, StringComparer.Ordinal),
+                FormerVoters = current.FormerHosts is { Count: > 0 } former ? former : null,
+                IsJoined = !current.HasVote || history.Abandonment is not null,
             };
             var left = patience - timeProvider.GetElapsedTime(began);
             if (!news.IsEmpty || told is null || (news.Coordinator, news.Outage, news.IsJoined) != (told.Coordinator, told.Outage, told.IsJoined) || left <= TimeSpan.Zero)

@@ -17,7 +17,7 @@ namespace Failover.Membership;
 /// <param name="lease">This member's lease, from which the timeouts derive: a search must end before the lease expires.</param>
 /// <param name="timeProvider">Measures the timeouts.</param>
 internal sealed class VoterConnector(
-    VoterRegistry voters,
+    CurrentVoters voters,
     IClusterNetwork network,
     Func<EndPoint, CancellationToken, Task<IFrameChannel>> connect,
     TimeSpan lease,
@@ -66,16 +66,18 @@ internal sealed class VoterConnector(
 
     private IEnumerable<Func<CancellationToken, Task<VoterConnection?>>> ListAttempts(Search search)
     {
+        var known = voters.Value;
+
         // Shuffled, so that many members do not all follow the same voter. The one that was just left has probably failed.
-        var current = voters.Addresses.Shuffle().OrderBy(address => address.Equals(_previous));
-        foreach (var address in current.Concat(voters.Join.Shuffle()).DistinctBy(EndPointText.Format))
+        var current = known.AllAddresses.Shuffle().OrderBy(address => address.Equals(_previous));
+        foreach (var address in current.Concat(known.Join.Shuffle()).DistinctBy(EndPointText.Format))
         {
             yield return address is DnsEndPoint name
                 ? token => TryNameAsync(search, name, network.ResolveAsync(name, useCache: true, token), isFresh: false, token)
-                : token => TryAddressAsync(search, address, address, voters.Join.Contains(address), token);
+                : token => TryAddressAsync(search, address, address, known.Join.Contains(address), token);
         }
 
-        foreach (var name in voters.Join.OfType<DnsEndPoint>())
+        foreach (var name in known.Join.OfType<DnsEndPoint>())
         {
             yield return token => TryNameAsync(search, name, ResolveAgainAsync(name), isFresh: true, token);
         }

@@ -1,4 +1,5 @@
 using Failover.Diagnostics;
+using Failover.Elections;
 using Failover.Transport;
 using Microsoft.Extensions.Logging;
 
@@ -35,7 +36,7 @@ internal sealed class EpochRegistry(TimeProvider time, ILogger logger) : IEpochR
     public bool ListsMayDiffer { get; init; } = true;
 
     /// <summary>Returns the generation of the voter set that this member uses. It changes before the log of the next set opens.</summary>
-    public Func<long> FindGeneration { get; init; } = () => MembershipInfo.First;
+    public Func<long> FindGeneration { get; init; } = () => VoterList.First;
 
     /// <summary>The members that must still report before the cluster bootstraps; empty afterwards.</summary>
     public IReadOnlyList<string> Awaited

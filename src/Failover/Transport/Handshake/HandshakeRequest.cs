@@ -9,7 +9,7 @@ namespace Failover.Transport;
 /// <param name="ClusterId">The sender's cluster.</param>
 /// <param name="Sender">The sender's claimed identity.</param>
 /// <param name="Target">The name of the member expected at this address, or <see cref="AnyMember"/>.</param>
-/// <param name="Roster">See <see cref="ClusterPortOptions.Roster"/>; 0 if not reported.</param>
+/// <param name="Roster">See <see cref="Failover.Configuration.VoterConfiguration.Hash"/>; 0 if not reported.</param>
 /// <param name="Marks">The sender's storage epochs.</param>
 /// <param name="Configuration">The sender's configuration.</param>
 internal sealed record HandshakeRequest(
@@ -30,8 +30,8 @@ internal sealed record HandshakeRequest(
     /// <summary>The listening port of a non-voting sender, on the host that it connects from; null for a voter.</summary>
     public int? JoinedPort { get; init; }
 
-    /// <summary>The generation of the sender's voter set; see <see cref="MembershipInfo"/>.</summary>
-    public long Generation { get; init; } = MembershipInfo.First;
+    /// <summary>The generation of the sender's voter set.</summary>
+    public long Generation { get; init; } = VoterList.First;
 
     /// <summary>See <see cref="HistoryGuard.Stated"/>; null from releases before 1.0.</summary>
     public ClusterHistory? History { get; init; }

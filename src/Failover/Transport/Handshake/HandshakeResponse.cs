@@ -21,8 +21,8 @@ internal sealed record HandshakeResponse(
     string? Route = null,
     PeerConfiguration? Configuration = null)
 {
-    /// <summary>The generation of the responder's voter set; see <see cref="MembershipInfo"/>.</summary>
-    public long Generation { get; init; } = MembershipInfo.First;
+    /// <summary>The generation of the responder's voter set.</summary>
+    public long Generation { get; init; } = VoterList.First;
 
     /// <summary>See <see cref="HistoryGuard.Stated"/>; null from releases before 1.0.</summary>
     public ClusterHistory? History { get; init; }

@@ -1,16 +1,18 @@
+using Failover.Configuration;
+
 namespace Failover.Transport;
 
 /// <summary>Decides whether to accept a connection, based on the claims in its handshake.</summary>
 internal static class HandshakeRules
 {
-    public static ResponseCode Judge(HandshakeRequest request, ClusterPortOptions options)
+    public static ResponseCode Judge(HandshakeRequest request, ClusterPortOptions options, VoterConfiguration voters)
     {
         if (request.ClusterId != options.ClusterId)
         {
             return ResponseCode.WrongCluster;
         }
 
-        if (options.IsJoined)
+        if (!voters.HasVote)
         {
             // Voters use probes and idle connections to check that this process is alive (rule 6).
             return !IsMeant(request, options) ? ResponseCode.WrongTarget
@@ -20,10 +22,10 @@ internal static class HandshakeRules
 
         if (request.JoinedPort is not null)
         {
-            return JudgeJoined(request, options);
+            return JudgeJoined(request, options, voters);
         }
 
-        if (IsForState(request, options) || request.Generation != options.FindMembership().Generation)
+        if (IsForState(request, options) || request.Generation != voters.Generation)
         {
             // One side may not know the newer voter set yet. It learns that set by requesting the state.
             return !IsMeant(request, options) ? ResponseCode.WrongTarget
@@ -31,12 +33,12 @@ internal static class HandshakeRules
                 : ResponseCode.NotServing;
         }
 
-        if (!options.Members.ContainsKey(request.Sender.Member))
+        if (!voters.Members.ContainsKey(request.Sender.Member))
         {
             return ResponseCode.UnknownSender;
         }
 
-        if (request.Roster != 0 && request.Roster != options.Roster)
+        if (request.Roster != 0 && request.Roster != voters.Hash)
         {
             return ResponseCode.WrongMembers;
         }
@@ -54,7 +56,7 @@ internal static class HandshakeRules
 
     /// <summary>A voter that finds its data directory empty requests the state, like a joining member.</summary>
     private static bool HasLostItsData(HandshakeRequest request) =>
-        request is { Kind: StreamKind.State, Generation: not MembershipInfo.None };
+        request is { Kind: StreamKind.State, Generation: not VoterConfiguration.NoGeneration };
 
     /// <summary>
     /// Generations compare only within one history. A member that states its history detects a stale state itself, so it may read any.
@@ -62,8 +64,8 @@ internal static class HandshakeRules
     private static bool ChecksState(HandshakeRequest request) => request is { Kind: StreamKind.State, History: not null };
 
     /// <summary>A member that was just added may not have applied that change yet. It must retry without a backoff or a warning.</summary>
-    private static bool MayBeNewVoter(HandshakeRequest request, ClusterPortOptions options) =>
-        request.Generation != MembershipInfo.None && request.Generation < options.FindMembership().Generation;
+    private static bool MayBeNewVoter(HandshakeRequest request, VoterConfiguration voters) =>
+        request.Generation != VoterConfiguration.NoGeneration && request.Generation < voters.Generation;
 
     private static bool IsMeant(HandshakeRequest request, ClusterPortOptions options) =>
         request.Target == options.Self || request.Target == HandshakeRequest.AnyMember;
@@ -71,10 +73,10 @@ internal static class HandshakeRules
     private static bool IsForState(HandshakeRequest request, ClusterPortOptions options) => request.Kind == StreamKind.State && options.ServesState;
 
     /// <summary>Limits a non-voting member to sessions, state replication and probes, regardless of what it claims.</summary>
-    private static ResponseCode JudgeJoined(HandshakeRequest request, ClusterPortOptions options) =>
-        request.Generation > options.FindMembership().Generation && !ChecksState(request) ? ResponseCode.NotServing
-        : options.Members.ContainsKey(request.Sender.Member) && !HasLostItsData(request)
-            ? MayBeNewVoter(request, options) ? ResponseCode.NotServing : ResponseCode.DuplicateMember
+    private static ResponseCode JudgeJoined(HandshakeRequest request, ClusterPortOptions options, VoterConfiguration voters) =>
+        request.Generation > voters.Generation && !ChecksState(request) ? ResponseCode.NotServing
+        : voters.Members.ContainsKey(request.Sender.Member) && !HasLostItsData(request)
+            ? MayBeNewVoter(request, voters) ? ResponseCode.NotServing : ResponseCode.DuplicateMember
         : !IsMeant(request, options) ? ResponseCode.WrongTarget
         : request.Kind is StreamKind.Session or StreamKind.State or StreamKind.Probe ? ResponseCode.Accepted
         : ResponseCode.NotServing;
@@ -93,19 +95,20 @@ internal static class HandshakeRules
         : "it is not known yet whether both members bootstrap from the same history";
 
     /// <summary>Describes a rejection for the log of the rejecting side, with the names that differ.</summary>
-    public static string Explain(ResponseCode code, HandshakeRequest request, ClusterPortOptions options) => code switch
+    public static string Explain(
+        ResponseCode code, HandshakeRequest request, ClusterPortOptions options, VoterConfiguration voters) => code switch
     {
         ResponseCode.WrongCluster => $"it belongs to cluster '{request.ClusterId}', but this member belongs to '{options.ClusterId}'",
         ResponseCode.UnknownSender => $"there is no member named '{request.Sender.Member}'",
         ResponseCode.WrongMembers =>
-            $"'{request.Sender.Member}' has a voter set other than {options.MemberNames}: all voters must use the same set",
+            $"'{request.Sender.Member}' has a voter set other than {voters.Names}: all voters must use the same set",
         ResponseCode.WrongTarget => $"it expects member '{request.Target}', but this is '{options.Self}'",
         ResponseCode.DuplicateMember when request.Sender.Member == options.Self =>
             $"process {request.Sender.Process} also uses the name '{options.Self}'",
         ResponseCode.DuplicateMember when request.JoinedPort is not null =>
             $"it is joining as '{request.Sender.Member}', which is the name of a voter",
         ResponseCode.DuplicateMember =>
-            $"another process named '{request.Sender.Member}' is running at {options.Members[request.Sender.Member]}",
+            $"another process named '{request.Sender.Member}' is running at {voters.Members[request.Sender.Member]}",
         ResponseCode.TooManyConnections => $"the limit of {options.MaxConnections} connections has been reached",
         ResponseCode.NotServing => $"{request.Kind} streams are not currently accepted",
         _ => code.ToString(),
@@ -116,11 +119,11 @@ internal static class HandshakeRules
     {
         ResponseCode.UnsupportedVersion => $"it uses protocol {answer.Versions}, but this process uses {options.Versions}",
         ResponseCode.WrongCluster => $"it belongs to a cluster other than '{options.ClusterId}'",
-        ResponseCode.UnknownSender when options.IsJoined => "its release does not support non-voting members: upgrade it first",
+        ResponseCode.UnknownSender when !options.Voters.Value.HasVote => "its release does not support non-voting members: upgrade it first",
         ResponseCode.UnknownSender => $"it has no member named '{options.Self}': all voters must use the same set",
-        ResponseCode.WrongMembers => $"it has a voter set other than {options.MemberNames}: all voters must use the same set",
+        ResponseCode.WrongMembers => $"it has a voter set other than {options.Voters.Value.Names}: all voters must use the same set",
         ResponseCode.WrongTarget => $"the address belongs to member '{answer.Identity.Member}', not to '{target}'",
-        ResponseCode.DuplicateMember when options.IsJoined =>
+        ResponseCode.DuplicateMember when !options.Voters.Value.HasVote =>
             $"'{options.Self}' is the name of a voter: give this process a different name (Failover:Member), or leave it unset",
         ResponseCode.DuplicateMember => $"another process named '{options.Self}' is running at {options.Members[options.Self]}: "
             + "correct this process's name (Failover:Member), or stop it",

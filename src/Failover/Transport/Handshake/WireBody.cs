@@ -110,7 +110,7 @@ internal ref struct WireBody(ReadOnlySpan<byte> bytes)
     public BootstrapReport ReadBootstrap() => IsAtEnd ? BootstrapReport.Unspoken : new((BootstrapState)ReadByte(), ReadGuid(), ReadInt64());
 
     /// <summary>Reads the generation of the voter set; the first generation if the sender's release does not send one.</summary>
-    public long ReadGeneration() => IsAtEnd ? MembershipInfo.First : ReadInt64();
+    public long ReadGeneration() => IsAtEnd ? VoterList.First : ReadInt64();
 
     /// <summary>Reads the sender's history; null if it has none yet, or if its release does not state one.</summary>
     public ClusterHistory? ReadHistory()

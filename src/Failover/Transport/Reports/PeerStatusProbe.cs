@@ -1,5 +1,7 @@
 using System.Globalization;
+using System.Net;
 using System.Net.Sockets;
+using Failover.Configuration;
 
 namespace Failover.Transport;
 
@@ -9,30 +11,32 @@ namespace Failover.Transport;
 internal sealed class PeerStatusProbe(ClusterPortOptions options, PortDialler dialler, PeerRegistry peers, TimeProvider timeProvider)
 {
     /// <summary>Probes all members concurrently, each with the handshake timeout.</summary>
-    public async Task<IReadOnlyList<PeerFinding>> AskAllAsync(CancellationToken cancellationToken) =>
-        await Task.WhenAll(options.Members.Keys
-            .Where(member => member != options.Self)
-            .Order(StringComparer.Ordinal)
-            .Select(member => AskAsync(member, cancellationToken))).ConfigureAwait(false);
+    public async Task<IReadOnlyList<PeerFinding>> AskAllAsync(CancellationToken cancellationToken)
+    {
+        var voters = options.Voters.Value;
+        var others = voters.Members.Keys.Where(member => member != options.Self);
+        return await Task.WhenAll(others.Select(member => AskAsync(member, voters, cancellationToken))).ConfigureAwait(false);
+    }
 
-    private async Task<PeerFinding> AskAsync(string member, CancellationToken cancellationToken)
+    private async Task<PeerFinding> AskAsync(string member, VoterConfiguration voters, CancellationToken cancellationToken)
     {
         var started = timeProvider.GetTimestamp();
-        var problem = await FindProblemAsync(member, cancellationToken).ConfigureAwait(false);
+        var problem = await FindProblemAsync(member, voters.Members[member], cancellationToken).ConfigureAwait(false);
         var answer = problem ?? string.Create(
             CultureInfo.InvariantCulture, $"responded in {timeProvider.GetElapsedTime(started).TotalMilliseconds:0} ms");
-        return new PeerFinding(member, problem is null, $"{member} at {options.AddressOf(member)} ({answer}{DescribeDifferences(member)})");
+        return new PeerFinding(
+            member, problem is null, $"{member} at {voters.AddressOf(member)} ({answer}{DescribeDifferences(member, voters)})");
     }
 
     /// <summary>Returns why the member is unavailable to this one, or null if it is available.</summary>
-    private async Task<string?> FindProblemAsync(string member, CancellationToken cancellationToken)
+    private async Task<string?> FindProblemAsync(string member, EndPoint address, CancellationToken cancellationToken)
     {
         using var deadline = new CancellationTokenSource(options.HandshakeTimeout, timeProvider);
         using var ended = CancellationTokenSource.CreateLinkedTokenSource(deadline.Token, cancellationToken);
         var isConnected = false;
         try
         {
-            var connection = await dialler.OpenAsync(StreamKind.Probe, member, options.Members[member], ended.Token).ConfigureAwait(false);
+            var connection = await dialler.OpenAsync(StreamKind.Probe, member, address, ended.Token).ConfigureAwait(false);
             await using var connectionDisposal = connection.ConfigureAwait(false);
             isConnected = true;
             await dialler.ReadResponseAsync(connection, connection.Transport.Input, StreamKind.Probe, member, ended.Token)
@@ -56,18 +60,18 @@ internal sealed class PeerStatusProbe(ClusterPortOptions options, PortDialler di
     }
 
     /// <summary>Describes where the two members' configured addresses disagree, which means that one configuration is wrong.</summary>
-    private string DescribeDifferences(string member)
+    private string DescribeDifferences(string member, VoterConfiguration voters)
     {
         var said = peers.Find(member);
         var text = "";
-        if (Differ(said.OwnAddress, options.AddressOf(member)))
+        if (Differ(said.OwnAddress, voters.AddressOf(member)))
         {
             text += $"; it has its own address configured as {said.OwnAddress}";
         }
 
-        if (Differ(said.PeerAddress, options.AddressOf(options.Self)))
+        if (Differ(said.PeerAddress, voters.AddressOf(options.Self)))
         {
-            text += $"; it expects this member at {said.PeerAddress}, but this member is configured as {options.AddressOf(options.Self)}";
+            text += $"; it expects this member at {said.PeerAddress}, but this member is configured as {voters.AddressOf(options.Self)}";
         }
 
         return text;

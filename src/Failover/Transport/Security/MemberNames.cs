@@ -1,3 +1,4 @@
+using System.Collections.Immutable;
 using System.Globalization;
 using System.Net;
 using System.Security.Cryptography;
@@ -9,10 +10,14 @@ using Failover.Shared;
 namespace Failover.Transport;
 
 /// <summary>Defines the names that each member's certificate may have.</summary>
-/// <param name="clusterId">The cluster id, which is part of the URI.</param>
-/// <param name="members">The voters and their addresses.</param>
-internal sealed class MemberNames(string clusterId, IReadOnlyDictionary<string, EndPoint> members)
+internal sealed class MemberNames(string clusterId, CurrentVoters current)
 {
+    /// <summary>Defines the names for a voter set that does not change.</summary>
+    public MemberNames(string clusterId, IEnumerable<KeyValuePair<string, EndPoint>> voters)
+        : this(clusterId, new CurrentVoters(new VoterConfiguration(voters)))
+    {
+    }
+
     /// <summary>
     /// Returns the host of a non-voting member that may use a voter's forms of certificate: a former voter, or one that the settings name.
     /// Empty if its host is unknown, and null for any other member, which must prove with the URI that it belongs to this cluster.
@@ -28,7 +33,7 @@ internal sealed class MemberNames(string clusterId, IReadOnlyDictionary<string, 
     /// Whether a member is a known voter. Every certificate from the same CA has some name, so a peer that claims any other name must prove
     /// that it belongs to this cluster.
     /// </summary>
-    public bool IsVoter(string member) => members.ContainsKey(member);
+    public bool IsVoter(string member) => current.Value.Members.ContainsKey(member);
 
     /// <summary>The names that certificates may have in another voter set.</summary>
     public MemberNames ForVoters(IReadOnlyDictionary<string, EndPoint> voters) => new(clusterId, voters) { FindKnownHost = FindKnownHost };
@@ -39,7 +44,7 @@ internal sealed class MemberNames(string clusterId, IReadOnlyDictionary<string, 
     /// <param name="address">The address that was connected to.</param>
     public string? FindProblem(X509Certificate2 certificate, string dialled, EndPoint address) =>
         dialled == HandshakeRequest.AnyMember ? FindProblemOfAny(certificate, address)
-        : members.ContainsKey(dialled) ? FindProblem(certificate, dialled)
+        : IsVoter(dialled) ? FindProblem(certificate, dialled)
         : FindProblemOfJoined(certificate, dialled);
 
     /// <summary>Returns a function that explains why other members would reject a member's certificate, or returns null.</summary>
@@ -53,7 +58,8 @@ internal sealed class MemberNames(string clusterId, IReadOnlyDictionary<string, 
     public string? FindProblem(X509Certificate2 certificate, string member)
     {
         List<string> wanted = [member, $"{Cluster}{member}"];
-        var host = OwnHostOf(member);
+        var members = current.Value.Members;
+        var host = OwnHostOf(member, members);
         return FindProblem(
             certificate,
             name => wanted.Contains(name, StringComparer.OrdinalIgnoreCase) || (host is not null && IsSameHost(name, host)),
@@ -84,7 +90,7 @@ internal sealed class MemberNames(string clusterId, IReadOnlyDictionary<string, 
         certificate,
         name => name.StartsWith(Cluster, StringComparison.OrdinalIgnoreCase)
             || IsSameHost(name, EndPointText.HostOf(address))
-            || members.Any(
+            || current.Value.Members.Any(
                 voter => name.Equals(voter.Key, StringComparison.OrdinalIgnoreCase) || IsSameHost(name, EndPointText.HostOf(voter.Value)))
             || FindKnownHost(name) is not null,
         $"a voter's certificate must be for {Cluster}… or {EndPointText.HostOf(address)}, or for its name in Failover:Join, " +
@@ -110,7 +116,7 @@ internal sealed class MemberNames(string clusterId, IReadOnlyDictionary<string, 
     }
 
     /// <summary>Returns a member's host, or null if several members share it, because it then identifies none of them.</summary>
-    private string? OwnHostOf(string member) =>
+    private string? OwnHostOf(string member, ImmutableSortedDictionary<string, EndPoint> members) =>
         (members.TryGetValue(member, out var address) ? EndPointText.HostOf(address) : FindKnownHost(member)) is { Length: > 0 } host
         && !members.Any(other => other.Key != member && IsSameHost(EndPointText.HostOf(other.Value), host))
             ? host

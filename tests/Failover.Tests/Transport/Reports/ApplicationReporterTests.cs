@@ -57,7 +57,14 @@ public sealed class ApplicationReporterTests
     {
         EndPoint address = new IPEndPoint(IPAddress.Loopback, 1);
         var members = new Dictionary<string, EndPoint> { ["a"] = address, ["b"] = address };
-        var options = new ClusterPortOptions { ClusterId = "test", Self = "a", Process = Guid.NewGuid(), Members = members, Application = "Orders" };
+        var options = new ClusterPortOptions
+        {
+            ClusterId = "test",
+            Self = "a",
+            Process = Guid.NewGuid(),
+            Voters = new(new(members)),
+            Application = "Orders",
+        };
         return new ApplicationReporter(options, _peers, () => _elections, _log);
     }
 }

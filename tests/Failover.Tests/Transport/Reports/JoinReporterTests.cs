@@ -121,7 +121,7 @@ public sealed class JoinReporterTests
     {
         EndPoint address = new IPEndPoint(IPAddress.Loopback, 1);
         var members = _others.Select(other => other.Member).Prepend("a").ToDictionary(member => member, _ => address);
-        var options = new ClusterPortOptions { ClusterId = "test", Self = "a", Process = Guid.NewGuid(), Members = members };
+        var options = new ClusterPortOptions { ClusterId = "test", Self = "a", Process = Guid.NewGuid(), Voters = new(new(members)) };
         return new JoinReporter(options, () => _coordinator, () => _hasSession, AskAsync, () => _ownProblem, Patience, _clock, _log)
         {
             Awaited = () => _awaited,

@@ -25,10 +25,10 @@ public sealed class PeerStatusProbeTests
             b =>
             {
                 Assert.True(b.Answers);
-                Assert.StartsWith($"b at {cluster.Members["b"]} (responded in ", b.Description, StringComparison.Ordinal);
+                Assert.StartsWith($"b at {cluster.Addresses["b"]} (responded in ", b.Description, StringComparison.Ordinal);
             },
             gone => Assert.Equal(
-                new PeerFinding("c", false, $"c at {cluster.Members["c"]} (connection refused: no process is listening)"), gone));
+                new PeerFinding("c", false, $"c at {cluster.Addresses["c"]} (connection refused: no process is listening)"), gone));
     }
 
     [Fact]
@@ -36,18 +36,18 @@ public sealed class PeerStatusProbeTests
     {
         await using var cluster = new PortCluster();
         var a = await cluster.StartAsync("a");
-        var wrong = new Dictionary<string, EndPoint>(cluster.Members) { ["a"] = new DnsEndPoint("old-host.test", 7101) };
-        var b = await cluster.StartAsync("b", options => options with { Members = wrong });
-        var right = cluster.Members["b"];
-        wrong["b"] = right;
+        var wrong = new Dictionary<string, EndPoint>(cluster.Addresses) { ["a"] = new DnsEndPoint("old-host.test", 7101) };
+        var b = await cluster.StartAsync("b", options => options with { Voters = new(new(wrong)) });
+        var right = cluster.Addresses["b"];
+        b.Options.Voters.Update(voters => new(voters.Members.SetItem("b", right)));
         Assert.Equal(ProbeOutcome.Answered, (await a.ProbeAsync("b", Cancellation)).Outcome);
 
         var whoHasIt = Assert.Single(await a.Survey.AskAllAsync(Cancellation), finding => finding.Member == "b");
-        cluster.Members["b"] = new IPEndPoint(IPAddress.Loopback, 1);
+        cluster.Move("b", new IPEndPoint(IPAddress.Loopback, 1));
         var whoIsElsewhere = Assert.Single(await a.Survey.AskAllAsync(Cancellation), finding => finding.Member == "b");
 
         Assert.Contains(
-            $"; it expects this member at old-host.test:7101, but this member is configured as {cluster.Members["a"]})",
+            $"; it expects this member at old-host.test:7101, but this member is configured as {cluster.Addresses["a"]})",
             whoHasIt.Description,
             StringComparison.Ordinal);
         Assert.Contains(
@@ -64,7 +64,7 @@ public sealed class PeerStatusProbeTests
         silent.Start();
         var a = await cluster.StartAsync("a", options => options with { HandshakeTimeout = TimeSpan.FromSeconds(1) });
         await cluster.StartAsync("b", options => options with { ClusterId = "other" });
-        cluster.Members["c"] = silent.LocalEndpoint;
+        cluster.Move("c", silent.LocalEndpoint);
 
         var findings = await a.Survey.AskAllAsync(Cancellation);
 

@@ -1,4 +1,5 @@
 using System.Net;
+using Failover.Configuration;
 using Failover.Testing;
 using Failover.Transport;
 
@@ -8,6 +9,7 @@ namespace Failover.Tests.Transport;
 internal sealed class PortCluster : IAsyncDisposable
 {
     private readonly Dictionary<string, EndPoint> _members = [];
+    private readonly CurrentVoters _voters = new(new VoterConfiguration([]));
     private readonly List<ClusterPort> _ports = [];
     private readonly InMemoryNetwork? _memory;
     private readonly TimeProvider _timeProvider;
@@ -18,7 +20,7 @@ internal sealed class PortCluster : IAsyncDisposable
         _timeProvider = timeProvider ?? TimeProvider.System;
         foreach (var name in new[] { "a", "b", "c" })
         {
-            _members[name] = memory?.AddressOf(name) ?? new IPEndPoint(IPAddress.Loopback, 1);
+            Move(name, memory?.AddressOf(name) ?? new IPEndPoint(IPAddress.Loopback, 1));
         }
     }
 
@@ -33,16 +35,21 @@ internal sealed class PortCluster : IAsyncDisposable
 
     public long RaftTerm { get; set; } = 7;
 
-    public IDictionary<string, EndPoint> Members => _members;
-
     public IReadOnlyDictionary<string, EndPoint> Addresses => _members;
+
+    /// <summary>Changes the address at which the ports expect a member.</summary>
+    public void Move(string member, EndPoint address)
+    {
+        _members[member] = address;
+        _voters.Update(_ => new VoterConfiguration(_members));
+    }
 
     public ClusterPortOptions OptionsOf(string member) => new()
     {
         ClusterId = "test",
         Self = member,
         Process = Guid.NewGuid(),
-        Members = _members,
+        Voters = _voters,
         ProbeTimeout = Eventually.Patience,
         ListenEndPoint = _memory is null ? new IPEndPoint(IPAddress.Loopback, 0) : null,
     };
@@ -52,15 +59,15 @@ internal sealed class PortCluster : IAsyncDisposable
     {
         var port = Create(member, change);
         await port.StartAsync(TestContext.Current.CancellationToken);
-        _members[member] = port.LocalEndPoint!;
+        Move(member, port.LocalEndPoint!);
         return port;
     }
 
     /// <summary>Starts the port of a member without a vote, which the others do not know.</summary>
     public async Task<ClusterPort> JoinAsync(string member, Func<ClusterPortOptions, ClusterPortOptions> change)
     {
-        var port = Create(
-            member, options => change(options with { FindMembership = () => new MembershipInfo(HasVote: false, MembershipInfo.None) }));
+        var voters = new CurrentVoters(_voters.Value with { HasVote = false, Generation = VoterConfiguration.NoGeneration });
+        var port = Create(member, options => change(options with { Voters = voters }));
         await port.StartAsync(TestContext.Current.CancellationToken);
         return port;
     }
