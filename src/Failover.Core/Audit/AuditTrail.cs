@@ -6,9 +6,6 @@ namespace Failover.Audit;
 /// The latest audit records, hash-chained and identical on every member. Immutable. One entry may add thousands of records, so appending is
 /// cheap and the list is built only when it is read.
 /// </summary>
-/// <param name="older">Records, oldest first.</param>
-/// <param name="head">The hash of the newest record.</param>
-/// <param name="count">The total number of records ever appended.</param>
 internal sealed class AuditTrail(IReadOnlyList<AuditRecord> older, string head, long count)
 {
     /// <summary>The number of records that the replicated state retains.</summary>

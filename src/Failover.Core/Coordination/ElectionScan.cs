@@ -37,7 +37,6 @@ internal sealed class ElectionScan(TermContext context, Timers timers, Candidate
     /// <summary>Invalidates the cache after a change that is visible neither in the log nor in the members' connections.</summary>
     public void Invalidate() => _version++;
 
-    /// <summary>Begins a round.</summary>
     public void Begin(ClusterState state)
     {
         CollectInputs(state);
@@ -54,8 +53,10 @@ internal sealed class ElectionScan(TermContext context, Timers timers, Candidate
         context.ResetWake();
     }
 
-    /// <summary>Resumes where the last round was interrupted, so that busy elections early in the order cannot starve later ones.</summary>
-    /// <param name="elections">The elections, ordered by name.</param>
+    /// <summary>
+    /// Resumes where the last round was interrupted, so that busy elections early in the order cannot starve later ones. The elections must
+    /// be ordered by name.
+    /// </summary>
     public IEnumerable<ElectionState> InRoundRobinOrder(IReadOnlyCollection<ElectionState> elections)
     {
         (var first, _next) = (_next, null);
@@ -74,7 +75,6 @@ internal sealed class ElectionScan(TermContext context, Timers timers, Candidate
     public void MarkIdle(ElectionState election) => _idle.Add(election);
 
     /// <summary>Ends a round, and schedules a wake-up for when the result of a visit may change.</summary>
-    /// <param name="hasVisited">Whether any election was visited.</param>
     public void End(bool hasVisited)
     {
         if (hasVisited)

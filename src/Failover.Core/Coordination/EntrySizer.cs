@@ -4,7 +4,6 @@ namespace Failover.Coordination;
 /// Chooses how many commands an entry takes, from how long this member needed for earlier promotions. A member neither renews nor confirms
 /// while it applies an entry, so on a slow machine a full entry would cost every lease, and cause even more promotions.
 /// </summary>
-/// <param name="lease">The duration of a lease.</param>
 internal sealed class EntrySizer(TimeSpan lease)
 {
     /// <summary>The smallest limit. Entries with less than half as many promotions are not measured: fixed costs dominate them.</summary>

@@ -40,10 +40,10 @@ internal sealed class StepDownPolicy(CoordinatorSettings settings)
         (_hasSteppedDown, _usefulSince) = (false, null);
     }
 
-    /// <summary>Steps down if that is useful and is not expected to affect any leadership.</summary>
-    /// <param name="context">The current Raft term.</param>
-    /// <param name="candidates">The facts about the other members.</param>
-    /// <param name="slowAt">When a Raft round trip was last slow, or null if none was.</param>
+    /// <summary>
+    /// Steps down if that is useful and is not expected to affect any leadership. <paramref name="slowAt"/> is when a Raft round trip was
+    /// last slow.
+    /// </summary>
     public void StepDownIfUseful(TermContext context, CandidateTracker candidates, TimeSpan? slowAt)
     {
         // A hung member's connection stays open after its session has ended, but that member cannot vote.

@@ -34,7 +34,6 @@ internal sealed class TermContext(
     /// <summary>The next scheduled wake-up, or null if there is none.</summary>
     public TimeSpan? WakeAt { get; private set; }
 
-    /// <summary>The names of the voters.</summary>
     public IReadOnlyCollection<string> Voters => State.VotersOr(Settings.Members);
 
     /// <summary>The sessions that are open in the log, ordered by member.</summary>

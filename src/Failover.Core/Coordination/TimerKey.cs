@@ -2,12 +2,7 @@ using Failover.Elections;
 
 namespace Failover.Coordination;
 
-/// <summary>Identifies a timer.</summary>
-/// <param name="Kind">What the timer measures.</param>
-/// <param name="Election">The name of the election.</param>
-/// <param name="Subject">The member or operator command key, if one is needed to distinguish timers.</param>
-/// <param name="Number">The term or the request number.</param>
-/// <param name="Revision">The revision of the request or of the policy.</param>
+/// <summary>Identifies a timer. The subject is a member or a command key, and the number is a term or a request number.</summary>
 internal readonly record struct TimerKey(TimerKind Kind, string Election, string? Subject = null, long Number = 0, int Revision = 0)
 {
     public static TimerKey FirstLeader(ElectionState election) => new(TimerKind.FirstLeader, election.Name);

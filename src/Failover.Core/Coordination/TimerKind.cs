@@ -6,10 +6,8 @@ internal enum TimerKind
     /// <summary>A new election's wait for its candidates.</summary>
     FirstLeader,
 
-    /// <summary>A member's quarantine.</summary>
     Quarantine,
 
-    /// <summary>An operator's pause.</summary>
     Pause,
 
     /// <summary>The window in which an automatic promotion counts toward the policy's limit.</summary>

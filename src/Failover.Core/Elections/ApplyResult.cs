@@ -2,8 +2,5 @@ using Failover.Audit;
 
 namespace Failover.Elections;
 
-/// <summary>The result of applying a log entry.</summary>
-/// <param name="State">The resulting state.</param>
-/// <param name="Events">What changed, in order.</param>
-/// <param name="Audit">The records added to the audit trail, which may be more than the state retains.</param>
+/// <summary>The result of applying a log entry. It may have more audit records than the state retains.</summary>
 internal sealed record ApplyResult(ClusterState State, IReadOnlyList<ClusterEvent> Events, IReadOnlyList<AuditRecord> Audit);

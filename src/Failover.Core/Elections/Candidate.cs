@@ -3,10 +3,10 @@ using Failover.Serialization;
 
 namespace Failover.Elections;
 
-/// <summary>A member registered for an election. It may currently be ineligible; see <see cref="Promotion.Ranking"/>.</summary>
-/// <param name="Member">The member's name.</param>
-/// <param name="Priority">Higher is preferred.</param>
-/// <param name="Process">The process that registered. A restarted member may have different settings, so it must register again.</param>
+/// <summary>
+/// A process that is registered for an election, but may be ineligible. A restarted member may have different settings, so it must register
+/// again.
+/// </summary>
 internal sealed record Candidate(string Member, int Priority, Guid Process)
 {
     /// <summary>The policy in that process's settings, or null if an earlier release wrote the state.</summary>

@@ -32,10 +32,7 @@ internal readonly record struct ClusterHistory(long Root, long Floor, long Id)
         return new ClusterHistory(Hash(steps[0]), floor, Hash(origin));
     }
 
-    /// <summary>Returns the origin of a history that is recovered from another.</summary>
-    /// <param name="parent">The origin of the recovered state, or null if it has none.</param>
-    /// <param name="floor">The lowest term of the new history.</param>
-    /// <param name="id">A random id.</param>
+    /// <summary>Returns the origin of a recovered history, from its parent's origin, its lowest term and a random id.</summary>
     public static string Branch(string? parent, long floor, string id) =>
         string.Create(CultureInfo.InvariantCulture, $"{parent ?? id}{Separator}{floor}-{id}");
 

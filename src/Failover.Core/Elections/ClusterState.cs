@@ -77,15 +77,12 @@ internal sealed record ClusterState
     /// <summary>Rule 9: the term that follows an election's last term, which is 0 before its first leader.</summary>
     public long TermAfter(long term) => Math.Max((term == 0 ? LastRemovedTerm : term) + 1, LowestTerm);
 
-    /// <summary>Returns the names of the voters.</summary>
-    /// <param name="configured">The configured voters, which apply until the first membership change.</param>
+    /// <summary>Returns the names of the voters. The configured ones apply until the first membership change.</summary>
     public IReadOnlyCollection<string> VotersOr(IReadOnlyCollection<string> configured) => Voters?.Names ?? configured;
 
     /// <summary>Returns the partition that has this election, or null for any other name.</summary>
     public PartitionInfo? FindPartition(string election) => PartitionSet.Find(PartitionSets, election);
 
-    /// <summary>Returns the health of the voters.</summary>
-    /// <param name="configured">The configured voters, which apply until the first membership change.</param>
     public VoterHealth HealthOfVoters(IReadOnlyCollection<string> configured)
     {
         var voters = VotersOr(configured);

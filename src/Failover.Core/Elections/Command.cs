@@ -100,11 +100,10 @@ internal abstract record Command
         public override string? Apply(Transition transition) => ElectionRules.Vacate(transition, this);
     }
 
-    /// <summary>Promotes a session into the term after the expected one (rule 9), if it has all required approvals.</summary>
-    /// <param name="Election">The election.</param>
-    /// <param name="ExpectedTerm">The term of the last leadership.</param>
-    /// <param name="Leader">The session to promote.</param>
-    /// <param name="AllowedBy">The revision of the custom policy that allowed the promotion, or 0 for a built-in policy.</param>
+    /// <summary>
+    /// Promotes a session into the term after the expected one (rule 9), if it has all required approvals. <paramref name="AllowedBy"/> is
+    /// the revision of the custom policy that allowed it, or 0 for a built-in policy.
+    /// </summary>
     public sealed record Promote(string Election, long ExpectedTerm, SessionId Leader, int AllowedBy = 0) : Command
     {
         public override string? Apply(Transition transition) => ElectionRules.Promote(transition, this);
@@ -232,9 +231,6 @@ internal abstract record Command
         public override string? Apply(Transition transition) => OperatorRules.Resume(transition, this);
     }
 
-    /// <summary>Changes the voter set.</summary>
-    /// <param name="Before">The names of the previous voters.</param>
-    /// <param name="Next">The new voter set.</param>
     public sealed record ChangeVoters(ImmutableArray<string> Before, VoterList Next) : Command, IIdempotentCommand
     {
         [JsonIgnore]

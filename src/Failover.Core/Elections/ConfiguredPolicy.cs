@@ -2,9 +2,10 @@ using System.Collections.Immutable;
 
 namespace Failover.Elections;
 
-/// <summary>The policy that an election's candidates have in their settings.</summary>
-/// <param name="Policy">The configured policy. If the settings differ, this prefers one that is not yet in effect.</param>
-/// <param name="ConfiguredOtherwise">The members that are configured with a different policy.</param>
+/// <summary>
+/// The policy in the settings of an election's candidates, and the members that have another. If the settings differ, a policy that is not
+/// yet in effect is preferred.
+/// </summary>
 internal sealed record ConfiguredPolicy(PromotionPolicy Policy, ImmutableArray<string> ConfiguredOtherwise)
 {
     /// <summary>Returns the policy that the members have reported, or null if none has.</summary>

@@ -3,7 +3,6 @@ using Failover.Sessions;
 
 namespace Failover.Elections;
 
-/// <summary>The replicated state of an election.</summary>
 internal sealed record ElectionState
 {
     /// <summary>The number of past leaderships retained for policies that count them and for members that missed some.</summary>
@@ -17,7 +16,6 @@ internal sealed record ElectionState
 
     public ImmutableSortedDictionary<string, Quarantine> Quarantined { get; init; } = Ordinal.Empty<Quarantine>();
 
-    /// <summary>The current leader, or null if the election has no leader.</summary>
     public SessionId? Leader { get; init; }
 
     /// <summary>The term of the current leader, or of the last leader during a vacancy (rule 9).</summary>
@@ -41,7 +39,6 @@ internal sealed record ElectionState
     /// <summary>Whether an operator set the policy. If so, it overrides the members' settings until an operator resets it.</summary>
     public bool IsPolicySetByOperator { get; init; }
 
-    /// <summary>The open promotion request, or null.</summary>
     public PromotionRequest? Request { get; init; }
 
     /// <summary>The sessions that are not proposed again during this vacancy.</summary>

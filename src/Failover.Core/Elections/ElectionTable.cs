@@ -24,16 +24,12 @@ internal sealed class ElectionTable : IReadOnlyDictionary<string, ElectionState>
         _last = last is null || last.Number > ChangesPerElection * elections.Count ? new Change("", before: null) : last;
     }
 
-    /// <inheritdoc/>
     public int Count => _elections.Count;
 
-    /// <inheritdoc/>
     public IEnumerable<string> Keys => _elections.Keys;
 
-    /// <inheritdoc/>
     public IEnumerable<ElectionState> Values => _elections.Values;
 
-    /// <inheritdoc/>
     public ElectionState this[string key] => _elections[key];
 
     public static ElectionTable Of(IEnumerable<ElectionState> elections) => new(Ordinal.Map(elections, election => election.Name), last: null);
@@ -78,13 +74,10 @@ internal sealed class ElectionTable : IReadOnlyDictionary<string, ElectionState>
         return names;
     }
 
-    /// <inheritdoc/>
     public bool ContainsKey(string key) => _elections.ContainsKey(key);
 
-    /// <inheritdoc/>
     public bool TryGetValue(string key, [MaybeNullWhen(false)] out ElectionState value) => _elections.TryGetValue(key, out value);
 
-    /// <inheritdoc/>
     public IEnumerator<KeyValuePair<string, ElectionState>> GetEnumerator() => _elections.GetEnumerator();
 
     IEnumerator IEnumerable.GetEnumerator() => GetEnumerator();

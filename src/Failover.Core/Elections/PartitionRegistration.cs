@@ -1,8 +1,6 @@
 namespace Failover.Elections;
 
-/// <summary>A member's registration for all partitions of a set.</summary>
-/// <param name="Settings">The name of the set, and the settings of each of its elections.</param>
-/// <param name="Count">The number of partitions in the member's settings.</param>
+/// <summary>A member's registration for all partitions of a set. The settings name the set, and apply to each of its elections.</summary>
 internal sealed record PartitionRegistration(Registration Settings, int Count)
 {
     /// <summary>Describes the set. The name and the count must be valid.</summary>

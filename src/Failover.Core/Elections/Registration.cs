@@ -3,10 +3,7 @@ using Failover.Serialization;
 
 namespace Failover.Elections;
 
-/// <summary>A member's registration for an election.</summary>
-/// <param name="Election">The name of the election, which is created if it is new.</param>
-/// <param name="Priority">Higher is preferred.</param>
-/// <param name="Policy">The policy in the member's settings; see <see cref="ConfiguredPolicy"/>.</param>
+/// <summary>A member's registration for an election, which is created if it is new. A higher priority is preferred.</summary>
 internal sealed record Registration(string Election, int Priority, [property: JsonConverter(typeof(PolicyConverter))] PromotionPolicy Policy)
 {
     /// <summary>

@@ -5,11 +5,6 @@ namespace Failover.Elections;
 /// </summary>
 internal static class StateMachine
 {
-    /// <summary>Applies an entry.</summary>
-    /// <param name="state">The state after the previous entry.</param>
-    /// <param name="index">The entry's index in the log.</param>
-    /// <param name="raftTerm">The Raft term in which it was appended.</param>
-    /// <param name="entry">The entry.</param>
     public static ApplyResult Apply(ClusterState state, long index, long raftTerm, LogEntry entry)
     {
         var transition = new Transition(state, index, raftTerm, entry);

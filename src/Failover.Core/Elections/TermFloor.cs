@@ -11,11 +11,11 @@ internal static class TermFloor
     /// </summary>
     public const long Max = (1L << 53) - 1_000_000_000_000;
 
-    /// <summary>Returns the floor, which the caller must check against <see cref="Max"/>.</summary>
+    /// <summary>
+    /// Returns the floor, which the caller must check against <see cref="Max"/>. The minimum comes from the operator, or from a history
+    /// that has replaced this one.
+    /// </summary>
     /// <remarks>The time orders independent recoveries, because no cluster uses more than one term per microsecond.</remarks>
-    /// <param name="state">The state to recover.</param>
-    /// <param name="now">The wall clock.</param>
-    /// <param name="minimum">A lower bound from the operator, or from a history that is known to have replaced this one.</param>
     public static long Choose(ClusterState state, DateTimeOffset now, long minimum = 0)
     {
         var known = state.Elections.Values.Select(election => election.Term).Append(state.LowestTerm).Append(state.LastRemovedTerm).Max();

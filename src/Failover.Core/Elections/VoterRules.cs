@@ -84,10 +84,9 @@ internal static class VoterRules
         var count => $"{List(voters)} vote, and {count - VoterSet.QuorumOf(count)} of {count} may fail",
     };
 
-    /// <summary>Returns the member that a change affects and a description of the change.</summary>
-    /// <param name="current">The current voter set, or null if it is the configured one.</param>
-    /// <param name="before">The names of the current voters.</param>
-    /// <param name="next">The new voter set.</param>
+    /// <summary>
+    /// Returns the member that a change affects and a description of the change. The current set is null if it is the configured one.
+    /// </summary>
     private static (string? Member, string Text) Compare(VoterList? current, IReadOnlyCollection<string> before, VoterList next)
     {
         var added = next.Names.Except(before).ToArray();

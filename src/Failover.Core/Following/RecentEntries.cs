@@ -5,9 +5,8 @@ namespace Failover.Following;
 
 /// <summary>
 /// A voter's state and the latest entries that produced it, served to non-voting members. It holds only committed data, so all followers
-/// reach the same state regardless of which voter they query. Thread-safe.
+/// reach the same state regardless of which voter they query. Thread-safe. A follower that is behind the retained entries gets a snapshot.
 /// </summary>
-/// <param name="maxBytes">The maximum total size of the retained entries. A follower that is further behind gets a snapshot.</param>
 internal sealed class RecentEntries(int maxBytes = 1024 * 1024)
 {
     private readonly Lock _lock = new();

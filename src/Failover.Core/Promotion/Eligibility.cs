@@ -9,12 +9,8 @@ internal static class Eligibility
 {
     /// <summary>
     /// Returns why the member cannot lead, or null. Reasons that force can override are checked last, so that they never hide one that it
-    /// cannot.
+    /// cannot. Without a tracker, the result depends only on the log.
     /// </summary>
-    /// <param name="state">The replicated state.</param>
-    /// <param name="election">The election.</param>
-    /// <param name="member">The member.</param>
-    /// <param name="tracker">The coordinator's local facts, or null if every member must reach the same result from the log alone.</param>
     public static Ineligibility? Check(ClusterState state, ElectionState election, string member, ICandidateTracker? tracker = null)
     {
         if (state.SessionOf(member) is not { } session)

@@ -20,6 +20,5 @@ internal interface ICandidateTracker
     /// <summary>How many open promotion requests propose the member.</summary>
     int ProposalsOf(string member);
 
-    /// <summary>The name of the coordinator.</summary>
     string Coordinator { get; }
 }

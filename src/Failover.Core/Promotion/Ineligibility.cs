@@ -1,8 +1,6 @@
 namespace Failover.Promotion;
 
-/// <summary>Why a member may not lead an election now.</summary>
-/// <param name="Reason">The kind of ineligibility.</param>
-/// <param name="Detail">Who drained the member, or why it is unhealthy or quarantined.</param>
+/// <summary>Why a member may not lead an election now. The detail names who drained it, or why it is unhealthy or quarantined.</summary>
 internal sealed record Ineligibility(IneligibilityReason Reason, string? Detail = null)
 {
     /// <summary>Whether an operator may override the reason by force.</summary>

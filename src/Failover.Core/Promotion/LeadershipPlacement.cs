@@ -1,9 +1,7 @@
 namespace Failover.Promotion;
 
-/// <summary>An election that has a leader, as input to balancing.</summary>
-/// <param name="Election">The name of the election.</param>
-/// <param name="Leader">Its current leader.</param>
-/// <param name="Holders">
-/// The members that may lead it. If empty, the leadership stays; otherwise it must move unless the leader is included.
-/// </param>
+/// <summary>
+/// An election and the members that may lead it, as input to balancing. Without holders the leadership stays; otherwise it must move unless
+/// its leader is one of them.
+/// </summary>
 internal sealed record LeadershipPlacement(string Election, string Leader, IReadOnlyCollection<string> Holders);

@@ -15,9 +15,7 @@ internal abstract record PromotionDecision
     /// <summary>Request operator approval to promote this session.</summary>
     public sealed record RequestApproval(SessionId Session, string Why) : PromotionDecision;
 
-    /// <summary>Leave the election vacant until something changes.</summary>
-    /// <param name="Reason">Why no candidate is promoted.</param>
-    /// <param name="IsFinal">Whether an open promotion request should also be closed.</param>
+    /// <summary>Leave the election vacant until something changes. A final decision also closes an open promotion request.</summary>
     public sealed record Wait(string Reason, bool IsFinal = false) : PromotionDecision;
 
     /// <summary>Invoke the custom policy first.</summary>

@@ -6,8 +6,6 @@ namespace Failover.Promotion;
 /// The candidates of an election, ranked by priority, then reported position, then fewest partitions of the same set, then fewest
 /// leaderships, then not being the coordinator (so that one crash does not affect both roles), then name.
 /// </summary>
-/// <param name="Eligible">The candidates that may be promoted now, best first.</param>
-/// <param name="Excluded">The other candidates, each with its reason.</param>
 internal sealed record Ranking(IReadOnlyList<RankedCandidate> Eligible, IReadOnlyList<Exclusion> Excluded)
 {
     public static Ranking Of(ClusterState state, ElectionState election, ICandidateTracker tracker)

@@ -2,7 +2,6 @@ using System.Text.Json.Serialization;
 
 namespace Failover.Sessions;
 
-/// <summary>The replicated state of a member.</summary>
 internal sealed record MemberState
 {
     public required string Name { get; init; }
@@ -10,7 +9,6 @@ internal sealed record MemberState
     /// <summary>The incarnation of the newest session that was ever opened; a later one must be greater.</summary>
     public long LastIncarnation { get; init; }
 
-    /// <summary>The open session, or null.</summary>
     public SessionState? Session { get; init; }
 
     /// <summary>The operator's note while the member is drained, or null.</summary>

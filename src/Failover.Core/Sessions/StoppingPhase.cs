@@ -3,7 +3,6 @@ namespace Failover.Sessions;
 /// <summary>The progress of a member's shutdown.</summary>
 internal enum StoppingPhase
 {
-    /// <summary>The member is not stopping.</summary>
     None,
 
     /// <summary>The application has been asked to release all leaderships.</summary>

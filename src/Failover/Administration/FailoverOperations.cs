@@ -35,14 +35,11 @@ internal sealed class FailoverOperations(
 
     private static readonly TimeSpan GapPoll = TimeSpan.FromMilliseconds(20);
 
-    /// <inheritdoc/>
     public ClusterStatus Status => ClusterStatusMapping.Of(
         feed.State, settings, voters.Value, feed.Coordinator, feed.Outage, lease.Value, metrics.Certificates);
 
-    /// <inheritdoc/>
     public string? Outage => lease.Value?.Remaining > TimeSpan.Zero ? null : OutageText.Of(settings.Self, feed.Outage);
 
-    /// <inheritdoc/>
     public async IAsyncEnumerable<ClusterStatus> WatchAsync([EnumeratorCancellation] CancellationToken cancellationToken = default)
     {
         while (true)
@@ -54,7 +51,6 @@ internal sealed class FailoverOperations(
         }
     }
 
-    /// <inheritdoc/>
     public IReadOnlyList<AuditRecord> ReadAudit(long after, int most)
     {
         ArgumentOutOfRangeException.ThrowIfNegative(after);
@@ -63,14 +59,12 @@ internal sealed class FailoverOperations(
         return feed.State.Audit.After(after, most);
     }
 
-    /// <inheritdoc/>
     public IReadOnlyList<AuditRecord> ReadDecisions(long after)
     {
         ArgumentOutOfRangeException.ThrowIfNegative(after);
         return [.. feed.State.Audit.Decisions.Records.Where(record => record.Number > after)];
     }
 
-    /// <inheritdoc/>
     public async Task<OperatorResult> ExecuteAsync(OperatorCommand command, CancellationToken cancellationToken = default)
     {
         ArgumentNullException.ThrowIfNull(command);
@@ -129,7 +123,6 @@ internal sealed class FailoverOperations(
                 $"no coordinator was reached within {settings.OperationTimeout.TotalSeconds:0.###} s, and nothing was done{missing}");
     }
 
-    /// <inheritdoc/>
     public async Task<OperatorResult> DrillAsync(OperatorCommand.HandOverLeadership there, CancellationToken cancellationToken = default)
     {
         ArgumentNullException.ThrowIfNull(there);
@@ -140,7 +133,6 @@ internal sealed class FailoverOperations(
             : await ExecuteAsync(there, cancellationToken).ConfigureAwait(false);
     }
 
-    /// <inheritdoc/>
     public Task<BalanceReport> BalanceAsync(
         OperatorNote by, IReadOnlySet<string>? elections = null, bool dryRun = false, CancellationToken cancellationToken = default)
     {
@@ -149,7 +141,6 @@ internal sealed class FailoverOperations(
         return dryRun ? balance.DryRunAsync(cancellationToken) : balance.RunAsync(cancellationToken);
     }
 
-    /// <inheritdoc/>
     public async Task<Explanation?> ExplainAsync(string election, CancellationToken cancellationToken = default)
     {
         ArgumentNullException.ThrowIfNull(election);
@@ -207,7 +198,6 @@ internal sealed class FailoverOperations(
         return null;
     }
 
-    /// <inheritdoc/>
     public Task<AlertTest> TestAlertsAsync(CancellationToken cancellationToken = default) =>
         alerts.TestAsync(settings.ClusterId, settings.Self, cancellationToken);
 

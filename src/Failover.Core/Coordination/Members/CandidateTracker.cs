@@ -19,13 +19,11 @@ internal sealed class CandidateTracker(TermContext context, CrashDetector crashe
     /// <summary>How many requests propose each member, including planned ones.</summary>
     private readonly Dictionary<string, int> _proposals = [];
 
-    /// <inheritdoc/>
     public string Coordinator => context.Settings.Self;
 
     /// <summary>When a new coordinator stops waiting for sessions to reconnect.</summary>
     public TimeSpan ReconnectDeadline => context.Since + context.Settings.SettleTime;
 
-    /// <inheritdoc/>
     public IneligibilityReason? WhyUnavailable(SessionId session) => context.Links.Of(session) switch
     {
         null => IneligibilityReason.NotConnected,
@@ -36,16 +34,12 @@ internal sealed class CandidateTracker(TermContext context, CrashDetector crashe
         _ => null,
     };
 
-    /// <inheritdoc/>
     public long PositionOf(string election, string member) => _positions.GetValueOrDefault((election, member));
 
-    /// <inheritdoc/>
     public int LeadershipsOf(string member) => _leaderships.GetValueOrDefault(member);
 
-    /// <inheritdoc/>
     public int PartitionsOf(string set, string member) => CountPartitions(set).GetValueOrDefault(member);
 
-    /// <inheritdoc/>
     public int ProposalsOf(string member) => _proposals.GetValueOrDefault(member);
 
     public void ReportPosition(string election, string member, long position) => _positions[(election, member)] = position;

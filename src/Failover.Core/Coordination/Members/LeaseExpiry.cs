@@ -37,7 +37,6 @@ internal sealed class LeaseExpiry(TermContext context)
         }
     }
 
-    /// <summary>Starts tracking a new session.</summary>
     public void Opened(SessionId session)
     {
         _lastContact[session] = context.Now;

@@ -15,7 +15,6 @@ internal sealed class MemberReports(TermContext context)
 
     private const int RegistrationsPerCommand = 250;
 
-    /// <summary>The pending registrations, by session.</summary>
     private readonly Dictionary<SessionId, RegistrationQueue> _registrations = [];
 
     /// <summary>Why registrations of a session were dropped. Reported once per session.</summary>

@@ -105,7 +105,6 @@ internal sealed class ProcessWatch(CoordinatorSettings settings, Outbox outbox)
         outbox.Add(new CoordinatorOutput.Probe(id, process.Member, process.EndPoint));
     }
 
-    /// <summary>The observations about one process.</summary>
     private sealed class Findings
     {
         /// <summary>When the connection closed. Null if it has not closed, or if the subsequent probe got no response.</summary>

@@ -43,7 +43,6 @@ internal sealed class ReadIndexRound(TermContext context, SessionAdmission admis
         return true;
     }
 
-    /// <summary>Queues a renewal for confirmation.</summary>
     public void Enqueue(Link link, SessionMessage.Renew renewal)
     {
         // A member with a much shorter lease than this coordinator's cannot wait for its heartbeats.

@@ -33,7 +33,6 @@ internal sealed class RegistrationQueue
         _waiting[registration.Election] = registration;
     }
 
-    /// <summary>Dequeues the oldest registration.</summary>
     public bool TryTake([NotNullWhen(true)] out Registration? registration)
     {
         registration = null;

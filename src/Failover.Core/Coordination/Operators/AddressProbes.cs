@@ -7,10 +7,7 @@ internal sealed class AddressProbes(TermContext context)
 {
     private readonly List<Round> _rounds = [];
 
-    /// <summary>Returns the findings by member, or null while the probes run. The first call starts them.</summary>
-    /// <param name="key">The key of the command.</param>
-    /// <param name="addresses">The address of every member of the next voter set.</param>
-    /// <param name="members">The members to probe.</param>
+    /// <summary>Returns the findings for a command by member, or null while the probes run. The first call starts them.</summary>
     public IReadOnlyDictionary<string, AddressFinding>? Find(
         string key, ImmutableSortedDictionary<string, string> addresses, ImmutableArray<string> members)
     {

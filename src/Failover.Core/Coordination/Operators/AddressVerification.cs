@@ -18,11 +18,10 @@ internal sealed class AddressVerification(TermContext context, AddressProbes pro
         _ => null,
     };
 
-    /// <summary>Returns the voter set to record, a rejection, or neither while probes run.</summary>
-    /// <param name="state">The state before the change.</param>
-    /// <param name="command">The change.</param>
-    /// <param name="next">The next voters. A new one has no address yet, unless the operator gave one.</param>
-    /// <param name="isConnected">Whether a member has a session with this coordinator.</param>
+    /// <summary>
+    /// Returns the voter set to record, a rejection, or neither while probes run. A new voter has no address yet, unless the operator gave
+    /// one.
+    /// </summary>
     public (IReadOnlyList<Voter>? Next, Command.Refuse? Refusal) Verify(
         ClusterState state, OperatorCommand.ChangeMember command, IReadOnlyList<Voter> next, Func<string, bool> isConnected)
     {

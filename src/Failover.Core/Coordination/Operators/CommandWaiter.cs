@@ -1,8 +1,4 @@
 namespace Failover.Coordination.Operators;
 
-/// <summary>A member that is waiting for the result of an operator command.</summary>
-/// <param name="Member">The member's name.</param>
-/// <param name="Channel">The channel on which to send the result.</param>
-/// <param name="Command">The command that it sent.</param>
-/// <param name="Bytes">The approximate memory that the command uses.</param>
+/// <summary>A member that is waiting for the result of an operator command, and the memory that the command uses.</summary>
 internal sealed record CommandWaiter(string Member, int Channel, OperatorCommand Command, int Bytes);

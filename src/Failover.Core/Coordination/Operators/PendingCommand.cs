@@ -8,7 +8,6 @@ internal sealed class PendingCommand
 {
     private readonly List<CommandWaiter> _waiters = [];
 
-    /// <summary>The waiting members and their commands.</summary>
     public IReadOnlyList<CommandWaiter> Waiters => _waiters;
 
     /// <summary>The first command, which is the one that is executed.</summary>

@@ -7,10 +7,6 @@ using Failover.Sessions;
 namespace Failover.Coordination.Vacancies;
 
 /// <summary>A request to a custom policy, together with its inputs. The verdict is discarded if the inputs change.</summary>
-/// <param name="Id">Identifies the request.</param>
-/// <param name="Term">The term that preceded the vacancy.</param>
-/// <param name="PolicyRevision">The revision of the policy.</param>
-/// <param name="Candidates">The eligible candidates, best first.</param>
 internal sealed record PolicyEvaluation(long Id, long Term, int PolicyRevision, ImmutableArray<SessionId> Candidates)
 {
     /// <summary>The channel of the member that evaluates the policy, or null if this member does.</summary>

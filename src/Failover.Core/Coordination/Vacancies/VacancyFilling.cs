@@ -25,10 +25,10 @@ internal sealed class VacancyFilling(TermContext context, Timers timers, Candida
     /// <summary>Why the election is still vacant, or null if nothing blocks a promotion.</summary>
     public string? WhyVacant(string election) => _waiting.GetValueOrDefault(election);
 
-    /// <summary>Records the verdict of a custom policy. If the policy failed, the verdict requires approval and gives the cause.</summary>
-    /// <param name="id">The id of the request.</param>
-    /// <param name="verdict">The policy's verdict.</param>
-    /// <param name="by">The channel of the member that evaluated the policy, or null for this member.</param>
+    /// <summary>
+    /// Records the verdict of a custom policy. If the policy failed, the verdict requires approval and gives the cause.
+    /// <paramref name="by"/> is the channel of the member that evaluated it, or null for this member.
+    /// </summary>
     public void PolicyEvaluated(long id, PromotionVerdict verdict, Link? by = null)
     {
         foreach (var (election, evaluation) in _evaluations.Where(pair => pair.Value.Id == id && pair.Value.Evaluator == by).ToArray())

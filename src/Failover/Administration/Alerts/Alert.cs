@@ -2,13 +2,10 @@ using System.Text.Json.Serialization;
 
 namespace Failover.Administration;
 
-/// <summary>An event that needs an operator's attention, in the form sent to receivers.</summary>
-/// <param name="Id">Unique to the event, and the same whichever member sends it, so receivers can deduplicate.</param>
-/// <param name="Event">The machine-readable event type.</param>
-/// <param name="Cluster">The cluster id.</param>
-/// <param name="Election">The election, or null for a cluster-wide event.</param>
-/// <param name="Member">The member that sends the alert.</param>
-/// <param name="Text">A one-line, human-readable description.</param>
+/// <summary>
+/// An event that needs an operator's attention, in the form sent to receivers. Its id is the same whichever member sends it, so receivers
+/// can deduplicate.
+/// </summary>
 internal sealed record Alert(string Id, string Event, string Cluster, string? Election, string Member, string Text)
 {
     public const string RequestOpened = "request-opened";

@@ -17,7 +17,6 @@ internal sealed class AlertDelivery(AlertReceivers receivers, IAlertReceiver rec
 
     private readonly Channel<(Alert Alert, long Since)> _waiting = Channel.CreateUnbounded<(Alert, long)>();
 
-    /// <summary>Queues an alert.</summary>
     public void Post(Alert alert) => _waiting.Writer.TryWrite((alert, time.GetTimestamp()));
 
     /// <summary>Delivers queued alerts until cancelled.</summary>

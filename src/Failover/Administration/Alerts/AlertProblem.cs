@@ -2,10 +2,7 @@ using Failover.Shared;
 
 namespace Failover.Administration;
 
-/// <summary>The reason an alert could not be delivered.</summary>
-/// <param name="Text">A human-readable description of the cause and the fix.</param>
-/// <param name="IsTransient">Whether the problem may be transient, so that a retry could succeed.</param>
-/// <param name="RetryAfter">The retry delay that the receiver requested, or null.</param>
+/// <summary>Why an alert could not be delivered, and the retry delay that the receiver requested.</summary>
 internal sealed record AlertProblem(string Text, bool IsTransient = true, TimeSpan? RetryAfter = null)
 {
     /// <summary>The maximum number of characters quoted from a receiver's output.</summary>

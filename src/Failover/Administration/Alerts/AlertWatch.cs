@@ -12,7 +12,6 @@ namespace Failover.Administration;
 /// skips alerts that its predecessor had time to send. Without a majority there is no coordinator, so each member reports the outage
 /// itself.
 /// </summary>
-/// <param name="delay">How long a vacancy or loss of majority must last before it raises an alert.</param>
 internal sealed class AlertWatch(TimeSpan delay)
 {
     /// <summary>How long the current coordinator has to send a due alert before other members assume that it was sent.</summary>
@@ -26,10 +25,9 @@ internal sealed class AlertWatch(TimeSpan delay)
     /// <summary>The log index at which this member lost the majority. The log cannot advance until a majority is back.</summary>
     private long? _lostAfter;
 
-    /// <summary>Evaluates the cluster status and returns the alerts to send now.</summary>
-    /// <param name="status">This member's view of the cluster.</param>
-    /// <param name="now">A monotonic time.</param>
-    /// <param name="abandonment">See <see cref="ClusterFeed.Abandonment"/>.</param>
+    /// <summary>
+    /// Returns the alerts to send at this monotonic time. For the abandonment, see <see cref="ClusterFeed.Abandonment"/>.
+    /// </summary>
     public IReadOnlyList<Alert> Evaluate(ClusterStatus status, TimeSpan now, string? abandonment = null)
     {
         if (abandonment is not null)

@@ -5,7 +5,6 @@ using Failover.Shared;
 namespace Failover.Administration;
 
 /// <summary>Finds the alerts of partition sets. A crash can vacate many partitions, so a set raises each event only once.</summary>
-/// <param name="delay">How long a vacancy must last before it raises an alert.</param>
 internal sealed class PartitionSetAlerts(TimeSpan delay)
 {
     /// <summary>Identifies each set's current outage by its first vacancy, until all partitions have a leader again.</summary>

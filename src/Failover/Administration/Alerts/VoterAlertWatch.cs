@@ -11,15 +11,11 @@ namespace Failover.Administration;
 /// Decides when this member reports that a voter is down, and that it is up again. As in <see cref="AlertWatch"/>, every member tracks the
 /// outages and the coordinator reports them.
 /// </summary>
-/// <param name="delay">How long a voter must be down before it raises an alert.</param>
 internal sealed class VoterAlertWatch(TimeSpan delay)
 {
     private readonly Dictionary<string, Outage> _outages = new(StringComparer.Ordinal);
 
-    /// <summary>Evaluates the voters and returns the alerts to send now.</summary>
-    /// <param name="status">This member's view of the cluster.</param>
-    /// <param name="state">The replicated state, from which all members derive the same alert ids.</param>
-    /// <param name="now">A monotonic time.</param>
+    /// <summary>Returns the alerts to send at this monotonic time. All members derive the same ids from the replicated state.</summary>
     public IReadOnlyList<Alert> Evaluate(ClusterStatus status, ClusterState state, TimeSpan now)
     {
         if (status.Voters is not { } voters)

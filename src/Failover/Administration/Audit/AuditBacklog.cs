@@ -39,10 +39,10 @@ internal sealed class AuditBacklog
         }
     }
 
-    /// <summary>Discards the records that the sink already has, and returns the next contiguous batch.</summary>
-    /// <param name="number">The number of the sink's last record.</param>
-    /// <param name="max">The maximum batch size.</param>
-    /// <param name="trail">The trail in the replicated state, which is the only source of records that arrived in a snapshot.</param>
+    /// <summary>
+    /// Discards the records up to the sink's last one, and returns the next contiguous batch. The trail is the only source of records that
+    /// arrived in a snapshot.
+    /// </summary>
     public IReadOnlyList<AuditRecord> After(long number, int max, AuditTrail trail)
     {
         var kept = trail.After(number, max);
