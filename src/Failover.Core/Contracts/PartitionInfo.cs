@@ -1,6 +1,6 @@
 namespace Failover;
 
-/// <summary>One partition of a <see cref="PartitionSet"/>. A partitioned leader service receives it in its constructor. Immutable.</summary>
+/// <summary>One partition of a <see cref="PartitionSet"/>. A partitioned leader service gets it in its constructor. Immutable.</summary>
 /// <param name="Set">The name of the partition set.</param>
 /// <param name="Index">The zero-based index of the partition.</param>
 /// <param name="Count">The number of partitions in the set.</param>

@@ -386,5 +386,6 @@ internal sealed class Coordinator
     private static bool WaitsForRegistrations(CoordinatorTerm term, ElectionState election) =>
         election.IsVacant
         && term.Reports.HasWaitingRegistrations
-        && (term.Reports.HasWaitingRegistration(election.Name) || election.Candidates.Values.Any(candidate => candidate.Policy != election.Policy));
+        && (term.Reports.HasWaitingRegistration(election.Name)
+            || election.Candidates.Values.Any(candidate => candidate.Policy != election.Policy));
 }

@@ -56,7 +56,8 @@ internal sealed class ElectionWorklist(Timers timers)
         var changed = state.Elections.FindChanged(_lastState.Elections);
         changed.UnionWith(_done);
         _done.Clear();
-        if (!ReferenceEquals(state.Members, _lastState.Members) && FindMustRelease(state) is var mustRelease && !mustRelease.SetEquals(_mustRelease))
+        if (!ReferenceEquals(state.Members, _lastState.Members)
+            && FindMustRelease(state) is var mustRelease && !mustRelease.SetEquals(_mustRelease))
         {
             _mustRelease = mustRelease;
             changed.UnionWith(_leaders.Keys);
@@ -98,11 +99,11 @@ internal sealed class ElectionWorklist(Timers timers)
         }
     }
 
-    private bool NeedsWork(ElectionState election) =>
-        election.Leader is not { Member: var leader } || _mustRelease.Contains(leader) || HasDeadlines(election) || timers.HasAny(election.Name);
+    private bool NeedsWork(ElectionState election) => election.Leader is not { Member: var leader }
+        || _mustRelease.Contains(leader) || HasDeadlines(election) || timers.HasAny(election.Name);
 
     private static HashSet<string> FindMustRelease(ClusterState state) =>
-        [.. state.Members.Values.Where(member => member.Drained is not null || member.Session?.Unfit is not null).Select(member => member.Name)];
+        [.. state.Members.Values.Where(member => member is { Drained: not null } or { Session.Unfit: not null }).Select(item => item.Name)];
 
     private static bool HasDeadlines(ElectionState election) =>
         election.HandOver is not null || election.Pause is not null || election.Quarantined.Count > 0 || election.RecentTerms.Length > 0;

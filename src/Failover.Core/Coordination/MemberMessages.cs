@@ -62,9 +62,9 @@ internal static class MemberMessages
     {
         term.Reports.Register(link.Id, registrations.Items);
         term.Partitions.Register(link.Id, registrations.PartitionSets ?? []);
-        foreach (var registration in registrations.Items.Where(item => item.BalanceDelayMs is not null && term.Reports.IsKnown(item.Election)))
+        foreach (var balanced in registrations.Items.Where(item => item.BalanceDelayMs is not null && term.Reports.IsKnown(item.Election)))
         {
-            term.Balancer.RequestForElection(link.Id, registration);
+            term.Balancer.RequestForElection(link.Id, balanced);
         }
 
         link.HasRegistered |= registrations.IsLast;

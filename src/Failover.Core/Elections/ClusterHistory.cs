@@ -26,7 +26,8 @@ internal readonly record struct ClusterHistory(long Root, long Floor, long Id)
         }
 
         var steps = origin.Split(Separator);
-        var floor = steps is [_, .., var last] && long.TryParse(last.Split('-')[0], NumberStyles.None, CultureInfo.InvariantCulture, out var parsed)
+        var floor = steps is [_, .., var last]
+            && long.TryParse(last.Split('-')[0], NumberStyles.None, CultureInfo.InvariantCulture, out var parsed)
             ? parsed
             : 0;
         return new ClusterHistory(Hash(steps[0]), floor, Hash(origin));

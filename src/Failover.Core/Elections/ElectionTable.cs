@@ -32,7 +32,8 @@ internal sealed class ElectionTable : IReadOnlyDictionary<string, ElectionState>
 
     public ElectionState this[string key] => _elections[key];
 
-    public static ElectionTable Of(IEnumerable<ElectionState> elections) => new(Ordinal.Map(elections, election => election.Name), last: null);
+    public static ElectionTable Of(IEnumerable<ElectionState> elections) =>
+        new(Ordinal.Map(elections, election => election.Name), last: null);
 
     /// <summary>Returns a table with the specified elections added or replaced.</summary>
     public ElectionTable With(params ReadOnlySpan<ElectionState> changed)

@@ -12,6 +12,7 @@ internal static class Ordinal
 
     private static class Maps<T>
     {
-        public static readonly ImmutableSortedDictionary<string, T> Empty = ImmutableSortedDictionary.Create<string, T>(StringComparer.Ordinal);
+        public static readonly ImmutableSortedDictionary<string, T> Empty =
+            ImmutableSortedDictionary.Create<string, T>(StringComparer.Ordinal);
     }
 }

@@ -4,7 +4,8 @@ using Failover.Serialization;
 namespace Failover.Elections;
 
 /// <summary>A member's registration for an election, which is created if it is new. A higher priority is preferred.</summary>
-internal sealed record Registration(string Election, int Priority, [property: JsonConverter(typeof(PolicyConverter))] PromotionPolicy Policy)
+internal sealed record Registration(
+    string Election, int Priority, [property: JsonConverter(typeof(PolicyConverter))] PromotionPolicy Policy)
 {
     /// <summary>
     /// How long membership must be stable before the coordinator balances the election, or null if it must not. Not part of the state.

@@ -62,7 +62,8 @@ internal static class RemovalRules
         transition.Emit(new ClusterEvent.Removed(name, [.. elections.Select(election => election.Name)], command.By));
         transition.Audit("election-removed", name, term: term, by: command.By, detail: detail);
         var message = $"{name} is removed{(detail is null ? "" : " with all its partitions")}";
-        transition.Complete(command.By, OperatorOutcome.Done, command.Remark is null ? message : $"{message}; {command.Remark}", name, term);
+        message = command.Remark is null ? message : $"{message}; {command.Remark}";
+        transition.Complete(command.By, OperatorOutcome.Done, message, name, term);
         return null;
     }
 

@@ -49,7 +49,7 @@ internal static class SessionRules
         }
 
         var state = transition.State;
-        AddCandidate(transition, session, command.Enrolments.Where(registration => !PartitionRules.IsReserved(state, registration.Election)));
+        AddCandidate(transition, session, command.Enrolments.Where(item => !PartitionRules.IsReserved(state, item.Election)));
         if (command.EndPoint is not null || command.Lease is not null)
         {
             var learned = session with { EndPoint = command.EndPoint ?? session.EndPoint, Lease = command.Lease ?? session.Lease };

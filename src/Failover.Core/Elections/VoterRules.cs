@@ -63,7 +63,8 @@ internal static class VoterRules
     /// <param name="floor">The lowest term of the new history; see <see cref="TermFloor"/>.</param>
     /// <param name="remark">An addition to the audit record, or null.</param>
     public static ClusterState Recover(
-        ClusterState state, VoterList next, IReadOnlyCollection<string> before, long raftTerm, LogEntry entry, long floor, string? remark = null)
+        ClusterState state, VoterList next, IReadOnlyCollection<string> before, long raftTerm, LogEntry entry,
+        long floor, string? remark = null)
     {
         var transition = new Transition(state, state.Index + 1, raftTerm, entry);
         ApplyVoters(transition, next, before);
@@ -95,7 +96,8 @@ internal static class VoterRules
         {
             ([], []) when next.Voters.FirstOrDefault(voter => voter.RenewedIn == next.Generation) is { } renewed =>
                 (renewed.Name, $"{renewed.Name} begins with another data directory"),
-            ([], []) => next.Voters.FirstOrDefault(voter => current is null ? voter.IsAddressGiven : !current.Voters.Contains(voter)) is { } moved
+            ([], []) => next.Voters.FirstOrDefault(voter => current is null ? voter.IsAddressGiven : !current.Voters.Contains(voter))
+                is { } moved
                 ? (moved.Name, $"{moved.Name} is at {moved.Address}")
                 : (null, "the list is the same"),
             ([var first, ..], []) => (first, $"{List(added)} got a vote"),

@@ -64,7 +64,8 @@ internal sealed class RecentEntries(int maxBytes = 1024 * 1024)
 
             if (isSame && query.Index >= _before)
             {
-                return new StateUpdate { Origin = state.Origin, Index = state.Index, Entries = [.. _entries.Where(entry => entry.Index > query.Index)] };
+                var missing = _entries.Where(entry => entry.Index > query.Index);
+                return new StateUpdate { Origin = state.Origin, Index = state.Index, Entries = [.. missing] };
             }
 
             if (_snapshot is { } known)

@@ -49,7 +49,7 @@ public sealed record ClusterStatus
     /// <summary>The elections, sorted by name.</summary>
     public required IReadOnlyList<ElectionStatus> Elections { get; init; }
 
-    /// <summary>A summary of each partition set, sorted by name. <see cref="Elections"/> includes the elections of its partitions.</summary>
+    /// <summary>A summary of each partition set, sorted by name. <see cref="Elections"/> includes its partitions' elections.</summary>
     public IReadOnlyList<PartitionSetStatus> PartitionSets { get; init => field = value ?? []; } = [];
 
     /// <summary>The number of the newest record of the audit trail.</summary>

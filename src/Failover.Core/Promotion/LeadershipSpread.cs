@@ -30,12 +30,12 @@ internal sealed class LeadershipSpread
     private LeadershipSpread(IReadOnlyList<LeadershipPlacement> placements)
     {
         _placements = placements;
-        _members = [.. placements.SelectMany(placement => placement.Holders.Append(placement.Leader)).Distinct(StringComparer.Ordinal).Order(StringComparer.Ordinal)];
-        var indexes = _members.Select((member, slot) => (member, slot)).ToDictionary(pair => pair.member, pair => pair.slot, StringComparer.Ordinal);
+        _members = [.. placements.SelectMany(item => item.Holders.Append(item.Leader)).Distinct().Order(StringComparer.Ordinal)];
+        var slots = _members.Index().ToDictionary(pair => pair.Item, pair => pair.Index, StringComparer.Ordinal);
         _loads = new int[_members.Length];
         _movable = new Stack<int>[_members.Length, _members.Length, Costs.Length];
-        _holders = [.. placements.Select(placement => placement.Holders.Select(member => indexes[member]).Order().ToArray())];
-        _home = [.. placements.Select((placement, index) => placement.Holders.Count == 0 || placement.Holders.Contains(placement.Leader) ? indexes[placement.Leader] : -1)];
+        _holders = [.. placements.Select(placement => placement.Holders.Select(member => slots[member]).Order().ToArray())];
+        _home = [.. placements.Select(item => item.Holders.Count == 0 || item.Holders.Contains(item.Leader) ? slots[item.Leader] : -1)];
         _at = new int[placements.Count];
         foreach (var index in Enumerable.Range(0, placements.Count).OrderBy(index => _home[index] < 0))
         {
@@ -54,7 +54,7 @@ internal sealed class LeadershipSpread
 
         return
         [
-            .. placements.Select((placement, index) => new LeadershipMove(placement.Election, placement.Leader, spread._members[spread._at[index]]))
+            .. placements.Select((item, index) => new LeadershipMove(item.Election, item.Leader, spread._members[spread._at[index]]))
                 .Where(move => move.From != move.To),
         ];
     }

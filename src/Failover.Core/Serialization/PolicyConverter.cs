@@ -43,5 +43,6 @@ internal sealed class PolicyConverter : JsonConverter<PromotionPolicy>
 
     /// <summary>Returns each setting as a JSON name-value pair.</summary>
     private static IEnumerable<string> SettingsOf(PromotionPolicy policy) =>
-        JsonSerializer.SerializeToElement(policy, FailoverJson.Default.PromotionPolicy).EnumerateObject().Select(setting => setting.ToString());
+        JsonSerializer.SerializeToElement(policy, FailoverJson.Default.PromotionPolicy).EnumerateObject()
+            .Select(setting => setting.ToString());
 }

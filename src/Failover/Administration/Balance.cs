@@ -85,7 +85,9 @@ internal sealed class Balance(
             await Parallel.ForEachAsync(
                 Enumerable.Range(0, unknown.Length),
                 new ParallelOptions { MaxDegreeOfParallelism = MaxRequestsAtOnce, CancellationToken = cancellationToken },
-                async (index, token) => holders[index] = FindBest(await operations.ExplainAsync(unknown[index].Election, token).ConfigureAwait(false), unknown[index].From)).ConfigureAwait(false);
+                async (index, token) => holders[index] = FindBest(
+                    await operations.ExplainAsync(unknown[index].Election, token).ConfigureAwait(false), unknown[index].From))
+                .ConfigureAwait(false);
             foreach (var (move, best) in unknown.Zip(holders))
             {
                 _confirmed[move.Election] = best;

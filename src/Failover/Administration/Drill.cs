@@ -43,7 +43,8 @@ internal sealed class Drill(FailoverOperations operations, OperatorCommand.HandO
         }
 
         var back = await operations.ExecuteAsync(
-            new OperatorCommand.HandOverLeadership(Election, from, CreateNote("back")) { ExpectedTerm = there.Term, IsRoutine = true }, cancellationToken).ConfigureAwait(false);
+            new OperatorCommand.HandOverLeadership(Election, from, CreateNote("back")) { ExpectedTerm = there.Term, IsRoutine = true },
+            cancellationToken).ConfigureAwait(false);
         if (!back.Done)
         {
             // The first handover succeeded, so the outcome must not suggest that nothing was done.
@@ -58,7 +59,8 @@ internal sealed class Drill(FailoverOperations operations, OperatorCommand.HandO
 
         var gapBack = await operations.FindGapAsync(Election, back.Term, cancellationToken).ConfigureAwait(false);
         return gapThere is { } gap && gapBack is { } second
-            ? await operations.ExecuteAsync(new OperatorCommand.RecordDrill(Election, from, to, [gap, second], By), cancellationToken).ConfigureAwait(false)
+            ? await operations.ExecuteAsync(new OperatorCommand.RecordDrill(Election, from, to, [gap, second], By), cancellationToken)
+                .ConfigureAwait(false)
             : new OperatorResult(
                 By.Key,
                 OperatorOutcome.Done,

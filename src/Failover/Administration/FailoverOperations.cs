@@ -208,7 +208,8 @@ internal sealed class FailoverOperations(
             return problem;
         }
 
-        if (command is OperatorCommand.ChangeMember { GivenAddress: { } address } && !MemberAddress.TryParse(address.Trim(), out _, out var wrong))
+        if (command is OperatorCommand.ChangeMember { GivenAddress: { } address }
+            && !MemberAddress.TryParse(address.Trim(), out _, out var wrong))
         {
             return ("address", wrong);
         }

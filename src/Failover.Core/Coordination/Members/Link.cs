@@ -54,7 +54,7 @@ internal sealed class Link(int channel, SessionState session)
     /// <summary>Rule 8: whether the member has acknowledged the confirmation of a renewal that arrived since the given time.</summary>
     public bool HasAcknowledged(TimeSpan since) => LastAcknowledged >= since;
 
-    /// <summary>Records the acknowledgement that a renewal carries. Returns true if it changes <see cref="HasAcknowledged"/> to true.</summary>
+    /// <summary>Records a renewal's acknowledgement. Returns true if it changes <see cref="HasAcknowledged"/> to true.</summary>
     public bool RecordAcknowledgement(long lastConfirmed, TimeSpan since)
     {
         var before = HasAcknowledged(since);

@@ -124,7 +124,7 @@ internal sealed class MemberReports(TermContext context)
 
     private void RecordRegistrations(EntryPlan plan, SessionState session, RegistrationQueue own, int max)
     {
-        own.EndProposal(registration => !IsRegistered(plan.State.Elections.GetValueOrDefault(registration.Election), session, registration));
+        own.EndProposal(planned => !IsRegistered(plan.State.Elections.GetValueOrDefault(planned.Election), session, planned));
         while (!plan.IsFull && TakeMissing(plan.State, session, own, Math.Min(max, RegistrationsPerCommand)) is [_, ..] batch)
         {
             plan.Add(new Command.Register(session.Id, [.. batch]));

@@ -68,8 +68,8 @@ internal sealed class PartitionAdmission(TermContext context, Balancer balancer)
         }
     }
 
-    private static bool IsWellFormed(PartitionRegistration registration) =>
-        MemberReports.IsWellFormed(registration.Settings) && PartitionSet.FindProblem(registration.Settings.Election, registration.Count) is null;
+    private static bool IsWellFormed(PartitionRegistration registration) => MemberReports.IsWellFormed(registration.Settings)
+        && PartitionSet.FindProblem(registration.Settings.Election, registration.Count) is null;
 
     private (bool MustWait, string? Rejection) Check(ClusterState state, PartitionRegistration registration) =>
         PartitionRules.FindObstacle(state, registration) is { } obstacle ? (false, obstacle)

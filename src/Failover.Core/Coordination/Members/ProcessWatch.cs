@@ -91,8 +91,8 @@ internal sealed class ProcessWatch(CoordinatorSettings settings, Outbox outbox)
         && findings.IsRecent(now, settings.Timing.Lease);
 
     /// <summary>The address at which to watch a session's process, or null if only lease expiry can prove its end.</summary>
-    private ProcessAddress? FindAddress(SessionState session) =>
-        settings.ConfirmCrashes && session is { EndPoint: { } endPoint, Lease: not { ExpiryOnly: true } } && session.Id.Member != settings.Self
+    private ProcessAddress? FindAddress(SessionState session) => settings.ConfirmCrashes
+        && session is { EndPoint: { } endPoint, Lease: not { ExpiryOnly: true } } && session.Id.Member != settings.Self
             ? new ProcessAddress(session.Id.Member, session.Process, endPoint)
             : null;
 

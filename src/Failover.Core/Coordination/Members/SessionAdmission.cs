@@ -45,7 +45,8 @@ internal sealed class SessionAdmission(TermContext context, LeaseExpiry leases, 
         {
             leases.Resumed(link);
             Accept(link);
-            var isWorthProbing = id.Member != context.Settings.Self || (open.EndPoint == SessionState.LocalEndPoint && context.Voters.Count > 1);
+            var isWorthProbing = id.Member != context.Settings.Self
+                || (open.EndPoint == SessionState.LocalEndPoint && context.Voters.Count > 1);
             if (!open.HasEndPoint && isWorthProbing && context.Settings.ConfirmCrashes && CanProbe(link))
             {
                 Probe(link);

@@ -73,7 +73,8 @@ internal sealed class CommandQueue
         return pending.Waiters;
     }
 
-    private static int SizeOf(OperatorCommand command) => BytesPerCommand + CoreCodec.Encode(new SessionMessage.CommandRequest(command)).Length;
+    private static int SizeOf(OperatorCommand command) =>
+        BytesPerCommand + CoreCodec.Encode(new SessionMessage.CommandRequest(command)).Length;
 
     /// <summary>Creates a result that is not in the log. It is marked as a dry run, or the member would wait for a log entry.</summary>
     private static OperatorResult Refuse(OperatorCommand command, OperatorOutcome outcome, string message) =>

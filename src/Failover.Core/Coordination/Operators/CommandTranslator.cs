@@ -121,7 +121,9 @@ internal sealed class CommandTranslator(TermContext context, CandidateTracker ca
 
         if (Ineligible(state, election, command.Candidate, command.Force, command.By) is { } why)
         {
-            return MayStillReconnect(state, election, command.Candidate) ? [] : [Refuse(command, OperatorOutcome.NotEligible, why, "candidate")];
+            return MayStillReconnect(state, election, command.Candidate)
+                ? []
+                : [Refuse(command, OperatorOutcome.NotEligible, why, "candidate")];
         }
 
         if (election.IsVacant)
@@ -147,8 +149,8 @@ internal sealed class CommandTranslator(TermContext context, CandidateTracker ca
             : null;
 
     /// <summary>Whether the command should wait, because the member may be about to reconnect to this new coordinator.</summary>
-    private bool MayStillReconnect(ClusterState state, ElectionState election, string member) =>
-        state.SessionOf(member) is { } session && candidates.WhyUnavailable(session.Id) is not null && candidates.AwaitsReconnections(state, election);
+    private bool MayStillReconnect(ClusterState state, ElectionState election, string member) => state.SessionOf(member) is { } session
+        && candidates.WhyUnavailable(session.Id) is not null && candidates.AwaitsReconnections(state, election);
 
     /// <summary>Why the operator cannot promote the member, or null.</summary>
     private string? Ineligible(ClusterState state, ElectionState election, string member, bool force, OperatorNote by)

@@ -74,21 +74,24 @@ internal sealed class VoterChange(TermContext context, AddressVerification addre
                 : before is [var hidden] && VoterAddress.IsUnknown(hidden.Address)
                 ? (null, Refuse(
                     command,
-                    $"others could not find {hidden.Name}, whose port changes with each start: give it a name and an address in its settings, " +
-                    "Member and Members, and start it again"))
+                    $"others could not find {hidden.Name}, whose port changes with each start: give it a name and an address in its " +
+                    "settings, Member and Members, and start it again"))
                 : Admit(state, command, command.Member, add.Address, before);
         }
 
         if (known is null)
         {
             return (null, Refuse(
-                command, $"'{command.Member}' has no vote; those who have one are {List(before.Select(voter => voter.Name))}", OperatorOutcome.NotFound));
+                command,
+                $"'{command.Member}' has no vote; those who have one are {List(before.Select(voter => voter.Name))}",
+                OperatorOutcome.NotFound));
         }
 
         var others = before.Remove(known);
         return command switch
         {
-            OperatorCommand.ReplaceMember replace when replace.Next == command.Member => Renew(state, command, known, replace.Address, others),
+            OperatorCommand.ReplaceMember replace when replace.Next == command.Member =>
+                Renew(state, command, known, replace.Address, others),
             OperatorCommand.ReplaceMember replace when before.Any(voter => voter.Name == replace.Next) =>
                 (null, Refuse(command, $"{replace.Next} has a vote already", field: "next")),
             OperatorCommand.ReplaceMember replace when IsConnected(state, command.Member) =>
@@ -127,7 +130,8 @@ internal sealed class VoterChange(TermContext context, AddressVerification addre
     {
         var session = state.SessionOf(member);
         var problem = session is null
-            ? $"no process called '{member}' has joined: start it with Join, Member, ListenAddress and DataDirectory in its settings, then repeat this"
+            ? $"no process called '{member}' has joined: start it with Join, Member, ListenAddress and DataDirectory in its " +
+                "settings, then repeat this"
             : !session.CanVote ? $"{member} keeps no data, so it cannot vote: set its DataDirectory, start it again, then repeat this"
             : others.Length >= MaxVoters ? $"{MaxVoters} members vote already, and more cannot"
             : null;

@@ -26,7 +26,8 @@ internal sealed class ReachabilityProbe(TimeSpan requestedAt, int voters)
         {
             _unconfirmed.Remove(sighting.By);
         }
-        else if (Sightings.TryGetValue(sighting.By, out var before) && before.Address != Reachability.Silent && _unconfirmed.Add(sighting.By))
+        else if (Sightings.TryGetValue(sighting.By, out var before) && before.Address != Reachability.Silent
+            && _unconfirmed.Add(sighting.By))
         {
             return;
         }

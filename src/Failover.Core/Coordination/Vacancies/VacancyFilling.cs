@@ -233,7 +233,8 @@ internal sealed class VacancyFilling(TermContext context, Timers timers, Candida
 
         if (candidates.Select(context.Links.Of).FirstOrDefault(link => link is { HasPolicies: true }) is not { } evaluator)
         {
-            var reason = $"the policy '{election.Policy.Name}' is not registered on the member that coordinates, and the candidates run an earlier release";
+            var reason = $"the policy '{election.Policy.Name}' is not registered on the member that coordinates, " +
+                "and the candidates run an earlier release";
             return evaluation with { Verdict = PromotionVerdict.RequireApproval(reason) };
         }
 

@@ -102,7 +102,8 @@ internal sealed class AlertWatch(TimeSpan delay)
             // Each member sent its own no-majority alert, so each resolves its own.
             if (reported.Length > 0 && (isSender || ended.Key is null))
             {
-                yield return CreateResolution(status, ended.Key is null ? null : elections.GetValueOrDefault(ended.Key), ended.Key, reported);
+                yield return CreateResolution(
+                    status, ended.Key is null ? null : elections.GetValueOrDefault(ended.Key), ended.Key, reported);
             }
         }
     }
