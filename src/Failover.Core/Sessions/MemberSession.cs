@@ -16,14 +16,10 @@ internal sealed class MemberSession
     private readonly ActingLeaderships _leaderships;
     private readonly PendingRequests _requests;
     private readonly CandidacyReports _candidacy;
+    private readonly SessionShutdown _shutdown;
+    private readonly RenewalSender _renewals;
 
     private ClusterState _state = ClusterState.Initial;
-    private string? _unfit;
-    private StoppingPhase _stopping;
-    private TimeSpan? _renewAt;
-
-    /// <summary>Whether a renewal has been confirmed on the current channel.</summary>
-    private bool _isConfirmed;
 
     public MemberSession(MemberSettings settings)
     {
@@ -33,6 +29,8 @@ internal sealed class MemberSession
         _leaderships = new ActingLeaderships(settings, _channel, Output);
         _requests = new PendingRequests(_channel);
         _candidacy = new CandidacyReports(settings, _channel, Output);
+        _shutdown = new SessionShutdown(_channel, _leaderships, _lease, Output);
+        _renewals = new RenewalSender(settings, _channel, _lease, _candidacy, _shutdown);
         Id = new SessionId(settings.Member, 1);
     }
 
@@ -46,8 +44,7 @@ internal sealed class MemberSession
     public TimeSpan? LostSince => _channel.LostSince;
 
     /// <summary>When to call <see cref="Tick"/> if no other input arrives first, or null if nothing is scheduled.</summary>
-    public TimeSpan? WakeAt =>
-        new[] { _lease.StopAt, _channel.RetryAt, IsOpen ? _renewAt : null, _channel.TimeoutAt }.Min();
+    public TimeSpan? WakeAt => new[] { _lease.StopAt, _channel.RetryAt, _renewals.DueAt, _channel.TimeoutAt }.Min();
 
     /// <inheritdoc cref="CoordinatorChannel.UnreadSince" />
     public TimeSpan? UnreadSince { get => _channel.UnreadSince; set => _channel.UnreadSince = value; }
@@ -83,7 +80,7 @@ internal sealed class MemberSession
     {
         if (_channel.Connected(member, channel))
         {
-            _isConfirmed = false;
+            _renewals.IsConfirmed = false;
             SendHello(now);
         }
     }
@@ -168,7 +165,7 @@ internal sealed class MemberSession
             }
         }
 
-        ContinueStopping();
+        _shutdown.Continue();
     }
 
     /// <summary>Processes the deadlines that are due.</summary>
@@ -180,21 +177,14 @@ internal sealed class MemberSession
         }
 
         _channel.Tick(now);
-        if (IsOpen && now >= _renewAt)
+        if (now >= _renewals.DueAt)
         {
-            Renew(now);
+            _renewals.Renew(now);
         }
     }
 
     /// <summary>Sets why this member is unhealthy, or null if it is healthy. A change is sent to the coordinator immediately.</summary>
-    public void SetFitness(string? unfit, TimeSpan now)
-    {
-        if (_unfit != unfit)
-        {
-            _unfit = unfit;
-            Renew(now);
-        }
-    }
+    public void SetFitness(string? unfit, TimeSpan now) => _renewals.SetFitness(unfit, now);
 
     /// <summary>Reports a position with the next renewal.</summary>
     public void SetPosition(string election, long position) => _candidacy.SetPosition(election, position);
@@ -213,19 +203,19 @@ internal sealed class MemberSession
 
         if (_leaderships.Released(election, term))
         {
-            ContinueStopping();
+            _shutdown.Continue();
         }
     }
 
     /// <summary>Releases all leaderships, then sends a goodbye message. <see cref="SessionOutput.Stopped"/> follows.</summary>
     public void Stop(TimeSpan now)
     {
-        if (_stopping == StoppingPhase.None)
+        if (!_shutdown.HasBegun)
         {
-            _stopping = StoppingPhase.Releasing;
-            Renew(now);
+            _shutdown.Begin();
+            _renewals.Renew(now);
             _leaderships.RequestReleaseOfAll();
-            ContinueStopping();
+            _shutdown.Continue();
         }
     }
 
@@ -235,11 +225,7 @@ internal sealed class MemberSession
     /// <summary>Ends the session immediately without requesting another, because the process is exiting.</summary>
     public void Close(string reason, TimeSpan now)
     {
-        if (_stopping == StoppingPhase.None)
-        {
-            _stopping = StoppingPhase.Releasing;
-        }
-
+        _shutdown.Begin();
         EndSession(reason, now);
     }
 
@@ -272,7 +258,7 @@ internal sealed class MemberSession
     public void Confirm(long request, TimeSpan now)
     {
         _lease.RequestConfirmation(request);
-        Renew(now);
+        _renewals.Renew(now);
     }
 
     private void Output(SessionOutput output) => _outputs.Add(output);
@@ -291,14 +277,7 @@ internal sealed class MemberSession
             Id = Id with { Incarnation = Math.Max(Id.Incarnation, _state.LastIncarnationOf(_settings.Member) + 1) };
         }
 
-        var isJoined = _state.Voters is { } voters ? !voters.Has(_settings.Member) : _settings.IsJoined;
-        var hello = new SessionMessage.Hello(_settings.Describe(Id, isJoined, _unfit))
-        {
-            HasPolicies = true,
-            MaxFormat = DataFormat.Latest,
-            ClusterAddress = _settings.ClusterAddress,
-        };
-        _channel.Send(isJoined ? hello with { Origin = _state.Origin } : hello);
+        _channel.Send(_settings.CreateHello(Id, _state, _renewals.Unfit));
     }
 
     private void OnWelcome(SessionMessage.Welcome welcome, TimeSpan now)
@@ -306,17 +285,11 @@ internal sealed class MemberSession
         _channel.Open(welcome.MaxFormat);
 
         // The renewal goes first, because a coordinator may need longer than a lease to process thousands of registrations.
-        Renew(now);
+        _renewals.Renew(now);
         _candidacy.SendAll();
         _leaderships.SendReleased();
         _requests.SendAll();
-        if (_stopping == StoppingPhase.SentGoodbye)
-        {
-            // The goodbye message was lost with the previous channel; otherwise the session would be closed.
-            _channel.SendIfOpen(new SessionMessage.Goodbye());
-        }
-
-        ContinueStopping();
+        _shutdown.Resume();
     }
 
     private void OnConfirmed(long number, TimeSpan now)
@@ -332,24 +305,12 @@ internal sealed class MemberSession
             Output(new SessionOutput.LeaseConfirmed(request));
         }
 
-        if (!_isConfirmed)
+        if (!_renewals.IsConfirmed)
         {
             // Rule 8: a member is eligible only after it acknowledges a confirmation, so renew immediately to do that.
-            _isConfirmed = true;
+            _renewals.IsConfirmed = true;
             CompareWithState(now);
-            Renew(now);
-        }
-    }
-
-    private void Renew(TimeSpan now)
-    {
-        if (IsOpen)
-        {
-            _renewAt = now + _settings.Timing.RenewalInterval;
-            _candidacy.SendChanged();
-            var isUrgent = !_isConfirmed || _lease.HasRequests;
-            _channel.SendIfOpen(new SessionMessage.Renew(
-                _lease.Send(now), _lease.LastConfirmed, _unfit, _stopping != StoppingPhase.None, isUrgent));
+            _renewals.Renew(now);
         }
     }
 
@@ -390,7 +351,7 @@ internal sealed class MemberSession
     {
         if (_lease.IsValid(now))
         {
-            _leaderships.Begin(election, term, cause, isStopping: _stopping != StoppingPhase.None);
+            _leaderships.Begin(election, term, cause, isStopping: _shutdown.HasBegun);
         }
     }
 
@@ -401,42 +362,14 @@ internal sealed class MemberSession
         _lease.Reset();
         Output(new SessionOutput.EndLease(Id, reason));
         Id = Id with { Incarnation = Id.Incarnation + 1 };
-        if (_stopping != StoppingPhase.None)
+        if (_shutdown.HasBegun)
         {
-            FinishStopping();
+            _shutdown.Finish();
         }
         else if (_channel.IsHandshaking || IsOpen)
         {
-            _isConfirmed = false;
+            _renewals.IsConfirmed = false;
             SendHello(now);
-        }
-    }
-
-    private void ContinueStopping()
-    {
-        if (_stopping != StoppingPhase.Releasing || !_leaderships.IsEmpty)
-        {
-            return;
-        }
-
-        if (IsOpen)
-        {
-            _stopping = StoppingPhase.SentGoodbye;
-            _channel.SendIfOpen(new SessionMessage.Goodbye());
-        }
-        else if (_lease.Until is null)
-        {
-            FinishStopping();
-        }
-    }
-
-    private void FinishStopping()
-    {
-        if (_stopping != StoppingPhase.Done)
-        {
-            _stopping = StoppingPhase.Done;
-            _channel.Close("the member is stopping");
-            Output(new SessionOutput.Stopped());
         }
     }
 }

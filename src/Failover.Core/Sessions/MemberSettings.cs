@@ -49,16 +49,26 @@ internal sealed record MemberSettings
 
     public LeaseRules LeaseRules => LeaseRules.Of(Timing.Lease, Timing.ClockRateTolerance, LeaseExpiryOnly);
 
-    /// <summary>Creates the session description that is sent in the handshake.</summary>
-    public SessionState Describe(SessionId session, bool isJoined, string? unfit) => new()
+    /// <summary>Creates the handshake of a session. After a membership change, the state decides whether this member votes.</summary>
+    public SessionMessage.Hello CreateHello(SessionId id, ClusterState state, string? unfit)
     {
-        Id = session,
-        Process = Process,
-        IsJoined = isJoined,
-        CanVote = CanVote,
-        Lease = LeaseRules,
-        Address = Address,
-        Labels = Labels,
-        Unfit = unfit,
-    };
+        var session = new SessionState
+        {
+            Id = id,
+            Process = Process,
+            IsJoined = state.Voters is { } voters ? !voters.Has(Member) : IsJoined,
+            CanVote = CanVote,
+            Lease = LeaseRules,
+            Address = Address,
+            Labels = Labels,
+            Unfit = unfit,
+        };
+        return new SessionMessage.Hello(session)
+        {
+            Origin = session.IsJoined ? state.Origin : null,
+            HasPolicies = true,
+            MaxFormat = DataFormat.Latest,
+            ClusterAddress = ClusterAddress,
+        };
+    }
 }

@@ -1,0 +1,35 @@
+namespace Failover.Sessions;
+
+/// <summary>Sends lease renewals, periodically or on demand. They carry this member's health and whether it is shutting down.</summary>
+internal sealed class RenewalSender(
+    MemberSettings settings, CoordinatorChannel channel, RenewalTracker lease, CandidacyReports candidacy, SessionShutdown shutdown)
+{
+    /// <summary>When the next periodic renewal is due, or null while the channel is not open.</summary>
+    public TimeSpan? DueAt { get => channel.IsOpen ? field : null; private set; }
+
+    /// <summary>Why this member is unhealthy, or null.</summary>
+    public string? Unfit { get; private set; }
+
+    /// <summary>Whether a renewal has been confirmed on the current channel. Until then, renewals are urgent.</summary>
+    public bool IsConfirmed { get; set; }
+
+    public void SetFitness(string? unfit, TimeSpan now)
+    {
+        if (Unfit != unfit)
+        {
+            Unfit = unfit;
+            Renew(now);
+        }
+    }
+
+    public void Renew(TimeSpan now)
+    {
+        if (channel.IsOpen)
+        {
+            DueAt = now + settings.Timing.RenewalInterval;
+            candidacy.SendChanged();
+            var isUrgent = !IsConfirmed || lease.HasRequests;
+            channel.Send(new SessionMessage.Renew(lease.Send(now), lease.LastConfirmed, Unfit, shutdown.HasBegun, isUrgent));
+        }
+    }
+}
