@@ -8,7 +8,7 @@ namespace Failover.Shared;
 /// </summary>
 internal static class DeposalRecords
 {
-    public static bool IsDeposal(AuditRecord record) => record.Verb == "deposed";
+    public static bool IsDeposal(AuditRecord record) => record.Verb == AuditVerbs.Deposed;
 
     /// <summary>Whether the record is a deposal that ends, or has ended, a leadership of that election.</summary>
     public static bool Affects(AuditRecord record, ElectionStatus? election)

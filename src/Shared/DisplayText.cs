@@ -24,7 +24,7 @@ internal static class DisplayText
     {
         "fit" => "healthy again",
         "unfit" => "marked unhealthy",
-        "hand-over-began" => "handover started",
+        AuditVerbs.HandOverBegan => "handover started",
         "resignation-began" => "resignation started",
         "members-changed" => "voters changed",
         var verb when verb.EndsWith(Rejected, StringComparison.Ordinal) => $"{Spaced(verb[..^Rejected.Length])} rejected",
@@ -42,7 +42,7 @@ internal static class DisplayText
             null => [reason],
             VacancyCause.ServiceFailed when NamesService(reason) => [reason],
             VacancyCause.Operator when !isOperators && IsSessionEnd(record.Reason) => [VacancyText.Of(VacancyCause.Operator)],
-            { } cause when record.Verb == "promoted" => [VacancyText.Before(cause, record.VacantMs), reason],
+            { } cause when record.Verb == AuditVerbs.Promoted => [VacancyText.Before(cause, record.VacantMs), reason],
             { } cause => [VacancyText.WhileVacant(cause), reason],
         };
         return string.Join("; ", why.Append(record.Detail == record.Reason ? null : Of(record.Detail)).OfType<string>());

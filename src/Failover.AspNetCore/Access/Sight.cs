@@ -15,8 +15,6 @@ internal sealed class Sight(IFailoverOperations operations, ElectionAccess acces
     public const int MostRecords = 1_000;
 
     private const int MostLedListed = 100;
-    private const string RemovedVerb = "election-removed";
-
     /// <summary>Returns the current, filtered status.</summary>
     public ValueTask<ClusterStatus> StatusAsync() => LimitAsync(operations.Status);
 
@@ -91,7 +89,7 @@ internal sealed class Sight(IFailoverOperations operations, ElectionAccess acces
         foreach (var record in records)
         {
             if (record.Election is not { } election
-                || ((known.Contains(election) || record.Verb == RemovedVerb) && await access.SeesAsync(election)))
+                || ((known.Contains(election) || record.Verb == AuditVerbs.ElectionRemoved) && await access.SeesAsync(election)))
             {
                 seen.Add(record);
             }

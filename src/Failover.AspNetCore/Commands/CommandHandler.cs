@@ -48,7 +48,7 @@ internal sealed class CommandHandler(OperatorInterface http)
             asked.By.Key,
             result.Outcome,
             result.Message);
-        if (!caller.Elections.SeesAll && result.Message.StartsWith("there is no election", StringComparison.Ordinal))
+        if (!caller.Elections.SeesAll && result is { Outcome: OperatorOutcome.NotFound, Election: not null, Request: 0 })
         {
             // The election was removed after the access check, and the coordinator's message lists hidden elections.
             throw await http.See(caller).UnknownAsync(RequestValues.ReadName(context));

@@ -9,8 +9,6 @@ namespace Failover.Cli.Commands;
 /// <param name="key">The idempotency key from which each command's key is derived.</param>
 internal sealed class BulkApproval(Call call, CommandBody shared, string key)
 {
-    private const string DryRunPrefix = "would be done: ";
-
     private readonly List<ApprovalReport> _reports = [];
 
     /// <summary>Sends the approvals and prints their results.</summary>
@@ -76,7 +74,7 @@ internal sealed class BulkApproval(Call call, CommandBody shared, string key)
             OperatorOutcome.Unknown => Piece.Bad("Unconfirmed: "),
             _ => Piece.Bad("Not approved: "),
         };
-        var message = DisplayText.Of(report.Message.Replace(DryRunPrefix, "", StringComparison.Ordinal)).TrimEnd('.');
+        var message = DisplayText.Of(ResultText.WithoutDryRun(report.Message)).TrimEnd('.');
         call.Printer.Line(verdict, report.Election is null ? "" : $"{report.Election}: ", $"{message}.");
         call.Printer.Deliver();
     }

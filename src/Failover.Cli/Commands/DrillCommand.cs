@@ -41,8 +41,7 @@ internal sealed class DrillCommand : ElectionCommand
             return;
         }
 
-        // Remove the two durations from the message, because they are printed separately.
-        base.Print(call, result with { Message = result.Message.Split(", without a leader for ")[0] });
+        base.Print(call, result with { Message = ResultText.WithoutGaps(result.Message) });
         call.Printer.Line($"Time without a leader: {Words.Milliseconds(there)} handing over, {Words.Milliseconds(back)} handing back.");
     }
 

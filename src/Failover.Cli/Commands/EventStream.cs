@@ -82,7 +82,7 @@ internal sealed class EventStream(ClusterClient client, Printer printer, TimePro
         if (response.StatusCode != HttpStatusCode.OK)
         {
             var body = await response.Content.ReadAsByteArrayAsync(cancellationToken);
-            var answer = new ServerResponse(server, response.StatusCode, response.Headers.Location, body);
+            var answer = ServerResponse.Of(server, response, body);
             if (answer.IsUndecided)
             {
                 throw new HttpRequestException(ResponseReader.Describe(answer));

@@ -78,11 +78,7 @@ internal abstract class MutatingCommand : CliCommand
     }
 
     /// <summary>Rewords a result's message, without the dry-run prefix and the final period, which the caller prints itself.</summary>
-    protected static string Plain(string message)
-    {
-        const string told = "would be done: ";
-        return DisplayText.Of(message.StartsWith(told, StringComparison.Ordinal) ? message[told.Length..] : message).TrimEnd('.');
-    }
+    protected static string Plain(string message) => DisplayText.Of(ResultText.WithoutDryRun(message)).TrimEnd('.');
 
     private static string Describe(ReasonRule rule) => rule switch
     {

@@ -218,8 +218,7 @@ internal sealed class ClusterClient : IDisposable
         try
         {
             using var response = await _http.SendAsync(request, HttpCompletionOption.ResponseContentRead, ending);
-            var answer = new ServerResponse(
-                server, response.StatusCode, response.Headers.Location, await response.Content.ReadAsByteArrayAsync(ending));
+            var answer = ServerResponse.Of(server, response, await response.Content.ReadAsByteArrayAsync(ending));
 
             // Only 503 and 429 guarantee that the request had no effect.
             return answer.IsUndecided

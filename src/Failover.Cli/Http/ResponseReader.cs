@@ -55,9 +55,7 @@ internal static class ResponseReader
             Election = problem.Election,
             Term = problem.Term ?? 0,
             Request = problem.Request ?? 0,
-            Next = problem.Detail?.StartsWith("the token was rejected", StringComparison.Ordinal) == true
-                ? ["Check the token in --token, FAILOVER_TOKEN or the saved context."]
-                : NextOf(answer, isOurs: problem.Outcome is not null || problem.Detail is not null),
+            Next = NextOf(answer, isOurs: problem.Outcome is not null || problem.Detail is not null),
         };
     }
 
@@ -141,6 +139,7 @@ internal static class ResponseReader
     {
         _ when !isOurs && answer.Proxy is not null => [.. AdviceOnProxies([answer.Server])],
         HttpStatusCode.NotFound when !isOurs && answer.Server.IsDefault => [AdviceOnServers([answer.Server])],
+        HttpStatusCode.Unauthorized when answer.HadToken => ["Check the token in --token, FAILOVER_TOKEN or the saved context."],
         HttpStatusCode.Unauthorized => ["Authenticate with --token or FAILOVER_TOKEN, or with --cert and --key."],
         HttpStatusCode.Forbidden when !isOurs =>
         ["You may lack the required role. If the application has no authentication configured, it rejects all commands."],

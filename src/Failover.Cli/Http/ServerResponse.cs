@@ -12,6 +12,9 @@ internal sealed record ServerResponse(ServerAddress Server, HttpStatusCode Statu
     /// <summary>The proxy that the request went through, or null. The response may have come from it.</summary>
     public Uri? Proxy { get; } = OutsideProxy.OfSystem.GetProxy(Server.Root);
 
+    /// <summary>Whether the request carried a token.</summary>
+    public bool HadToken { get; init; }
+
     public bool IsDone => Status == HttpStatusCode.OK;
 
     /// <summary>Whether a retry, at this or another member, may succeed.</summary>
@@ -20,4 +23,10 @@ internal sealed record ServerResponse(ServerAddress Server, HttpStatusCode Statu
 
     /// <summary>Whether the status guarantees that the request had no effect.</summary>
     public bool IsWithoutEffect => Status is HttpStatusCode.ServiceUnavailable or HttpStatusCode.TooManyRequests;
+
+    public static ServerResponse Of(ServerAddress server, HttpResponseMessage response, byte[] body) =>
+        new(server, response.StatusCode, response.Headers.Location, body)
+        {
+            HadToken = response.RequestMessage?.Headers.Authorization is not null,
+        };
 }

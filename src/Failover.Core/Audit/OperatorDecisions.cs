@@ -48,6 +48,8 @@ internal sealed class OperatorDecisions(ImmutableList<AuditRecord> records)
     /// <summary>Rejections and balancing handovers can also number in the thousands, so they are evicted first.</summary>
     private static bool IsBulk(AuditRecord record) =>
         record.Refused
-        || (record.Verb is "hand-over-began" or "hand-over-aborted" or "promoted"
-            && record.Reason?.StartsWith(BalanceReason, StringComparison.Ordinal) == true);
+        || (record.Verb is AuditVerbs.HandOverBegan or AuditVerbs.HandOverAborted or AuditVerbs.Promoted && HasBalanceReason(record));
+
+    /// <summary>The hashed format of a record has no field for this, so the reason is the only sign that balancing caused it.</summary>
+    private static bool HasBalanceReason(AuditRecord record) => record.Reason?.StartsWith(BalanceReason, StringComparison.Ordinal) == true;
 }

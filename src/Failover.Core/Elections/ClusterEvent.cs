@@ -20,10 +20,9 @@ internal abstract record ClusterEvent
     public sealed record Vacated(string Election, long Term, SessionId Leader, VacancyCause Cause, DateTimeOffset At, string? Reason)
         : ClusterEvent;
 
-    /// <summary>A promotion request was opened, revised, approved, escalated or timed out.</summary>
-    public sealed record RequestChanged(PromotionRequest Request, string What) : ClusterEvent;
+    public sealed record RequestChanged(PromotionRequest Request, RequestStep Step) : ClusterEvent;
 
-    /// <summary>A promotion request was decided or withdrawn.</summary>
+    /// <summary>A promotion request was decided or withdrawn. The description is only logged.</summary>
     public sealed record RequestClosed(PromotionRequest Request, string How) : ClusterEvent;
 
     public sealed record PolicySet(string Election, PromotionPolicy Policy, OperatorNote By) : ClusterEvent;

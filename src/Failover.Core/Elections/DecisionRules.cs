@@ -30,7 +30,7 @@ internal static class DecisionRules
         }
 
         var approvals = request.Approvals.Append(new Approval(command.Candidate.Member, command.Force, by, transition.At)).ToArray();
-        RequestRules.Change(transition, election, request with { Approvals = approvals }, "request-approved", null, by);
+        RequestRules.Change(transition, election, request with { Approvals = approvals }, RequestStep.Approved, null, by);
         election = transition.Election(command.Election)!;
         var needsForce = ElectionRules.FindObstacle(transition, election, command.Candidate, force: false) is not null;
         var given = ApprovalRules.ApprovalsOf(election.Request!, command.Candidate.Member, needsForce);

@@ -1,5 +1,6 @@
 using Failover.Promotion;
 using Failover.Sessions;
+using Failover.Shared;
 
 namespace Failover.Elections;
 
@@ -101,7 +102,7 @@ internal static class ElectionRules
         });
         transition.Emit(new ClusterEvent.Promoted(election.Name, term, session.Id, election.Cause, transition.At, vacancy));
         transition.Audit(
-            "promoted",
+            AuditVerbs.Promoted,
             election.Name,
             session.Id.ToString(),
             term,

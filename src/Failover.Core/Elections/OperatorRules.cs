@@ -1,4 +1,3 @@
-using System.Globalization;
 using Failover.Shared;
 
 namespace Failover.Elections;
@@ -36,7 +35,7 @@ internal static class OperatorRules
         transition.Set(election with { HandOver = handOver });
         transition.Emit(new ClusterEvent.HandOverBegan(command.Election, command.Term, handOver));
         transition.Audit(
-            handOver.IsResignation ? "resignation-began" : "hand-over-began",
+            handOver.IsResignation ? "resignation-began" : AuditVerbs.HandOverBegan,
             command.Election,
             command.Target,
             command.Term,
@@ -55,7 +54,8 @@ internal static class OperatorRules
 
         transition.Set(election with { HandOver = null });
         transition.Emit(new ClusterEvent.HandOverAborted(command.Election, command.Term, command.Reason));
-        transition.Audit("hand-over-aborted", command.Election, handOver.Target, command.Term, by: handOver.By, reason: command.Reason);
+        transition.Audit(
+            AuditVerbs.HandOverAborted, command.Election, handOver.Target, command.Term, by: handOver.By, reason: command.Reason);
         transition.Complete(handOver.By, OperatorOutcome.Conflict, command.Reason, command.Election, command.Term);
         return null;
     }
@@ -64,7 +64,7 @@ internal static class OperatorRules
     {
         var waiting = LeftVacantBy(transition.State, command.Member);
         transition.Set(transition.Member(command.Member) with { Drained = command.By });
-        transition.Audit("drained", member: command.Member, by: command.By);
+        transition.Audit(AuditVerbs.Drained, member: command.Member, by: command.By);
         transition.Complete(
             command.By,
             OperatorOutcome.Done,
@@ -207,8 +207,7 @@ internal static class OperatorRules
     public static string? RecordDrill(Transition transition, Command.NoteDrill command)
     {
         var term = transition.Election(command.Election)?.Term ?? 0;
-        var gaps = string.Join(" ms, ", command.GapsMs.Select(gap => gap.ToString("0.0", CultureInfo.InvariantCulture)));
-        var message = $"{command.Election} went from {command.From} to {command.To} and back, without a leader for {gaps} ms";
+        var message = ResultText.WithGaps($"{command.Election} went from {command.From} to {command.To} and back", command.GapsMs);
         transition.Audit("drill", command.Election, command.To, term, by: command.By, from: command.From, detail: message);
         transition.Complete(command.By, OperatorOutcome.Done, message, command.Election, term, gapsMs: command.GapsMs);
         return null;

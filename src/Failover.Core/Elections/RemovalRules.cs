@@ -1,3 +1,5 @@
+using Failover.Shared;
+
 namespace Failover.Elections;
 
 /// <summary>Rules for removing an election or a partition set.</summary>
@@ -60,7 +62,7 @@ internal static class RemovalRules
         var term = elections.Max(election => election.Term);
         transition.RemovePartitionSet(name);
         transition.Emit(new ClusterEvent.Removed(name, [.. elections.Select(election => election.Name)], command.By));
-        transition.Audit("election-removed", name, term: term, by: command.By, detail: detail);
+        transition.Audit(AuditVerbs.ElectionRemoved, name, term: term, by: command.By, detail: detail);
         var message = $"{name} is removed{(detail is null ? "" : " with all its partitions")}";
         message = command.Remark is null ? message : $"{message}; {command.Remark}";
         transition.Complete(command.By, OperatorOutcome.Done, message, name, term);

@@ -40,7 +40,7 @@ internal static class RequestRules
             OpenedAt = transition.At,
             RevisedAt = transition.At,
         };
-        Change(transition, election, request, "request-opened", command.Why);
+        Change(transition, election, request, RequestStep.Opened, command.Why);
         return null;
     }
 
@@ -68,7 +68,7 @@ internal static class RequestRules
             RevisedAt = transition.At,
             IsTimedOut = false,
         };
-        Change(transition, election, revised, "request-revised", command.Why);
+        Change(transition, election, revised, RequestStep.Revised, command.Why);
         return null;
     }
 
@@ -104,10 +104,10 @@ internal static class RequestRules
                 PassOver(transition, election, request, "request-withdrawn", Why, null);
                 break;
             case RequestTimeoutAction.Promote when request.Candidate is not null:
-                Change(transition, election, request with { IsTimedOut = true }, "request-timed-out", Why);
+                Change(transition, election, request with { IsTimedOut = true }, RequestStep.TimedOut, Why);
                 break;
             default:
-                Change(transition, election, request with { IsEscalated = true }, "request-escalated", Why);
+                Change(transition, election, request with { IsEscalated = true }, RequestStep.Escalated, Why);
                 break;
         }
 
@@ -147,14 +147,25 @@ internal static class RequestRules
         Transition transition,
         ElectionState election,
         PromotionRequest request,
-        string what,
+        RequestStep step,
         string? reason,
         OperatorNote? by = null)
     {
         transition.Set(election with { Request = request });
-        transition.Emit(new ClusterEvent.RequestChanged(request, what));
-        Audit(transition, election, request, what, reason, by);
+        transition.Emit(new ClusterEvent.RequestChanged(request, step));
+        Audit(transition, election, request, VerbOf(step), reason, by);
     }
+
+    /// <summary>The name of a step in the audit trail and in log messages.</summary>
+    public static string VerbOf(RequestStep step) => step switch
+    {
+        RequestStep.Opened => "request-opened",
+        RequestStep.Revised => "request-revised",
+        RequestStep.Approved => "request-approved",
+        RequestStep.TimedOut => "request-timed-out",
+        RequestStep.Escalated => "request-escalated",
+        _ => throw new ArgumentOutOfRangeException(nameof(step)),
+    };
 
     private static void Close(
         Transition transition,

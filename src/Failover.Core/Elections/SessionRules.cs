@@ -1,4 +1,5 @@
 using Failover.Sessions;
+using Failover.Shared;
 
 namespace Failover.Elections;
 
@@ -80,7 +81,7 @@ internal static class SessionRules
         }
 
         transition.Set(transition.Member(command.Id.Member) with { Session = session with { Deposed = command.By.Reason ?? "deposed" } });
-        transition.Audit("deposed", command.Election, command.Id.ToString(), by: command.By);
+        transition.Audit(AuditVerbs.Deposed, command.Election, command.Id.ToString(), by: command.By);
         if (command.Election is null || transition.Election(command.Election)?.HandOver?.By.Key != command.By.Key)
         {
             // A forced handover is excluded because it gets its result when the successor is promoted.

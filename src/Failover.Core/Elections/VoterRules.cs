@@ -1,13 +1,11 @@
 using Failover.Sessions;
+using Failover.Shared;
 
 namespace Failover.Elections;
 
 /// <summary>Rules for membership changes. Each returns why it had no effect, or null.</summary>
 internal static class VoterRules
 {
-    /// <summary>The verb of the audit record with which a recovered history starts.</summary>
-    public const string RecoveredVerb = "recovered";
-
     /// <summary>
     /// Ends the current voter set. A member that applies this command leaves that set's Raft group, so later entries in that group's log
     /// are ignored (docs/design/membership.md).
@@ -70,7 +68,7 @@ internal static class VoterRules
         ApplyVoters(transition, next, before);
         transition.RaiseTerms(floor);
         transition.Audit(
-            RecoveredVerb,
+            AuditVerbs.Recovered,
             member: next.Voters[0].Name,
             by: next.By,
             detail: $"from {string.Join(", ", before)}; terms continue from {floor}{(remark is null ? "" : $"; {remark}")}");

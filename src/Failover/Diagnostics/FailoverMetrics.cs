@@ -137,8 +137,9 @@ internal sealed class FailoverMetrics : IDisposable
         _vacancyDuration.Record(vacancy.TotalSeconds, _cluster, tag);
     }
 
-    public void RequestChanged(string election, string what) =>
-        _requests.Add(1, _cluster, Election(election), Change(what["request-".Length..]));
+    /// <summary>Counts a request that was opened or escalated.</summary>
+    public void RequestChanged(string election, RequestStep step) =>
+        _requests.Add(1, _cluster, Election(election), Change(step == RequestStep.Opened ? "opened" : "escalated"));
 
     public void SessionsCounted(int open) => _sessions.Record(open, _cluster);
 

@@ -53,8 +53,8 @@ internal sealed class ClusterEventReporter(MemberSettings member, IReadOnlyColle
             case ClusterEvent.Promoted promoted:
                 metrics.Promoted(promoted.Cause, promoted.Vacancy);
                 break;
-            case ClusterEvent.RequestChanged { What: "request-opened" or "request-escalated" } changed:
-                metrics.RequestChanged(changed.Request.Election, changed.What);
+            case ClusterEvent.RequestChanged { Step: RequestStep.Opened or RequestStep.Escalated } changed:
+                metrics.RequestChanged(changed.Request.Election, changed.Step);
                 break;
             case ClusterEvent.SessionOpened or ClusterEvent.SessionClosed:
                 metrics.SessionsCounted(state.Members.Values.Count(other => other.Session is not null));

@@ -13,23 +13,23 @@ namespace Failover.Driver;
 internal sealed class RequestReporter(IReadOnlyList<ClusterEvent> events, ILogger logger)
 {
     /// <summary>The number of requests for each kind of change that has been logged so far.</summary>
-    private readonly Dictionary<string, int> _counts = [];
+    private readonly Dictionary<RequestStep, int> _counts = [];
 
     /// <summary>The state after the entry.</summary>
     public ClusterState State { get; init; } = ClusterState.Initial;
 
     public void Log(ClusterEvent.RequestChanged changed)
     {
-        if (_counts.TryGetValue(changed.What, out var count))
+        if (_counts.TryGetValue(changed.Step, out var count))
         {
             Log(changed, isCounted: count > ManyVacancies.Most);
             return;
         }
 
-        _counts[changed.What] = count = events.OfType<ClusterEvent.RequestChanged>().Count(other => other.What == changed.What);
+        _counts[changed.Step] = count = events.OfType<ClusterEvent.RequestChanged>().Count(other => other.Step == changed.Step);
         if (Log(changed, isCounted: false) && count > ManyVacancies.Most)
         {
-            logger.ManyRequestsChanged(count - 1, changed.What);
+            logger.ManyRequestsChanged(count - 1, RequestRules.VerbOf(changed.Step));
         }
     }
 
@@ -39,23 +39,23 @@ internal sealed class RequestReporter(IReadOnlyList<ClusterEvent> events, ILogge
         var request = changed.Request;
         var candidate = request.Candidate?.Member ?? "no candidate";
         var level = isCounted ? LogLevel.Debug : LogLevel.Warning;
-        switch (changed.What)
+        switch (changed.Step)
         {
-            case "request-opened":
+            case RequestStep.Opened:
                 var term = State.TermAfter(request.Term);
                 logger.RequestOpened(
                     level, request.Election, request.Number, request.ApprovalsNeeded, candidate, term, LogText.Of(request.Why));
                 return true;
-            case "request-revised":
+            case RequestStep.Revised:
                 logger.RequestRevised(level, request.Election, request.Number, request.Revision, candidate);
                 return true;
-            case "request-timed-out":
+            case RequestStep.TimedOut:
                 logger.RequestTimedOut(level, request.Election, request.Number, candidate);
                 return true;
-            case "request-escalated":
+            case RequestStep.Escalated:
                 logger.RequestEscalated(isCounted ? LogLevel.Debug : LogLevel.Critical, request.Election, request.Number);
                 return true;
-            case "request-approved":
+            case RequestStep.Approved:
                 logger.RequestApproved(request.Election, request.Number, request.Revision, request.Approvals.Count, request.ApprovalsNeeded);
                 return false;
             default:

@@ -181,11 +181,13 @@ public sealed class TeamTests : IAsyncLifetime
         Assert.Equal(expected, (await AskAsync("POST", "/failover/elections/jobs/remove", $"name=jo;role=operators;{claims}")).Status);
     }
 
-    [Fact]
-    public async Task A_command_that_races_with_a_removal_reveals_no_other_election()
+    [Theory]
+    [InlineData("")]
+    [InlineData("n2 leads orders now; the return handover failed: ")]
+    public async Task A_command_that_races_with_a_removal_reveals_no_other_election(string prefix)
     {
-        _host.Operations.Answer = command =>
-            new OperatorResult(command.By.Key, OperatorOutcome.NotFound, $"there is no election 'orders'; there are {Hidden}", "orders");
+        var message = $"{prefix}there is no election 'orders'; there are {Hidden}";
+        _host.Operations.Answer = command => new OperatorResult(command.By.Key, OperatorOutcome.NotFound, message, "orders");
 
         var (status, text) = await AskAsync("POST", "/failover/elections/orders/resume", Teams.Orders);
 

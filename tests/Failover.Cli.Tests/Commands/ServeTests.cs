@@ -140,6 +140,7 @@ public sealed class ServeTests : IDisposable
         var mistaken = new Tool();
         Assert.Equal(1, await mistaken.RunAsync("status", "--server", url, "--token", AliceToken));
         Assert.Contains("the token was rejected", mistaken.Error.Text, StringComparison.Ordinal);
+        Assert.Contains("Check the token in --token", mistaken.Error.Text, StringComparison.Ordinal);
 
         await stop.CancelAsync();
         await run;

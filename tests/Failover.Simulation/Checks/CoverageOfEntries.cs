@@ -32,7 +32,7 @@ internal sealed class CoverageOfEntries(Coverage coverage)
                     coverage.Mark("hand-over aborted");
                     break;
                 case ClusterEvent.RequestChanged request:
-                    coverage.Mark($"request: {request.What}");
+                    coverage.Mark($"request: {RequestRules.VerbOf(request.Step)}");
                     break;
                 case ClusterEvent.RequestClosed request:
                     coverage.Mark($"request closed: {request.How}");

@@ -50,7 +50,7 @@ internal static class Describe
         ClusterEvent.SessionClosed e => $"{e.Session.Id} is closed ({e.Cause})",
         ClusterEvent.Promoted e => $"{e.Election} is led by {e.Leader} in term {e.Term} ({e.Cause})",
         ClusterEvent.Vacated e => $"{e.Election} is vacant after term {e.Term} of {e.Leader} ({e.Cause})",
-        ClusterEvent.RequestChanged e => $"request {e.Request.Number}.{e.Request.Revision} of {e.Request.Election} is {e.What[8..]}{(e.Request.Approvals.Count > 0 ? $", by {string.Join(" and ", e.Request.Approvals.Select(approval => approval.By.Actor))}" : "")}",
+        ClusterEvent.RequestChanged e => $"request {e.Request.Number}.{e.Request.Revision} of {e.Request.Election} is {RequestRules.VerbOf(e.Step)[8..]}{(e.Request.Approvals.Count > 0 ? $", by {string.Join(" and ", e.Request.Approvals.Select(approval => approval.By.Actor))}" : "")}",
         ClusterEvent.RequestClosed e => $"request {e.Request.Number}.{e.Request.Revision} is closed: {e.How}",
         ClusterEvent.PolicySet e => $"{e.Election} is under {Of(e.Policy)}",
         ClusterEvent.HandOverBegan e => $"a hand-over of {e.Election}/{e.Term} began",

@@ -35,7 +35,7 @@ public sealed class ClusterEventReporterTests
         var member = new MemberSettings { Member = "n1", Process = Guid.NewGuid(), Timing = Timing.Default };
         var reporter = new ClusterEventReporter(member, ["n1", "n2"], metrics, logs);
 
-        reporter.Report(ClusterState.Initial, [new ClusterEvent.RequestChanged(Request, what)], isNews: true, isCoordinator: true);
+        reporter.Report(ClusterState.Initial, [Changed(what)], isNews: true, isCoordinator: true);
 
         var (level, message) = await logs.NextAsync(id);
         Assert.Equal(expected, level);
@@ -61,7 +61,7 @@ public sealed class ClusterEventReporterTests
 
         void Report(int count)
         {
-            var events = Enumerable.Repeat(new ClusterEvent.RequestChanged(Request, what), count).ToList();
+            var events = Enumerable.Repeat(Changed(what), count).ToList();
             events.ForEach(new RequestReporter(events, logs).Log);
         }
 
@@ -80,6 +80,9 @@ public sealed class ClusterEventReporterTests
         Assert.All(await VacateAsync(20), level => Assert.Equal(LogLevel.Warning, level));
         Assert.All(await VacateAsync(21), level => Assert.Equal(LogLevel.Debug, level));
     }
+
+    private static ClusterEvent.RequestChanged Changed(string verb) =>
+        new(Request, Enum.GetValues<RequestStep>().Single(step => RequestRules.VerbOf(step) == verb));
 
     /// <summary>Reports vacancies, and returns the levels of the messages about single ones.</summary>
     private static async Task<List<LogLevel>> VacateAsync(int count)

@@ -2,6 +2,7 @@ using Failover.Coordination.Members;
 using Failover.Elections;
 using Failover.Promotion;
 using Failover.Sessions;
+using Failover.Shared;
 
 namespace Failover.Coordination.Leaderships;
 
@@ -137,6 +138,7 @@ internal sealed class LeadershipReleases(TermContext context, ICandidateTracker 
     /// </summary>
     private bool WasDrainedBefore(ElectionState election, SessionId leader) =>
         context.State.Audit.EarlierDecisions.Concat(context.State.Audit.Records).LastOrDefault(record =>
-            (record.Verb == "drained" && record.Member == leader.Member)
-            || (record.Verb == "promoted" && record.Election == election.Name && record.Term == election.Term))?.Verb != "drained";
+            (record.Verb == AuditVerbs.Drained && record.Member == leader.Member)
+            || (record.Verb == AuditVerbs.Promoted && record.Election == election.Name && record.Term == election.Term))
+        is not { Verb: AuditVerbs.Drained };
 }

@@ -1,5 +1,6 @@
 using Failover.Elections;
 using Failover.Sessions;
+using Failover.Shared;
 
 namespace Failover.Coordination.Operators;
 
@@ -20,7 +21,8 @@ internal static class DeposalScope
 
         // If records are missing, a promotion cannot be ruled out.
         var (records, session) = (state.Audit.After(since, int.MaxValue), leader.ToString());
-        return records.Count < state.Audit.Count - since || records.Any(record => record.Verb == "promoted" && record.Member == session)
+        return records.Count < state.Audit.Count - since
+            || records.Any(record => record.Verb == AuditVerbs.Promoted && record.Member == session)
             ? $"{leader.Member} was not deposed, because it may lead more elections than when the command was authorized; send it again"
             : null;
     }

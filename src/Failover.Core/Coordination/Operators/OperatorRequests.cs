@@ -96,7 +96,7 @@ internal sealed class OperatorRequests(TermContext context, CandidateTracker can
                 $"already in progress, or the {awaited} have not connected to this coordinator yet",
                 command.About);
         var message = command is OperatorCommand.DrainMember drain && outcome.Done ? DescribeDrain(state, drain.Member) : outcome.Message;
-        message = outcome.Done ? $"would be done: {message}{DescribeDeposal(state, commands)}" : message;
+        message = outcome.Done ? ResultText.WithDryRun(message + DescribeDeposal(state, commands)) : message;
         return outcome with { IsDryRun = true, Message = message };
     }
 

@@ -3,6 +3,7 @@ using Failover.Diagnostics;
 using Failover.Elections;
 using Failover.Leases;
 using Failover.Membership;
+using Failover.Shared;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
@@ -38,7 +39,7 @@ internal sealed class AuditPump(
 
     /// <summary>The number of records that a recovered history inherited from its predecessor.</summary>
     private static long CountInherited(ClusterState state) =>
-        state.Audit.Records.LastOrDefault(record => record.Verb == VoterRules.RecoveredVerb)?.Number - 1 ?? 0;
+        state.Audit.Records.LastOrDefault(record => record.Verb == AuditVerbs.Recovered)?.Number - 1 ?? 0;
 
     private async Task FeedAsync(IAuditSink sink, AuditBacklog backlog, CancellationToken stoppingToken)
     {
