@@ -1,4 +1,3 @@
-using Failover.Promotion;
 using Failover.Sessions;
 using Failover.Shared;
 

@@ -1,4 +1,3 @@
-using Failover.Promotion;
 using Failover.Shared;
 
 namespace Failover.Elections;

@@ -1,3 +1,5 @@
+using Failover.Elections;
+
 namespace Failover.Promotion;
 
 /// <summary>A candidate that may not be promoted now, and why.</summary>

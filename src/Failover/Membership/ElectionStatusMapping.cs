@@ -1,6 +1,5 @@
 using Failover.Elections;
 using Failover.Operations;
-using Failover.Promotion;
 using Failover.Sessions;
 
 namespace Failover.Membership;

@@ -1,5 +1,3 @@
-using Failover.Promotion;
-
 namespace Failover.Core.Tests.Support;
 
 /// <summary>What a coordinator would know of candidates, made up.</summary>

@@ -1,5 +1,4 @@
 using Failover.Elections;
-using Failover.Promotion;
 using Failover.Sessions;
 
 namespace Failover.Coordination.Members;

@@ -1,8 +1,7 @@
-using Failover.Elections;
 using Failover.Sessions;
 using Failover.Shared;
 
-namespace Failover.Promotion;
+namespace Failover.Elections;
 
 /// <summary>Determines whether a member may lead an election, and why not. Shared by ranking, promotion, status and explanations.</summary>
 internal static class Eligibility

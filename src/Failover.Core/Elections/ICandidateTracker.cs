@@ -1,6 +1,6 @@
 using Failover.Sessions;
 
-namespace Failover.Promotion;
+namespace Failover.Elections;
 
 /// <summary>The coordinator's candidate data that is not in the log, because it changes with every connection and renewal.</summary>
 internal interface ICandidateTracker

@@ -1,4 +1,4 @@
-namespace Failover.Promotion;
+namespace Failover.Elections;
 
 /// <summary>Why a member may not lead an election now. The detail names who drained it, or why it is unhealthy or quarantined.</summary>
 internal sealed record Ineligibility(IneligibilityReason Reason, string? Detail = null)

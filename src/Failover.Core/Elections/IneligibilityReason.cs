@@ -1,4 +1,4 @@
-namespace Failover.Promotion;
+namespace Failover.Elections;
 
 /// <summary>Why a member cannot lead an election.</summary>
 internal enum IneligibilityReason

@@ -1,7 +1,6 @@
-using Failover.Promotion;
 using static Failover.Core.Tests.Support.StateBuilder;
 
-namespace Failover.Core.Tests.Promotion;
+namespace Failover.Core.Tests.Elections;
 
 public sealed class EligibilityTests
 {
