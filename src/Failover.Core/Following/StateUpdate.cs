@@ -32,6 +32,10 @@ internal sealed record StateUpdate
     /// <summary>A human-readable explanation of why the cluster cannot make decisions, or null.</summary>
     public string? Outage { get; init; }
 
+    /// <summary>The voters that do not respond, if that is the cause of the outage. Earlier releases omit and ignore it.</summary>
+    [JsonIgnore(Condition = JsonIgnoreCondition.WhenWritingNull)]
+    public IReadOnlyList<string>? UnreachableVoters { get; init; }
+
     /// <summary>
     /// Whether the responding member is itself non-voting. It may be the only remaining source of information, but it must not be followed,
     /// because two non-voting members could end up following each other.

@@ -1,3 +1,5 @@
+using System.Text.Json.Serialization;
+
 namespace Failover.Operations;
 
 /// <summary>The state of the cluster, as of the log entries that the responding member has applied. Immutable.</summary>
@@ -20,6 +22,13 @@ public sealed record ClusterStatus
     /// member cannot determine that.
     /// </summary>
     public string? Outage { get; init; }
+
+    /// <summary>
+    /// The voters that do not respond, if the <see cref="Outage"/> is a missing majority; otherwise empty. Their sessions in
+    /// <see cref="Members"/> stay open, because closing them needs a majority. This property is not serialized.
+    /// </summary>
+    [JsonIgnore]
+    public IReadOnlyList<string> UnreachableVoters { get; init => field = value ?? []; } = [];
 
     /// <summary>The time left on the responding member's lease, in milliseconds; 0 if it has no lease.</summary>
     public double LeaseRemainingMs { get; init; }

@@ -17,7 +17,7 @@ internal static class ClusterStatusMapping
         ClusterSettings settings,
         VoterConfiguration voters,
         string? coordinator,
-        string? outage,
+        Outage? outage,
         SessionLease? lease,
         ICertificateValidity? certificates)
     {
@@ -29,7 +29,8 @@ internal static class ClusterStatusMapping
             Member = settings.Self,
             Coordinator = coordinator,
             HasSession = leaseRemaining > TimeSpan.Zero,
-            Outage = outage,
+            Outage = outage?.Text,
+            UnreachableVoters = outage?.UnreachableVoters ?? [],
             LeaseRemainingMs = Math.Max(0, leaseRemaining?.TotalMilliseconds ?? 0),
             LeaseMs = settings.Timing.Lease.TotalMilliseconds,
             Index = state.Index,

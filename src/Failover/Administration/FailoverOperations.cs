@@ -18,7 +18,7 @@ internal sealed class FailoverOperations(
     ClusterSettings settings,
     CurrentVoters voters,
     FailoverRegistrations registrations,
-    MemberDriverProxy driver,
+    IMemberDriver driver,
     HostStart start,
     ClusterFeed feed,
     CurrentLease lease,
@@ -38,7 +38,7 @@ internal sealed class FailoverOperations(
     public ClusterStatus Status => ClusterStatusMapping.Of(
         feed.State, settings, voters.Value, feed.Coordinator, feed.Outage, lease.Value, metrics.Certificates);
 
-    public string? Outage => lease.Value?.Remaining > TimeSpan.Zero ? null : OutageText.Of(settings.Self, feed.Outage);
+    public string? Outage => lease.Value?.Remaining > TimeSpan.Zero ? null : OutageText.Of(settings.Self, feed.Outage?.Text);
 
     public async IAsyncEnumerable<ClusterStatus> WatchAsync([EnumeratorCancellation] CancellationToken cancellationToken = default)
     {
@@ -79,7 +79,7 @@ internal sealed class FailoverOperations(
             return new OperatorResult(command.By.Key, OperatorOutcome.Invalid, $"{field}: {message}", command.About) { Field = field };
         }
 
-        if (!driver.IsAttached)
+        if (!driver.HasStarted)
         {
             return Unavailable(command, NotRunning);
         }
@@ -144,7 +144,7 @@ internal sealed class FailoverOperations(
     public async Task<Explanation?> ExplainAsync(string election, CancellationToken cancellationToken = default)
     {
         ArgumentNullException.ThrowIfNull(election);
-        if (!driver.IsAttached)
+        if (!driver.HasStarted)
         {
             throw new FailoverException("This member has not started yet, or is stopping.");
         }
@@ -248,7 +248,7 @@ internal sealed class FailoverOperations(
     {
         if (settings.IsJoined)
         {
-            return feed.Outage is { } outage ? $"; {outage}" : "";
+            return feed.Outage is { } outage ? $"; {outage.Text}" : "";
         }
 
         var missing = await driver.FindMissingAsync().ConfigureAwait(false);

@@ -1,3 +1,5 @@
+using Failover.Elections;
+
 namespace Failover.Diagnostics;
 
 /// <summary>
@@ -8,6 +10,9 @@ internal static class Failpoints
 {
     /// <summary>Called on the thread that reaches a step, before it continues. Null outside tests.</summary>
     public static Action<Failpoint>? Reached { get; set; }
+
+    /// <summary>Called with the commands of an entry that is about to be proposed. Null outside tests.</summary>
+    public static Action<IReadOnlyList<Command>>? Proposing { get; set; }
 
     /// <summary>Overrides the number of entries between snapshots in tests; null for the default.</summary>
     public static int? EntriesPerSnapshot { get; set; }

@@ -9,28 +9,44 @@ namespace Failover.Driver;
 
 /// <summary>
 /// Handles the application's calls, and forwards those that need the coordinator to the current one. The <see cref="IMemberDriver"/>
-/// methods are thread-safe; the others are for the loop thread only.
+/// methods are thread-safe; the others are for the loop thread only. Before <see cref="Open"/>, only reports are accepted.
 /// </summary>
-internal sealed class ApplicationCalls(DriverSettings settings, IClusterPort port, Inbox inbox, MemberSession session, ClusterFeed feed)
+internal sealed class ApplicationCalls(DriverSettings settings, HostStart start, Inbox inbox, MemberSession session, ClusterFeed feed)
     : IMemberDriver
 {
     private const string HasStopped = "This member has stopped.";
 
+    private readonly Lock _gate = new();
     private readonly List<PendingCommand> _commands = [];
     private readonly List<OperatorResult> _answersAhead = [];
     private readonly Dictionary<string, TaskCompletionSource<Explanation?>> _queries = new(StringComparer.Ordinal);
     private readonly Dictionary<long, TaskCompletionSource<bool>> _confirmations = [];
     private long _lastConfirmation;
+    private volatile IClusterPort? _port;
+
+    /// <inheritdoc />
+    public bool HasStarted => _port is not null;
+
+    private IClusterPort Port => _port ?? throw NotStarted();
+
+    /// <summary>Accepts all calls from now on. Call it before the loop starts. Thread-safe.</summary>
+    public void Open(IClusterPort port)
+    {
+        lock (_gate)
+        {
+            _port = HasStarted ? throw new FailoverException("This host has already been started. Build a new host to start again.") : port;
+        }
+    }
 
     /// <inheritdoc />
     public void ReportHealth(bool isHealthy, string? reason) =>
-        inbox.Post(now => session.SetFitness(isHealthy ? null : PlainText.Shorten(reason ?? "unhealthy", CommandLimits.Reason), now));
+        Report(now => session.SetFitness(isHealthy ? null : PlainText.Shorten(reason ?? "unhealthy", CommandLimits.Reason), now));
 
     /// <inheritdoc />
-    public void ReportReleased(string election, long term) => inbox.Post(now => session.Released(election, term, now));
+    public void ReportReleased(string election, long term) => Post(now => session.Released(election, term, now));
 
     /// <inheritdoc />
-    public void ReportPosition(string election, long position) => inbox.Post(_ => session.SetPosition(election, position));
+    public void ReportPosition(string election, long position) => Report(_ => session.SetPosition(election, position));
 
     /// <inheritdoc />
     public void Resign(string election, long term, VacancyCause cause, string? reason)
@@ -41,8 +57,8 @@ internal sealed class ApplicationCalls(DriverSettings settings, IClusterPort por
             VacancyCause.ServiceFailed => settings.QuarantineAfterServiceFailure,
             _ => TimeSpan.Zero,
         };
-        inbox.Post(_ => session.Resign(
-            election, term, cause, reason is null ? null : PlainText.Shorten(reason, CommandLimits.Reason), (int)quarantine.TotalMilliseconds));
+        reason = reason is null ? null : PlainText.Shorten(reason, CommandLimits.Reason);
+        Post(_ => session.Resign(election, term, cause, reason, (int)quarantine.TotalMilliseconds));
     }
 
     /// <inheritdoc />
@@ -66,7 +82,7 @@ internal sealed class ApplicationCalls(DriverSettings settings, IClusterPort por
     public async Task<CommandReply> ExecuteAsync(OperatorCommand command, CancellationToken cancellationToken)
     {
         var pending = new PendingCommand(command.By);
-        var isPosted = inbox.Post(_ =>
+        var isPosted = Post(_ =>
         {
             // Two callers may wait for the same key, if a retry arrives while the first attempt is in progress.
             _commands.Add(pending);
@@ -94,7 +110,7 @@ internal sealed class ApplicationCalls(DriverSettings settings, IClusterPort por
     {
         var key = Guid.NewGuid().ToString("N");
         var answer = new TaskCompletionSource<Explanation?>(TaskCreationOptions.RunContinuationsAsynchronously);
-        var isPosted = inbox.Post(_ =>
+        var isPosted = Post(_ =>
         {
             _queries[key] = answer;
             session.Submit(new SessionMessage.Query(key, election, feed.State.Index));
@@ -122,7 +138,7 @@ internal sealed class ApplicationCalls(DriverSettings settings, IClusterPort por
     public async Task<bool> ConfirmAsync(string election, long term, CancellationToken cancellationToken)
     {
         var confirmed = new TaskCompletionSource<bool>(TaskCreationOptions.RunContinuationsAsynchronously);
-        var isPosted = inbox.Post(now =>
+        var isPosted = Post(now =>
         {
             var request = ++_lastConfirmation;
             _confirmations[request] = confirmed;
@@ -137,6 +153,7 @@ internal sealed class ApplicationCalls(DriverSettings settings, IClusterPort por
     /// <inheritdoc />
     public async Task<IReadOnlyList<string>> FindMissingAsync()
     {
+        var port = Port;
         var others = feed.State.VotersOr(settings.Coordinator.Members).Where(member => member != settings.Session.Member).ToArray();
         var answers = await Task.WhenAll(others.Select(member => port.ProbeAsync(member, CancellationToken.None))).ConfigureAwait(false);
         return [.. others.Where((_, index) => answers[index].Outcome != ProbeOutcome.Answered)];
@@ -220,6 +237,32 @@ internal sealed class ApplicationCalls(DriverSettings settings, IClusterPort por
         }
     }
 
+    /// <summary>Before there is a loop, a report goes directly to the session, which keeps only the latest one.</summary>
+    private void Report(Action<TimeSpan> report)
+    {
+        lock (_gate)
+        {
+            if (HasStarted)
+            {
+                inbox.Post(report);
+            }
+            else
+            {
+                report(TimeSpan.Zero);
+            }
+        }
+    }
+
+    private bool Post(Action<TimeSpan> call) => HasStarted ? inbox.Post(call) : throw NotStarted();
+
+    private FailoverException NotStarted()
+    {
+        start.ThrowIfElsewhere();
+        return new FailoverException(
+            "Failover has not started yet. This member joins its cluster after every hosted service has started. " +
+            "Make this call after IHostApplicationLifetime.ApplicationStarted, or from a LeaderService.");
+    }
+
     /// <summary>A coordinator of an earlier release cannot tell which members must be upgraded, so this member probes them.</summary>
     private async Task<OperatorResult?> NameOlderMembersAsync(OperatorResult? result)
     {
@@ -232,7 +275,7 @@ internal sealed class ApplicationCalls(DriverSettings settings, IClusterPort por
             .Select(member => member.Session)
             .OfType<SessionState>()
             .Where(other => other.Id.Member != settings.Session.Member)
-            .Select(other => port.ProbeAsync(other.Id.Member, other.IsJoined ? other.EndPoint : null, CancellationToken.None)))
+            .Select(other => Port.ProbeAsync(other.Id.Member, other.IsJoined ? other.EndPoint : null, CancellationToken.None)))
             .ConfigureAwait(false);
         string[] older = [.. answers.Where(answer => answer.IsOlderRelease).Select(answer => answer.Identity!.Member)];
         var message = older.Length > 0 ? DataFormat.DescribeOlder(older) : result.Message;
@@ -253,7 +296,7 @@ internal sealed class ApplicationCalls(DriverSettings settings, IClusterPort por
     private Task WithdrawAsync(PendingCommand pending)
     {
         var withdrawn = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
-        var isPosted = inbox.Post(_ =>
+        var isPosted = Post(_ =>
         {
             Remove(pending);
             withdrawn.SetResult();

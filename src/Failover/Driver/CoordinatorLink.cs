@@ -1,6 +1,5 @@
 using Failover.Coordination;
 using Failover.Diagnostics;
-using Failover.Membership;
 using Failover.Operations;
 using Failover.Raft;
 using Failover.Sessions;
@@ -10,17 +9,7 @@ using Microsoft.Extensions.Logging;
 namespace Failover.Driver;
 
 /// <summary>Opens and reads this member's channel to the coordinator, and detects its loss. Call it on the loop thread only.</summary>
-internal sealed class CoordinatorLink(
-    DriverSettings settings,
-    MemberSession session,
-    IReplicatedLog log,
-    IClusterPort port,
-    Inbox inbox,
-    ChannelTable channels,
-    ClusterFeed feed,
-    Func<bool> isStopping,
-    TimeProvider timeProvider,
-    ILogger logger)
+internal sealed class CoordinatorLink(DriverContext context, IClusterPort port, ILogger logger)
 {
     private const int MaxDoublings = 10;
 
@@ -28,6 +17,9 @@ internal sealed class CoordinatorLink(
 
     /// <summary>The last coordinator that resigned, whose channel may close at any moment.</summary>
     private string? _resigned;
+
+    /// <summary>Raised on any thread with the arguments of <see cref="IReplicatedLog.ReplaceCoordinator"/>.</summary>
+    public event Action<string, long?, int>? CoordinatorLost;
 
     /// <summary>
     /// Short at first, because the OS retransmits a lost SYN only after a second, and the lease may not last that long. It doubles after
@@ -37,8 +29,8 @@ internal sealed class CoordinatorLink(
     {
         get
         {
-            var timeout = settings.Session.Timing.Lease / 8 * Math.Pow(2, Math.Min(_timeoutsInARow, MaxDoublings));
-            return timeout < settings.CallTimeout ? timeout : settings.CallTimeout;
+            var timeout = context.Settings.Session.Timing.Lease / 8 * Math.Pow(2, Math.Min(_timeoutsInARow, MaxDoublings));
+            return timeout < context.Settings.CallTimeout ? timeout : context.Settings.CallTimeout;
         }
     }
 
@@ -47,8 +39,8 @@ internal sealed class CoordinatorLink(
     {
         IFrameChannel? channel = null;
         var isTimeout = false;
-        var (limit, handshakeLimit) = (DialTimeout, settings.Session.Timing.Lease / 2);
-        using var timeout = new CancellationTokenSource(limit, timeProvider);
+        var (limit, handshakeLimit) = (DialTimeout, context.Settings.Session.Timing.Lease / 2);
+        using var timeout = new CancellationTokenSource(limit, context.TimeProvider);
         try
         {
             // Restarting a slow TLS handshake only adds load, so a connected attempt gets more time.
@@ -62,19 +54,19 @@ internal sealed class CoordinatorLink(
             isTimeout = error is OperationCanceledException;
         }
 
-        inbox.Post(now =>
+        context.Inbox.Post(now =>
         {
             _timeoutsInARow = isTimeout ? _timeoutsInARow + 1 : 0;
             if (channel is null)
             {
-                session.ConnectFailed(member, now);
+                context.Session.ConnectFailed(member, now);
                 return;
             }
 
             _resigned = null;
-            var number = channels.Add(
-                channel, session.Received, (closed, reason, _, at) => OnClosed(closed, reason, member, at));
-            session.Connected(member, number, now);
+            var number = context.Channels.Add(
+                channel, context.Session.Received, (closed, reason, _, at) => OnClosed(closed, reason, member, at));
+            context.Session.Connected(member, number, now);
         });
     }
 
@@ -82,7 +74,7 @@ internal sealed class CoordinatorLink(
     public void OnCoordinatorCeased(string member, long raftTerm)
     {
         _resigned = member;
-        log.ReplaceCoordinator(member, raftTerm, RankAfter(member));
+        CoordinatorLost?.Invoke(member, raftTerm, RankAfter(member));
     }
 
     /// <summary>Probes another member's address on behalf of the coordinator.</summary>
@@ -95,20 +87,20 @@ internal sealed class CoordinatorLink(
             ProbeOutcome.Refused => Reachability.Refuses,
             _ => Reachability.Silent,
         };
-        inbox.Post(_ => session.Probed(member, address, result.Identity?.Process));
+        context.Inbox.Post(_ => context.Session.Probed(member, address, result.Identity?.Process));
     }
 
     private void OnClosed(int number, string reason, string member, TimeSpan now)
     {
-        if (session.IsOn(number))
+        if (context.Session.IsOn(number))
         {
             // Losing a coordinator that never accepted this session is expected, because it may have just resigned.
-            var severity = Severity.Of(isStopping() || member == _resigned || !session.IsOpen);
+            var severity = Severity.Of(context.IsStopping || member == _resigned || !context.Session.IsOpen);
             logger.LostCoordinator(severity, member, reason);
             _ = ReplaceIfCrashedAsync(member, RankAfter(member));
         }
 
-        session.ChannelClosed(number, now);
+        context.Session.ChannelClosed(number, now);
     }
 
     /// <summary>Skips the Raft election timeout if the coordinator's process has exited.</summary>
@@ -117,10 +109,9 @@ internal sealed class CoordinatorLink(
         var result = await port.ProbeAsync(coordinator, CancellationToken.None).ConfigureAwait(false);
         if (result.Outcome == ProbeOutcome.Refused)
         {
-            log.ReplaceCoordinator(coordinator, raftTerm: null, rank);
+            CoordinatorLost?.Invoke(coordinator, null, rank);
         }
     }
 
-    private int RankAfter(string coordinator) =>
-        Succession.RankOf(settings.Session.Member, coordinator, feed.State.VotersOr(settings.Coordinator.Members), feed.State);
+    private int RankAfter(string coordinator) => Succession.RankOf(context.Self, coordinator, context.Voters, context.Feed.State);
 }

@@ -1,7 +1,6 @@
 using Failover.Coordination;
 using Failover.Diagnostics;
 using Failover.Elections;
-using Failover.Membership;
 using Failover.Raft;
 using Failover.Serialization;
 using Failover.Sessions;
@@ -15,16 +14,11 @@ namespace Failover.Driver;
 /// through the inbox. For the loop thread only.
 /// </summary>
 internal sealed class CoordinatorRole(
-    DriverSettings settings,
-    Coordinator coordinator,
+    DriverContext context,
     IReplicatedLog log,
     IClusterPort port,
     PromotionPolicyInvoker policies,
-    Inbox inbox,
-    ChannelTable channels,
-    ClusterFeed feed,
-    Func<bool> isStopping,
-    TimeProvider timeProvider,
+    Func<CoordinatorOutput.ProbeAddresses, Task<IReadOnlyDictionary<string, AddressFinding>>> probeAddresses,
     ILogger logger)
 {
     /// <summary>
@@ -33,7 +27,8 @@ internal sealed class CoordinatorRole(
     /// </summary>
     private static readonly TimeSpan Courtesy = TimeSpan.FromMilliseconds(25);
 
-    private readonly DisconnectionReporter _disconnections = new(port, Courtesy, timeProvider, logger);
+    private readonly Coordinator _coordinator = context.Coordinator;
+    private readonly DisconnectionReporter _disconnections = new(port, Courtesy, context.TimeProvider, logger);
 
     /// <summary>Cancels the idle connections that watch other processes.</summary>
     private readonly Dictionary<ProcessAddress, CancellationTokenSource> _watches = [];
@@ -46,12 +41,12 @@ internal sealed class CoordinatorRole(
     {
         await foreach (var channel in port.AcceptedSessions.ReadAllAsync().ConfigureAwait(false))
         {
-            inbox.Post(_ => channels.Add(channel, OnMemberMessage, OnMemberGone));
+            context.Inbox.Post(_ => context.Channels.Add(channel, OnMemberMessage, OnMemberGone));
         }
     }
 
     /// <summary>Executes one output of the coordinator.</summary>
-    public void Do(CoordinatorOutput output)
+    public void Execute(CoordinatorOutput output)
     {
         switch (output)
         {
@@ -81,10 +76,10 @@ internal sealed class CoordinatorRole(
                 _ = ConsultAsync(consult);
                 break;
             case CoordinatorOutput.Send send:
-                channels.Send(send.Channel, send.Message);
+                context.Channels.Send(send.Channel, send.Message);
                 break;
             case CoordinatorOutput.CloseChannel close:
-                channels.Close(close.Channel);
+                context.Channels.Close(close.Channel);
                 break;
         }
     }
@@ -104,18 +99,18 @@ internal sealed class CoordinatorRole(
         _watches.Add(process, watching);
         _ = port.WatchAsync(new PeerIdentity(process.Member, process.Process), process.EndPoint, Ended, watching.Token);
 
-        void Ended() => inbox.Post(now => coordinator.WatchEnded(process, now));
+        void Ended() => context.Inbox.Post(now => _coordinator.WatchEnded(process, now));
     }
 
     private void OnMemberMessage(int number, SessionMessage message, TimeSpan now)
     {
-        if (message is SessionMessage.Hello hello && channels.Find(number) is { } channel)
+        if (message is SessionMessage.Hello hello && context.Channels.Find(number) is { } channel)
         {
             var claimed = new PeerIdentity(hello.Session.Id.Member, hello.Session.Process);
             if (claimed != channel.Remote)
             {
                 logger.GreetingMismatch(channel.Remote.Member, claimed.Member);
-                channels.Close(number);
+                context.Channels.Close(number);
                 return;
             }
 
@@ -128,36 +123,32 @@ internal sealed class CoordinatorRole(
             _leaving.Add(number);
         }
 
-        coordinator.Received(number, message, now);
+        _coordinator.Received(number, message, now);
     }
 
     private void OnMemberGone(int number, string reason, string member, TimeSpan now)
     {
         var isLeaving = _leaving.Remove(number);
-        if (coordinator.IsLeading)
+        if (_coordinator.IsLeading)
         {
             // Do not probe a member that has no session yet, or this member itself.
-            var isExpected = isLeaving || isStopping() || coordinator.IsSuperseded || member == settings.Session.Member;
-            _ = _disconnections.ReportAsync(member, reason, isExpected ? null : feed.State.SessionOf(member));
+            var isExpected = isLeaving || context.IsStopping || _coordinator.IsSuperseded || member == context.Self;
+            _ = _disconnections.ReportAsync(member, reason, isExpected ? null : context.Feed.State.SessionOf(member));
         }
 
-        coordinator.Disconnected(number, now);
+        _coordinator.Disconnected(number, now);
     }
 
     private async Task ProposeAsync(CoordinatorOutput.Propose propose)
     {
-        var entry = new LogEntry(settings.Session.Member, timeProvider.GetUtcNow(), propose.Commands)
+        var entry = new LogEntry(context.Self, context.TimeProvider.GetUtcNow(), propose.Commands)
         {
-            Origin = feed.State.Origin is null ? Guid.NewGuid().ToString("N") : null,
+            Origin = context.Feed.State.Origin is null ? Guid.NewGuid().ToString("N") : null,
         };
         var isApplied = false;
-        using var timeout = new CancellationTokenSource(settings.CallTimeout, timeProvider);
+        using var timeout = new CancellationTokenSource(context.Settings.CallTimeout, context.TimeProvider);
         Failpoints.Reach(Failpoint.Proposing);
-        if (Failpoints.Reached is not null)
-        {
-            ReachChangeOfVoters(propose.Commands);
-        }
-
+        Failpoints.Proposing?.Invoke(propose.Commands);
         try
         {
             await log.ProposeAsync(CoreCodec.Encode(entry), propose.RaftTerm, timeout.Token).ConfigureAwait(false);
@@ -166,7 +157,7 @@ internal sealed class CoordinatorRole(
         }
         catch (Exception error) when (error is NotCoordinatorException or OperationCanceledException)
         {
-            logger.EntryRefused(Severity.Of(isStopping()), error.Message);
+            logger.EntryRefused(Severity.Of(context.IsStopping), error.Message);
         }
         catch (Exception error)
         {
@@ -174,24 +165,13 @@ internal sealed class CoordinatorRole(
             logger.EntryFailed(error);
         }
 
-        inbox.Post(now => coordinator.Proposed(propose.Proposal, isApplied, now));
-    }
-
-    private static void ReachChangeOfVoters(IEnumerable<Command> commands)
-    {
-        foreach (var command in commands)
-        {
-            if (command is Command.ChangeVoters or Command.SettleVoters)
-            {
-                Failpoints.Reach(command is Command.ChangeVoters ? Failpoint.VotersProposing : Failpoint.VotersSettling);
-            }
-        }
+        context.Inbox.Post(now => _coordinator.Proposed(propose.Proposal, isApplied, now));
     }
 
     private async Task ConfirmLeadershipAsync(CoordinatorOutput.RaftRoundTrip roundTrip)
     {
         var isConfirmed = false;
-        using var timeout = new CancellationTokenSource(settings.CallTimeout, timeProvider);
+        using var timeout = new CancellationTokenSource(context.Settings.CallTimeout, context.TimeProvider);
         try
         {
             isConfirmed = await log.ConfirmLeadershipAsync(roundTrip.RaftTerm, roundTrip.IsUrgent, timeout.Token).ConfigureAwait(false);
@@ -201,12 +181,12 @@ internal sealed class CoordinatorRole(
             // Any failure counts as not confirmed. Once the coordinator is notified, the next renewal retries.
         }
 
-        inbox.Post(now => coordinator.RoundTripEnded(roundTrip.Id, isConfirmed, now));
+        context.Inbox.Post(now => _coordinator.RoundTripEnded(roundTrip.Id, isConfirmed, now));
     }
 
     private async Task StepDownAsync()
     {
-        using var timeout = new CancellationTokenSource(settings.CallTimeout, timeProvider);
+        using var timeout = new CancellationTokenSource(context.Settings.CallTimeout, context.TimeProvider);
         try
         {
             await log.ResignAsync(timeout.Token).ConfigureAwait(false);
@@ -219,42 +199,43 @@ internal sealed class CoordinatorRole(
 
     private async Task ProbeAsync(CoordinatorOutput.Probe probe)
     {
-        if (probe.Member == settings.Session.Member && feed.State.VotersOr(settings.Coordinator.Members).Count == 1)
+        if (probe.Member == context.Self && context.Voters.Count == 1)
         {
             // The only voter needs no probe, and its port may be an ephemeral one. The data directory is locked by one process at a time,
             // so the previous process has exited.
-            inbox.Post(now => coordinator.Probed(probe.Id, new ProbeResponse(false, settings.Session.Process, SessionState.LocalEndPoint), now));
+            var self = new ProbeResponse(false, context.Settings.Session.Process, SessionState.LocalEndPoint);
+            context.Inbox.Post(now => _coordinator.Probed(probe.Id, self, now));
             return;
         }
 
-        if (!coordinator.IsLeading)
+        if (!_coordinator.IsLeading)
         {
-            await Task.Delay(Courtesy, timeProvider).ConfigureAwait(false);
+            await Task.Delay(Courtesy, context.TimeProvider).ConfigureAwait(false);
         }
 
         var result = await port.ProbeAsync(probe.Member, probe.EndPoint, CancellationToken.None).ConfigureAwait(false);
         var process = result.Identity is { } identity && identity.Member == probe.Member ? identity.Process : (Guid?)null;
         logger.Probed(probe.Member, result.Outcome.ToString());
-        inbox.Post(now =>
-            coordinator.Probed(probe.Id, new ProbeResponse(result.Outcome == ProbeOutcome.Refused, process, result.EndPoint), now));
+        context.Inbox.Post(now =>
+            _coordinator.Probed(probe.Id, new ProbeResponse(result.Outcome == ProbeOutcome.Refused, process, result.EndPoint), now));
     }
 
     private async Task ProbeAddressesAsync(CoordinatorOutput.ProbeAddresses request)
     {
         // Off the driver's thread, because TLS handshakes use a lot of CPU.
-        var findings = await Task.Run(() => settings.ProbeAddresses!(request)).ConfigureAwait(false);
-        inbox.Post(now => coordinator.AddressesProbed(request.Id, findings, now));
+        var findings = await Task.Run(() => probeAddresses(request)).ConfigureAwait(false);
+        context.Inbox.Post(now => _coordinator.AddressesProbed(request.Id, findings, now));
     }
 
     private async Task ConsultAsync(CoordinatorOutput.EvaluatePolicy consult)
     {
         if (!policies.Has(consult.Policy))
         {
-            inbox.Post(now => coordinator.PolicyUnavailable(consult.Policy, now));
+            context.Inbox.Post(now => _coordinator.PolicyUnavailable(consult.Policy, now));
             return;
         }
 
         var verdict = await policies.AskAsync(consult.Policy, consult.Context).ConfigureAwait(false);
-        inbox.Post(now => coordinator.PolicyEvaluated(consult.Id, verdict, now));
+        context.Inbox.Post(now => _coordinator.PolicyEvaluated(consult.Id, verdict, now));
     }
 }

@@ -9,9 +9,6 @@ internal sealed record DriverSettings(MemberSettings Session, CoordinatorSetting
     /// <summary>How long opening a channel, a barrier or a proposal may take before it counts as failed.</summary>
     public TimeSpan CallTimeout { get; init; } = TimeSpan.FromSeconds(1);
 
-    /// <summary>Probes the addresses of a membership change. Null on a member that can never coordinate.</summary>
-    public Func<CoordinatorOutput.ProbeAddresses, Task<IReadOnlyDictionary<string, AddressFinding>>>? ProbeAddresses { get; init; }
-
     /// <summary>How long a member that resigned is not a candidate of that election.</summary>
     public TimeSpan QuarantineAfterResignation { get; init; } = TimeSpan.FromSeconds(10);
 

@@ -5,6 +5,9 @@ namespace Failover.Driver;
 /// <summary>The application's interface to the driver. Thread-safe; no call blocks.</summary>
 internal interface IMemberDriver
 {
+    /// <summary>Whether this member has started. Until then, health and positions are recorded, and all other calls throw.</summary>
+    bool HasStarted { get; }
+
     /// <summary>Reports the result of this member's health checks. Idempotent.</summary>
     void ReportHealth(bool isHealthy, string? reason);
 

@@ -1,11 +1,9 @@
 using Failover.Coordination;
 using Failover.Diagnostics;
 using Failover.Elections;
-using Failover.Following;
 using Failover.Leases;
 using Failover.Membership;
 using Failover.Raft;
-using Failover.Serialization;
 using Failover.Sessions;
 using Failover.Transport;
 using Microsoft.Extensions.Logging;
@@ -31,111 +29,79 @@ namespace Failover.Driver;
 /// </remarks>
 internal sealed class MemberDriver : IReplicatedLogObserver
 {
-    private readonly DriverSettings _settings;
+    private readonly DriverContext _context;
     private readonly IClusterPort _port;
-    private readonly TimeProvider _timeProvider;
-    private readonly ILogger _logger;
     private readonly FailoverMetrics _metrics;
-    private readonly ClusterFeed _feed;
     private readonly PromotionPolicyInvoker _policies;
-    private readonly Inbox _inbox;
-    private readonly ChannelTable _channels;
-    private readonly MemberSession _session;
-    private readonly Coordinator _coordinator;
+    private readonly ILogger _logger;
     private readonly EntrySizer _entrySizer;
-    private readonly SessionLeaseKeeper _lease;
     private readonly ElectionNotifier _notifier;
     private readonly ClusterEventReporter _reporter;
-    private readonly TaskCompletionSource _stopped = new(TaskCreationOptions.RunContinuationsAsynchronously);
-    private readonly Thread _thread;
-
-    // These depend on the log, which depends on the driver, so they are set in Start.
-    private CoordinatorLink _link = null!;
-    private CoordinatorRole _role = null!;
-    private IReplicatedLog _log = null!;
-
+    private readonly CoordinatorLink _link;
+    private readonly SessionRole _sessionRole;
+    private volatile DriverLoop? _loop;
+    private Thread? _thread;
     private DateTimeOffset? _coordinatorLostAt;
     private volatile string? _lastCoordinator;
-    private long _busySince;
-    private volatile bool _isStopping;
 
+    /// <summary>From now on, the application's calls are queued for the thread that <see cref="Start"/> starts.</summary>
     public MemberDriver(
-        DriverSettings settings,
+        DriverContext context,
+        ClusterStateMachine machine,
         IClusterPort port,
-        TimeProvider timeProvider,
         LeaseWatchdog watchdog,
         CurrentLease lease,
         FailoverMetrics metrics,
-        ClusterFeed feed,
         PromotionPolicyInvoker policies,
         ILogger logger)
     {
-        _settings = settings;
-        _port = port;
-        _timeProvider = timeProvider;
-        _feed = feed;
-        _policies = policies;
-        _metrics = metrics;
-        _logger = logger;
-        _inbox = new Inbox(timeProvider);
-        _channels = new ChannelTable(_inbox);
-        _session = new MemberSession(settings.Session);
-        _entrySizer = new EntrySizer(settings.Session.Timing.Lease);
-        _coordinator = new Coordinator(settings.Coordinator) { CommandsPerEntry = _entrySizer.Limit };
-        Calls = new ApplicationCalls(settings, port, _inbox, _session, feed);
-        _lease = new SessionLeaseKeeper(settings.Session.Timing, timeProvider, watchdog, lease, metrics, logger, session =>
-            _inbox.Post(now => AbandonLapsed(session, now)));
-        _notifier = new ElectionNotifier(settings.Session, _session, feed);
-        _reporter = new ClusterEventReporter(settings.Session, settings.Coordinator.Members, metrics, logger);
-        StateMachine = new ClusterStateMachine(OnApplied, bytes => _inbox.Post(_ => metrics.SnapshotSized(bytes)))
-        {
-            Recent = settings.Session.CanVote ? new RecentEntries() : null,
-            Audited = feed.Audit,
-        };
-        _thread = new Thread(Run) { Name = $"Failover {settings.Session.Member}", IsBackground = true };
+        context.Calls.Open(port);
+        (_context, _port, _metrics, _policies, _logger) = (context, port, metrics, policies, logger);
+        var member = context.Settings.Session;
+        _entrySizer = new EntrySizer(member.Timing.Lease);
+        context.Coordinator.CommandsPerEntry = _entrySizer.Limit;
+        _notifier = new ElectionNotifier(member, context.Session, context.Feed);
+        _reporter = new ClusterEventReporter(member, context.Settings.Coordinator.Members, metrics, logger);
+        _link = new CoordinatorLink(context, port, logger);
+        var keeper = new SessionLeaseKeeper(member.Timing, context.TimeProvider, watchdog, lease, metrics, logger, OnLeaseExpired);
+        _sessionRole = new SessionRole(context, _link, keeper, _notifier, policies, logger);
+        machine.Applied += OnApplied;
+        machine.SnapshotTaken += bytes => context.Inbox.Post(_ => metrics.SnapshotSized(bytes));
     }
-
-    /// <summary>What the log is applied to.</summary>
-    public ClusterStateMachine StateMachine { get; }
-
-    /// <summary>The application's interface to this driver.</summary>
-    public ApplicationCalls Calls { get; }
-
-    /// <summary>Completes when everything is released and the coordinator knows that this session is over.</summary>
-    public Task Stopped => _stopped.Task;
 
     /// <summary>Called once after a fatal error. The process must then stop acting and exit.</summary>
     public Action<Exception>? Failed { get; set; }
 
     /// <inheritdoc />
-    public TimeSpan? BusySince => Volatile.Read(ref _busySince) is not 0 and var since ? new TimeSpan(since) : null;
+    public TimeSpan? BusySince => _loop?.BusySince;
 
     /// <inheritdoc />
-    public bool MayHaveSlowerCoordinator => _settings.Session.Timing.IsDerived
-        && _lastCoordinator is var coordinator && coordinator != _settings.Session.Member
-        && !(coordinator is not null && _feed.State.SessionOf(coordinator)?.Lease?.LeaseMs <= _settings.Session.LeaseRules.LeaseMs);
-
-    private TimeSpan Now => _timeProvider.GetElapsedTime(0);
+    public bool MayHaveSlowerCoordinator => _context.Settings.Session.Timing.IsDerived
+        && _lastCoordinator is var coordinator && coordinator != _context.Self
+        && !(coordinator is not null
+            && _context.Feed.State.SessionOf(coordinator)?.Lease?.LeaseMs <= _context.Settings.Session.LeaseRules.LeaseMs);
 
     /// <summary>Adds an application's observer of an election. Call before <see cref="Start"/>.</summary>
     public void Observe(string election, IElectionObserver observer) => _notifier.Add(election, observer);
 
-    public void Start(IReplicatedLog log)
+    /// <summary>Starts the thread. The log is passed only now, because it is created with this driver as its observer.</summary>
+    public void Start(
+        IReplicatedLog log, Func<CoordinatorOutput.ProbeAddresses, Task<IReadOnlyDictionary<string, AddressFinding>>> probeAddresses)
     {
-        _log = log;
-        _link = new CoordinatorLink(_settings, _session, log, _port, _inbox, _channels, _feed, () => _isStopping, _timeProvider, _logger);
-        _role = new CoordinatorRole(
-            _settings, _coordinator, log, _port, _policies, _inbox, _channels, _feed, () => _isStopping, _timeProvider, _logger);
+        var role = new CoordinatorRole(_context, log, _port, _policies, probeAddresses, _logger);
+        _link.CoordinatorLost += log.ReplaceCoordinator;
+        _loop = new DriverLoop(_context, _notifier, _sessionRole, role);
+        _thread = new Thread(_loop.Run) { Name = $"Failover {_context.Self}", IsBackground = true };
         _thread.Start();
-        _ = _role.AcceptAsync();
+        _ = role.AcceptAsync();
         _ = WatchListenerAsync();
     }
 
-    /// <summary>Releases every leadership and ends the session; see <see cref="Stopped"/>.</summary>
+    /// <summary>Starts to release every leadership and to end the session.</summary>
     public void Stop()
     {
-        _isStopping = true;
-        _inbox.Post(_session.Stop);
+        _context.IsStopping = true;
+        _context.Inbox.Post(_context.Session.Stop);
     }
 
     /// <summary>Ends the session with the coordinator once everything is released. Waits at most one lease.</summary>
@@ -145,7 +111,8 @@ internal sealed class MemberDriver : IReplicatedLogObserver
         Stop();
         try
         {
-            await Stopped.WaitAsync(_settings.Session.Timing.Lease, TimeProvider.System, cancellationToken).ConfigureAwait(false);
+            await _sessionRole.Stopped.WaitAsync(_context.Settings.Session.Timing.Lease, TimeProvider.System, cancellationToken)
+                .ConfigureAwait(false);
         }
         catch (Exception error) when (error is TimeoutException or OperationCanceledException)
         {
@@ -154,285 +121,95 @@ internal sealed class MemberDriver : IReplicatedLogObserver
     }
 
     /// <summary>Ends the session, and with it every leadership of this process, without waiting for the lease to expire.</summary>
-    public void EndSession(string reason) => _inbox.Post(now => _session.Abandon(reason, now));
+    public void EndSession(string reason) => _context.Inbox.Post(now => _context.Session.Abandon(reason, now));
 
     /// <inheritdoc cref="Inbox.SettleAsync" />
-    public Task SettleAsync() => _inbox.SettleAsync();
+    public Task SettleAsync() => _context.Inbox.SettleAsync();
 
     /// <summary>Ends the loop, and with it every leadership of this process.</summary>
     public async Task CloseAsync()
     {
-        _isStopping = true;
-        _inbox.Post(now => _session.Close("the driver closed", now));
-        _inbox.Close();
-        await Task.Run(_thread.Join).ConfigureAwait(false);
+        _context.IsStopping = true;
+        _context.Inbox.Post(now => _context.Session.Close("the driver closed", now));
+        _context.Inbox.Close();
+        await Task.Run(() => _thread?.Join()).ConfigureAwait(false);
     }
 
     /// <inheritdoc />
-    public void OnBecameCoordinator(long raftTerm) => _inbox.Post(now =>
+    public void OnBecameCoordinator(long raftTerm) => _context.Inbox.Post(now =>
     {
         _logger.BecameCoordinator(raftTerm);
-        _coordinator.StartCoordinating(raftTerm, _feed.State, now, _session.LostSince);
+        _context.Coordinator.StartCoordinating(raftTerm, _context.Feed.State, now, _context.Session.LostSince);
     });
 
     /// <inheritdoc />
-    public void OnCeasedCoordinator(long raftTerm) => _inbox.Post(_ =>
+    public void OnCeasedCoordinator(long raftTerm) => _context.Inbox.Post(_ =>
     {
-        if (_coordinator.IsLeading)
+        if (_context.Coordinator.IsLeading)
         {
             _logger.CeasedCoordinator(raftTerm);
-            _coordinator.StopCoordinating("this member no longer coordinates");
+            _context.Coordinator.StopCoordinating("this member no longer coordinates");
         }
     });
 
     /// <inheritdoc />
-    public void OnCoordinatorChanged(string? member) => _inbox.Post(now =>
+    public void OnCoordinatorChanged(string? member) => _context.Inbox.Post(now =>
     {
-        _feed.Coordinator = member;
+        _context.Feed.Coordinator = member;
         _lastCoordinator = member ?? _lastCoordinator;
-        _feed.Signal();
+        _context.Feed.Signal();
         _metrics.CoordinatorChanged();
         TraceCoordinator(member);
-        _session.SetCoordinator(member, now);
+        _context.Session.SetCoordinator(member, now);
     });
 
     /// <inheritdoc />
     public void OnRaftTermRefused(string member) => _metrics.RaftTermRefused(member);
 
     /// <inheritdoc />
-    public void OnFailed(Exception error) => _inbox.Post(now =>
+    public void OnFailed(Exception error) => _context.Inbox.Post(now =>
     {
         _logger.MemberFailed(error);
-        _session.Abandon("the member failed", now);
+        _context.Session.Abandon("the member failed", now);
         var failed = Failed;
         Failed = null;
         failed?.Invoke(error);
     });
 
-    private void Run()
-    {
-        // Prepare while the log is opening. On a busy machine, doing it later would make a new coordinator appear to hang.
-        CoreCodec.Prepare();
-        List<Input> inputs = [];
-        while (_inbox.Take(inputs, UntilWake()))
-        {
-            // Set once for the whole batch: many short inputs delay the last one as much as a single long one.
-            Volatile.Write(ref _busySince, (inputs is [var oldest, ..] ? oldest.ArrivedAt : Now).Ticks);
-            foreach (var input in inputs)
-            {
-                Handle(input);
-            }
-
-            inputs.Clear();
-            Tick();
-            Volatile.Write(ref _busySince, 0);
-        }
-
-        _role.Stop();
-        _channels.CloseAll();
-        Calls.Close();
-        _feed.Coordinator = null;
-        _feed.Signal();
-        _stopped.TrySetResult();
-    }
-
-    private void Handle(Input input)
-    {
-        _session.UnreadSince = _coordinator.UnreadSince = input.ArrivedAt;
-        if (Now >= _session.WakeAt)
-        {
-            // A renewal that is due does not wait for the end of the batch.
-            _session.Tick(Now);
-            DoOutputs();
-        }
-
-        input.Handle(Now);
-        DoOutputs();
-    }
-
-    private void Tick()
-    {
-        var now = Now;
-        _session.UnreadSince = _coordinator.UnreadSince = _inbox.WaitingSince;
-        _notifier.Tick(now);
-        _session.Tick(now);
-        DoOutputs();
-        if (now >= _coordinator.WakeAt)
-        {
-            _coordinator.Tick(now);
-            DoOutputs();
-        }
-    }
-
-    private TimeSpan? UntilWake()
-    {
-        TimeSpan? earliest = null;
-        foreach (var wakeAt in (ReadOnlySpan<TimeSpan?>)[_session.WakeAt, _coordinator.WakeAt, _notifier.PresentDueAt])
-        {
-            earliest = earliest is null || wakeAt < earliest ? wakeAt ?? earliest : earliest;
-        }
-
-        return earliest - Now;
-    }
-
     /// <summary>Called by the log, so it must only enqueue.</summary>
-    private void OnApplied(ClusterState state, IReadOnlyList<ClusterEvent>? events) => _inbox.Post(now =>
+    private void OnApplied(ClusterState state, IReadOnlyList<ClusterEvent>? events) => _context.Inbox.Post(now =>
     {
-        var before = _feed.State;
+        var before = _context.Feed.State;
 
         // Publish the state first, because an application may read it as soon as it is notified.
-        _feed.State = state;
-        _reporter.Report(state, events ?? [], _notifier.IsNews(now), _coordinator.IsLeading);
-        _session.Applied(state, events, now);
-        TellApplications(before, events);
-        _entrySizer.Applied(events?.Count(change => change is ClusterEvent.Promoted) ?? 0, Now - now);
-        _coordinator.CommandsPerEntry = _entrySizer.Limit;
-        _coordinator.Applied(state, events ?? [], now);
+        _context.Feed.State = state;
+        _reporter.Report(state, events ?? [], _notifier.IsNews(now), _context.Coordinator.IsLeading);
+        _context.Session.Applied(state, events, now);
+        _sessionRole.NotifyApplication(before, events);
+        _entrySizer.Applied(events?.Count(change => change is ClusterEvent.Promoted) ?? 0, _context.Now - now);
+        _context.Coordinator.CommandsPerEntry = _entrySizer.Limit;
+        _context.Coordinator.Applied(state, events ?? [], now);
 
-        _feed.Signal();
-        Calls.OnApplied(events ?? []);
+        _context.Feed.Signal();
+        _context.Calls.OnApplied(events ?? []);
     });
 
-    /// <summary>Duty 4: reports ended leaderships, then state changes, then new leaderships.</summary>
-    private void TellApplications(ClusterState before, IReadOnlyList<ClusterEvent>? events)
+    /// <summary>Called when the watchdog saw the lease expire because the loop was late.</summary>
+    private void OnLeaseExpired(SessionId session) => _context.Inbox.Post(now =>
     {
-        var beginnings = _session.TakeOutputs().ToLookup(output => output is SessionOutput.LeadershipBegan);
-        foreach (var output in beginnings[false])
+        if (_context.Session.Id == session)
         {
-            Do(output);
+            _context.Session.Abandon("the lease expired", now);
         }
-
-        _notifier.TellChanges(before, events);
-        foreach (var output in beginnings[true])
-        {
-            Do(output);
-        }
-    }
+    });
 
     /// <summary>Rule 6: without a listener this member would look crashed, so it must not act.</summary>
     private async Task WatchListenerAsync() => OnFailed(await _port.ListenerFailed.ConfigureAwait(false));
 
-    private void DoOutputs()
-    {
-        while (true)
-        {
-            var session = _session.TakeOutputs();
-            var coordinator = _coordinator.TakeOutputs();
-            if (session.Count + coordinator.Count == 0)
-            {
-                Calls.NoteSent();
-                return;
-            }
-
-            foreach (var output in session)
-            {
-                Do(output);
-            }
-
-            foreach (var output in coordinator)
-            {
-                _role.Do(output);
-            }
-        }
-    }
-
-    private void Do(SessionOutput output)
-    {
-        switch (output)
-        {
-            case SessionOutput.Connect dial:
-                _ = _link.DialAsync(dial.Member);
-                break;
-            case SessionOutput.Send send:
-                if (send.Message is SessionMessage.Renew)
-                {
-                    _lease.OnRenewalSent();
-                }
-
-                _channels.Send(send.Channel, send.Message);
-                break;
-            case SessionOutput.CloseChannel close:
-                _channels.Close(close.Channel);
-                break;
-            case SessionOutput.ExtendLease extend when _lease.Extend(extend.Session, extend.Until):
-                _feed.Signal();
-                _logger.ConnectedToCoordinator(_feed.Coordinator ?? "?");
-                break;
-            case SessionOutput.EndLease end:
-                EndLease(end);
-                break;
-            case SessionOutput.LeadershipBegan began when _lease.Current is { } lease:
-                Failpoints.Reach(Failpoint.LeadershipBeginning);
-                _notifier.Find(began.Election)?.OnLeadershipBegan(began.Term, lease);
-                break;
-            case SessionOutput.RequestRelease ask:
-                Failpoints.Reach(Failpoint.ReleaseAsked);
-                _notifier.Find(ask.Election)?.OnReleaseRequested(ask.Term, ask.Reason);
-                break;
-            case SessionOutput.LeadershipEnded ended:
-                _notifier.Find(ended.Election)?.OnLeadershipEnded(ended.Term, ended.Reason);
-                break;
-            case SessionOutput.LeaseConfirmed confirmed:
-                Calls.OnLeaseConfirmed(confirmed.Request);
-                break;
-            case SessionOutput.CommandCompleted answered:
-                Calls.OnAnswered(answered.Result);
-                break;
-            case SessionOutput.Explained explained:
-                Calls.OnExplained(explained.Key, explained.Explanation);
-                break;
-            case SessionOutput.Probe look:
-                _ = _link.LookAsync(look.Member, look.EndPoint);
-                break;
-            case SessionOutput.EvaluatePolicy consult:
-                _ = ConsultAsync(consult);
-                break;
-            case SessionOutput.CoordinatorSteppedDown ceased:
-                _link.OnCoordinatorCeased(ceased.Member, ceased.RaftTerm);
-                break;
-            case SessionOutput.Rejected refused:
-                _logger.SessionRefused(refused.Reason);
-                break;
-            case SessionOutput.RegistrationRejected rejected:
-                _logger.EnrolmentRejected(rejected.Name, rejected.Reason);
-                break;
-            case SessionOutput.Stopped:
-                _stopped.TrySetResult();
-                break;
-        }
-    }
-
-    /// <summary>Evaluates the application's policy on behalf of a coordinator that does not run the application.</summary>
-    private async Task ConsultAsync(SessionOutput.EvaluatePolicy consult)
-    {
-        var verdict = await _policies.AskAsync(consult.Request.Policy, consult.Request.Context).ConfigureAwait(false);
-        _inbox.Post(_ => _session.PolicyEvaluated(consult.Channel, consult.Request.Id, verdict));
-    }
-
-    /// <summary>Called when the watchdog saw the lease expire because the loop was late.</summary>
-    private void AbandonLapsed(SessionId session, TimeSpan now)
-    {
-        if (_session.Id == session)
-        {
-            _session.Abandon("the lease expired", now);
-        }
-    }
-
-    private void EndLease(SessionOutput.EndLease end)
-    {
-        Calls.OnLeaseEnded();
-        if (_lease.End(end.Session, end.Reason))
-        {
-            var (severity, name) = (Severity.Of(_isStopping), end.Session.ToString());
-            _logger.SessionEnded(severity, name, end.Reason);
-            _feed.Signal();
-        }
-    }
-
     /// <summary>Records the time from the loss of one coordinator to the next, as this member saw it.</summary>
     private void TraceCoordinator(string? member)
     {
-        var now = _timeProvider.GetUtcNow();
+        var now = _context.TimeProvider.GetUtcNow();
         if (member is not null)
         {
             FailoverActivity.Record("coordinator_change", _coordinatorLostAt ?? now, now, ("failover.coordinator", member));

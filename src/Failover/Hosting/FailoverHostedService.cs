@@ -16,7 +16,7 @@ namespace Failover.Hosting;
 internal sealed class FailoverHostedService(
     ClusterSettings settings,
     CurrentVoters voters,
-    Func<ClusterSettings, IMemberRuntime> createRuntime,
+    Func<ClusterSettings, MemberRuntime> createRuntime,
     RegistrationCheck registrations,
     HostStart start,
     ClusterFeed feed,
@@ -37,7 +37,7 @@ internal sealed class FailoverHostedService(
     /// <summary>Completes when this member has left, or has given up trying.</summary>
     private readonly TaskCompletionSource _left = new(TaskCreationOptions.RunContinuationsAsynchronously);
 
-    private IMemberRuntime? _runtime;
+    private MemberRuntime? _runtime;
     private StandaloneDirectory? _directory;
     private Task _closed = Task.CompletedTask;
     private bool _isStopping;
@@ -92,7 +92,7 @@ internal sealed class FailoverHostedService(
         }
 
         runtime.Driver.Failed = error => failed.Stop($"This member failed: {error.Message}");
-        elections.Start(runtime.Driver.Calls);
+        elections.Start();
         try
         {
             await runtime.StartAsync(cancellationToken).ConfigureAwait(false);

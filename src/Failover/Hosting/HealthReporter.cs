@@ -21,7 +21,7 @@ internal sealed class HealthReporter(
     HealthCheckService healthChecks,
     FailoverRegistrations registrations,
     ClusterSettings settings,
-    MemberDriverProxy driver,
+    IMemberDriver driver,
     [FromKeyedServices(FailoverClock.Key)] TimeProvider timeProvider,
     ILoggerFactory loggers) : BackgroundService
 {

@@ -3,6 +3,7 @@ using Failover.Configuration;
 using Failover.Diagnostics;
 using Failover.Driver;
 using Failover.Elections;
+using Failover.Following;
 using Failover.Leases;
 using Failover.Membership;
 using Failover.Raft;
@@ -12,118 +13,82 @@ using Microsoft.Extensions.Logging;
 
 namespace Failover.Hosting;
 
-/// <summary>The runtime of a member with a data directory. It is a voter, unless it has not been added yet or was removed.</summary>
-internal sealed class MemberRuntime : IMemberRuntime
+/// <summary>
+/// Creates, starts and stops a member's port, driver and log. A member with a data directory is a voter, unless it has not been added yet
+/// or was removed. A member without one only follows the log of a voter.
+/// </summary>
+internal sealed class MemberRuntime : IAsyncDisposable
 {
     private readonly ClusterSettings _settings;
-    private readonly TimeProvider _timeProvider;
-    private readonly ILogger _logger;
+    private readonly CurrentVoters _voters;
+    private readonly IClusterNetwork _network;
+    private readonly CurrentLease _lease;
     private readonly FailoverMetrics _metrics;
-    private readonly EpochRegistry _epochs;
+    private readonly ClusterFeed _feed;
+    private readonly TimeProvider _timeProvider;
+    private readonly ThrottledLoggerFactory _loggers;
+    private readonly CertificateStore? _certificates;
     private readonly ClusterPort _port;
-    private readonly ReconfigurableLog _log;
-    private readonly DiskWatch _disk;
-    private readonly BackgroundLoop _reports;
-    private readonly StateServer _states;
-    private readonly FormerVoterProbe _formerVoters;
-    private readonly VoterLocator _locator;
-    private readonly FormerHostFile? _formerHosts;
+    private readonly VoterParts? _voter;
+    private readonly IReplicatedLog _log;
+    private readonly CertificateTrial _trial;
+    private readonly OutageMonitor _outages;
+    private readonly BackgroundLoop _checks;
     private BackgroundLoop? _formerVoterProbes;
 
     public MemberRuntime(
         ClusterSettings settings,
         CurrentVoters voters,
         IClusterNetwork network,
+        DriverContext context,
         LeaseWatchdog watchdog,
         CurrentLease lease,
         FailoverMetrics metrics,
-        ClusterFeed feed,
         PromotionPolicyInvoker policies,
-        TimeProvider timeProvider,
         ILoggerFactory loggerFactory)
     {
-        var loggers = new ThrottledLoggerFactory(loggerFactory, timeProvider);
-        _settings = settings;
-        _timeProvider = timeProvider;
-        _metrics = metrics;
-        _logger = loggers.CreateLogger(LogCategories.MemberRuntime);
-        var process = Guid.NewGuid();
-        _epochs = new EpochRegistry(timeProvider, loggers.CreateLogger(LogCategories.EpochRegistry))
+        (_settings, _voters, _network, _lease, _metrics) = (settings, voters, network, lease, metrics);
+        (_feed, _timeProvider) = (context.Feed, context.TimeProvider);
+        _loggers = new ThrottledLoggerFactory(loggerFactory, _timeProvider);
+        metrics.Certificates = _certificates = settings.LoadCertificates(voters, _timeProvider, Logger(LogCategories.CertificateStore));
+        var options = settings.ToPortOptions(voters, context.Settings.Session.Process, _certificates, _timeProvider);
+        var machine = new ClusterStateMachine
         {
-            Senders = new SenderCheck((member, cancellationToken) => _port!.ProbeAsync(member, cancellationToken)),
+            Recent = settings.CanVote ? new RecentEntries() : null,
+            Audited = _feed.Audit,
+            HistoryEntered = options.History.Enter,
+        };
+        var epochs = !settings.CanVote ? null : new EpochRegistry(_timeProvider, Logger(LogCategories.EpochRegistry))
+        {
             ListsMayDiffer = network.ListsMayDiffer,
             FindGeneration = () => voters.Value.Generation,
         };
-        var certificates = settings.LoadCertificates(voters, timeProvider, loggers.CreateLogger(LogCategories.CertificateStore));
-        _metrics.Certificates = certificates;
+        var portEpochs = epochs ?? (IEpochRegistry)new NullEpochRegistry();
         _port = new ClusterPort(
-            settings.ToPortOptions(voters, process, certificates, timeProvider) with
-            {
-                FindFormat = () => Driver!.StateMachine.State.Format,
-            },
+            settings.CanVote ? options with { FindFormat = () => machine.State.Format } : options,
             network,
-            () => _log!.RaftTerm,
-            _epochs,
-            timeProvider,
-            loggers.CreateLogger(LogCategories.ClusterPort))
+            portEpochs,
+            _timeProvider,
+            Logger(LogCategories.ClusterPort));
+        Driver = new MemberDriver(context, machine, _port, watchdog, lease, metrics, policies, Logger(LogCategories.MemberDriver));
+        _voter = epochs is not null && machine.Recent is { } recent ? CreateVoterParts(epochs, machine, recent) : null;
+        _log = _voter?.Log ?? (IReplicatedLog)CreateNonVoterLog(machine, state: null);
+        _trial = new CertificateTrial(
+            _port.Options, network, portEpochs, _port.Peers, settings.ToMemberNames(voters), settings.Tls?.Mode ?? TlsMode.Required,
+            _timeProvider)
         {
-            LaterListSeen = address => _log!.OnLaterListSeen(address),
+            Joined = () => settings.CanVote ? FindNonVoters(_feed.State) : [],
         };
-        Driver = new MemberDriver(
-            settings.ToDriverSettings(voters, process) with { ProbeAddresses = new AddressProber(_port, network, timeProvider).ProbeAsync },
-            _port,
-            timeProvider,
-            watchdog,
-            lease,
-            metrics,
-            feed,
-            policies,
-            loggers.CreateLogger(LogCategories.MemberDriver));
-        var history = _port.Options.History;
-        var recoveries = new RecoveryStore(settings.DataDirectory);
-        Driver.StateMachine.HistoryEntered = history.Enter;
-        _formerVoters = new FormerVoterProbe(recoveries, voters, _port.DialStateAsync, timeProvider);
-        _disk = new DiskWatch(settings.DataDirectory, timeProvider, loggers.CreateLogger(LogCategories.DiskWatch));
-        _log = new ReconfigurableLog(
-            settings, voters, Driver.StateMachine, history, Driver, timeProvider,
-            loggers.CreateLogger(LogCategories.ReconfigurableLog))
+        _outages = new OutageMonitor(
+            _port.Options, _feed, lease, _timeProvider, Logger(settings.CanVote ? LogCategories.ClusterPort : LogCategories.NonVoterLog))
         {
-            CreateOwn = (consensus, machine) => new RaftLog(
-                consensus, machine, Driver, _port, _port.ProbeAsync, _epochs, loggers.CreateLogger(LogCategories.RaftLog), timeProvider)
-            {
-                Disk = _disk,
-            },
-            CreateFollowed = (machine, state) => new NonVoterLog(
-                voters,
-                new VoterConnector(voters, network, _port.DialStateAsync, settings.Timing.Lease, timeProvider),
-                machine,
-                Driver,
-                history,
-                state,
-                settings.Timing.Lease,
-                timeProvider,
-                loggers.CreateLogger(LogCategories.NonVoterLog)),
-            CatchUp = new CatchUp(
-                settings, voters, process, history, Driver.StateMachine, _port.DialStateAsync, timeProvider,
-                loggers.CreateLogger(LogCategories.ReconfigurableLog)),
-            Recovery = new Recovery(recoveries, new PresenceProbe(network, timeProvider), timeProvider),
-            EndSession = Driver.EndSession,
-            Abandoned = abandonment =>
-            {
-                feed.Abandonment = abandonment.Describe(settings.Self);
-                feed.Signal();
-            },
+            ProbeOthers = _port.Survey.AskAllAsync,
+            Probe = _port.ProbeAsync,
+            Awaited = () => epochs?.Awaited ?? [],
+            OwnProblem = () => _voter?.Disk.Problem,
+            LeaseDuration = settings.Timing.Lease,
         };
-        var trial = new CertificateTrial(
-            _port.Options, network, _epochs, _port.Peers, settings.ToMemberNames(voters), settings.Tls?.Mode ?? TlsMode.Required,
-            timeProvider)
-        {
-            Joined = () => FindJoined(feed.State),
-        };
-        _states = new StateServer(Driver.StateMachine.Recent!, feed, voters, history, timeProvider);
-        _locator = new VoterLocator(voters, _port, network, feed, timeProvider, _logger);
-        _formerHosts = settings.Tls is null ? null : new FormerHostFile(settings.DataDirectory, voters);
-        _reports = CreateReports(lease, feed, certificates, trial, timeProvider, loggers.CreateLogger(LogCategories.ClusterPort));
+        _checks = BackgroundLoop.EverySecond(CheckAsync, _timeProvider);
     }
 
     public MemberDriver Driver { get; }
@@ -132,17 +97,25 @@ internal sealed class MemberRuntime : IMemberRuntime
     public async Task StartAsync(CancellationToken cancellationToken)
     {
         // Start the loop first, because the log replays its entries into the inbox.
-        Driver.Start(_log);
+        Driver.Start(_log, new AddressProber(_port, _network, _timeProvider).ProbeAsync);
         try
         {
-            await PreviousProcess.WaitForDirectoryAsync(_settings, _timeProvider, _logger, cancellationToken).ConfigureAwait(false);
-            _formerHosts?.Load();
-            _log.Open();
+            if (_voter is not null)
+            {
+                await PreviousProcess.WaitForDirectoryAsync(
+                    _settings, _timeProvider, Logger(LogCategories.MemberRuntime), cancellationToken).ConfigureAwait(false);
+                _voter.FormerHosts?.Load();
+                _voter.Log.Open();
+            }
+
             await _port.StartAsync(cancellationToken).ConfigureAwait(false);
             await _log.StartAsync(cancellationToken).ConfigureAwait(false);
-            _ = _states.RunAsync(_port.AcceptedFollowers);
-            _formerVoterProbes = new BackgroundLoop(_formerVoters.RunAsync);
-            _metrics.LogSize = MeasureLog;
+            if (_voter is not null)
+            {
+                _ = _voter.States.RunAsync(_port.AcceptedFollowers);
+                _formerVoterProbes = new BackgroundLoop(_voter.FormerVoters.RunAsync);
+                _metrics.LogSize = MeasureLog;
+            }
         }
         catch
         {
@@ -153,6 +126,110 @@ internal sealed class MemberRuntime : IMemberRuntime
 
     /// <summary>Closes everything but the listener.</summary>
     public async Task CloseAsync()
+    {
+        if (_voter is null)
+        {
+            // The log first, because it would reconnect to a voter when its channel closes.
+            await _checks.DisposeAsync().ConfigureAwait(false);
+            await _log.DisposeAsync().ConfigureAwait(false);
+            await _port.CloseSessionsAsync().ConfigureAwait(false);
+        }
+        else
+        {
+            await CloseVoterAsync(_voter).ConfigureAwait(false);
+        }
+
+        await Driver.CloseAsync().ConfigureAwait(false);
+    }
+
+    /// <summary>Closes everything, the listener last (rule 6). Call it only when no leader service is running in this process.</summary>
+    public async ValueTask DisposeAsync()
+    {
+        await CloseAsync().ConfigureAwait(false);
+        await _port.DisposeAsync().ConfigureAwait(false);
+    }
+
+    private ILogger Logger(string category) => _loggers.CreateLogger(category);
+
+    private NonVoterLog CreateNonVoterLog(IReplicatedStateMachine machine, ClusterState? state) => new(
+        _voters,
+        new VoterConnector(_voters, _network, _port.DialStateAsync, _settings.Timing.Lease, _timeProvider),
+        machine,
+        Driver,
+        _port.Options.History,
+        state,
+        _settings.Timing.Lease,
+        _timeProvider,
+        Logger(LogCategories.NonVoterLog));
+
+    private VoterParts CreateVoterParts(EpochRegistry epochs, ClusterStateMachine machine, RecentEntries recent)
+    {
+        var (options, history) = (_port.Options, _port.Options.History);
+        var recoveries = new RecoveryStore(_settings.DataDirectory);
+        var disk = new DiskWatch(_settings.DataDirectory, _timeProvider, Logger(LogCategories.DiskWatch));
+        var log = new ReconfigurableLog(
+            _settings, _voters, machine, history, Driver, _timeProvider, Logger(LogCategories.ReconfigurableLog))
+        {
+            CreateOwn = (consensus, fenced) => new RaftLog(
+                consensus, fenced, Driver, _port, _port.ProbeAsync, epochs, Logger(LogCategories.RaftLog), _timeProvider)
+            {
+                Disk = disk,
+            },
+            CreateFollowed = CreateNonVoterLog,
+            CatchUp = new CatchUp(
+                _settings, _voters, options.Process, history, machine, _port.DialStateAsync, _timeProvider,
+                Logger(LogCategories.ReconfigurableLog)),
+            Recovery = new Recovery(recoveries, new PresenceProbe(_network, _timeProvider), _timeProvider),
+            EndSession = Driver.EndSession,
+            Abandoned = abandonment =>
+            {
+                _feed.Abandonment = abandonment.Describe(_settings.Self);
+                _feed.Signal();
+            },
+        };
+
+        // Handshakes use these, and none takes place before the port starts.
+        epochs.Senders = new SenderCheck(_port.ProbeAsync);
+        _port.FindRaftTerm = () => log.RaftTerm;
+        _port.LaterListSeen = log.OnLaterListSeen;
+        return new VoterParts(
+            log,
+            disk,
+            new StateServer(recent, _feed, _voters, history, _timeProvider),
+            new VoterLocator(_voters, _port, _network, _feed, _timeProvider, Logger(LogCategories.MemberRuntime)),
+            new FormerVoterProbe(recoveries, _voters, _port.DialStateAsync, _timeProvider),
+            _settings.Tls is null ? null : new FormerHostFile(_settings.DataDirectory, _voters),
+            new ApplicationReporter(
+                options, _port.Peers, () => _feed.State.Elections.Values.Select(election => election.Candidates.Keys),
+                Logger(LogCategories.ClusterPort)));
+    }
+
+    /// <summary>The periodic work, once a second.</summary>
+    private async Task CheckAsync(CancellationToken cancellationToken)
+    {
+        _voter?.Applications.Check();
+        _voter?.Disk.Look(isAlone: _lease.Value is null);
+        if (_certificates is not null)
+        {
+            await _certificates.RefreshWhenDueAsync(_trial.FindRefusalAsync, cancellationToken).ConfigureAwait(false);
+        }
+
+        if (_voter is not null && _voters.Value.HasVote)
+        {
+            _voter.FormerHosts?.Save();
+            if (_feed.Abandonment is null)
+            {
+                await _voter.Locator.CheckAsync(cancellationToken).ConfigureAwait(false);
+                await _outages.CheckVoterAsync(cancellationToken).ConfigureAwait(false);
+            }
+        }
+        else if ((_voter?.Log.Followed ?? _log) is NonVoterLog followed)
+        {
+            await _outages.CheckNonVoterAsync(followed, cancellationToken).ConfigureAwait(false);
+        }
+    }
+
+    private async Task CloseVoterAsync(VoterParts voter)
     {
         try
         {
@@ -165,26 +242,18 @@ internal sealed class MemberRuntime : IMemberRuntime
             // The log may already have stopped.
         }
 
-        await _reports.DisposeAsync().ConfigureAwait(false);
+        await _checks.DisposeAsync().ConfigureAwait(false);
         if (Interlocked.Exchange(ref _formerVoterProbes, null) is { } probes)
         {
             await probes.DisposeAsync().ConfigureAwait(false);
         }
 
-        await _disk.DisposeAsync().ConfigureAwait(false);
+        await voter.Disk.DisposeAsync().ConfigureAwait(false);
         await _port.CloseSessionsAsync().ConfigureAwait(false);
         await _log.DisposeAsync().ConfigureAwait(false);
-        await Driver.CloseAsync().ConfigureAwait(false);
     }
 
-    /// <summary>Closes everything, the listener last (rule 6). Call it only when no leader service is running in this process.</summary>
-    public async ValueTask DisposeAsync()
-    {
-        await CloseAsync().ConfigureAwait(false);
-        await _port.DisposeAsync().ConfigureAwait(false);
-    }
-
-    private IEnumerable<KeyValuePair<string, EndPoint>> FindJoined(ClusterState state)
+    private IEnumerable<KeyValuePair<string, EndPoint>> FindNonVoters(ClusterState state)
     {
         foreach (var member in state.Members.Values)
         {
@@ -210,60 +279,13 @@ internal sealed class MemberRuntime : IMemberRuntime
         }
     }
 
-    private BackgroundLoop CreateReports(
-        CurrentLease lease,
-        ClusterFeed feed,
-        CertificateStore? certificates,
-        CertificateTrial trial,
-        TimeProvider timeProvider,
-        ILogger logger)
-    {
-        var options = _port.Options;
-        var patience = TimeSpan.FromSeconds(Math.Max(10, 2 * _settings.Timing.Lease.TotalSeconds));
-        var joining = new JoinReporter(
-            options,
-            () => feed.Coordinator,
-            () => lease.Value is not null,
-            _port.Survey.AskAllAsync,
-            () => _disk.Problem,
-            patience,
-            timeProvider,
-            logger)
-        {
-            Awaited = () => _epochs.Awaited,
-        };
-        var outages = new OutageWatch(() => lease.Value is not null, _port.Survey.AskAllAsync, feed)
-        {
-            Awaited = () => _epochs.Awaited,
-        };
-        var following = new FollowReporter(
-            () => _log.Followed, () => lease.Value is not null, options.Voters, _port.ProbeAsync, feed, timeProvider, logger);
-        var applications = new ApplicationReporter(
-            options, _port.Peers, () => feed.State.Elections.Values.Select(election => election.Candidates.Keys), logger);
-        return BackgroundLoop.EverySecond(
-            async token =>
-            {
-                applications.Check();
-                _disk.Look(isAlone: lease.Value is null);
-                if (certificates is not null)
-                {
-                    await certificates.RefreshWhenDueAsync(trial.FindRefusalAsync, token).ConfigureAwait(false);
-                }
-
-                if (!options.Voters.Value.HasVote)
-                {
-                    await following.CheckAsync(token).ConfigureAwait(false);
-                    return;
-                }
-
-                _formerHosts?.Save();
-                if (feed.Abandonment is null)
-                {
-                    await _locator.CheckAsync(token).ConfigureAwait(false);
-                    await joining.CheckAsync(token).ConfigureAwait(false);
-                    await outages.CheckAsync(token).ConfigureAwait(false);
-                }
-            },
-            timeProvider);
-    }
+    /// <summary>The parts that only a member with a data directory has.</summary>
+    private sealed record VoterParts(
+        ReconfigurableLog Log,
+        DiskWatch Disk,
+        StateServer States,
+        VoterLocator Locator,
+        FormerVoterProbe FormerVoters,
+        FormerHostFile? FormerHosts,
+        ApplicationReporter Applications);
 }

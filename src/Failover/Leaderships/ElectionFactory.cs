@@ -14,7 +14,7 @@ internal sealed class ElectionFactory(
     FailoverRegistrations registrations,
     IServiceScopeFactory scopes,
     HostStart start,
-    MemberDriverProxy driver,
+    IMemberDriver driver,
     LeaseWatchdog watchdog,
     FailoverMetrics metrics,
     IProcessTerminator terminator,

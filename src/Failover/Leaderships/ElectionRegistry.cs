@@ -14,7 +14,6 @@ internal sealed class ElectionRegistry : ILeaderElectionFactory
     private readonly ClusterSettings _settings;
     private readonly FailoverRegistrations _registrations;
     private readonly ElectionFactory _factory;
-    private readonly MemberDriverProxy _driver;
     private readonly IServiceScopeFactory _scopes;
     private readonly FailoverMetrics _metrics;
     private readonly ILoggerFactory _loggerFactory;
@@ -26,7 +25,6 @@ internal sealed class ElectionRegistry : ILeaderElectionFactory
         ClusterSettings settings,
         FailoverRegistrations registrations,
         ElectionFactory factory,
-        MemberDriverProxy driver,
         IServiceScopeFactory scopes,
         FailoverMetrics metrics,
         ILoggerFactory loggerFactory)
@@ -34,7 +32,6 @@ internal sealed class ElectionRegistry : ILeaderElectionFactory
         _settings = settings;
         _registrations = registrations;
         _factory = factory;
-        _driver = driver;
         _scopes = scopes;
         _metrics = metrics;
         _loggerFactory = loggerFactory;
@@ -84,8 +81,8 @@ internal sealed class ElectionRegistry : ILeaderElectionFactory
             nameof(name));
     }
 
-    /// <summary>Creates the leadership handlers and attaches the driver. Call once, before the driver raises any event.</summary>
-    public void Start(IMemberDriver driver)
+    /// <summary>Creates the leadership handlers. Call once, before the driver raises any event.</summary>
+    public void Start()
     {
         var logger = _loggerFactory.CreateLogger(LogCategories.ElectionRegistry);
         foreach (var advice in _settings.Advice)
@@ -104,7 +101,6 @@ internal sealed class ElectionRegistry : ILeaderElectionFactory
         }
 
         _metrics.Started(Names);
-        _driver.Attach(driver);
 
         // All elections share one queue, because there may be thousands.
         var reporter = StartPump(new LeadershipReporter(_metrics, _loggerFactory.CreateLogger(LogCategories.LeadershipReporter)));

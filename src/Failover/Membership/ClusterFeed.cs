@@ -25,10 +25,10 @@ internal sealed class ClusterFeed
         set => Volatile.Write(ref field, value);
     }
 
-    /// <summary>A user-facing description of the outage; null while this member has a session or the cause is unknown.</summary>
-    public string? Outage
+    /// <summary>Why this member cannot lead; null while this member has a session or the cause is unknown.</summary>
+    public Outage? Outage
     {
-        get => Abandonment ?? Volatile.Read(ref field);
+        get => Abandonment is { } text ? new Outage(text) : Volatile.Read(ref field);
         set => Volatile.Write(ref field, value);
     }
 

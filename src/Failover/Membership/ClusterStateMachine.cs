@@ -8,12 +8,15 @@ using Failover.Storage;
 namespace Failover.Membership;
 
 /// <summary>Applies log entries to the core's state, and notifies the driver. Called by the log, never concurrently.</summary>
-/// <param name="applied">Receives the new state and its events, which are null after a snapshot. Must only enqueue.</param>
-/// <param name="snapshotTaken">Receives the size of each snapshot, in bytes. Must not block.</param>
-internal sealed class ClusterStateMachine(Action<ClusterState, IReadOnlyList<ClusterEvent>?> applied, Action<int> snapshotTaken)
-    : IReplicatedStateMachine
+internal sealed class ClusterStateMachine : IReplicatedStateMachine
 {
     private volatile ClusterState _state = ClusterState.Initial;
+
+    /// <summary>Raised with the new state and its events, which are null after a snapshot. Handlers must only enqueue.</summary>
+    public event Action<ClusterState, IReadOnlyList<ClusterEvent>?>? Applied;
+
+    /// <summary>Raised with the size of each snapshot, in bytes. Handlers must not block.</summary>
+    public event Action<int>? SnapshotTaken;
 
     /// <summary>Keeps the recent entries for non-voting members that follow this one; null if none can.</summary>
     public RecentEntries? Recent { get; init; }
@@ -21,10 +24,8 @@ internal sealed class ClusterStateMachine(Action<ClusterState, IReadOnlyList<Clu
     /// <summary>Receives the audit records of each entry, before the driver receives its state. Must not block.</summary>
     public Action<IReadOnlyList<AuditRecord>>? Audited { get; init; }
 
-    /// <summary>
-    /// Receives the first state of each history, before the driver does. Must be set before the log starts, and must not block.
-    /// </summary>
-    public Action<ClusterState>? HistoryEntered { get; set; }
+    /// <summary>Receives the first state of each history, before the driver does. Must not block.</summary>
+    public Action<ClusterState>? HistoryEntered { get; init; }
 
     /// <summary>The state after the last applied entry.</summary>
     public ClusterState State => _state;
@@ -35,13 +36,13 @@ internal sealed class ClusterStateMachine(Action<ClusterState, IReadOnlyList<Clu
         Set(result.State);
         Recent?.Applied(new CommittedEntry(position.Index, position.RaftTerm, entry), _state);
         Audited?.Invoke(result.Audit);
-        applied(result.State, result.Events);
+        Applied?.Invoke(result.State, result.Events);
     }
 
     public ReadOnlyMemory<byte> CreateSnapshot()
     {
         var snapshot = CoreCodec.Encode(_state);
-        snapshotTaken(snapshot.Length);
+        SnapshotTaken?.Invoke(snapshot.Length);
         return snapshot;
     }
 
@@ -49,7 +50,7 @@ internal sealed class ClusterStateMachine(Action<ClusterState, IReadOnlyList<Clu
     {
         Set(CoreCodec.DecodeState(snapshot.Span));
         Recent?.Restored(_state, position.RaftTerm);
-        applied(_state, null);
+        Applied?.Invoke(_state, null);
     }
 
     private void Set(ClusterState state)

@@ -28,7 +28,7 @@ internal sealed record StoredState(ClusterState State, LogPosition Last, long Ra
     public static async Task<StoredState> ReadAsync(
         ConsensusSettings consensus, long generation, TimeProvider timeProvider, CancellationToken cancellationToken)
     {
-        var machine = new ClusterStateMachine((_, _) => { }, _ => { });
+        var machine = new ClusterStateMachine();
         FinalSnapshot? end = null;
         Exception? failure = null;
         var log = await OpenLog.OpenAsync(

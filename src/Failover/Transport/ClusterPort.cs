@@ -22,7 +22,6 @@ internal sealed class ClusterPort : IClusterPort
 
     private readonly ClusterPortOptions _options;
     private readonly IClusterNetwork _network;
-    private readonly Func<long> _raftTerm;
     private readonly IEpochRegistry _epochs;
     private readonly TimeProvider _timeProvider;
     private readonly ILogger _logger;
@@ -39,24 +38,18 @@ internal sealed class ClusterPort : IClusterPort
 
     /// <param name="options">Names, addresses and limits.</param>
     /// <param name="network">TCP or an in-memory network. Not disposed by this class.</param>
-    /// <param name="raftTerm">
-    /// Returns the highest Raft term known to this process. Called on any thread for every handshake response, even after Raft has stopped;
-    /// must not throw.
-    /// </param>
     /// <param name="epochs">Supplies and records the storage epochs exchanged in handshakes.</param>
     /// <param name="timeProvider">Times handshakes and probes.</param>
     /// <param name="logger">Receives event ids 3000 to 3099.</param>
     public ClusterPort(
         ClusterPortOptions options,
         IClusterNetwork network,
-        Func<long> raftTerm,
         IEpochRegistry epochs,
         TimeProvider timeProvider,
         ILogger logger)
     {
         _options = options;
         _network = network;
-        _raftTerm = raftTerm;
         _epochs = epochs;
         _timeProvider = timeProvider;
         _logger = logger;
@@ -99,6 +92,12 @@ internal sealed class ClusterPort : IClusterPort
         set => _dialler.LaterListSeen = value;
     }
 
+    /// <summary>
+    /// Returns the highest Raft term known to this process, for every handshake response. Called on any thread, even after Raft has
+    /// stopped, and must not throw. Set it before starting the port.
+    /// </summary>
+    public Func<long> FindRaftTerm { get; set; } = static () => 0;
+
     public Task<Exception> ListenerFailed => _listenerFailed.Task;
 
     /// <inheritdoc />
@@ -125,7 +124,7 @@ internal sealed class ClusterPort : IClusterPort
         var listener = await BindAsync(address, cancellationToken).ConfigureAwait(false);
         LocalEndPoint = listener.EndPoint;
         _dialler.Port = (listener.EndPoint as IPEndPoint)?.Port ?? 0;
-        _listener = new PortListener(listener, _streams, _options, _raftTerm, _epochs, Peers, _timeProvider, _throttle, _logger)
+        _listener = new PortListener(listener, _streams, _options, FindRaftTerm, _epochs, Peers, _timeProvider, _throttle, _logger)
         {
             LaterListSeen = LaterListSeen,
         };

@@ -113,7 +113,8 @@ public sealed class OverviewTests : IAsyncLifetime
         _host.Operations.Change(status => status with
         {
             HasSession = false,
-            Outage = "No majority: n2, n4 and n5 are not responding. No member can lead or be promoted. Start one of them.",
+            Outage = "No majority.",
+            UnreachableVoters = ["n2", "n4", "n5"],
             Members = [.. Enumerable.Range(1, 6).Select(number => status.Members[1] with { Name = $"n{number}", IsJoined = number == 6 })],
         });
 

@@ -98,7 +98,6 @@ internal sealed class MemberTarget : FuzzTarget
                 Voters = new(new(_cluster.Names.ToDictionary(name => name, _cluster.Network.AddressOf))),
             },
             _network,
-            () => 0,
             new GhostEpochs(),
             TimeProvider.System,
             NullLogger.Instance);

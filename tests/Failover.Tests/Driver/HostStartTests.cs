@@ -1,4 +1,3 @@
-using Failover.Driver;
 using Microsoft.Extensions.Logging;
 
 namespace Failover.Tests.Driver;
@@ -76,31 +75,5 @@ public sealed class HostStartTests : IDisposable
         harness.Elect(term: 1);
 
         Assert.Equal(1, (await wait.Soon()).Term);
-    }
-
-    [Fact]
-    public async Task A_position_that_is_reported_early_is_kept_and_the_last_one_counts()
-    {
-        await using var harness = Harness.Create(isStarted: false);
-        harness.Orders.ReportPosition(1_000);
-        harness.Orders.ReportPosition(1_001);
-        Assert.Empty(harness.Driver.Positions);
-
-        harness.Registry.Start(harness.Driver);
-        harness.Orders.ReportPosition(1_002);
-
-        Assert.Equal([("orders", 1_001L), ("orders", 1_002L)], harness.Driver.Positions);
-    }
-
-    [Fact]
-    public async Task Health_that_is_reported_early_is_kept()
-    {
-        var (proxy, driver) = (new MemberDriverProxy(), new RecordingDriver());
-        proxy.ReportHealth(isHealthy: false, "no disk");
-        Assert.False(driver.HasCalls);
-
-        proxy.Attach(driver);
-
-        Assert.Equal("unhealthy: no disk", await driver.NextAsync());
     }
 }

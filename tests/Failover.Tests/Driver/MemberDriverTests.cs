@@ -36,14 +36,13 @@ public sealed class MemberDriverTests
                 Voters = new(new(new Dictionary<string, EndPoint> { ["a"] = new IPEndPoint(IPAddress.Loopback, 1) })),
             },
             new NoNetwork(),
-            () => 1,
             new NullEpochRegistry(),
             TimeProvider.System,
             NullLogger.Instance);
         await using var parts = new Parts(port, TimeProvider.System, "a");
         var driver = parts.Driver;
         await using var log = new TooNarrowLog();
-        driver.Start(log);
+        parts.Start(log);
 
         driver.OnCoordinatorChanged("a");
         driver.OnBecameCoordinator(1);
@@ -59,7 +58,7 @@ public sealed class MemberDriverTests
         await using var port = new SilentPort();
         await using var parts = new Parts(port, time, "a", "b");
         await using var log = new TooNarrowLog();
-        parts.Driver.Start(log);
+        parts.Start(log);
         parts.Driver.OnCoordinatorChanged("b");
 
         foreach (var limit in new[] { 250, 500, 1_000, 1_000 })
@@ -81,7 +80,7 @@ public sealed class MemberDriverTests
         await using var port = new SilentPort { AcceptsConnections = true };
         await using var parts = new Parts(port, time, "a", "b");
         await using var log = new TooNarrowLog();
-        parts.Driver.Start(log);
+        parts.Start(log);
         parts.Driver.OnCoordinatorChanged("b");
 
         var attempt = await port.Dials.ReadAsync(TestContext.Current.CancellationToken);
@@ -99,7 +98,7 @@ public sealed class MemberDriverTests
         await using var port = new SilentPort { Error = new CryptographicException("Something is wrong with a certificate.") };
         await using var parts = new Parts(port, TimeProvider.System, "a", "b");
         await using var log = new TooNarrowLog();
-        parts.Driver.Start(log);
+        parts.Start(log);
         parts.Driver.OnCoordinatorChanged("b");
 
         for (var dial = 1; dial <= 3; dial++)
@@ -116,8 +115,8 @@ public sealed class MemberDriverTests
         await using var port = new SilentPort();
         await using var parts = new Parts(port, TimeProvider.System, "a", "b");
         await using var log = new TooNarrowLog();
-        parts.Driver.Start(log);
-        var (calls, cancellation) = (parts.Driver.Calls, TestContext.Current.CancellationToken);
+        parts.Start(log);
+        var (calls, cancellation) = (parts.Context.Calls, TestContext.Current.CancellationToken);
         var command = new OperatorCommand.ResumeElection("e", new OperatorNote("ann", null, "key"));
         var (waiting, asking) = (calls.ExecuteAsync(command, cancellation), calls.ExplainAsync("e", cancellation));
 
@@ -141,8 +140,8 @@ public sealed class MemberDriverTests
         await using var parts = new Parts(port, time, "a", "b");
         await using var log = new TooNarrowLog();
         var driver = parts.Driver;
-        driver.Start(log);
-        var session = OpenSessionOfB(driver);
+        parts.Start(log);
+        var session = OpenSessionOfB(parts);
         driver.OnBecameCoordinator(1);
         await using var channel = new ScriptedChannel(new PeerIdentity("b", session.Process));
         accepted.Writer.TryWrite(channel);
@@ -166,7 +165,7 @@ public sealed class MemberDriverTests
         await using var port = new SilentPort();
         await using var parts = new Parts(port, time, "a", "b");
         await using var log = new TooNarrowLog();
-        parts.Driver.Start(log);
+        parts.Start(log);
         TimeSpan arrivedAt;
         Task<IDisposable> later;
         using (await BlockAsync(parts.Driver))
@@ -192,8 +191,8 @@ public sealed class MemberDriverTests
         await using var port = new SilentPort();
         await using var parts = new Parts(port, new FakeTimeProvider(), "a", "b");
         await using var log = new TooNarrowLog();
-        parts.Driver.Start(log);
-        OpenSessionOfB(parts.Driver);
+        parts.Start(log);
+        OpenSessionOfB(parts);
         await parts.Driver.SettleAsync();
 
         await parts.Driver.CloseAsync();
@@ -201,11 +200,11 @@ public sealed class MemberDriverTests
         Assert.True(Assert.Single(port.Watches).IsCancellationRequested);
     }
 
-    private static SessionState OpenSessionOfB(MemberDriver driver)
+    private static SessionState OpenSessionOfB(Parts parts)
     {
         var session = new SessionState { Id = new SessionId("b", 1), Process = Guid.NewGuid(), EndPoint = "127.0.0.1:2" };
         var entry = new LogEntry("a", DateTimeOffset.UnixEpoch, [new Command.OpenSession(session)]);
-        driver.StateMachine.Apply(new LogPosition(1, 1), CoreCodec.Encode(entry));
+        parts.Machine.Apply(new LogPosition(1, 1), CoreCodec.Encode(entry));
         return session;
     }
 
@@ -244,21 +243,31 @@ public sealed class MemberDriverTests
         public Parts(IClusterPort port, TimeProvider time, params string[] members)
         {
             _metrics = new FailoverMetrics(() => _lease.Value?.Remaining);
-            Driver = new MemberDriver(
+            Context = new DriverContext(
                 new DriverSettings(
                     new MemberSettings { Member = "a", Process = OwnProcess, Timing = Timing.Default, RetryDelay = TimeSpan.Zero },
                     new CoordinatorSettings { Self = "a", Members = members, Timing = Timing.Default }),
+                new ClusterFeed(),
+                new HostStart(new HostOwner(), time, NullLogger.Instance),
+                time);
+            Driver = new MemberDriver(
+                Context,
+                Machine,
                 port,
-                time,
                 _watchdog,
                 _lease,
                 _metrics,
-                new ClusterFeed(),
                 new PromotionPolicyInvoker(_services, TimeSpan.FromSeconds(1), TimeProvider.System, NullLogger.Instance),
                 NullLogger.Instance);
         }
 
+        public DriverContext Context { get; }
+
+        public ClusterStateMachine Machine { get; } = new();
+
         public MemberDriver Driver { get; }
+
+        public void Start(IReplicatedLog log) => Driver.Start(log, _ => throw new NotSupportedException());
 
         public async ValueTask DisposeAsync()
         {

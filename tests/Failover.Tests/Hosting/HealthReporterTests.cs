@@ -146,8 +146,8 @@ public sealed class HealthReporterTests : IAsyncDisposable
             },
             ["ready"]);
         build(services.AddFailover());
+        services.AddSingleton<IMemberDriver>(_driver);
         _provider = services.BuildServiceProvider();
-        _provider.GetRequiredService<MemberDriverProxy>().Attach(_driver);
         var reporter = _provider.GetServices<IHostedService>().OfType<HealthReporter>().Single();
         await reporter.StartAsync(TestContext.Current.CancellationToken);
         if (firstCheckEnds)

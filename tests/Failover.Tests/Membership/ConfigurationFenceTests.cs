@@ -10,7 +10,7 @@ namespace Failover.Tests.Membership;
 /// <summary>See docs/design/membership.md: what follows the end of a list of members in its log counts for nothing.</summary>
 public sealed class ConfigurationFenceTests
 {
-    private readonly ClusterStateMachine _machine = new((_, _) => { }, _ => { });
+    private readonly ClusterStateMachine _machine = new();
     private readonly ActiveConfiguration _first = ActiveConfiguration.AtStart("a", stored: null, isJoined: false);
     private readonly List<FinalSnapshot> _ended = [];
 
@@ -34,7 +34,7 @@ public sealed class ConfigurationFenceTests
     [Fact]
     public void The_next_log_begins_at_the_index_of_the_state_even_if_a_snapshot_claims_a_later_one()
     {
-        var sender = new ClusterStateMachine((_, _) => { }, _ => { });
+        var sender = new ClusterStateMachine();
         sender.Apply(new LogPosition(4, 1), Change(2, "a", "b"));
 
         new ConfigurationFence(_machine, _first, _ended.Add).Restore(

@@ -88,7 +88,7 @@ public sealed class ReconfigurableLogTests : IDisposable
         var settings = ClusterSettingsFactory.Create(options, "test");
         voters = new CurrentVoters(settings.InitialVoters);
         return new ReconfigurableLog(
-            settings, voters, new ClusterStateMachine((_, _) => { }, _ => { }), new HistoryGuard(), _observer, TimeProvider.System,
+            settings, voters, new ClusterStateMachine(), new HistoryGuard(), _observer, TimeProvider.System,
             NullLogger<ReconfigurableLog>.Instance)
         {
             CreateOwn = (consensus, machine) => new RaftLog(

@@ -76,7 +76,10 @@ public sealed class AddressSpellingTests
             var voters = new CurrentVoters(new VoterConfiguration(addresses));
             var options = new ClusterPortOptions { ClusterId = "test", Self = name, Process = Guid.NewGuid(), Voters = voters };
             var marks = TestEpochs.Create();
-            _port = new ClusterPort(options, new NamesNetwork(), () => Log!.RaftTerm, marks, TimeProvider.System, NullLogger.Instance);
+            _port = new ClusterPort(options, new NamesNetwork(), marks, TimeProvider.System, NullLogger.Instance)
+            {
+                FindRaftTerm = () => Log!.RaftTerm,
+            };
             var settings = new ConsensusSettings
             {
                 ClusterId = "test",

@@ -98,7 +98,7 @@ public sealed class DirectoryOwnerTests : IDisposable
         return new ReconfigurableLog(
             settings,
             new CurrentVoters(settings.InitialVoters),
-            new ClusterStateMachine((_, _) => { }, _ => { }),
+            new ClusterStateMachine(),
             new HistoryGuard(),
             new RecordingObserver(),
             TimeProvider.System,

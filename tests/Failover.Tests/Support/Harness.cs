@@ -19,7 +19,7 @@ internal sealed class Harness : IAsyncDisposable
 
     private readonly ServiceProvider _services;
 
-    private Harness(ManualTime time, ServiceProvider services, bool isStarted)
+    private Harness(ManualTime time, ServiceProvider services)
     {
         Time = time;
         _services = services;
@@ -32,15 +32,13 @@ internal sealed class Harness : IAsyncDisposable
         Orders = (LeaderElection)Registry.Get(Election);
         Watchdog = services.GetRequiredService<LeaseWatchdog>();
         Start = services.GetRequiredService<HostStart>();
-        if (isStarted)
-        {
-            Registry.Start(Driver);
-        }
+        Driver = (RecordingDriver)services.GetRequiredService<IMemberDriver>();
+        Registry.Start();
     }
 
     public ManualTime Time { get; }
 
-    public RecordingDriver Driver { get; } = new();
+    public RecordingDriver Driver { get; }
 
     public ServiceScript Script { get; }
 
@@ -64,7 +62,7 @@ internal sealed class Harness : IAsyncDisposable
 
     public ClusterFeed Feed => _services.GetRequiredService<ClusterFeed>();
 
-    public static Harness Create(Action<IFailoverBuilder>? build = null, Action<ElectionOptions>? configure = null, bool isStarted = true)
+    public static Harness Create(Action<IFailoverBuilder>? build = null, Action<ElectionOptions>? configure = null)
     {
         var time = new ManualTime();
         var services = new ServiceCollection();
@@ -76,8 +74,9 @@ internal sealed class Harness : IAsyncDisposable
         services.AddSingleton<ILoggerProvider>(provider => provider.GetRequiredService<LogRecorder>());
         services.AddLogging(logging => logging.SetMinimumLevel(LogLevel.Trace));
         var builder = services.AddFailover().AddElection(Election, configure);
+        services.AddSingleton<IMemberDriver, RecordingDriver>();
         build?.Invoke(builder);
-        return new Harness(time, services.BuildServiceProvider(), isStarted);
+        return new Harness(time, services.BuildServiceProvider());
     }
 
     /// <summary>A lease as the driver grants it.</summary>

@@ -15,6 +15,8 @@ internal sealed class RecordingDriver : IMemberDriver
 
     public Action<string, long> Resigning { get; set; } = (_, _) => { };
 
+    public bool HasStarted => true;
+
     public bool HasCalls => _calls.Reader.Count > 0;
 
     public Task<string> NextAsync() => _calls.Reader.ReadAsync().Soon();
@@ -29,9 +31,7 @@ internal sealed class RecordingDriver : IMemberDriver
         Resigning(election, term);
     }
 
-    public List<(string Election, long Position)> Positions { get; } = [];
-
-    public void ReportPosition(string election, long position) => Positions.Add((election, position));
+    public void ReportPosition(string election, long position) => Record($"position {election} {position}");
 
     public Task<ElectionSnapshot> HandOverAsync(string election, string? target, CancellationToken cancellationToken) =>
         HandOver(election, target);

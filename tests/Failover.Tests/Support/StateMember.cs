@@ -14,9 +14,11 @@ internal sealed class StateMember
     public StateMember(MemberNetwork network, ConsensusSettings settings)
     {
         Name = settings.Self;
+        var machine = new ClusterStateMachine();
+        machine.Applied += Take;
         Log = new RaftLog(
             settings,
-            new ClusterStateMachine(Take, _ => { }),
+            machine,
             Observer,
             network.Join(Name),
             (_, _) => Task.CompletedTask,

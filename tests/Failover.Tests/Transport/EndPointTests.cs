@@ -59,7 +59,7 @@ public sealed class EndPointTests
         await cluster.StartAsync("b");
         cluster.Move("b", new DnsEndPoint("host-b", ((IPEndPoint)cluster.Addresses["b"]).Port));
         var options = cluster.OptionsOf("a");
-        await using var a = new ClusterPort(options, new LoopbackNames(), () => 7, cluster.Marks["a"], TimeProvider.System, cluster.Log);
+        await using var a = new ClusterPort(options, new LoopbackNames(), cluster.Marks["a"], TimeProvider.System, cluster.Log);
 
         var result = await a.ProbeAsync("b", Cancellation);
         Assert.Equal((ProbeOutcome.Answered, null), (result.Outcome, result.EndPoint));

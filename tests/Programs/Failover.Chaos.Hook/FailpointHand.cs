@@ -1,5 +1,6 @@
 using System.Runtime.InteropServices;
 using Failover.Diagnostics;
+using Failover.Elections;
 
 namespace Failover.Chaos.Hook;
 
@@ -27,6 +28,15 @@ internal sealed partial class FailpointHand(MemberControl control)
 #pragma warning disable RS0030 // To stall is the purpose.
         Thread.Sleep(action == FailpointAction.Die ? Timeout.Infinite : control[MemberControl.StallMilliseconds]);
 #pragma warning restore RS0030
+    }
+
+    /// <summary>Two steps of a membership change are ordinary proposals, which only their commands identify.</summary>
+    public void ReachProposal(IReadOnlyList<Command> commands)
+    {
+        foreach (var command in commands.Where(command => command is Command.ChangeVoters or Command.SettleVoters))
+        {
+            Reach(command is Command.ChangeVoters ? Failpoint.VotersProposing : Failpoint.VotersSettling);
+        }
     }
 
     [LibraryImport("libc", EntryPoint = "kill")]

@@ -13,6 +13,7 @@ internal static class StartupHook
             var control = MemberControl.Open(path);
             var hand = new FailpointHand(control);
             Failpoints.Reached = hand.Reach;
+            Failpoints.Proposing = hand.ReachProposal;
             Failpoints.EntriesPerSnapshot = control[MemberControl.EntriesPerSnapshot] is > 0 and var entries ? entries : null;
             HostSetup.Begin(control);
             PoolBlocker.Start(control);

@@ -80,7 +80,12 @@ internal static class FailoverServices
         services.AddSingleton<ClusterFeed>();
         services.AddSingleton<CurrentLease>();
         services.AddSingleton(provider => new CurrentVoters(provider.GetRequiredService<ClusterSettings>().InitialVoters));
-        services.AddSingleton<MemberDriverProxy>();
+        services.AddSingleton(provider => new DriverContext(
+            provider.GetRequiredService<ClusterSettings>().ToDriverSettings(provider.GetRequiredService<CurrentVoters>(), Guid.NewGuid()),
+            provider.GetRequiredService<ClusterFeed>(),
+            provider.GetRequiredService<HostStart>(),
+            LeaseClock(provider)));
+        services.AddSingleton<IMemberDriver>(provider => provider.GetRequiredService<DriverContext>().Calls);
         services.AddSingleton(CreateMetrics);
         services.AddSingleton(provider => new LeaseWatchdog(
             LeaseClock(provider), Logger(provider, LogCategories.LeaseWatchdog)));
@@ -89,7 +94,7 @@ internal static class FailoverServices
             provider.GetRequiredService<ClusterSettings>().PolicyTimeout,
             Clock(provider),
             Logger(provider, LogCategories.PromotionPolicyInvoker)));
-        services.AddSingleton<Func<ClusterSettings, IMemberRuntime>>(provider => settings => CreateRuntime(provider, settings));
+        services.AddSingleton<Func<ClusterSettings, MemberRuntime>>(provider => settings => CreateRuntime(provider, settings));
     }
 
     private static FailoverMetrics CreateMetrics(IServiceProvider provider)
@@ -106,20 +111,16 @@ internal static class FailoverServices
             () => feed.State.HealthOfVoters([.. voters.Value.Members.Keys]));
     }
 
-    private static IMemberRuntime CreateRuntime(IServiceProvider provider, ClusterSettings settings)
-    {
-        var network = provider.GetRequiredService<IClusterNetwork>();
-        var voters = provider.GetRequiredService<CurrentVoters>();
-        var watchdog = provider.GetRequiredService<LeaseWatchdog>();
-        var lease = provider.GetRequiredService<CurrentLease>();
-        var metrics = provider.GetRequiredService<FailoverMetrics>();
-        var feed = provider.GetRequiredService<ClusterFeed>();
-        var policies = provider.GetRequiredService<PromotionPolicyInvoker>();
-        var loggers = provider.GetRequiredService<ILoggerFactory>();
-        return settings.CanVote
-            ? new MemberRuntime(settings, voters, network, watchdog, lease, metrics, feed, policies, LeaseClock(provider), loggers)
-            : new JoinedRuntime(settings, voters, network, watchdog, lease, metrics, feed, policies, LeaseClock(provider), loggers);
-    }
+    private static MemberRuntime CreateRuntime(IServiceProvider provider, ClusterSettings settings) => new(
+        settings,
+        provider.GetRequiredService<CurrentVoters>(),
+        provider.GetRequiredService<IClusterNetwork>(),
+        provider.GetRequiredService<DriverContext>(),
+        provider.GetRequiredService<LeaseWatchdog>(),
+        provider.GetRequiredService<CurrentLease>(),
+        provider.GetRequiredService<FailoverMetrics>(),
+        provider.GetRequiredService<PromotionPolicyInvoker>(),
+        provider.GetRequiredService<ILoggerFactory>());
 
     private static void AddElections(IServiceCollection services)
     {

@@ -43,7 +43,7 @@ internal sealed class NonVoterLog(
     public string? Problem => connector.Problem;
 
     /// <summary>The outage that the followed voter reports, or null.</summary>
-    public string? Outage { get; private set; }
+    public Outage? Outage { get; private set; }
 
     /// <inheritdoc />
     public long RaftTerm => 0;
@@ -145,7 +145,7 @@ internal sealed class NonVoterLog(
             }
             else
             {
-                Outage = $"Voter {member} is behind the state that this member has already applied. {news.Outage}".TrimEnd();
+                Outage = new Outage($"Voter {member} is behind the state that this member has already applied. {news.Outage}".TrimEnd());
             }
 
             if (news.IsJoined)
@@ -182,7 +182,7 @@ internal sealed class NonVoterLog(
     private void Apply(StateUpdate news, string member)
     {
         _heardAt = timeProvider.GetTimestamp();
-        Outage = news.Outage;
+        Outage = news.Outage is { } text ? new Outage(text, news.UnreachableVoters) : null;
         if (_cursor.Advance(news))
         {
             logger.HistorySwitched(ClusterHistory.Of(news.Origin) is { Floor: > 0 } ? "was recovered" : "was replaced by another", member);

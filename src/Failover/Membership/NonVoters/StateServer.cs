@@ -65,12 +65,14 @@ internal sealed class StateServer(
         {
             // Taken first, so that no change is missed.
             var change = feed.NextChange;
+            var outage = feed.Outage;
             var news = recent.FindUpdate(query);
             var current = voters.Value;
             news = news with
             {
                 Coordinator = feed.Coordinator,
-                Outage = feed.Outage,
+                Outage = outage?.Text,
+                UnreachableVoters = outage?.UnreachableVoters,
                 Voters = current.Members.Keys.ToDictionary(name => name, current.AddressOf, StringComparer.Ordinal),
                 FormerVoters = current.FormerHosts is { Count: > 0 } former ? former : null,
                 IsJoined = !current.HasVote || history.Abandonment is not null,

@@ -30,7 +30,7 @@ internal sealed class EpochRegistry(TimeProvider time, ILogger logger) : IEpochR
     private ITimer? _save;
 
     /// <summary>Distinguishes members from processes that only use their names; null if there is no port to probe through.</summary>
-    public SenderCheck? Senders { get; init; }
+    public SenderCheck? Senders { get; set; }
 
     /// <summary>Whether member lists may differ, in which case a new cluster bootstraps only after all members have reported.</summary>
     public bool ListsMayDiffer { get; init; } = true;

@@ -24,7 +24,7 @@ public sealed class PeerStatusProbeTests
             findings,
             b =>
             {
-                Assert.True(b.Answers);
+                Assert.True(b.Responds);
                 Assert.StartsWith($"b at {cluster.Addresses["b"]} (responded in ", b.Description, StringComparison.Ordinal);
             },
             gone => Assert.Equal(
@@ -68,7 +68,7 @@ public sealed class PeerStatusProbeTests
 
         var findings = await a.Survey.AskAllAsync(Cancellation);
 
-        Assert.All(findings, finding => Assert.False(finding.Answers));
+        Assert.All(findings, finding => Assert.False(finding.Responds));
         Assert.Contains("it belongs to a cluster other than 'test'", findings[0].Description, StringComparison.Ordinal);
         Assert.Contains("the connection was accepted, but the handshake timed out", findings[1].Description, StringComparison.Ordinal);
     }

@@ -76,7 +76,10 @@ internal sealed class PortCluster : IAsyncDisposable
     {
         var options = OptionsOf(member);
         IClusterNetwork network = _memory?.For(member) ?? new TcpClusterNetwork(TimeProvider.System);
-        var port = new ClusterPort(change?.Invoke(options) ?? options, network, () => RaftTerm, Marks[member], _timeProvider, Log);
+        var port = new ClusterPort(change?.Invoke(options) ?? options, network, Marks[member], _timeProvider, Log)
+        {
+            FindRaftTerm = () => RaftTerm,
+        };
         _ports.Add(port);
         return port;
     }

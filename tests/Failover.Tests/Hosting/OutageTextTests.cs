@@ -1,21 +1,21 @@
 using Failover.Hosting;
 using Failover.Transport;
 
-namespace Failover.Tests.Transport.Reports;
+namespace Failover.Tests.Hosting;
 
-/// <summary>Who looks at a cluster without a majority reads whom to start.</summary>
-public sealed class OutageTests
+/// <summary>The status of a cluster without a majority names the members to start.</summary>
+public sealed class OutageTextTests
 {
     [Theory]
     [InlineData("n2 n3", null)]
     [InlineData("n2", null)]
     [InlineData("", "No majority: n2 and n3 are not responding. No member can lead or be promoted. Start one of them.")]
-    public void Of_three(string answering, string? expected) => AssertOutage(["n2", "n3"], answering, expected);
+    public void Of_three(string responding, string? expected) => AssertOutage(["n2", "n3"], responding, expected);
 
     [Theory]
     [InlineData("", "No majority: n2 is not responding. No member can lead or be promoted. Start it.")]
     [InlineData("n2", null)]
-    public void Of_two(string answering, string? expected) => AssertOutage(["n2"], answering, expected);
+    public void Of_two(string responding, string? expected) => AssertOutage(["n2"], responding, expected);
 
     [Fact]
     public void Of_five() => AssertOutage(
@@ -25,9 +25,10 @@ public sealed class OutageTests
     [Fact]
     public void Before_a_cluster_begins_a_majority_is_not_enough() => Assert.Equal(
         "This cluster has not bootstrapped: it is waiting for n3. It bootstraps when all its voters are running with the same voter set.",
-        OutageWatch.Describe([new PeerFinding("n2", true, ""), new PeerFinding("n3", false, "")], ["n3"]));
+        OutageMonitor.Describe([new PeerFinding("n2", true, ""), new PeerFinding("n3", false, "")], ["n3"])?.Text);
 
-    private static void AssertOutage(string[] others, string answering, string? expected) => Assert.Equal(
+    private static void AssertOutage(string[] others, string responding, string? expected) => Assert.Equal(
         expected,
-        OutageWatch.Describe([.. others.Select(member => new PeerFinding(member, answering.Contains(member, StringComparison.Ordinal), ""))], []));
+        OutageMonitor.Describe(
+            [.. others.Select(member => new PeerFinding(member, responding.Contains(member, StringComparison.Ordinal), ""))], [])?.Text);
 }

@@ -1,0 +1,130 @@
+using Failover.Diagnostics;
+using Failover.Elections;
+using Failover.Sessions;
+using Microsoft.Extensions.Logging;
+
+namespace Failover.Driver;
+
+/// <summary>Executes the outputs of the core's member session. For the loop thread only.</summary>
+internal sealed class SessionRole(
+    DriverContext context,
+    CoordinatorLink link,
+    SessionLeaseKeeper leases,
+    ElectionNotifier notifier,
+    PromotionPolicyInvoker policies,
+    ILogger logger)
+{
+    private readonly TaskCompletionSource _stopped = new(TaskCreationOptions.RunContinuationsAsynchronously);
+
+    /// <summary>Completes when everything is released and the coordinator knows that this session is over. Thread-safe.</summary>
+    public Task Stopped => _stopped.Task;
+
+    public void Execute(SessionOutput output)
+    {
+        switch (output)
+        {
+            case SessionOutput.Connect connect:
+                _ = link.DialAsync(connect.Member);
+                break;
+            case SessionOutput.Send send:
+                if (send.Message is SessionMessage.Renew)
+                {
+                    leases.OnRenewalSent();
+                }
+
+                context.Channels.Send(send.Channel, send.Message);
+                break;
+            case SessionOutput.CloseChannel close:
+                context.Channels.Close(close.Channel);
+                break;
+            case SessionOutput.ExtendLease extend when leases.Extend(extend.Session, extend.Until):
+                context.Feed.Signal();
+                logger.ConnectedToCoordinator(context.Feed.Coordinator ?? "?");
+                break;
+            case SessionOutput.EndLease end:
+                EndLease(end);
+                break;
+            case SessionOutput.LeadershipBegan began when leases.Current is { } lease:
+                Failpoints.Reach(Failpoint.LeadershipBeginning);
+                notifier.Find(began.Election)?.OnLeadershipBegan(began.Term, lease);
+                break;
+            case SessionOutput.RequestRelease release:
+                Failpoints.Reach(Failpoint.ReleaseAsked);
+                notifier.Find(release.Election)?.OnReleaseRequested(release.Term, release.Reason);
+                break;
+            case SessionOutput.LeadershipEnded ended:
+                notifier.Find(ended.Election)?.OnLeadershipEnded(ended.Term, ended.Reason);
+                break;
+            case SessionOutput.LeaseConfirmed confirmed:
+                context.Calls.OnLeaseConfirmed(confirmed.Request);
+                break;
+            case SessionOutput.CommandCompleted completed:
+                context.Calls.OnAnswered(completed.Result);
+                break;
+            case SessionOutput.Explained explained:
+                context.Calls.OnExplained(explained.Key, explained.Explanation);
+                break;
+            case SessionOutput.Probe probe:
+                _ = link.LookAsync(probe.Member, probe.EndPoint);
+                break;
+            case SessionOutput.EvaluatePolicy consult:
+                _ = ConsultAsync(consult);
+                break;
+            case SessionOutput.CoordinatorSteppedDown ceased:
+                link.OnCoordinatorCeased(ceased.Member, ceased.RaftTerm);
+                break;
+            case SessionOutput.Rejected rejection:
+                logger.SessionRefused(rejection.Reason);
+                break;
+            case SessionOutput.RegistrationRejected rejected:
+                logger.EnrolmentRejected(rejected.Name, rejected.Reason);
+                break;
+            case SessionOutput.Stopped:
+                _stopped.TrySetResult();
+                break;
+        }
+    }
+
+    /// <summary>Duty 4: reports ended leaderships, then state changes, then new leaderships.</summary>
+    public void NotifyApplication(ClusterState before, IReadOnlyList<ClusterEvent>? events)
+    {
+        var beginnings = context.Session.TakeOutputs().ToLookup(output => output is SessionOutput.LeadershipBegan);
+        foreach (var output in beginnings[false])
+        {
+            Execute(output);
+        }
+
+        notifier.TellChanges(before, events);
+        foreach (var output in beginnings[true])
+        {
+            Execute(output);
+        }
+    }
+
+    /// <summary>Ends the application's pending calls. Called when the loop ends.</summary>
+    public void Stop()
+    {
+        context.Calls.Close();
+        context.Feed.Coordinator = null;
+        context.Feed.Signal();
+        _stopped.TrySetResult();
+    }
+
+    private void EndLease(SessionOutput.EndLease end)
+    {
+        context.Calls.OnLeaseEnded();
+        if (leases.End(end.Session, end.Reason))
+        {
+            var (severity, name) = (Severity.Of(context.IsStopping), end.Session.ToString());
+            logger.SessionEnded(severity, name, end.Reason);
+            context.Feed.Signal();
+        }
+    }
+
+    /// <summary>Evaluates the application's policy on behalf of a coordinator that does not run the application.</summary>
+    private async Task ConsultAsync(SessionOutput.EvaluatePolicy consult)
+    {
+        var verdict = await policies.AskAsync(consult.Request.Policy, consult.Request.Context).ConfigureAwait(false);
+        context.Inbox.Post(_ => context.Session.PolicyEvaluated(consult.Channel, consult.Request.Id, verdict));
+    }
+}

@@ -1,0 +1,168 @@
+using Failover.Diagnostics;
+using Failover.Leases;
+using Failover.Membership;
+using Failover.Sessions;
+using Failover.Transport;
+using Microsoft.Extensions.Logging;
+
+namespace Failover.Hosting;
+
+/// <summary>
+/// Reports why this member cannot lead: in its status at once, and in the log if the problem lasts. Call one of its checks about once a
+/// second, never concurrently.
+/// </summary>
+internal sealed class OutageMonitor(
+    ClusterPortOptions options, ClusterFeed feed, CurrentLease lease, TimeProvider timeProvider, ILogger logger)
+{
+    /// <summary>The interval between repeated warnings.</summary>
+    public static readonly TimeSpan RepeatAfter = TimeSpan.FromMinutes(5);
+
+    private static readonly TimeSpan WarnAfter = TimeSpan.FromSeconds(10);
+
+    /// <summary>How long a new cluster waits for its remaining members before warning. They are often started one at a time.</summary>
+    private static readonly TimeSpan BootstrapTimeout = TimeSpan.FromSeconds(3);
+
+    private long _since = timeProvider.GetTimestamp();
+    private long? _warnedAt;
+    private IReadOnlyList<string> _awaited = [];
+
+    /// <summary>Probes the other voters; see <see cref="PeerStatusProbe"/>.</summary>
+    public required Func<CancellationToken, Task<IReadOnlyList<PeerFinding>>> ProbeOthers { get; init; }
+
+    /// <summary>Probes one voter's address.</summary>
+    public required Func<string, CancellationToken, Task<ProbeResult>> Probe { get; init; }
+
+    /// <summary>Returns the members that a new cluster still needs in order to bootstrap; empty afterwards.</summary>
+    public required Func<IReadOnlyList<string>> Awaited { get; init; }
+
+    /// <summary>Returns this member's own problem as a clause that follows its name, or null.</summary>
+    public required Func<string?> OwnProblem { get; init; }
+
+    /// <summary>A voter gets at least two leases to find the next coordinator before a warning is logged.</summary>
+    public TimeSpan LeaseDuration { get; init; }
+
+    private bool HasSession => lease.Value is not null;
+
+    private double Seconds => timeProvider.GetElapsedTime(_since).TotalSeconds;
+
+    /// <summary>Probes the other voters while this voter has no session (events 3030, 3031 and 3033).</summary>
+    public async Task CheckVoterAsync(CancellationToken cancellationToken)
+    {
+        if (HasSession)
+        {
+            Restart();
+            Publish(null);
+            return;
+        }
+
+        if (Awaited() is var awaited && !awaited.SequenceEqual(_awaited))
+        {
+            _awaited = awaited;
+            Restart();
+        }
+
+        var isDue = TakeWarning(awaited.Count > 0 ? BootstrapTimeout : 2 * LeaseDuration > WarnAfter ? 2 * LeaseDuration : WarnAfter);
+        var findings = await ProbeOthers(cancellationToken).ConfigureAwait(false);
+        Publish(Describe(findings, Awaited()));
+        if (isDue && !HasSession)
+        {
+            Warn(findings);
+        }
+    }
+
+    /// <summary>Checks whether this non-voting member follows a voter and can reach the coordinator (events 2407 and 4050).</summary>
+    public async Task CheckNonVoterAsync(NonVoterLog log, CancellationToken cancellationToken)
+    {
+        if (log.Problem is { } problem)
+        {
+            Publish(new Outage($"No member to join: {problem}"));
+            if (TakeWarning(WarnAfter))
+            {
+                logger.NobodyToJoin(Seconds, problem);
+            }
+        }
+        else if (!HasSession
+            && feed.Coordinator is { } coordinator
+            && options.Voters.Value.AddressOf(coordinator) is { Length: > 0 } address
+            && (await Probe(coordinator, cancellationToken).ConfigureAwait(false)).Outcome != ProbeOutcome.Answered)
+        {
+            Publish(new Outage($"This member cannot reach coordinator {coordinator} at {address}, so it cannot lead."));
+            if (TakeWarning(WarnAfter))
+            {
+                logger.CoordinatorUnreachable(coordinator, address, Seconds);
+            }
+        }
+        else
+        {
+            Publish(log.Outage);
+            Restart();
+        }
+    }
+
+    /// <summary>Describes a missing majority and which members to start; null if enough members respond.</summary>
+    public static Outage? Describe(IReadOnlyList<PeerFinding> others, IReadOnlyList<string> awaited)
+    {
+        if (awaited.Count > 0)
+        {
+            return new Outage($"This cluster has not bootstrapped: it is waiting for {string.Join(", ", awaited)}. " +
+                "It bootstraps when all its voters are running with the same voter set.");
+        }
+
+        string[] missing = [.. others.Where(finding => !finding.Responds).Select(finding => finding.Member)];
+        var lacking = VoterSet.QuorumOf(others.Count + 1) - (others.Count + 1 - missing.Length);
+        if (lacking <= 0)
+        {
+            return null;
+        }
+
+        var (cause, toStart) = missing is [var only]
+            ? ($"{only} is not responding", "it")
+            : ($"{string.Join(", ", missing[..^1])} and {missing[^1]} are not responding",
+                lacking == 1 ? "one of them" : $"{lacking} of them");
+        return new Outage($"No majority: {cause}. No member can lead or be promoted. Start {toStart}.", missing);
+    }
+
+    private void Publish(Outage? outage)
+    {
+        outage = HasSession ? null : outage;
+        if (outage != feed.Outage)
+        {
+            feed.Outage = outage;
+            feed.Signal();
+        }
+    }
+
+    private void Restart() => (_since, _warnedAt) = (timeProvider.GetTimestamp(), null);
+
+    /// <summary>Returns whether a warning is due, and if so, schedules the next one.</summary>
+    private bool TakeWarning(TimeSpan delay)
+    {
+        var isDue = _warnedAt is { } warnedAt
+            ? timeProvider.GetElapsedTime(warnedAt) >= RepeatAfter
+            : timeProvider.GetElapsedTime(_since) >= delay;
+        _warnedAt = isDue ? timeProvider.GetTimestamp() : _warnedAt;
+        return isDue;
+    }
+
+    private void Warn(IReadOnlyList<PeerFinding> findings)
+    {
+        if (_awaited.Count > 0)
+        {
+            var missing = findings.Where(finding => _awaited.Contains(finding.Member)).Select(finding => finding.Description);
+            logger.NotBegun(Seconds, string.Join(", ", _awaited), string.Join("; ", missing));
+            return;
+        }
+
+        var own = OwnProblem() is { } problem ? $"{options.Self}, this member: {problem}" : null;
+        var others = string.Join("; ", findings.Select(finding => finding.Description).Prepend(own).OfType<string>());
+        if (feed.Coordinator is { } coordinator && coordinator != options.Self)
+        {
+            logger.NoSession(Seconds, coordinator, others);
+            return;
+        }
+
+        var (voters, reachable) = (options.Members.Count, findings.Count(finding => finding.Responds) + 1);
+        logger.NoCoordinator(
+            Seconds, VoterSet.QuorumOf(voters), voters, reachable, others.Length > 0 ? others : "This machine may be too busy");
+    }
+}

@@ -1,0 +1,204 @@
+using System.Net;
+using Failover.Configuration;
+using Failover.Hosting;
+using Failover.Leases;
+using Failover.Membership;
+using Failover.Operations;
+using Failover.Testing;
+using Failover.Tests.Transport;
+using Failover.Transport;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.Time.Testing;
+
+namespace Failover.Tests.Hosting;
+
+/// <summary>A member that cannot lead reports why: in its status at once, and in the log if the problem lasts.</summary>
+public sealed class OutageMonitorTests
+{
+    private static readonly TimeSpan WarnAfter = TimeSpan.FromSeconds(10);
+
+    private readonly FakeTimeProvider _clock = new();
+    private readonly Transport.RecordingLogger _log = new();
+    private readonly ClusterFeed _feed = new();
+    private readonly CurrentLease _lease = new();
+    private string? _ownProblem;
+    private IReadOnlyList<string> _awaited = [];
+    private IReadOnlyList<PeerFinding> _others = [new("b", false, "b is away"), new("c", false, "c is away")];
+
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
+
+    [Fact]
+    public async Task Without_a_coordinator_it_says_who_is_missing_and_how_many_are_needed()
+    {
+        var monitor = Create();
+        await RunAsync(monitor, WarnAfter - TimeSpan.FromSeconds(1));
+        Assert.Empty(_log.Entries);
+
+        await RunAsync(monitor, TimeSpan.FromSeconds(2));
+
+        Assert.Equal(
+            (3030, "No coordinator for 10 s: 2 of 3 members are needed, and 1 can be reached, this one included. b is away; c is away."),
+            Assert.Single(_log.Entries));
+    }
+
+    [Fact]
+    public async Task What_is_wrong_with_the_member_itself_comes_first()
+    {
+        _ownProblem = "its disk hangs";
+
+        await RunAsync(Create(), WarnAfter + TimeSpan.FromSeconds(1));
+
+        Assert.EndsWith(" a, this member: its disk hangs; b is away; c is away.", Assert.Single(_log.Entries).Text, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task A_cluster_that_has_not_begun_says_for_whom_it_waits_and_again_when_that_changes()
+    {
+        _awaited = ["b", "c"];
+        var monitor = Create();
+        await RunAsync(monitor, TimeSpan.FromSeconds(60));
+        Assert.Equal(3033, Assert.Single(_log.Entries).Id);
+        Assert.Contains("has waited for b, c for 3 s: b is away; c is away.", _log.Entries.Last().Text, StringComparison.Ordinal);
+
+        _awaited = ["c"];
+        await RunAsync(monitor, TimeSpan.FromSeconds(60));
+        Assert.Contains("has waited for c for 3 s: c is away.", _log.Entries.Last().Text, StringComparison.Ordinal);
+
+        _awaited = [];
+        await RunAsync(monitor, WarnAfter + TimeSpan.FromSeconds(2));
+        Assert.Equal([3033, 3033, 3030], _log.Entries.Select(entry => entry.Id));
+    }
+
+    [Fact]
+    public async Task The_warning_is_repeated_rarely()
+    {
+        var monitor = Create();
+
+        await RunAsync(monitor, WarnAfter + (2 * OutageMonitor.RepeatAfter) + TimeSpan.FromSeconds(5));
+
+        Assert.Equal(3, _log.Entries.Count);
+    }
+
+    [Fact]
+    public async Task Who_is_alone_by_its_settings_is_held_up_by_its_own_machine()
+    {
+        _others = [];
+
+        await RunAsync(Create(), WarnAfter + TimeSpan.FromSeconds(1));
+
+        Assert.EndsWith("this one included. This machine may be too busy.", Assert.Single(_log.Entries).Text, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task With_a_coordinator_that_opens_no_session_it_names_it()
+    {
+        _feed.Coordinator = "b";
+
+        await RunAsync(Create(), WarnAfter + TimeSpan.FromSeconds(1));
+
+        Assert.Equal(
+            (3031, "Coordinator b has not opened a session for this member for 10 s, so it cannot lead. b is away; c is away."),
+            Assert.Single(_log.Entries));
+    }
+
+    [Fact]
+    public async Task A_member_with_a_session_says_nothing_and_a_short_loss_is_none()
+    {
+        var monitor = Create();
+        for (var i = 0; i < 100; i++)
+        {
+            _lease.Value = _lease.Value is null ? CreateLease() : null;
+            await RunAsync(monitor, WarnAfter - TimeSpan.FromSeconds(1));
+        }
+
+        Assert.Empty(_log.Entries);
+    }
+
+    [Fact]
+    public async Task The_status_names_the_unreachable_voters_until_there_is_a_session()
+    {
+        var monitor = Create();
+
+        await RunAsync(monitor, TimeSpan.FromSeconds(1));
+        Assert.Equal(["b", "c"], _feed.Outage?.UnreachableVoters);
+
+        var change = _feed.NextChange;
+        await RunAsync(monitor, TimeSpan.FromSeconds(1));
+        Assert.False(change.IsCompleted);
+
+        _lease.Value = CreateLease();
+        await RunAsync(monitor, TimeSpan.FromSeconds(1));
+        Assert.Null(_feed.Outage);
+        Assert.True(change.IsCompleted);
+    }
+
+    [Theory]
+    [InlineData(true, 2407, "No member to join: ")]
+    [InlineData(false, 4050, "This member cannot reach coordinator b at 127.0.0.1:1, so it cannot lead.")]
+    public async Task A_non_voting_member_reports_at_once_and_warns_after_10_seconds(bool findsNoVoter, int eventId, string outage)
+    {
+        var (monitor, time) = (Create(), new FakeTimeProvider());
+        var voters = new CurrentVoters(new VoterConfiguration([]) { Join = [new IPEndPoint(IPAddress.Loopback, 1)] });
+        var connector = new VoterConnector(voters, network: null!, (_, _) => throw new IOException("refused"), WarnAfter, time);
+        await using var log = new NonVoterLog(voters, connector, null!, null!, new HistoryGuard(), null, WarnAfter, time, _log);
+        _feed.Coordinator = "b";
+        if (findsNoVoter)
+        {
+            await log.StartAsync(Cancellation);
+            await Eventually.TrueAsync(() => log.Problem is not null, () => "the search has not failed");
+        }
+
+        await RunAsync(monitor, WarnAfter - TimeSpan.FromSeconds(1), log);
+        Assert.StartsWith(outage, _feed.Outage?.Text, StringComparison.Ordinal);
+        Assert.Empty(_log.Entries);
+
+        await RunAsync(monitor, OutageMonitor.RepeatAfter, log);
+        Assert.Contains("for 10 s", Assert.Single(_log.Entries).Text, StringComparison.Ordinal);
+
+        await RunAsync(monitor, TimeSpan.FromSeconds(1), log);
+        Assert.Equal([eventId, eventId], _log.Entries.Select(entry => entry.Id));
+    }
+
+    [Fact]
+    public async Task A_non_voting_member_receives_the_unreachable_voters_from_the_voter_that_it_follows()
+    {
+        await using var cluster = new TestCluster(3, failover => failover.AddElection("orders"));
+        await cluster.StartAsync();
+        await cluster.JoinAsync("x");
+        await cluster.WaitForCandidatesAsync("orders");
+
+        await Task.WhenAll(cluster.CrashAsync("n2"), cluster.CrashAsync("n3"));
+
+        foreach (var member in cluster.Running)
+        {
+            var operations = member.Host.Services.GetRequiredService<IFailoverOperations>();
+            await cluster.WaitUntilAsync(
+                () => operations.Status.UnreachableVoters is ["n2", "n3"], () => $"{member.Name} reports '{operations.Status.Outage}'");
+        }
+    }
+
+    private SessionLease CreateLease() => new(_clock, long.MaxValue, TimeSpan.Zero);
+
+    private async Task RunAsync(OutageMonitor monitor, TimeSpan time, NonVoterLog? followed = null)
+    {
+        for (var at = TimeSpan.Zero; at < time; at += TimeSpan.FromSeconds(1))
+        {
+            _clock.Advance(TimeSpan.FromSeconds(1));
+            await (followed is null ? monitor.CheckVoterAsync(Cancellation) : monitor.CheckNonVoterAsync(followed, Cancellation));
+        }
+    }
+
+    private OutageMonitor Create()
+    {
+        EndPoint address = new IPEndPoint(IPAddress.Loopback, 1);
+        var members = _others.Select(other => other.Member).Prepend("a").ToDictionary(member => member, _ => address);
+        var options = new ClusterPortOptions { ClusterId = "test", Self = "a", Process = Guid.NewGuid(), Voters = new(new(members)) };
+        return new OutageMonitor(options, _feed, _lease, _clock, _log)
+        {
+            ProbeOthers = _ => Task.FromResult(_others),
+            Probe = (_, _) => Task.FromResult(new ProbeResult(ProbeOutcome.Refused)),
+            Awaited = () => _awaited,
+            OwnProblem = () => _ownProblem,
+        };
+    }
+}
