@@ -46,7 +46,7 @@ internal sealed class FailoverOperations(
         {
             var changed = feed.NextChange;
             yield return Status;
-            start.ThrowIfHeldUp("changes of the cluster", cancellationToken);
+            start.ThrowIfBlockingStartup("changes of the cluster", cancellationToken);
             await changed.WaitAsync(cancellationToken).ConfigureAwait(false);
         }
     }

@@ -18,7 +18,7 @@ internal sealed class ApplicationCalls(DriverSettings settings, HostStart start,
 
     private readonly Lock _gate = new();
     private readonly List<PendingCommand> _commands = [];
-    private readonly List<OperatorResult> _answersAhead = [];
+    private readonly List<OperatorResult> _earlyResults = [];
     private readonly Dictionary<string, TaskCompletionSource<Explanation?>> _queries = new(StringComparer.Ordinal);
     private readonly Dictionary<long, TaskCompletionSource<bool>> _confirmations = [];
     private long _lastConfirmation;
@@ -93,15 +93,15 @@ internal sealed class ApplicationCalls(DriverSettings settings, HostStart start,
             return default;
         }
 
-        Task answered = pending.Answer.Task.WaitAsync(cancellationToken);
-        await answered.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        if (!pending.Answer.Task.IsCompleted)
+        Task completed = pending.Completion.Task.WaitAsync(cancellationToken);
+        await completed.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        if (!pending.Completion.Task.IsCompleted)
         {
             await WithdrawAsync(pending).ConfigureAwait(false);
         }
 
-        return pending.Answer.Task.IsCompleted
-            ? new CommandReply(await NameOlderMembersAsync(await pending.Answer.Task.ConfigureAwait(false)).ConfigureAwait(false), pending.WasSent)
+        return pending.Completion.Task.IsCompleted
+            ? new CommandReply(await NameOlderMembersAsync(await pending.Completion.Task.ConfigureAwait(false)).ConfigureAwait(false), pending.WasSent)
             : new CommandReply(null, pending.WasSent);
     }
 
@@ -109,10 +109,10 @@ internal sealed class ApplicationCalls(DriverSettings settings, HostStart start,
     public async Task<Explanation?> ExplainAsync(string election, CancellationToken cancellationToken)
     {
         var key = Guid.NewGuid().ToString("N");
-        var answer = new TaskCompletionSource<Explanation?>(TaskCreationOptions.RunContinuationsAsynchronously);
+        var response = new TaskCompletionSource<Explanation?>(TaskCreationOptions.RunContinuationsAsynchronously);
         var isPosted = Post(_ =>
         {
-            _queries[key] = answer;
+            _queries[key] = response;
             session.Submit(new SessionMessage.Query(key, election, feed.State.Index));
         });
         if (!isPosted)
@@ -122,7 +122,7 @@ internal sealed class ApplicationCalls(DriverSettings settings, HostStart start,
 
         try
         {
-            return await answer.Task.WaitAsync(cancellationToken).ConfigureAwait(false);
+            return await response.Task.WaitAsync(cancellationToken).ConfigureAwait(false);
         }
         finally
         {
@@ -155,12 +155,12 @@ internal sealed class ApplicationCalls(DriverSettings settings, HostStart start,
     {
         var port = Port;
         var others = feed.State.VotersOr(settings.Coordinator.Members).Where(member => member != settings.Session.Member).ToArray();
-        var answers = await Task.WhenAll(others.Select(member => port.ProbeAsync(member, CancellationToken.None))).ConfigureAwait(false);
-        return [.. others.Where((_, index) => answers[index].Outcome != ProbeOutcome.Answered)];
+        var probes = await Task.WhenAll(others.Select(member => port.ProbeAsync(member, CancellationToken.None))).ConfigureAwait(false);
+        return [.. others.Where((_, index) => probes[index].Outcome != ProbeOutcome.Answered)];
     }
 
     /// <summary>Marks the pending commands as sent if a session channel is open.</summary>
-    public void NoteSent()
+    public void MarkSent()
     {
         if (session.IsOpen)
         {
@@ -172,7 +172,7 @@ internal sealed class ApplicationCalls(DriverSettings settings, HostStart start,
     }
 
     /// <summary>Handles the coordinator's response to a command, which may arrive before its entry is applied locally.</summary>
-    public void OnAnswered(OperatorResult result)
+    public void OnResult(OperatorResult result)
     {
         if (result.IsDryRun || feed.State.Results.ContainsKey(result.Key))
         {
@@ -180,7 +180,7 @@ internal sealed class ApplicationCalls(DriverSettings settings, HostStart start,
         }
         else
         {
-            _answersAhead.Add(result);
+            _earlyResults.Add(result);
         }
     }
 
@@ -192,9 +192,9 @@ internal sealed class ApplicationCalls(DriverSettings settings, HostStart start,
             Complete(answered.Result);
         }
 
-        foreach (var ahead in _answersAhead.Where(ahead => feed.State.Results.ContainsKey(ahead.Key)).ToArray())
+        foreach (var early in _earlyResults.Where(early => feed.State.Results.ContainsKey(early.Key)).ToArray())
         {
-            Complete(ahead);
+            Complete(early);
         }
     }
 
@@ -230,7 +230,7 @@ internal sealed class ApplicationCalls(DriverSettings settings, HostStart start,
     public void Close()
     {
         OnLeaseEnded();
-        _commands.ForEach(pending => pending.Answer.TrySetResult(null));
+        _commands.ForEach(pending => pending.Completion.TrySetResult(null));
         foreach (var waiting in _queries.Values)
         {
             waiting.TrySetException(new FailoverException(HasStopped));
@@ -257,7 +257,7 @@ internal sealed class ApplicationCalls(DriverSettings settings, HostStart start,
 
     private FailoverException NotStarted()
     {
-        start.ThrowIfElsewhere();
+        start.ThrowIfSecondProvider();
         return new FailoverException(
             "Failover has not started yet. This member joins its cluster after every hosted service has started. " +
             "Make this call after IHostApplicationLifetime.ApplicationStarted, or from a LeaderService.");
@@ -271,13 +271,13 @@ internal sealed class ApplicationCalls(DriverSettings settings, HostStart start,
             return result;
         }
 
-        var answers = await Task.WhenAll(feed.State.Members.Values
+        var probes = await Task.WhenAll(feed.State.Members.Values
             .Select(member => member.Session)
             .OfType<SessionState>()
             .Where(other => other.Id.Member != settings.Session.Member)
             .Select(other => Port.ProbeAsync(other.Id.Member, other.IsJoined ? other.EndPoint : null, CancellationToken.None)))
             .ConfigureAwait(false);
-        string[] older = [.. answers.Where(answer => answer.IsOlderRelease).Select(answer => answer.Identity!.Member)];
+        string[] older = [.. probes.Where(probe => probe.IsOlderRelease).Select(probe => probe.Identity!.Member)];
         var message = older.Length > 0 ? DataFormat.DescribeOlder(older) : result.Message;
         return result with { Outcome = OperatorOutcome.Conflict, Field = null, Message = message };
     }
@@ -306,11 +306,11 @@ internal sealed class ApplicationCalls(DriverSettings settings, HostStart start,
 
     private void Complete(OperatorResult result)
     {
-        _answersAhead.RemoveAll(ahead => ahead.Key == result.Key);
+        _earlyResults.RemoveAll(early => early.Key == result.Key);
         foreach (var pending in _commands.Where(pending => pending.By.Key == result.Key).ToArray())
         {
             Remove(pending);
-            pending.Answer.TrySetResult(result.For(pending.By));
+            pending.Completion.TrySetResult(result.For(pending.By));
         }
     }
 
@@ -327,7 +327,7 @@ internal sealed class ApplicationCalls(DriverSettings settings, HostStart start,
     {
         public OperatorNote By => by;
 
-        public TaskCompletionSource<OperatorResult?> Answer { get; } = new(TaskCreationOptions.RunContinuationsAsynchronously);
+        public TaskCompletionSource<OperatorResult?> Completion { get; } = new(TaskCreationOptions.RunContinuationsAsynchronously);
 
         public bool WasSent { get; set; }
     }

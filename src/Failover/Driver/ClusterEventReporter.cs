@@ -14,11 +14,11 @@ internal sealed class ClusterEventReporter(MemberSettings member, IReadOnlyColle
     /// <summary>Reports an applied entry.</summary>
     /// <param name="state">The state after it.</param>
     /// <param name="events">What it changed.</param>
-    /// <param name="isNews">Whether it happened while this process was a member, and so counts in its metrics.</param>
+    /// <param name="isNew">Whether it happened while this process was a member, and so counts in its metrics.</param>
     /// <param name="isCoordinator">Whether this member is the coordinator.</param>
-    public void Report(ClusterState state, IReadOnlyList<ClusterEvent> events, bool isNews, bool isCoordinator)
+    public void Report(ClusterState state, IReadOnlyList<ClusterEvent> events, bool isNew, bool isCoordinator)
     {
-        _policies.CompareEnrolled(state);
+        _policies.CompareRegistered(state);
         var many = isCoordinator ? ManyVacancies.Of(events.OfType<ClusterEvent.Vacated>().Select(vacated => vacated.Cause)) : null;
         if (many is not null)
         {
@@ -29,7 +29,7 @@ internal sealed class ClusterEventReporter(MemberSettings member, IReadOnlyColle
         var requests = new RequestReporter(events, logger) { State = state };
         foreach (var change in events)
         {
-            if (isNews || change is ClusterEvent.SessionOpened or ClusterEvent.SessionClosed)
+            if (isNew || change is ClusterEvent.SessionOpened or ClusterEvent.SessionClosed)
             {
                 Count(state, change);
             }

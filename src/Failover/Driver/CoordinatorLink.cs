@@ -13,7 +13,7 @@ internal sealed class CoordinatorLink(DriverContext context, IClusterPort port, 
 {
     private const int MaxDoublings = 10;
 
-    private int _timeoutsInARow;
+    private int _consecutiveTimeouts;
 
     /// <summary>The last coordinator that resigned, whose channel may close at any moment.</summary>
     private string? _resigned;
@@ -25,21 +25,21 @@ internal sealed class CoordinatorLink(DriverContext context, IClusterPort port, 
     /// Short at first, because the OS retransmits a lost SYN only after a second, and the lease may not last that long. It doubles after
     /// each timeout, to allow for a busy machine.
     /// </summary>
-    private TimeSpan DialTimeout
+    private TimeSpan ConnectTimeout
     {
         get
         {
-            var timeout = context.Settings.Session.Timing.Lease / 8 * Math.Pow(2, Math.Min(_timeoutsInARow, MaxDoublings));
+            var timeout = context.Settings.Session.Timing.Lease / 8 * Math.Pow(2, Math.Min(_consecutiveTimeouts, MaxDoublings));
             return timeout < context.Settings.CallTimeout ? timeout : context.Settings.CallTimeout;
         }
     }
 
     /// <summary>Opens a channel to a member, and reports the result to the session.</summary>
-    public async Task DialAsync(string member)
+    public async Task ConnectAsync(string member)
     {
         IFrameChannel? channel = null;
         var isTimeout = false;
-        var (limit, handshakeLimit) = (DialTimeout, context.Settings.Session.Timing.Lease / 2);
+        var (limit, handshakeLimit) = (ConnectTimeout, context.Settings.Session.Timing.Lease / 2);
         using var timeout = new CancellationTokenSource(limit, context.TimeProvider);
         try
         {
@@ -56,7 +56,7 @@ internal sealed class CoordinatorLink(DriverContext context, IClusterPort port, 
 
         context.Inbox.Post(now =>
         {
-            _timeoutsInARow = isTimeout ? _timeoutsInARow + 1 : 0;
+            _consecutiveTimeouts = isTimeout ? _consecutiveTimeouts + 1 : 0;
             if (channel is null)
             {
                 context.Session.ConnectFailed(member, now);
@@ -78,7 +78,7 @@ internal sealed class CoordinatorLink(DriverContext context, IClusterPort port, 
     }
 
     /// <summary>Probes another member's address on behalf of the coordinator.</summary>
-    public async Task LookAsync(string member, string? endPoint)
+    public async Task ProbeAsync(string member, string? endPoint)
     {
         var result = await port.ProbeAsync(member, endPoint, CancellationToken.None).ConfigureAwait(false);
         var address = result.Outcome switch

@@ -25,10 +25,10 @@ internal sealed class CoordinatorRole(
     /// The delay of a probe on which no promotion depends, which leaves the CPU to the coordinator and the next leader. A member that
     /// becomes the coordinator during this delay has to wait for its probe.
     /// </summary>
-    private static readonly TimeSpan Courtesy = TimeSpan.FromMilliseconds(25);
+    private static readonly TimeSpan ProbeDelay = TimeSpan.FromMilliseconds(25);
 
     private readonly Coordinator _coordinator = context.Coordinator;
-    private readonly DisconnectionReporter _disconnections = new(port, Courtesy, context.TimeProvider, logger);
+    private readonly DisconnectionReporter _disconnections = new(port, ProbeDelay, context.TimeProvider, logger);
 
     /// <summary>Cancels the idle connections that watch other processes.</summary>
     private readonly Dictionary<ProcessAddress, CancellationTokenSource> _watches = [];
@@ -210,7 +210,7 @@ internal sealed class CoordinatorRole(
 
         if (!_coordinator.IsLeading)
         {
-            await Task.Delay(Courtesy, context.TimeProvider).ConfigureAwait(false);
+            await Task.Delay(ProbeDelay, context.TimeProvider).ConfigureAwait(false);
         }
 
         var result = await port.ProbeAsync(probe.Member, probe.EndPoint, CancellationToken.None).ConfigureAwait(false);
@@ -235,7 +235,7 @@ internal sealed class CoordinatorRole(
             return;
         }
 
-        var verdict = await policies.AskAsync(consult.Policy, consult.Context).ConfigureAwait(false);
+        var verdict = await policies.DecideAsync(consult.Policy, consult.Context).ConfigureAwait(false);
         context.Inbox.Post(now => _coordinator.PolicyEvaluated(consult.Id, verdict, now));
     }
 }

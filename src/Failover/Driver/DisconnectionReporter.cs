@@ -20,11 +20,11 @@ internal sealed class DisconnectionReporter(IClusterPort port, TimeSpan delay, T
     /// <param name="session">The session whose process should respond; null if the disconnection was expected.</param>
     public async Task ReportAsync(string member, string reason, SessionState? session)
     {
-        var isFine = session is null || await AnswersAsync(member, session).ConfigureAwait(false);
-        logger.MemberDisconnected(Severity.Of(isFine), member, reason);
+        var isExpected = session is null || await RespondsAsync(member, session).ConfigureAwait(false);
+        logger.MemberDisconnected(Severity.Of(isExpected), member, reason);
     }
 
-    private async Task<bool> AnswersAsync(string member, SessionState session)
+    private async Task<bool> RespondsAsync(string member, SessionState session)
     {
         await Task.Delay(delay, timeProvider).ConfigureAwait(false);
         var result = await port.ProbeAsync(member, session.IsJoined ? session.EndPoint : null, CancellationToken.None)

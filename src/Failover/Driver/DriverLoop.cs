@@ -66,7 +66,7 @@ internal sealed class DriverLoop(DriverContext context, ElectionNotifier notifie
     private TimeSpan? UntilWake()
     {
         TimeSpan? earliest = null;
-        foreach (var wakeAt in (ReadOnlySpan<TimeSpan?>)[context.Session.WakeAt, context.Coordinator.WakeAt, notifier.PresentDueAt])
+        foreach (var wakeAt in (ReadOnlySpan<TimeSpan?>)[context.Session.WakeAt, context.Coordinator.WakeAt, notifier.PublishDueAt])
         {
             earliest = earliest is null || wakeAt < earliest ? wakeAt ?? earliest : earliest;
         }
@@ -82,7 +82,7 @@ internal sealed class DriverLoop(DriverContext context, ElectionNotifier notifie
             var coordinator = context.Coordinator.TakeOutputs();
             if (session.Count + coordinator.Count == 0)
             {
-                context.Calls.NoteSent();
+                context.Calls.MarkSent();
                 return;
             }
 

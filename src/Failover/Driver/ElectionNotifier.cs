@@ -9,13 +9,13 @@ namespace Failover.Driver;
 internal sealed class ElectionNotifier(MemberSettings member, MemberSession session, ClusterFeed feed)
 {
     private readonly Dictionary<string, IElectionObserver> _observers = new(StringComparer.Ordinal);
-    private bool _knowsPresent;
+    private bool _isCaughtUp;
 
     /// <summary>The coordinator when the current state was last due to be published.</summary>
     private string? _coordinator;
 
     /// <summary>When to publish the current state if no more entries arrive; null once it has been published.</summary>
-    public TimeSpan? PresentDueAt { get; private set; }
+    public TimeSpan? PublishDueAt { get; private set; }
 
     public void Add(string election, IElectionObserver observer) => _observers.Add(election, observer);
 
@@ -27,60 +27,60 @@ internal sealed class ElectionNotifier(MemberSettings member, MemberSession sess
     /// application sees only the result. A member that gets no session publishes the state once the log has been idle for a lease under the
     /// same coordinator. With no coordinator or a new one, other members may have later entries.
     /// </summary>
-    public bool IsNews(TimeSpan now)
+    public bool IsNewEntry(TimeSpan now)
     {
-        if (!_knowsPresent)
+        if (!_isCaughtUp)
         {
-            PresentDueAt = now + member.Timing.Lease;
+            PublishDueAt = now + member.Timing.Lease;
         }
 
-        return _knowsPresent;
+        return _isCaughtUp;
     }
 
     /// <summary>Publishes the changes of an applied entry, or the current state when this process gets its first session.</summary>
     /// <param name="before">The state before it.</param>
     /// <param name="events">What changed; null if a snapshot replaced the state.</param>
-    public void TellChanges(ClusterState before, IReadOnlyList<ClusterEvent>? events)
+    public void PublishChanges(ClusterState before, IReadOnlyList<ClusterEvent>? events)
     {
         if (before.Origin is not null && before.Origin != feed.State.Origin)
         {
             SwitchHistory(before);
         }
-        else if (_knowsPresent)
+        else if (_isCaughtUp)
         {
-            Tell(events is null ? ChangesSince(before) : ChangesOf(events));
+            Publish(events is null ? ChangesSince(before) : ChangesOf(events));
         }
         else if (feed.State.SessionOf(member.Member)?.Process == member.Process)
         {
-            TellPresent();
+            PublishCurrent();
         }
     }
 
     /// <summary>Publishes the current state when it is due.</summary>
     public void Tick(TimeSpan now)
     {
-        if (PresentDueAt is not { } due || now < due)
+        if (PublishDueAt is not { } due || now < due)
         {
             return;
         }
 
         if (feed.Coordinator is { } coordinator && coordinator == _coordinator)
         {
-            TellPresent();
+            PublishCurrent();
         }
         else
         {
             _coordinator = feed.Coordinator;
-            PresentDueAt = now + member.Timing.Lease;
+            PublishDueAt = now + member.Timing.Lease;
         }
     }
 
-    private void TellPresent()
+    private void PublishCurrent()
     {
-        _knowsPresent = true;
-        PresentDueAt = null;
+        _isCaughtUp = true;
+        PublishDueAt = null;
         var state = feed.State;
-        Tell(state.Elections.Values.Where(election => election.Term > 0).Select(election => ElectionSnapshots.Of(state, election, session.Id)));
+        Publish(state.Elections.Values.Where(election => election.Term > 0).Select(election => ElectionSnapshots.Of(state, election, session.Id)));
     }
 
     /// <summary>Terms and leaders of different histories cannot be compared, so every election starts over from the new state.</summary>
@@ -91,16 +91,16 @@ internal sealed class ElectionNotifier(MemberSettings member, MemberSession sess
             observer.OnHistoryEnded();
         }
 
-        if (_knowsPresent)
+        if (_isCaughtUp)
         {
-            Tell(before.Elections.Values
+            Publish(before.Elections.Values
                 .Where(election => election.Term > 0 && feed.State.Elections.GetValueOrDefault(election.Name) is not { Term: > 0 })
                 .Select(election => new ElectionSnapshot { Election = election.Name, Term = 0, Cause = VacancyCause.FirstElection }));
-            TellPresent();
+            PublishCurrent();
         }
     }
 
-    private void Tell(IEnumerable<ElectionSnapshot> changes)
+    private void Publish(IEnumerable<ElectionSnapshot> changes)
     {
         ElectionSnapshot[] known = [.. changes.Where(snapshot => _observers.ContainsKey(snapshot.Election))];
         var many = ManyVacancies.Of(known.Where(snapshot => snapshot.IsVacant).Select(snapshot => snapshot.Cause));

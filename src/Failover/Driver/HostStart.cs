@@ -13,7 +13,7 @@ internal sealed class HostStart
         "Failover was resolved from a second service provider, created by BuildServiceProvider(). Only the host's provider joins the " +
         "cluster, so services from the second one never lead. Use dependency injection, or resolve them from the host's Services.";
 
-    private const string WayOut =
+    private const string Advice =
         "this member joins its cluster only after every hosted service has started. Move the work to a LeaderService " +
         "(AddLeaderService), or wait in the ExecuteAsync of a BackgroundService, which does not block startup.";
 
@@ -22,7 +22,7 @@ internal sealed class HostStart
     private readonly HostOwner _owner;
     private readonly TimeProvider _timeProvider;
     private readonly ILogger _logger;
-    private readonly TaskCompletionSource _over = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private readonly TaskCompletionSource _ended = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private readonly Lock _gate = new();
     private CancellationToken? _token;
     private bool _isWatched;
@@ -67,7 +67,7 @@ internal sealed class HostStart
 
     /// <summary>Throws if the host belongs to another service provider, because this member would never start.</summary>
     /// <exception cref="FailoverException">The message explains how to resolve the host's services.</exception>
-    public void ThrowIfElsewhere()
+    public void ThrowIfSecondProvider()
     {
         if (_owner.IsAnother(this) && !HasBegun)
         {
@@ -76,7 +76,7 @@ internal sealed class HostStart
     }
 
     /// <summary>Records that startup has completed or was abandoned. From now on it is safe to wait for the cluster.</summary>
-    public void End() => _over.TrySetResult();
+    public void End() => _ended.TrySetResult();
 
     /// <summary>
     /// Rejects a wait for the cluster that would deadlock the host's startup. It is recognized by its token, which only starting hosted
@@ -85,19 +85,19 @@ internal sealed class HostStart
     /// <param name="what">What the caller is waiting for.</param>
     /// <param name="cancellationToken">The token of the wait.</param>
     /// <exception cref="FailoverException">The wait would never end.</exception>
-    public void ThrowIfHeldUp(string what, CancellationToken cancellationToken)
+    public void ThrowIfBlockingStartup(string what, CancellationToken cancellationToken)
     {
-        if (_over.Task.IsCompleted)
+        if (_ended.Task.IsCompleted)
         {
             return;
         }
 
-        ThrowIfElsewhere();
+        ThrowIfSecondProvider();
         lock (_gate)
         {
             if (_token == cancellationToken && cancellationToken.CanBeCanceled)
             {
-                throw new FailoverException($"A hosted service is waiting for {what} during startup, which would deadlock: {WayOut}");
+                throw new FailoverException($"A hosted service is waiting for {what} during startup, which would deadlock: {Advice}");
             }
 
             if (_isWatched)
@@ -115,13 +115,13 @@ internal sealed class HostStart
     {
         try
         {
-            await _over.Task.WaitAsync(SuspiciousWait, _timeProvider).ConfigureAwait(false);
+            await _ended.Task.WaitAsync(SuspiciousWait, _timeProvider).ConfigureAwait(false);
         }
         catch (TimeoutException)
         {
             if (HasBegun)
             {
-                _logger.StartIsHeldUp(what, SuspiciousWait.TotalSeconds, WayOut);
+                _logger.StartIsHeldUp(what, SuspiciousWait.TotalSeconds, Advice);
             }
             else
             {

@@ -183,7 +183,7 @@ internal sealed class MemberDriver : IReplicatedLogObserver
 
         // Publish the state first, because an application may read it as soon as it is notified.
         _context.Feed.State = state;
-        _reporter.Report(state, events ?? [], _notifier.IsNews(now), _context.Coordinator.IsLeading);
+        _reporter.Report(state, events ?? [], _notifier.IsNewEntry(now), _context.Coordinator.IsLeading);
         _context.Session.Applied(state, events, now);
         _sessionRole.NotifyApplication(before, events);
         _entrySizer.Applied(events?.Count(change => change is ClusterEvent.Promoted) ?? 0, _context.Now - now);

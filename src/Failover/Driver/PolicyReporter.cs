@@ -10,10 +10,10 @@ namespace Failover.Driver;
 internal sealed class PolicyReporter(MemberSettings member, IReadOnlyCollection<string> members, ILogger logger)
 {
     private readonly Dictionary<string, PromotionPolicy> _configured = member.AllRegistrations.ToDictionary(
-        enrolment => enrolment.Election, enrolment => enrolment.Policy, StringComparer.Ordinal);
+        registration => registration.Election, registration => registration.Policy, StringComparer.Ordinal);
 
     /// <summary>The elections for which this process has not registered yet.</summary>
-    private readonly HashSet<string> _waiting = [.. member.AllRegistrations.Select(enrolment => enrolment.Election)];
+    private readonly HashSet<string> _waiting = [.. member.AllRegistrations.Select(registration => registration.Election)];
 
     private ElectionTable _compared = ElectionTable.Empty;
     private int _differences;
@@ -22,14 +22,14 @@ internal sealed class PolicyReporter(MemberSettings member, IReadOnlyCollection<
     /// Compares the elections for which this process has just registered. One changed setting may affect thousands, so only the first few
     /// are named, and the rest are counted.
     /// </summary>
-    public void CompareEnrolled(ClusterState state)
+    public void CompareRegistered(ClusterState state)
     {
         if (_waiting.Count == 0)
         {
             return;
         }
 
-        foreach (var name in state.Elections.FindChanged(_compared).Where(name => IsEnrolled(state, name)))
+        foreach (var name in state.Elections.FindChanged(_compared).Where(name => IsRegistered(state, name)))
         {
             if (_waiting.Remove(name) && Compare(state, name, _differences < ManyVacancies.Most ? LogLevel.Warning : LogLevel.Debug))
             {
@@ -53,7 +53,7 @@ internal sealed class PolicyReporter(MemberSettings member, IReadOnlyCollection<
         }
     }
 
-    private bool IsEnrolled(ClusterState state, string name) =>
+    private bool IsRegistered(ClusterState state, string name) =>
         state.Elections.TryGetValue(name, out var election)
         && election.Candidates.TryGetValue(member.Member, out var candidate)
         && candidate.Process == member.Process;
@@ -64,7 +64,7 @@ internal sealed class PolicyReporter(MemberSettings member, IReadOnlyCollection<
         var election = state.Elections[name];
         if (!_configured.TryGetValue(name, out var configured)
             || election.Policy == configured
-            || WhyNotFollowed(state, election, configured) is not { } why)
+            || WhyNotApplied(state, election, configured) is not { } why)
         {
             return false;
         }
@@ -75,7 +75,7 @@ internal sealed class PolicyReporter(MemberSettings member, IReadOnlyCollection<
     }
 
     /// <summary>Returns why the configured policy is not in effect; null if the coordinator is about to apply it.</summary>
-    private string? WhyNotFollowed(ClusterState state, ElectionState election, PromotionPolicy configured)
+    private string? WhyNotApplied(ClusterState state, ElectionState election, PromotionPolicy configured)
     {
         if (election.IsPolicySetByOperator)
         {

@@ -11,7 +11,7 @@ internal sealed class PromotionPolicyInvoker(IServiceProvider services, TimeSpan
     /// <summary>Whether a policy with this name is registered in this process.</summary>
     public bool Has(string name) => services.GetService<IServiceProviderIsKeyedService>()?.IsKeyedService(typeof(IPromotionPolicy), name) != false;
 
-    public async Task<PromotionVerdict> AskAsync(string name, PromotionContext context)
+    public async Task<PromotionVerdict> DecideAsync(string name, PromotionContext context)
     {
         // A blocking policy must not block the caller, and one that hangs is abandoned.
         using var ending = new CancellationTokenSource(timeout, timeProvider);

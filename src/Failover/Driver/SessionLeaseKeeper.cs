@@ -14,7 +14,7 @@ namespace Failover.Driver;
 /// <param name="current">Publishes the lease to other threads.</param>
 /// <param name="metrics">Counts the renewals.</param>
 /// <param name="logger">Receives the local cause of an expired lease.</param>
-/// <param name="onLapsed">Called on the watchdog's thread when a session's lease has expired; must not block.</param>
+/// <param name="onExpired">Called on the watchdog's thread when a session's lease has expired; must not block.</param>
 internal sealed class SessionLeaseKeeper(
     Timing timing,
     TimeProvider timeProvider,
@@ -22,7 +22,7 @@ internal sealed class SessionLeaseKeeper(
     CurrentLease current,
     FailoverMetrics metrics,
     ILogger logger,
-    Action<SessionId> onLapsed)
+    Action<SessionId> onExpired)
 {
     private readonly LeaseDiagnosis _diagnosis = new(timing, timeProvider, watchdog, logger);
     private SessionId _session;
@@ -62,9 +62,9 @@ internal sealed class SessionLeaseKeeper(
         _session = session;
         _since = timeProvider.GetUtcNow();
         lease = new SessionLease(timeProvider, timestamp, timing.SafetyMargin);
-        metrics.Renewed(confirmed: lease.IsRunning);
+        metrics.Renewed(confirmed: lease.IsValid);
         current.Value = lease;
-        watchdog.Watch(lease, () => onLapsed(session));
+        watchdog.Watch(lease, () => onExpired(session));
         _diagnosis.OnConfirmed(lease);
         return true;
     }

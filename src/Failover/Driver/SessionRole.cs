@@ -24,7 +24,7 @@ internal sealed class SessionRole(
         switch (output)
         {
             case SessionOutput.Connect connect:
-                _ = link.DialAsync(connect.Member);
+                _ = link.ConnectAsync(connect.Member);
                 break;
             case SessionOutput.Send send:
                 if (send.Message is SessionMessage.Renew)
@@ -59,13 +59,13 @@ internal sealed class SessionRole(
                 context.Calls.OnLeaseConfirmed(confirmed.Request);
                 break;
             case SessionOutput.CommandCompleted completed:
-                context.Calls.OnAnswered(completed.Result);
+                context.Calls.OnResult(completed.Result);
                 break;
             case SessionOutput.Explained explained:
                 context.Calls.OnExplained(explained.Key, explained.Explanation);
                 break;
             case SessionOutput.Probe probe:
-                _ = link.LookAsync(probe.Member, probe.EndPoint);
+                _ = link.ProbeAsync(probe.Member, probe.EndPoint);
                 break;
             case SessionOutput.EvaluatePolicy consult:
                 _ = ConsultAsync(consult);
@@ -94,7 +94,7 @@ internal sealed class SessionRole(
             Execute(output);
         }
 
-        notifier.TellChanges(before, events);
+        notifier.PublishChanges(before, events);
         foreach (var output in beginnings[true])
         {
             Execute(output);
@@ -124,7 +124,7 @@ internal sealed class SessionRole(
     /// <summary>Evaluates the application's policy on behalf of a coordinator that does not run the application.</summary>
     private async Task ConsultAsync(SessionOutput.EvaluatePolicy consult)
     {
-        var verdict = await policies.AskAsync(consult.Request.Policy, consult.Request.Context).ConfigureAwait(false);
+        var verdict = await policies.DecideAsync(consult.Request.Policy, consult.Request.Context).ConfigureAwait(false);
         context.Inbox.Post(_ => context.Session.PolicyEvaluated(consult.Channel, consult.Request.Id, verdict));
     }
 }

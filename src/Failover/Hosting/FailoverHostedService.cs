@@ -136,18 +136,18 @@ internal sealed class FailoverHostedService(
     }
 
     /// <summary>Simulates a crash for tests and the warm-up: nothing is released, and no goodbye is sent.</summary>
-    /// <param name="whenNothingActs">Called once the member has stopped acting. Only then may its address refuse connections.</param>
-    public async Task AbortAsync(Action whenNothingActs)
+    /// <param name="onStopped">Called once the member has stopped acting. Only then may its address refuse connections.</param>
+    public async Task AbortAsync(Action onStopped)
     {
         _isStopping = true;
         _left.TrySetResult();
         if (Interlocked.Exchange(ref _runtime, null) is { } runtime)
         {
             await runtime.Driver.CloseAsync().ConfigureAwait(false);
-            whenNothingActs();
+            onStopped();
             await runtime.DisposeAsync().ConfigureAwait(false);
-            using var patience = new CancellationTokenSource(AbortTimeout);
-            await elections.CompleteAsync(patience.Token).ConfigureAwait(false);
+            using var timeout = new CancellationTokenSource(AbortTimeout);
+            await elections.CompleteAsync(timeout.Token).ConfigureAwait(false);
         }
     }
 
@@ -193,12 +193,12 @@ internal sealed class FailoverHostedService(
         // Stop the driver first, so that this member is not promoted again while it releases its leaderships.
         runtime.Driver.Stop();
         await shutdown.RunAsync(
-            async (isReleased, patience) =>
+            async (isReleased, timeout) =>
             {
                 _isReleased = isReleased;
                 if (isReleased)
                 {
-                    await runtime.Driver.LeaveAsync(patience).ConfigureAwait(false);
+                    await runtime.Driver.LeaveAsync(timeout).ConfigureAwait(false);
                 }
 
                 // Signal now, because only the handlers' last events remain, and a handler may itself stop the host.

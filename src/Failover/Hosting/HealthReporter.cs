@@ -33,7 +33,7 @@ internal sealed class HealthReporter(
     private readonly ILogger _logger = loggers.CreateLogger(LogCategories.HealthReporter);
 
     private long? _unhealthySince;
-    private bool _isReportedUnfit;
+    private bool _isReportedUnhealthy;
     private Task<HealthReport>? _check;
 
     /// <inheritdoc />
@@ -43,7 +43,7 @@ internal sealed class HealthReporter(
         do
         {
             var started = timeProvider.GetTimestamp();
-            Judge(await FindProblemAsync(stoppingToken).ConfigureAwait(false), started);
+            Evaluate(await FindProblemAsync(stoppingToken).ConfigureAwait(false), started);
         }
         while (await timer.WaitForNextTickAsync(stoppingToken).ConfigureAwait(false));
     }
@@ -51,18 +51,18 @@ internal sealed class HealthReporter(
     /// <summary>Returns the current health problem, or null.</summary>
     private async Task<string?> FindProblemAsync(CancellationToken stoppingToken)
     {
-        var patience = settings.UnhealthyGracePeriod > MinTimeout ? settings.UnhealthyGracePeriod : MinTimeout;
+        var timeout = settings.UnhealthyGracePeriod > MinTimeout ? settings.UnhealthyGracePeriod : MinTimeout;
         try
         {
             // Run on the thread pool, because a check may block before it awaits. A hung check is awaited again, not restarted.
             _check ??= Task.Run(() => healthChecks.CheckHealthAsync(Counts, stoppingToken), stoppingToken);
-            var report = await _check.WaitAsync(patience, timeProvider, stoppingToken).ConfigureAwait(false);
+            var report = await _check.WaitAsync(timeout, timeProvider, stoppingToken).ConfigureAwait(false);
             _check = null;
             return report.Status == HealthStatus.Unhealthy ? Describe(report) : null;
         }
         catch (TimeoutException)
         {
-            return $"the health checks did not answer within {patience.TotalSeconds:0.###} s";
+            return $"the health checks did not answer within {timeout.TotalSeconds:0.###} s";
         }
         catch (Exception error) when (error is not OperationCanceledException || !stoppingToken.IsCancellationRequested)
         {
@@ -80,7 +80,7 @@ internal sealed class HealthReporter(
             .Where(entry => entry.Value.Status == HealthStatus.Unhealthy)
             .Select(entry => $"{entry.Key}: {entry.Value.Description ?? entry.Value.Exception?.Message ?? "unhealthy"}"));
 
-    private void Judge(string? problem, long askedAt)
+    private void Evaluate(string? problem, long startedAt)
     {
         if (problem is null)
         {
@@ -89,26 +89,26 @@ internal sealed class HealthReporter(
                 _logger.HealthyAgain();
             }
 
-            if (_isReportedUnfit)
+            if (_isReportedUnhealthy)
             {
                 driver.ReportHealth(isHealthy: true, reason: null);
             }
 
             _unhealthySince = null;
-            _isReportedUnfit = false;
+            _isReportedUnhealthy = false;
             return;
         }
 
         if (_unhealthySince is null)
         {
-            _unhealthySince = askedAt;
+            _unhealthySince = startedAt;
             _logger.BecameUnhealthy(LogText.Of(problem), settings.UnhealthyGracePeriod.TotalSeconds);
         }
 
         var elapsed = timeProvider.GetElapsedTime(_unhealthySince.Value);
-        if (!_isReportedUnfit && elapsed >= settings.UnhealthyGracePeriod)
+        if (!_isReportedUnhealthy && elapsed >= settings.UnhealthyGracePeriod)
         {
-            _isReportedUnfit = true;
+            _isReportedUnhealthy = true;
             _logger.StayedUnhealthy(elapsed.TotalSeconds, LogText.Of(problem));
             driver.ReportHealth(isHealthy: false, problem);
         }

@@ -82,7 +82,7 @@ internal sealed class MemberRuntime : IAsyncDisposable
         _outages = new OutageMonitor(
             _port.Options, _feed, lease, _timeProvider, Logger(settings.CanVote ? LogCategories.ClusterPort : LogCategories.NonVoterLog))
         {
-            ProbeOthers = _port.Survey.AskAllAsync,
+            ProbeOthers = _port.Survey.ProbeAllAsync,
             Probe = _port.ProbeAsync,
             Awaited = () => epochs?.Awaited ?? [],
             OwnProblem = () => _voter?.Disk.Problem,

@@ -20,8 +20,8 @@ internal static class PreviousProcess
     public static async Task WaitForDirectoryAsync(
         ClusterSettings settings, TimeProvider timeProvider, ILogger logger, CancellationToken cancellationToken)
     {
-        var path = settings.PreviousDirectory is { } lone && PreviousDirectory.IsToMove(lone, settings.DataDirectory)
-            ? lone
+        var path = settings.PreviousDirectory is { } standalone && PreviousDirectory.IsToMove(standalone, settings.DataDirectory)
+            ? standalone
             : settings.DataDirectory;
         if (DirectoryLock.FindHolder(path) is not { } holder
             || (DataDirectory.FindOwner(path) is { } owner && owner != settings.Self && owner != ClusterSettings.StandaloneMember))

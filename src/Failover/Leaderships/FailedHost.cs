@@ -11,7 +11,7 @@ internal sealed class FailedHost(IProcessTerminator terminator, IHostLifetime? p
     private const int ExitCode = 1;
 
     /// <summary>How long loggers get to flush before the process is terminated.</summary>
-    private static readonly TimeSpan LastWords = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan FlushTimeout = TimeSpan.FromSeconds(1);
 
     /// <summary>Whether there is a host to stop.</summary>
     public bool CanStop => lifetime is not null;
@@ -51,7 +51,7 @@ internal sealed class FailedHost(IProcessTerminator terminator, IHostLifetime? p
             // At this point every hosted service has stopped, but Windows has not been notified yet.
             lifetime.ApplicationStopped.Register(() => terminator.Terminate(
                 $"{reason} Terminating the process without reporting a clean stop, so that Windows runs the service's recovery actions.",
-                LastWords));
+                FlushTimeout));
         }
 
         lifetime.StopApplication();

@@ -74,7 +74,7 @@ internal sealed class HandlerPump
             _calling = leadershipEvent;
             try
             {
-                await leadershipEvent.TellAsync(_handler, _stopping.Token).ConfigureAwait(false);
+                await leadershipEvent.InvokeAsync(_handler, _stopping.Token).ConfigureAwait(false);
             }
             catch (OperationCanceledException) when (_stopping.IsCancellationRequested)
             {

@@ -18,7 +18,7 @@ internal sealed class HeldLeadership : Leadership
     private Action<string>? _leaseHandler;
     private volatile bool _isStopRequested;
     private volatile bool _isEnded;
-    private long _lapsesAtWhenEnded;
+    private long _expiresAtWhenEnded;
 
     private readonly CancellationTokenSource _stop = new();
 
@@ -30,7 +30,7 @@ internal sealed class HeldLeadership : Leadership
         _lease = lease;
         _watchdog = watchdog;
         _terminationGrace = lease.TimeProvider.ToTimestampTicks(lease.SafetyMargin / 2);
-        LastWords = lease.SafetyMargin / 4;
+        FlushTimeout = lease.SafetyMargin / 4;
     }
 
     /// <inheritdoc />
@@ -40,7 +40,7 @@ internal sealed class HeldLeadership : Leadership
     public override long Term { get; }
 
     /// <inheritdoc />
-    public override bool IsHeld => !_isEnded && _lease.IsRunning;
+    public override bool IsHeld => !_isEnded && _lease.IsValid;
 
     /// <inheritdoc />
     public override TimeSpan Remaining => _isEnded ? TimeSpan.Zero : _lease.Remaining;
@@ -67,12 +67,12 @@ internal sealed class HeldLeadership : Leadership
     /// The timestamp at which to terminate a process that must not outlive its leadership. It is halfway through the safety margin between
     /// local lease expiry and the coordinator's deadline, which gives services the first half to stop on their own.
     /// </summary>
-    public long TerminateAt => (_isEnded ? _lapsesAtWhenEnded : _lease.LapsesAt) + _terminationGrace;
+    public long TerminateAt => (_isEnded ? _expiresAtWhenEnded : _lease.ExpiresAt) + _terminationGrace;
 
     /// <summary>
     /// How long a process that terminates at <see cref="TerminateAt"/> may spend logging the reason: half of the remaining safety margin.
     /// </summary>
-    public TimeSpan LastWords { get; }
+    public TimeSpan FlushTimeout { get; }
 
     /// <summary>
     /// Registers a callback for when the lease ends before the leadership. Runs it immediately if the lease has already ended.
@@ -108,12 +108,12 @@ internal sealed class HeldLeadership : Leadership
         }
 
         EndReason = reason;
-        _lapsesAtWhenEnded = _lease.LapsesAt;
+        _expiresAtWhenEnded = _lease.ExpiresAt;
         _isEnded = true;
         RequestStop();
         if (_leaseHandler is { } handler)
         {
-            _lease.Forget(handler);
+            _lease.Unsubscribe(handler);
         }
 
         _ended.TrySetResult();

@@ -78,7 +78,7 @@ internal sealed class LeaderElection : ILeaderElection, IElectionObserver
                 return leadership;
             }
 
-            _start.ThrowIfHeldUp($"the leadership of election '{Name}'", cancellationToken);
+            _start.ThrowIfBlockingStartup($"the leadership of election '{Name}'", cancellationToken);
             await began.WaitAsync(cancellationToken).ConfigureAwait(false);
         }
     }
@@ -89,7 +89,7 @@ internal sealed class LeaderElection : ILeaderElection, IElectionObserver
         await foreach (var snapshot in _watchers.WatchAsync(cancellationToken).ConfigureAwait(false))
         {
             yield return snapshot;
-            _start.ThrowIfHeldUp($"changes of election '{Name}'", cancellationToken);
+            _start.ThrowIfBlockingStartup($"changes of election '{Name}'", cancellationToken);
         }
     }
 
@@ -126,7 +126,7 @@ internal sealed class LeaderElection : ILeaderElection, IElectionObserver
         {
             var handOver = _driver.HandOverAsync(Name, target, cancellationToken);
             return Held is { } leadership && LeaderServiceRunner.CurrentLeadership == leadership
-                ? await LetGoAsync(leadership, handOver).ConfigureAwait(false)
+                ? await HandOverOwnAsync(leadership, handOver).ConfigureAwait(false)
                 : await handOver.ConfigureAwait(false);
         }
         catch (FailoverException error)
@@ -180,7 +180,7 @@ internal sealed class LeaderElection : ILeaderElection, IElectionObserver
             }
 
             _watchers.Publish(snapshot);
-            Tell(LeadershipEvent.LeaderChanged(snapshot, among));
+            Notify(LeadershipEvent.LeaderChanged(snapshot, among));
         }
     }
 
@@ -204,12 +204,12 @@ internal sealed class LeaderElection : ILeaderElection, IElectionObserver
 
             leadership.ServicesEnded = Task.WhenAll(_runners.Select(runner => runner.Run(leadership)));
             Volatile.Write(ref _leadership, leadership);
-            Tell(LeadershipEvent.Elected(leadership));
+            Notify(LeadershipEvent.Elected(leadership));
             Interlocked.Exchange(ref _began, new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously)).TrySetResult();
             leadership.FollowLease(reason => EndFromOutside(leadership, reason));
             if (_isStopping)
             {
-                GiveBack(leadership);
+                ResignForShutdown(leadership);
             }
         }
     }
@@ -272,7 +272,7 @@ internal sealed class LeaderElection : ILeaderElection, IElectionObserver
             var ended = Task.CompletedTask;
             if (Held is { } leadership)
             {
-                GiveBack(leadership);
+                ResignForShutdown(leadership);
                 ended = leadership.Ended;
             }
 
@@ -295,7 +295,7 @@ internal sealed class LeaderElection : ILeaderElection, IElectionObserver
     /// for the handover.
     /// </summary>
     /// <returns>The state after the service ends: no leader, until the successor is promoted.</returns>
-    private async Task<ElectionSnapshot> LetGoAsync(HeldLeadership leadership, Task<ElectionSnapshot> handOver)
+    private async Task<ElectionSnapshot> HandOverOwnAsync(HeldLeadership leadership, Task<ElectionSnapshot> handOver)
     {
         if (await Task.WhenAny(handOver, leadership.StopRequested).ConfigureAwait(false) == handOver)
         {
@@ -357,14 +357,14 @@ internal sealed class LeaderElection : ILeaderElection, IElectionObserver
     {
         if (leadership?.End(reason) == true)
         {
-            Tell(LeadershipEvent.Revoked(leadership));
+            Notify(LeadershipEvent.Revoked(leadership));
         }
     }
 
-    private void GiveBack(HeldLeadership leadership) =>
+    private void ResignForShutdown(HeldLeadership leadership) =>
         _driver.Resign(Name, leadership.Term, VacancyCause.HandedOver, "the host is stopping");
 
-    private void Tell(LeadershipEvent leadershipEvent)
+    private void Notify(LeadershipEvent leadershipEvent)
     {
         foreach (var handler in _handlers)
         {

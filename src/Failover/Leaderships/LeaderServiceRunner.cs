@@ -23,7 +23,7 @@ internal sealed class LeaderServiceRunner(
     ILogger logger)
 {
     /// <summary>A service that returns sooner than this probably did not await its work.</summary>
-    private static readonly TimeSpan ShortestWork = TimeSpan.FromMilliseconds(100);
+    private static readonly TimeSpan MinRunTime = TimeSpan.FromMilliseconds(100);
 
     private static readonly AsyncLocal<HeldLeadership?> RunningIn = new();
 
@@ -43,24 +43,24 @@ internal sealed class LeaderServiceRunner(
     public Task Run(HeldLeadership leadership)
     {
         var done = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
-        var earlier = Idle;
+        var previous = Idle;
         Idle = Task.Run(async () =>
         {
-            if (await HasEndedAsync(earlier, leadership).ConfigureAwait(false))
+            if (await HasEndedAsync(previous, leadership).ConfigureAwait(false))
             {
                 await RunUntilDoneAsync(leadership).ConfigureAwait(false);
             }
 
             done.SetResult();
-            await earlier.ConfigureAwait(false);
+            await previous.ConfigureAwait(false);
         });
         return done.Task;
     }
 
     /// <summary>Waits for the previous run. Returns false if the leadership is asked to stop first.</summary>
-    private async Task<bool> HasEndedAsync(Task earlier, HeldLeadership leadership)
+    private async Task<bool> HasEndedAsync(Task previous, HeldLeadership leadership)
     {
-        if (earlier.IsCompleted)
+        if (previous.IsCompleted)
         {
             return true;
         }
@@ -68,20 +68,20 @@ internal sealed class LeaderServiceRunner(
         logger.ServiceWaitsForEarlierRun(leadership.Election, use.Job.Name, leadership.Term);
         try
         {
-            await Task.WhenAny(earlier, leadership.StopRequested).WaitAsync(options.StopTimeout, timeProvider).ConfigureAwait(false);
+            await Task.WhenAny(previous, leadership.StopRequested).WaitAsync(options.StopTimeout, timeProvider).ConfigureAwait(false);
         }
         catch (TimeoutException)
         {
             Resign(leadership, $"leader service {use.Job.Name} still runs since an earlier term");
-            await Task.WhenAny(earlier, leadership.StopRequested).ConfigureAwait(false);
+            await Task.WhenAny(previous, leadership.StopRequested).ConfigureAwait(false);
         }
 
-        return earlier.IsCompleted;
+        return previous.IsCompleted;
     }
 
     private async Task RunUntilDoneAsync(HeldLeadership leadership)
     {
-        var failuresInARow = 0;
+        var consecutiveFailures = 0;
         while (leadership.MayBegin)
         {
             var started = timeProvider.GetTimestamp();
@@ -90,8 +90,8 @@ internal sealed class LeaderServiceRunner(
                 return;
             }
 
-            failuresInARow = timeProvider.GetElapsedTime(started) > options.MaxRestartDelay ? 1 : failuresInARow + 1;
-            if (!await HandleFailureAsync(error, failuresInARow, leadership).ConfigureAwait(false))
+            consecutiveFailures = timeProvider.GetElapsedTime(started) > options.MaxRestartDelay ? 1 : consecutiveFailures + 1;
+            if (!await HandleFailureAsync(error, consecutiveFailures, leadership).ConfigureAwait(false))
             {
                 return;
             }
@@ -99,14 +99,14 @@ internal sealed class LeaderServiceRunner(
     }
 
     /// <summary>Applies the configured failure action. Returns true if the service should be restarted.</summary>
-    private async Task<bool> HandleFailureAsync(Exception error, int failuresInARow, HeldLeadership leadership)
+    private async Task<bool> HandleFailureAsync(Exception error, int consecutiveFailures, HeldLeadership leadership)
     {
         logger.ServiceFailed(LogText.Of(error), leadership.Election, use.Job.Name, leadership.Term, options.ServiceFailureAction);
         var failure = $"{use.Job.Name} failed: {error.GetType().Name}: {error.Message}";
         switch (options.ServiceFailureAction)
         {
             case ServiceFailureAction.Restart:
-                var delay = _restartDelay.After(failuresInARow);
+                var delay = _restartDelay.After(consecutiveFailures);
                 logger.ServiceRestarting(leadership.Election, use.Job.Name, delay.TotalSeconds);
                 await Task.Delay(delay, timeProvider, leadership.Token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
                 return true;
@@ -151,7 +151,7 @@ internal sealed class LeaderServiceRunner(
         if (error is null)
         {
             logger.ServiceEnded(leadership.Election, use.Job.Name, leadership.Term);
-            if (leadership.MayBegin && timeProvider.GetElapsedTime(started) < ShortestWork)
+            if (leadership.MayBegin && timeProvider.GetElapsedTime(started) < MinRunTime)
             {
                 logger.ServiceReturnedAtOnce(leadership.Election, use.Job.Name, leadership.Term);
             }

@@ -5,8 +5,8 @@ namespace Failover.Leaderships;
 /// <summary>An event to deliver to every leadership handler of an election.</summary>
 /// <param name="Election">The election name, for logging.</param>
 /// <param name="Method">The name of the handler method, for logging.</param>
-/// <param name="TellAsync">Invokes the handler.</param>
-internal sealed record LeadershipEvent(string Election, string Method, Func<ILeadershipHandler, CancellationToken, Task> TellAsync)
+/// <param name="InvokeAsync">Invokes the handler.</param>
+internal sealed record LeadershipEvent(string Election, string Method, Func<ILeadershipHandler, CancellationToken, Task> InvokeAsync)
 {
     public static LeadershipEvent Elected(Leadership leadership) =>
         new(leadership.Election, nameof(ILeadershipHandler.OnElectedAsync), (handler, cancellationToken) =>

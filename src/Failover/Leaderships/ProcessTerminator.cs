@@ -18,13 +18,13 @@ internal sealed partial class ProcessTerminator(ILoggerFactory loggers) : IProce
     private readonly ILogger _logger = loggers.CreateLogger(LogCategories.ProcessTerminator);
 
     /// <inheritdoc />
-    public void Terminate(string message, TimeSpan lastWords)
+    public void Terminate(string message, TimeSpan flushTimeout)
     {
         // Both writes may block, and a logger may only enqueue the message, so run them in the background and wait a fixed time.
         InBackground(() => _logger.Terminating(LogText.Of(message)));
         InBackground(() => Console.Error.WriteLine(message));
         using var never = new ManualResetEvent(initialState: false);
-        never.WaitOne(lastWords);
+        never.WaitOne(flushTimeout);
         try
         {
             End();
@@ -35,14 +35,14 @@ internal sealed partial class ProcessTerminator(ILoggerFactory loggers) : IProce
         }
     }
 
-    private static void InBackground(Action tell) =>
-        new Thread(() => Try(tell)) { IsBackground = true, Name = "Failover last words" }.Start();
+    private static void InBackground(Action write) =>
+        new Thread(() => Try(write)) { IsBackground = true, Name = "Failover termination log" }.Start();
 
-    private static void Try(Action tell)
+    private static void Try(Action write)
     {
         try
         {
-            tell();
+            write();
         }
 #pragma warning disable CA1031 // The process is about to terminate anyway.
         catch (Exception)

@@ -13,7 +13,7 @@ internal sealed class StuckServiceGuard(LeaseWatchdog watchdog, IProcessTerminat
         () => terminator.Terminate(
             $"Failover: leader service {service} of election '{leadership.Election}' did not stop when the leadership in " +
             $"term {leadership.Term} was lost. Terminating the process before another member can be promoted.",
-            leadership.LastWords),
+            leadership.FlushTimeout),
         outlivesHost: true);
 
     /// <summary>Reports a run that did not stop in time, and reports again when it ends.</summary>

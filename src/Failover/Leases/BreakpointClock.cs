@@ -10,16 +10,16 @@ namespace Failover.Leases;
 internal sealed class BreakpointClock : TimeProvider
 {
     /// <summary>How often the clock is sampled while a debugger is attached. A much longer gap indicates a breakpoint.</summary>
-    private static readonly TimeSpan LookInterval = TimeSpan.FromMilliseconds(100);
+    private static readonly TimeSpan SampleInterval = TimeSpan.FromMilliseconds(100);
     private static readonly TimeSpan MaxGap = TimeSpan.FromMilliseconds(300);
 
     private readonly Lock _gate = new();
     private readonly TimeProvider _clock;
     private readonly Func<bool> _isDebugged;
-    private readonly long _longestGap;
-    private ITimer? _look;
-    private long _lookedAt;
-    private long _stoodStill;
+    private readonly long _maxGap;
+    private ITimer? _timer;
+    private long _sampledAt;
+    private long _pausedTicks;
 
     /// <param name="clock">The underlying clock, which keeps running at a breakpoint.</param>
     /// <param name="isDebugged">Whether a debugger is attached now.</param>
@@ -27,7 +27,7 @@ internal sealed class BreakpointClock : TimeProvider
     {
         _clock = clock;
         _isDebugged = isDebugged;
-        _longestGap = clock.ToTimestampTicks(MaxGap);
+        _maxGap = clock.ToTimestampTicks(MaxGap);
     }
 
     /// <summary>Shared by all members in this process, because they measure each other's leases.</summary>
@@ -37,39 +37,39 @@ internal sealed class BreakpointClock : TimeProvider
     public override long TimestampFrequency => _clock.TimestampFrequency;
 
     /// <inheritdoc />
-    public override long GetTimestamp() => _isDebugged() ? Look() : _clock.GetTimestamp() - Volatile.Read(ref _stoodStill);
+    public override long GetTimestamp() => _isDebugged() ? Sample() : _clock.GetTimestamp() - Volatile.Read(ref _pausedTicks);
 
-    private long Look()
+    private long Sample()
     {
         lock (_gate)
         {
             var now = _clock.GetTimestamp();
-            if (_look is null)
+            if (_timer is null)
             {
-                _look = _clock.CreateTimer(_ => LookAgain(), null, LookInterval, LookInterval);
+                _timer = _clock.CreateTimer(_ => OnTimer(), null, SampleInterval, SampleInterval);
             }
-            else if (now - _lookedAt > _longestGap)
+            else if (now - _sampledAt > _maxGap)
             {
-                _stoodStill += now - _lookedAt;
+                _pausedTicks += now - _sampledAt;
             }
 
-            _lookedAt = now;
-            return now - _stoodStill;
+            _sampledAt = now;
+            return now - _pausedTicks;
         }
     }
 
-    private void LookAgain()
+    private void OnTimer()
     {
         if (_isDebugged())
         {
-            Look();
+            Sample();
             return;
         }
 
         lock (_gate)
         {
-            _look?.Dispose();
-            _look = null;
+            _timer?.Dispose();
+            _timer = null;
         }
     }
 }

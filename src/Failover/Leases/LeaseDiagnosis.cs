@@ -41,7 +41,7 @@ internal sealed class LeaseDiagnosis(Timing timing, TimeProvider time, LeaseWatc
             ProbeWhenLate(lease);
         }
 
-        var sentAt = lease.LapsesAt - time.ToTimestampTicks(timing.Lease - timing.SafetyMargin);
+        var sentAt = lease.ExpiresAt - time.ToTimestampTicks(timing.Lease - timing.SafetyMargin);
         while (_samples.Count > 1 && _samples.Peek().At < sentAt)
         {
             _samples.Dequeue();
@@ -51,7 +51,7 @@ internal sealed class LeaseDiagnosis(Timing timing, TimeProvider time, LeaseWatc
     /// <summary>Call when the lease has ended, for any reason.</summary>
     public void OnEnded()
     {
-        if (_lease is { } lease && time.GetTimestamp() >= lease.LapsesAt)
+        if (_lease is { } lease && time.GetTimestamp() >= lease.ExpiresAt)
         {
             var delays = Measure().Since(_samples.Peek().Delays) with { ThreadPool = _probe?.Delay ?? TimeSpan.Zero };
             delays.Report(logger, threshold: timing.Lease / 4);
@@ -64,7 +64,7 @@ internal sealed class LeaseDiagnosis(Timing timing, TimeProvider time, LeaseWatc
     private void ProbeWhenLate(SessionLease lease)
     {
         _probe = null;
-        watchdog.Watch(() => lease.IsEndTold ? null : lease.LateAt(timing), () => _probe = new ThreadPoolProbe(time));
+        watchdog.Watch(() => lease.IsEndNotified ? null : lease.LateAt(timing), () => _probe = new ThreadPoolProbe(time));
     }
 
     private LocalDelays Measure() =>

@@ -15,7 +15,7 @@ namespace Failover.Leases;
 internal sealed class LeaseWatchdog : IDisposable
 {
     private static readonly TimeSpan MaxWait = TimeSpan.FromMilliseconds(200);
-    private static readonly TimeSpan ShortestWait = TimeSpan.FromMilliseconds(1);
+    private static readonly TimeSpan MinWait = TimeSpan.FromMilliseconds(1);
     private static readonly TimeSpan WaitWhileCancelling = TimeSpan.FromMilliseconds(5);
 
     private readonly Lock _gate = new();
@@ -56,17 +56,17 @@ internal sealed class LeaseWatchdog : IDisposable
 
     /// <summary>Ends the lease when it expires.</summary>
     /// <param name="lease">The lease to watch until it ends. It may be extended in the meantime.</param>
-    /// <param name="onLapsed">
+    /// <param name="onExpired">
     /// Called on the watchdog thread if the lease expires, but not if it is ended explicitly. Must not block.
     /// </param>
-    public void Watch(SessionLease lease, Action onLapsed) =>
+    public void Watch(SessionLease lease, Action onExpired) =>
         Watch(
-            () => lease.IsEndTold ? null : lease.IsRunning ? lease.LapsesAt : long.MinValue,
+            () => lease.IsEndNotified ? null : lease.IsValid ? lease.ExpiresAt : long.MinValue,
             () =>
             {
-                if (lease.TellEnd("the session lease expired"))
+                if (lease.NotifyEnded("the session lease expired"))
                 {
-                    onLapsed();
+                    onExpired();
                 }
             });
 
@@ -100,16 +100,16 @@ internal sealed class LeaseWatchdog : IDisposable
         }
 
         // The event is left to the GC, because a late Watch or Cancel may still set it.
-        bool goesOn;
+        bool keepsRunning;
         lock (_gate)
         {
             _deadlines.RemoveAll(deadline => !deadline.OutlivesHost);
-            goesOn = _deadlines.Count > 0;
+            keepsRunning = _deadlines.Count > 0;
             _disposed = true;
         }
 
         _wake.Set();
-        if (!goesOn && Thread.CurrentThread != _thread)
+        if (!keepsRunning && Thread.CurrentThread != _thread)
         {
             _thread.Join();
         }
@@ -127,7 +127,7 @@ internal sealed class LeaseWatchdog : IDisposable
             }
 
             due.Clear();
-            _canceller.Prod();
+            _canceller.EnsureProgress();
             _wake.WaitOne(_canceller.IsBusy ? WaitWhileCancelling : wait);
         }
     }
@@ -166,11 +166,11 @@ internal sealed class LeaseWatchdog : IDisposable
                 }
 
                 var remaining = _timeProvider.GetElapsedTime(now, timestamp);
-                wait = remaining >= wait ? wait : remaining > ShortestWait ? remaining : ShortestWait;
+                wait = remaining >= wait ? wait : remaining > MinWait ? remaining : MinWait;
                 return false;
             });
 
-            wait = due.Count == 0 ? wait : ShortestWait;
+            wait = due.Count == 0 ? wait : MinWait;
             _totalDelay = TotalDelay;
             _wakeAt = wait == Timeout.InfiniteTimeSpan ? null : now + _timeProvider.ToTimestampTicks(wait);
             return wait;

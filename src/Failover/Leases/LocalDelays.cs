@@ -10,8 +10,8 @@ namespace Failover.Leases;
 /// <param name="ThreadPool">A work item waited for the thread pool, for any reason.</param>
 internal readonly record struct LocalDelays(TimeSpan Gc, TimeSpan Throttled, TimeSpan Paused, TimeSpan ThreadPool)
 {
-    public LocalDelays Since(LocalDelays earlier) =>
-        new(Gc - earlier.Gc, Throttled - earlier.Throttled, Paused - earlier.Paused, ThreadPool - earlier.ThreadPool);
+    public LocalDelays Since(LocalDelays previous) =>
+        new(Gc - previous.Gc, Throttled - previous.Throttled, Paused - previous.Paused, ThreadPool - previous.ThreadPool);
 
     /// <summary>Logs the cause of the longest delay, unless that is shorter than the threshold.</summary>
     public void Report(ILogger logger, TimeSpan threshold)

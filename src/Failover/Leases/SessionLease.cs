@@ -40,7 +40,7 @@ internal sealed class SessionLease
     /// <summary>
     /// The timestamp at which this process stops acting unless the lease is extended. Keeps its value after the lease ends.
     /// </summary>
-    public long LapsesAt
+    public long ExpiresAt
     {
         get
         {
@@ -50,25 +50,25 @@ internal sealed class SessionLease
     }
 
     /// <summary>Whether subscribers have been notified that the lease ended.</summary>
-    public bool IsEndTold => Volatile.Read(ref _endHandlers) is null;
+    public bool IsEndNotified => Volatile.Read(ref _endHandlers) is null;
 
     /// <summary>Whether this process may act at this instant. Reads the clock at each call.</summary>
-    public bool IsRunning => ReadRunning() >= 0;
+    public bool IsValid => ReadValid() >= 0;
 
-    /// <summary>How much longer <see cref="IsRunning"/> stays true without another extension; zero after the end.</summary>
+    /// <summary>How much longer <see cref="IsValid"/> stays true without another extension; zero after the end.</summary>
     public TimeSpan Remaining
     {
         get
         {
-            var lapsesAt = ReadRunning();
-            var remaining = TimeProvider.GetElapsedTime(TimeProvider.GetTimestamp(), lapsesAt);
-            return lapsesAt < 0 || remaining < TimeSpan.Zero ? TimeSpan.Zero : remaining;
+            var expiresAt = ReadValid();
+            var remaining = TimeProvider.GetElapsedTime(TimeProvider.GetTimestamp(), expiresAt);
+            return expiresAt < 0 || remaining < TimeSpan.Zero ? TimeSpan.Zero : remaining;
         }
     }
 
     /// <summary>Returns the timestamp at which the next renewal counts as late, unless the lease is extended first.</summary>
     public long LateAt(Timing timing) =>
-        LapsesAt + _margin - TimeProvider.ToTimestampTicks(timing.Lease - timing.RenewalInterval - timing.MaxConfirmationTime);
+        ExpiresAt + _margin - TimeProvider.ToTimestampTicks(timing.Lease - timing.RenewalInterval - timing.MaxConfirmationTime);
 
     /// <summary>Extends the lease after a confirmed renewal. Never shortens it.</summary>
     /// <param name="untilTimestamp">
@@ -80,7 +80,7 @@ internal sealed class SessionLease
         var extended = untilTimestamp - _margin;
         while (true)
         {
-            var current = ReadRunning();
+            var current = ReadValid();
             if (current < 0)
             {
                 return false;
@@ -103,7 +103,7 @@ internal sealed class SessionLease
             Interlocked.CompareExchange(ref _state, ~state, state);
         }
 
-        TellEnd(reason);
+        NotifyEnded(reason);
     }
 
     /// <summary>
@@ -124,7 +124,7 @@ internal sealed class SessionLease
     }
 
     /// <summary>Removes a callback registered with <see cref="OnEnded"/>.</summary>
-    public void Forget(Action<string> callback)
+    public void Unsubscribe(Action<string> callback)
     {
         lock (_gate)
         {
@@ -134,7 +134,7 @@ internal sealed class SessionLease
 
     /// <summary>Notifies subscribers that the lease has ended.</summary>
     /// <returns>False if they were already notified.</returns>
-    public bool TellEnd(string reason)
+    public bool NotifyEnded(string reason)
     {
         HashSet<Action<string>>? handlers;
         lock (_gate)
@@ -152,7 +152,7 @@ internal sealed class SessionLease
     }
 
     /// <summary>Returns the expiry timestamp of a valid lease, or a negative number. Latches any expiry that it observes.</summary>
-    private long ReadRunning()
+    private long ReadValid()
     {
         while (true)
         {

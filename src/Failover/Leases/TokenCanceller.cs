@@ -14,10 +14,10 @@ internal sealed class TokenCanceller(ILogger logger)
     private readonly ConcurrentQueue<CancellationTokenSource> _pending = new();
     private int _workers;
     private long _started;
-    private long _startedAtLastProd;
-    private bool _wasBusyAtLastProd;
+    private long _startedAtLastCheck;
+    private bool _wasBusyAtLastCheck;
 
-    /// <summary>Whether tokens are queued, in which case <see cref="Prod"/> must be called again soon.</summary>
+    /// <summary>Whether tokens are queued, in which case <see cref="EnsureProgress"/> must be called again soon.</summary>
     public bool IsBusy => !_pending.IsEmpty;
 
     /// <summary>Queues a token for cancellation and returns immediately.</summary>
@@ -31,18 +31,18 @@ internal sealed class TokenCanceller(ILogger logger)
     }
 
     /// <summary>Adds a worker thread if the queue has made no progress since the last call, which indicates a blocking callback.</summary>
-    public void Prod()
+    public void EnsureProgress()
     {
         var started = Interlocked.Read(ref _started);
         var isBusy = IsBusy;
-        if (isBusy && _wasBusyAtLastProd && started == _startedAtLastProd)
+        if (isBusy && _wasBusyAtLastCheck && started == _startedAtLastCheck)
         {
             Interlocked.Increment(ref _workers);
             StartWorker();
         }
 
-        _startedAtLastProd = started;
-        _wasBusyAtLastProd = isBusy;
+        _startedAtLastCheck = started;
+        _wasBusyAtLastCheck = isBusy;
     }
 
     private void StartWorker() => new Thread(Work) { IsBackground = true, Name = "Failover token cancellation" }.Start();

@@ -172,6 +172,6 @@ public sealed class OneLeaderTests
 
         public long? At => Volatile.Read(ref _at) is not 0 and var at ? at : null;
 
-        public void Terminate(string message, TimeSpan lastWords) => Interlocked.CompareExchange(ref _at, Stopwatch.GetTimestamp(), 0);
+        public void Terminate(string message, TimeSpan flushTimeout) => Interlocked.CompareExchange(ref _at, Stopwatch.GetTimestamp(), 0);
     }
 }

@@ -61,7 +61,7 @@ internal sealed class MemberInstance(string name, int number, Journal journal, S
         _ = WatchAsync(_feed);
     }
 
-    public void Terminate(string message, TimeSpan lastWords) => _termination = message;
+    public void Terminate(string message, TimeSpan flushTimeout) => _termination = message;
 
     public override string ToString() => $"{name}#{number}";
 

@@ -35,7 +35,7 @@ public sealed class ClusterEventReporterTests
         var member = new MemberSettings { Member = "n1", Process = Guid.NewGuid(), Timing = Timing.Default };
         var reporter = new ClusterEventReporter(member, ["n1", "n2"], metrics, logs);
 
-        reporter.Report(ClusterState.Initial, [Changed(what)], isNews: true, isCoordinator: true);
+        reporter.Report(ClusterState.Initial, [Changed(what)], isNew: true, isCoordinator: true);
 
         var (level, message) = await logs.NextAsync(id);
         Assert.Equal(expected, level);
@@ -96,7 +96,7 @@ public sealed class ClusterEventReporterTests
             .. Enumerable.Range(0, count).Select(n => new ClusterEvent.Vacated($"e{n}", 1, leader, VacancyCause.CrashConfirmed, default, null)),
         ];
 
-        reporter.Report(ClusterState.Initial, events, isNews: true, isCoordinator: true);
+        reporter.Report(ClusterState.Initial, events, isNew: true, isCoordinator: true);
 
         if (count > 20)
         {

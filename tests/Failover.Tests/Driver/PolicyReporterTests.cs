@@ -39,7 +39,7 @@ public sealed class PolicyReporterTests
         }
 
         Assert.StartsWith("In 30 more elections", (await logs.NextAsync(ManyPoliciesDiffer)).Message, StringComparison.Ordinal);
-        reporter.CompareEnrolled(state);
+        reporter.CompareRegistered(state);
         Assert.Empty(logs.TakeIds());
 
         // What an operator does afterwards is news again.
@@ -76,7 +76,7 @@ public sealed class PolicyReporterTests
         for (var number = 0; number < elections; number++)
         {
             state = state with { Elections = state.Elections.With(new ElectionState { Name = $"e{number}", Candidates = candidates }) };
-            reporter.CompareEnrolled(state);
+            reporter.CompareRegistered(state);
         }
 
         return state;

@@ -16,19 +16,19 @@ public sealed class BreakpointClockTests
         var clock = new BreakpointClock(_time, () => _isDebugged);
         var lease = new SessionLease(clock, clock.GetTimestamp() + clock.ToTimestampTicks(Lease), TimeSpan.Zero);
         _isDebugged = true;
-        Assert.True(lease.IsRunning);
+        Assert.True(lease.IsValid);
 
         _time.Pass(TimeSpan.FromMinutes(5));
 
-        Assert.True(lease.IsRunning);
+        Assert.True(lease.IsValid);
         Assert.Equal(Lease, lease.Remaining);
         for (var looks = 0; looks < 20; looks++)
         {
-            Assert.True(lease.IsRunning);
+            Assert.True(lease.IsValid);
             _time.PassAndLook(TimeSpan.FromMilliseconds(100));
         }
 
-        Assert.False(lease.IsRunning);
+        Assert.False(lease.IsValid);
     }
 
     [Fact]
@@ -39,7 +39,7 @@ public sealed class BreakpointClockTests
 
         _time.Pass(Lease);
 
-        Assert.False(lease.IsRunning);
+        Assert.False(lease.IsValid);
     }
 
     [Fact]

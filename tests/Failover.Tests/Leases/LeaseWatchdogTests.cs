@@ -52,8 +52,8 @@ public sealed class LeaseWatchdogTests
 
         await looked.WaitAsync(TestContext.Current.CancellationToken).Soon();
         await looked.WaitAsync(TestContext.Current.CancellationToken).Soon();
-        Assert.False(lease.IsEndTold);
-        Assert.True(lease.IsRunning);
+        Assert.False(lease.IsEndNotified);
+        Assert.True(lease.IsValid);
     }
 
     [Fact]
@@ -83,7 +83,7 @@ public sealed class LeaseWatchdogTests
         _time.Advance(TimeSpan.FromSeconds(5));
 
         await later.Task.Soon();
-        Assert.True(lease.IsEndTold);
+        Assert.True(lease.IsEndNotified);
     }
 
     [Fact]

@@ -18,10 +18,10 @@ public sealed class SessionLeaseTests
         Assert.Equal(Duration - Margin, lease.Remaining);
 
         _time.Advance(Duration - Margin - TimeSpan.FromTicks(1));
-        Assert.True(lease.IsRunning);
+        Assert.True(lease.IsValid);
 
         _time.Advance(TimeSpan.FromTicks(1));
-        Assert.False(lease.IsRunning);
+        Assert.False(lease.IsValid);
         Assert.Equal(TimeSpan.Zero, lease.Remaining);
     }
 
@@ -51,19 +51,19 @@ public sealed class SessionLeaseTests
         _time.Advance(Duration - Margin);
 
         Assert.False(lease.TryExtend(_time.GetTimestampIn(Duration)));
-        Assert.False(lease.IsRunning);
+        Assert.False(lease.IsValid);
     }
 
     [Fact]
     public void Who_sees_the_lapse_first_makes_it_final_for_all()
     {
         var lease = Grant();
-        var lapsesAt = lease.LapsesAt;
+        var expiresAt = lease.ExpiresAt;
         _time.Advance(Duration);
 
-        Assert.False(lease.IsRunning);
-        Assert.False(lease.TryExtend(lapsesAt + 1_000_000_000));
-        Assert.Equal(lapsesAt, lease.LapsesAt);
+        Assert.False(lease.IsValid);
+        Assert.False(lease.TryExtend(expiresAt + 1_000_000_000));
+        Assert.Equal(expiresAt, lease.ExpiresAt);
     }
 
     [Fact]
@@ -76,7 +76,7 @@ public sealed class SessionLeaseTests
         lease.End("session closed");
         lease.End("again");
 
-        Assert.False(lease.IsRunning);
+        Assert.False(lease.IsValid);
         Assert.False(lease.TryExtend(_time.GetTimestampIn(Duration)));
         Assert.Equal(["session closed"], told);
     }
@@ -88,7 +88,7 @@ public sealed class SessionLeaseTests
         var told = new List<string>();
         Action<string> forgotten = _ => Assert.Fail("was forgotten");
         lease.OnEnded(forgotten);
-        lease.Forget(forgotten);
+        lease.Unsubscribe(forgotten);
         lease.End("session closed");
 
         lease.OnEnded(told.Add);
@@ -119,9 +119,9 @@ public sealed class SessionLeaseTests
             start.SignalAndWait(TestContext.Current.CancellationToken);
             lease.End("round over");
 
-            Assert.False(lease.IsRunning);
+            Assert.False(lease.IsValid);
             await Task.WhenAll(extenders).Soon();
-            Assert.False(lease.IsRunning);
+            Assert.False(lease.IsValid);
         }
     }
 

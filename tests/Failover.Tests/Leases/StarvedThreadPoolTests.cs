@@ -39,7 +39,7 @@ public sealed class StarvedThreadPoolTests
             Assert.True(cancelled.Wait(Waiting.Limit, TestContext.Current.CancellationToken));
             var now = clock.GetTimestamp();
 
-            Assert.True(now >= lease.LapsesAt, "it was cancelled too early");
+            Assert.True(now >= lease.ExpiresAt, "it was cancelled too early");
             Assert.True(now < until, $"it was cancelled {clock.GetElapsedTime(until, now).TotalMilliseconds} ms after the lease's end");
             Assert.False(leadership.IsHeld);
             Assert.False(Volatile.Read(ref canaryRan), "the thread pool was not starved");

@@ -11,7 +11,7 @@ internal sealed class RecordingTerminator(TimeProvider timeProvider) : IProcessT
 
     public long TerminatedAt { get; private set; }
 
-    public void Terminate(string message, TimeSpan lastWords)
+    public void Terminate(string message, TimeSpan flushTimeout)
     {
         TerminatedAt = timeProvider.GetTimestamp();
         _terminated.TrySetResult(message);

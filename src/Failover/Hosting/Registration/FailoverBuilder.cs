@@ -41,10 +41,10 @@ internal sealed class FailoverBuilder(IServiceCollection services, FailoverRegis
         PartitionSet set, Action<ElectionOptions>? configure)
         where TService : LeaderService
     {
-        if (Registrations.PartitionSets.TryGetValue(set.Name, out var earlier) && earlier.Count != set.Count)
+        if (Registrations.PartitionSets.TryGetValue(set.Name, out var previous) && previous.Count != set.Count)
         {
             throw new ArgumentException(
-                $"The partition set '{set.Name}' is already registered with {earlier.Count} partitions. Use that count, or another name.");
+                $"The partition set '{set.Name}' is already registered with {previous.Count} partitions. Use that count, or another name.");
         }
 
         var use = new ElectionUse(nameof(AddPartitionedLeaderService), typeof(TService), set.Name) { IsPartitioned = true };

@@ -24,8 +24,8 @@ internal static class FailoverServices
     public static FailoverBuilder GetOrAdd(IServiceCollection services)
     {
         ArgumentNullException.ThrowIfNull(services);
-        var earlier = services.FirstOrDefault(service => service.ServiceType == typeof(FailoverBuilder));
-        if (earlier?.ImplementationInstance is FailoverBuilder existing)
+        var previous = services.FirstOrDefault(service => service.ServiceType == typeof(FailoverBuilder));
+        if (previous?.ImplementationInstance is FailoverBuilder existing)
         {
             return existing;
         }

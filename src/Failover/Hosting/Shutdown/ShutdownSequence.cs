@@ -17,8 +17,8 @@ internal sealed class ShutdownSequence(
     {
         if (PlatformStopTimeout.FindShort(budget.Host, Environment.GetEnvironmentVariable) is { } platform)
         {
-            var most = budget.Host == Timeout.InfiniteTimeSpan ? "unlimited time" : ConfigurationProblems.Show(budget.Host);
-            logger.PlatformMayBeShort(most, platform.Platform, platform.Default.TotalSeconds, platform.Setting);
+            var max = budget.Host == Timeout.InfiniteTimeSpan ? "unlimited time" : ConfigurationProblems.Show(budget.Host);
+            logger.PlatformMayBeShort(max, platform.Platform, platform.Default.TotalSeconds, platform.Setting);
         }
     }
 
@@ -31,15 +31,15 @@ internal sealed class ShutdownSequence(
     public async Task RunAsync(Func<bool, CancellationToken, Task> stopDriverAsync, CancellationToken cancellationToken)
     {
         using var share = new CancellationTokenSource(budget.Total, timeProvider);
-        using var patience = CancellationTokenSource.CreateLinkedTokenSource(share.Token, cancellationToken);
-        var isReleased = await ReleaseAsync(patience.Token).ConfigureAwait(false);
+        using var timeout = CancellationTokenSource.CreateLinkedTokenSource(share.Token, cancellationToken);
+        var isReleased = await ReleaseAsync(timeout.Token).ConfigureAwait(false);
         try
         {
-            await stopDriverAsync(isReleased, patience.Token).ConfigureAwait(false);
+            await stopDriverAsync(isReleased, timeout.Token).ConfigureAwait(false);
         }
         finally
         {
-            await elections.CompleteAsync(patience.Token).ConfigureAwait(false);
+            await elections.CompleteAsync(timeout.Token).ConfigureAwait(false);
         }
     }
 

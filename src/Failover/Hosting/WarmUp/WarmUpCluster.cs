@@ -75,16 +75,16 @@ internal sealed class WarmUpCluster : IAsyncDisposable
     private Task CrashAsync(IPEndPoint address)
     {
         _network.Refuse(address);
-        return MemberAt(address).AbortAsync(whenNothingActs: () => { });
+        return MemberAt(address).AbortAsync(onStopped: () => { });
     }
 
     private async Task StartAsync(IPEndPoint address, CancellationToken cancellationToken)
     {
         var services = new ServiceCollection();
         services.AddSingleton<IClusterNetwork>(_network);
-        services.AddSingleton<IMeterFactory, NobodysMeters>();
-        services.AddSingleton<IProcessTerminator, NobodysEnd>();
-        services.AddLogging(logging => logging.AddProvider(new NobodysLog()));
+        services.AddSingleton<IMeterFactory, IsolatedMeterFactory>();
+        services.AddSingleton<IProcessTerminator, NullTerminator>();
+        services.AddLogging(logging => logging.AddProvider(new DiscardingLogger()));
         services.AddScoped(_ => new Leader(() => _leaders.Writer.TryWrite(address)));
         var failover = services.AddFailover(options =>
         {
@@ -116,11 +116,11 @@ internal sealed class WarmUpCluster : IAsyncDisposable
 
     private FailoverHostedService MemberAt(IPEndPoint address) => _members[address].GetRequiredService<FailoverHostedService>();
 
-    private sealed class Leader(Action begun) : LeaderService
+    private sealed class Leader(Action onStarted) : LeaderService
     {
         protected internal override async Task ExecuteAsync(Leadership leadership, CancellationToken lost)
         {
-            begun();
+            onStarted();
             await Task.Delay(Timeout.InfiniteTimeSpan, TimeProvider.System, lost).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
             await Task.Delay(UntilAwaited, TimeProvider.System, CancellationToken.None).ConfigureAwait(false);
             lost.ThrowIfCancellationRequested();
@@ -134,7 +134,7 @@ internal sealed class WarmUpCluster : IAsyncDisposable
     }
 
     /// <summary>Keeps these metrics away from listeners of the <c>Failover</c> meter.</summary>
-    private sealed class NobodysMeters : IMeterFactory
+    private sealed class IsolatedMeterFactory : IMeterFactory
     {
         public Meter Create(MeterOptions options) => new($"{options.Name}.WarmUp");
 
@@ -144,15 +144,15 @@ internal sealed class WarmUpCluster : IAsyncDisposable
     }
 
     /// <summary>A warm-up failure must never terminate the process.</summary>
-    private sealed class NobodysEnd : IProcessTerminator
+    private sealed class NullTerminator : IProcessTerminator
     {
-        public void Terminate(string message, TimeSpan lastWords)
+        public void Terminate(string message, TimeSpan flushTimeout)
         {
         }
     }
 
     /// <summary>Formats messages, so that the formatting code is also compiled, and discards them.</summary>
-    private sealed class NobodysLog : ILoggerProvider, ILogger
+    private sealed class DiscardingLogger : ILoggerProvider, ILogger
     {
         public ILogger CreateLogger(string categoryName) => this;
 

@@ -25,7 +25,7 @@ internal sealed class WarmUpService(
     /// <summary>
     /// The polling interval while waiting for a session and an idle log. By then the cluster has started, and the CPU is less busy.
     /// </summary>
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan PollInterval = TimeSpan.FromSeconds(1);
 
     /// <summary>The warm-up normally takes a second or two. If it takes this long, the CPU is needed for other work.</summary>
     private static readonly TimeSpan Limit = TimeSpan.FromSeconds(30);
@@ -51,7 +51,7 @@ internal sealed class WarmUpService(
             do
             {
                 index = feed.State.Index;
-                await Task.Delay(Patience, TimeProvider.System, stoppingToken).ConfigureAwait(false);
+                await Task.Delay(PollInterval, TimeProvider.System, stoppingToken).ConfigureAwait(false);
                 session = lease.Value;
             }
             while (session is null || feed.State.Index != index);

@@ -13,7 +13,7 @@ namespace Failover.Transport;
 internal sealed class ApplicationReporter(
     ClusterPortOptions options, PeerRegistry peers, Func<IEnumerable<IEnumerable<string>>> candidates, ILogger logger)
 {
-    private readonly HashSet<(string Member, string Application)> _told = [];
+    private readonly HashSet<(string Member, string Application)> _reported = [];
 
     /// <summary>Logs one warning per member and application. Must not be called concurrently.</summary>
     public void Check()
@@ -28,10 +28,10 @@ internal sealed class ApplicationReporter(
             var application = peers.Find(member).Application;
             if (application.Length > 0
                 && application != options.Application
-                && !_told.Contains((member, application))
+                && !_reported.Contains((member, application))
                 && HaveNothingInCommon(member))
             {
-                _told.Add((member, application));
+                _reported.Add((member, application));
                 logger.OtherApplication(member, application, options.Application);
             }
         }
@@ -41,9 +41,9 @@ internal sealed class ApplicationReporter(
     private bool HaveNothingInCommon(string member)
     {
         var (own, others) = (false, false);
-        foreach (var enrolled in candidates())
+        foreach (var members in candidates())
         {
-            var (isOwn, isOthers) = (enrolled.Contains(options.Self), enrolled.Contains(member));
+            var (isOwn, isOthers) = (members.Contains(options.Self), members.Contains(member));
             if (isOwn && isOthers)
             {
                 return false;

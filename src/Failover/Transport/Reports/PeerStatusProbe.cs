@@ -11,21 +11,21 @@ namespace Failover.Transport;
 internal sealed class PeerStatusProbe(ClusterPortOptions options, PortDialler dialler, PeerRegistry peers, TimeProvider timeProvider)
 {
     /// <summary>Probes all members concurrently, each with the handshake timeout.</summary>
-    public async Task<IReadOnlyList<PeerFinding>> AskAllAsync(CancellationToken cancellationToken)
+    public async Task<IReadOnlyList<PeerFinding>> ProbeAllAsync(CancellationToken cancellationToken)
     {
         var voters = options.Voters.Value;
         var others = voters.Members.Keys.Where(member => member != options.Self);
-        return await Task.WhenAll(others.Select(member => AskAsync(member, voters, cancellationToken))).ConfigureAwait(false);
+        return await Task.WhenAll(others.Select(member => ProbeAsync(member, voters, cancellationToken))).ConfigureAwait(false);
     }
 
-    private async Task<PeerFinding> AskAsync(string member, VoterConfiguration voters, CancellationToken cancellationToken)
+    private async Task<PeerFinding> ProbeAsync(string member, VoterConfiguration voters, CancellationToken cancellationToken)
     {
         var started = timeProvider.GetTimestamp();
         var problem = await FindProblemAsync(member, voters.Members[member], cancellationToken).ConfigureAwait(false);
-        var answer = problem ?? string.Create(
+        var result = problem ?? string.Create(
             CultureInfo.InvariantCulture, $"responded in {timeProvider.GetElapsedTime(started).TotalMilliseconds:0} ms");
         return new PeerFinding(
-            member, problem is null, $"{member} at {voters.AddressOf(member)} ({answer}{DescribeDifferences(member, voters)})");
+            member, problem is null, $"{member} at {voters.AddressOf(member)} ({result}{DescribeDifferences(member, voters)})");
     }
 
     /// <summary>Returns why the member is unavailable to this one, or null if it is available.</summary>
@@ -62,22 +62,22 @@ internal sealed class PeerStatusProbe(ClusterPortOptions options, PortDialler di
     /// <summary>Describes where the two members' configured addresses disagree, which means that one configuration is wrong.</summary>
     private string DescribeDifferences(string member, VoterConfiguration voters)
     {
-        var said = peers.Find(member);
+        var reported = peers.Find(member);
         var text = "";
-        if (Differ(said.OwnAddress, voters.AddressOf(member)))
+        if (Differ(reported.OwnAddress, voters.AddressOf(member)))
         {
-            text += $"; it has its own address configured as {said.OwnAddress}";
+            text += $"; it has its own address configured as {reported.OwnAddress}";
         }
 
-        if (Differ(said.PeerAddress, voters.AddressOf(options.Self)))
+        if (Differ(reported.PeerAddress, voters.AddressOf(options.Self)))
         {
-            text += $"; it expects this member at {said.PeerAddress}, but this member is configured as {voters.AddressOf(options.Self)}";
+            text += $"; it expects this member at {reported.PeerAddress}, but this member is configured as {voters.AddressOf(options.Self)}";
         }
 
         return text;
     }
 
-    private static bool Differ(string said, string known) => said.Length > 0 && !said.Equals(known, StringComparison.OrdinalIgnoreCase);
+    private static bool Differ(string reported, string known) => reported.Length > 0 && !reported.Equals(known, StringComparison.OrdinalIgnoreCase);
 
     private static string Describe(SocketException error) => error.SocketErrorCode switch
     {
