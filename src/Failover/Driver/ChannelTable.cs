@@ -16,10 +16,7 @@ internal sealed class ChannelTable(Inbox inbox)
     private readonly Dictionary<int, IFrameChannel> _channels = [];
     private int _last;
 
-    /// <summary>Adds a channel, and calls back on the loop thread for each message and when it closes.</summary>
-    /// <param name="channel">The channel, which this table owns from now on.</param>
-    /// <param name="received">Called for each message.</param>
-    /// <param name="closed">Called when the channel closes.</param>
+    /// <summary>Takes ownership of a channel, and calls back on the loop thread for each message and when it closes.</summary>
     public int Add(IFrameChannel channel, Action<int, SessionMessage, TimeSpan> received, Action<int, string, string, TimeSpan> closed)
     {
         var number = ++_last;

@@ -11,11 +11,7 @@ internal sealed class ClusterEventReporter(MemberSettings member, IReadOnlyColle
 {
     private readonly PolicyReporter _policies = new(member, members, logger);
 
-    /// <summary>Reports an applied entry.</summary>
-    /// <param name="state">The state after it.</param>
-    /// <param name="events">What it changed.</param>
-    /// <param name="isNew">Whether it happened while this process was a member, and so counts in its metrics.</param>
-    /// <param name="isCoordinator">Whether this member is the coordinator.</param>
+    /// <summary>Reports an applied entry. Only a new one counts in the metrics; a replayed one does not.</summary>
     public void Report(ClusterState state, IReadOnlyList<ClusterEvent> events, bool isNew, bool isCoordinator)
     {
         _policies.CompareRegistered(state);

@@ -37,9 +37,9 @@ internal sealed class ElectionNotifier(MemberSettings member, MemberSession sess
         return _isCaughtUp;
     }
 
-    /// <summary>Publishes the changes of an applied entry, or the current state when this process gets its first session.</summary>
-    /// <param name="before">The state before it.</param>
-    /// <param name="events">What changed; null if a snapshot replaced the state.</param>
+    /// <summary>
+    /// Publishes the changes of an entry, or of a snapshot (no events), or the current state when this process gets its first session.
+    /// </summary>
     public void PublishChanges(ClusterState before, IReadOnlyList<ClusterEvent>? events)
     {
         if (before.Origin is not null && before.Origin != feed.State.Origin)

@@ -50,8 +50,7 @@ internal sealed class HostStart
         }
     }
 
-    /// <summary>Records that the host is starting its services.</summary>
-    /// <param name="cancellationToken">The token that the host passes only to starting services.</param>
+    /// <summary>Records that the host is starting its services, with the token that it passes only to them.</summary>
     public void Begin(CancellationToken cancellationToken)
     {
         lock (_gate)
@@ -82,8 +81,6 @@ internal sealed class HostStart
     /// Rejects a wait for the cluster that would deadlock the host's startup. It is recognized by its token, which only starting hosted
     /// services have. Any other long wait is logged, because it may never end (docs/guides/leader-services.md).
     /// </summary>
-    /// <param name="what">What the caller is waiting for.</param>
-    /// <param name="cancellationToken">The token of the wait.</param>
     /// <exception cref="FailoverException">The wait would never end.</exception>
     public void ThrowIfBlockingStartup(string what, CancellationToken cancellationToken)
     {

@@ -8,8 +8,6 @@ namespace Failover.Driver;
 /// Logs one entry's changes to promotion requests. If many changed in the same way, as after a crash, one message summarizes them. The
 /// first is still logged at its normal level, because operators alert on these events.
 /// </summary>
-/// <param name="events">All events of the entry.</param>
-/// <param name="logger">Receives events 1500 to 1506.</param>
 internal sealed class RequestReporter(IReadOnlyList<ClusterEvent> events, ILogger logger)
 {
     /// <summary>The number of requests for each kind of change that has been logged so far.</summary>

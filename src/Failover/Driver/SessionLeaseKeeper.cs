@@ -6,15 +6,9 @@ using Microsoft.Extensions.Logging;
 namespace Failover.Driver;
 
 /// <summary>
-/// Maintains and publishes the session's lease as the core directs (rules 1 and 5). For the loop thread only.
+/// Maintains and publishes the session's lease as the core directs (rules 1 and 5). For the loop thread only, except that
+/// <c>onExpired</c> is called on the watchdog's thread and must not block.
 /// </summary>
-/// <param name="timing">The member's timing.</param>
-/// <param name="timeProvider">The clock of the driver and the lease.</param>
-/// <param name="watchdog">Ends a lease that expires while the loop is late.</param>
-/// <param name="current">Publishes the lease to other threads.</param>
-/// <param name="metrics">Counts the renewals.</param>
-/// <param name="logger">Receives the local cause of an expired lease.</param>
-/// <param name="onExpired">Called on the watchdog's thread when a session's lease has expired; must not block.</param>
 internal sealed class SessionLeaseKeeper(
     Timing timing,
     TimeProvider timeProvider,
@@ -39,9 +33,7 @@ internal sealed class SessionLeaseKeeper(
         _diagnosis.OnRenewalSent();
     }
 
-    /// <summary>Extends the session's lease; a new session gets a new one.</summary>
-    /// <param name="session">The session.</param>
-    /// <param name="until">The coordinator's deadline for this session, on the driver's clock.</param>
+    /// <summary>Extends the session's lease to the coordinator's deadline, on the driver's clock. A new session gets a new lease.</summary>
     /// <returns>Whether the session is new.</returns>
     public bool Extend(SessionId session, TimeSpan until)
     {

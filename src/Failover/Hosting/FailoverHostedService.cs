@@ -135,8 +135,10 @@ internal sealed class FailoverHostedService(
         }
     }
 
-    /// <summary>Simulates a crash for tests and the warm-up: nothing is released, and no goodbye is sent.</summary>
-    /// <param name="onStopped">Called once the member has stopped acting. Only then may its address refuse connections.</param>
+    /// <summary>
+    /// Simulates a crash for tests and the warm-up: nothing is released, and no goodbye is sent. The member's address may refuse
+    /// connections only once <paramref name="onStopped"/> is called.
+    /// </summary>
     public async Task AbortAsync(Action onStopped)
     {
         _isStopping = true;

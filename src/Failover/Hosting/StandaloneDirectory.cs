@@ -22,9 +22,7 @@ internal sealed class StandaloneDirectory : IDisposable
         _temporary = temporary;
     }
 
-    /// <summary>Chooses a host's directory, and reserves it within this process until the result is disposed.</summary>
-    /// <param name="settings">The host's settings; updated if a temporary directory is used.</param>
-    /// <param name="logger">Receives a warning if a temporary directory is used.</param>
+    /// <summary>Reserves a directory in this process until the result is disposed, and updates the settings if it is temporary.</summary>
     public static StandaloneDirectory Claim(ref ClusterSettings settings, ILogger logger)
     {
         if (!settings.IsWithoutSettings)

@@ -4,7 +4,6 @@ using System.Threading.Channels;
 namespace Failover.Leaderships;
 
 /// <summary>Holds an election's state and streams its changes. Thread-safe.</summary>
-/// <param name="initial">The state before the first change.</param>
 internal sealed class ElectionWatchers(ElectionSnapshot initial)
 {
     /// <summary>The maximum number of changes by which a reader may fall behind.</summary>

@@ -31,8 +31,7 @@ internal sealed class FailedHost(IProcessTerminator terminator, IHostLifetime? p
         }
     }
 
-    /// <summary>Stops the host gracefully.</summary>
-    /// <param name="reason">The reason, which is logged if the process is a Windows service.</param>
+    /// <summary>Stops the host gracefully. The reason is logged if the process is a Windows service.</summary>
     public void Stop(string reason)
     {
         if (lifetime is null)

@@ -2,10 +2,7 @@ using Failover.Diagnostics;
 
 namespace Failover.Leaderships;
 
-/// <summary>An event to deliver to every leadership handler of an election.</summary>
-/// <param name="Election">The election name, for logging.</param>
-/// <param name="Method">The name of the handler method, for logging.</param>
-/// <param name="InvokeAsync">Invokes the handler.</param>
+/// <summary>An event to deliver to every leadership handler of an election. The two names are for logging.</summary>
 internal sealed record LeadershipEvent(string Election, string Method, Func<ILeadershipHandler, CancellationToken, Task> InvokeAsync)
 {
     public static LeadershipEvent Elected(Leadership leadership) =>

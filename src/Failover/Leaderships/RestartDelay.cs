@@ -1,8 +1,6 @@
 namespace Failover.Leaderships;
 
 /// <summary>Exponential backoff for restarting a failed service. The delay doubles with each consecutive failure.</summary>
-/// <param name="First">The delay after the first failure.</param>
-/// <param name="Max">The maximum delay.</param>
 internal readonly record struct RestartDelay(TimeSpan First, TimeSpan Max)
 {
     // The first delay is at least 1 ms and the maximum is at most 1 h (less than 2^22 ms), so further doublings could only overflow.

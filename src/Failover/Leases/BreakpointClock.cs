@@ -21,8 +21,6 @@ internal sealed class BreakpointClock : TimeProvider
     private long _sampledAt;
     private long _pausedTicks;
 
-    /// <param name="clock">The underlying clock, which keeps running at a breakpoint.</param>
-    /// <param name="isDebugged">Whether a debugger is attached now.</param>
     internal BreakpointClock(TimeProvider clock, Func<bool> isDebugged)
     {
         _clock = clock;

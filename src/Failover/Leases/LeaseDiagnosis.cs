@@ -7,10 +7,6 @@ namespace Failover.Leases;
 /// Logs a cause within this process if one explains an expired lease, which otherwise looks like a network fault. It compares cumulative
 /// delays with their values when the last confirmed renewal was sent. For the driver's thread only.
 /// </summary>
-/// <param name="timing">The member's timing.</param>
-/// <param name="time">The clock of the lease.</param>
-/// <param name="watchdog">Notices a late renewal, and measures pauses.</param>
-/// <param name="logger">Receives events 2510 to 2513.</param>
 internal sealed class LeaseDiagnosis(Timing timing, TimeProvider time, LeaseWatchdog watchdog, ILogger logger)
 {
     private readonly Queue<(long At, LocalDelays Delays)> _samples = [];

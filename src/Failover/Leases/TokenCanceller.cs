@@ -8,7 +8,6 @@ namespace Failover.Leases;
 /// Cancels leadership tokens on dedicated threads, because their callbacks are application code. A callback that blocks does not delay the
 /// caller, and delays other tokens by only a few milliseconds. Thread-safe.
 /// </summary>
-/// <param name="logger">Receives the exceptions of callbacks.</param>
 internal sealed class TokenCanceller(ILogger logger)
 {
     private readonly ConcurrentQueue<CancellationTokenSource> _pending = new();

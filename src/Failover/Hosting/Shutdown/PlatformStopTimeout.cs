@@ -1,9 +1,6 @@
 namespace Failover.Hosting;
 
 /// <summary>A platform's default stop timeout, after which it kills the process, and the setting that changes it.</summary>
-/// <param name="Platform">The platform's name.</param>
-/// <param name="Default">The default stop timeout.</param>
-/// <param name="Setting">The name of the setting that changes the timeout.</param>
 internal sealed record PlatformStopTimeout(string Platform, TimeSpan Default, string Setting)
 {
     private static readonly PlatformStopTimeout Kubernetes = new("Kubernetes", TimeSpan.FromSeconds(30), "terminationGracePeriodSeconds");

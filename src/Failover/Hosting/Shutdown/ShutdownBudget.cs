@@ -12,9 +12,7 @@ internal sealed class ShutdownBudget
     /// <summary>The maximum value of <see cref="FailoverOptions.ShutdownHandOverTimeout"/>.</summary>
     private static readonly TimeSpan MaxHandOverTime = TimeSpan.FromHours(1);
 
-    /// <summary>Divides up the host's shutdown timeout.</summary>
-    /// <param name="handOverTimeout">The value of <see cref="FailoverOptions.ShutdownHandOverTimeout"/>.</param>
-    /// <param name="hostTimeout">The value of <c>HostOptions.ShutdownTimeout</c>, which may be infinite.</param>
+    /// <summary>Divides up the host's shutdown timeout, which may be infinite.</summary>
     public ShutdownBudget(TimeSpan handOverTimeout, TimeSpan hostTimeout)
     {
         var isBounded = hostTimeout != Timeout.InfiniteTimeSpan;
@@ -23,8 +21,7 @@ internal sealed class ShutdownBudget
         HandOver = isBounded && hostTimeout * ShareOfHandOver < handOverTimeout ? hostTimeout * ShareOfHandOver : handOverTimeout;
     }
 
-    /// <summary>The maximum time that a process with this host timeout takes to stop.</summary>
-    /// <param name="hostTimeout">The value of <c>HostOptions.ShutdownTimeout</c>, which may be infinite.</param>
+    /// <summary>The maximum time that a process with this host timeout, which may be infinite, takes to stop.</summary>
     public static TimeSpan MaxStopTime(TimeSpan hostTimeout) =>
         (hostTimeout == Timeout.InfiniteTimeSpan ? MaxHandOverTime : hostTimeout) + StopMargin;
 

@@ -6,10 +6,6 @@ using Microsoft.Extensions.Logging;
 namespace Failover.Hosting;
 
 /// <summary>Keeps the warm-up from costing this member its lease.</summary>
-/// <param name="quota">The process's CPU limit, or null.</param>
-/// <param name="timing">Defines when a renewal is late.</param>
-/// <param name="watchdog">Notices a late renewal even while the warm-up occupies the thread pool.</param>
-/// <param name="logger">Receives events 2515 and 2516.</param>
 internal sealed class WarmUpGuard(CpuQuota? quota, Timing timing, LeaseWatchdog watchdog, ILogger logger)
 {
     /// <summary>Under a lower limit the JIT alone exhausts the quota, and the kernel then suspends the renewals as well.</summary>

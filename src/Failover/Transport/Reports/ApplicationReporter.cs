@@ -6,10 +6,6 @@ namespace Failover.Transport;
 /// Detects two unrelated applications in one cluster, typically the result of a copied member list. It only warns, because an application
 /// may be split into several, or renamed during a rolling upgrade.
 /// </summary>
-/// <param name="options">Provides this application's name.</param>
-/// <param name="peers">Provides the other members' application names.</param>
-/// <param name="candidates">Returns the candidates of each election in the cluster.</param>
-/// <param name="logger">Receives event id 3032.</param>
 internal sealed class ApplicationReporter(
     ClusterPortOptions options, PeerRegistry peers, Func<IEnumerable<IEnumerable<string>>> candidates, ILogger logger)
 {
