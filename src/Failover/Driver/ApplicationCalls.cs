@@ -72,7 +72,8 @@ internal sealed class ApplicationCalls(DriverSettings settings, HostStart start,
         {
             { Done: true } => await ReadAsync(
                 _ => feed.State.Elections.TryGetValue(election, out var led) ? ElectionSnapshots.Of(feed.State, led, session.Id) : null,
-                cancellationToken).ConfigureAwait(false) ?? throw new FailoverException($"The election '{election}' was removed after the handover."),
+                cancellationToken).ConfigureAwait(false)
+                ?? throw new FailoverException($"The election '{election}' was removed after the handover."),
             { Message: var reason } => throw new FailoverException($"The handover of '{election}' was rejected: {DisplayText.Of(reason)}."),
             null => throw new FailoverException(HasStopped),
         };
@@ -100,9 +101,8 @@ internal sealed class ApplicationCalls(DriverSettings settings, HostStart start,
             await WithdrawAsync(pending).ConfigureAwait(false);
         }
 
-        return pending.Completion.Task.IsCompleted
-            ? new CommandReply(await NameOlderMembersAsync(await pending.Completion.Task.ConfigureAwait(false)).ConfigureAwait(false), pending.WasSent)
-            : new CommandReply(null, pending.WasSent);
+        var result = pending.Completion.Task.IsCompleted ? await pending.Completion.Task.ConfigureAwait(false) : null;
+        return new CommandReply(await NameOlderMembersAsync(result).ConfigureAwait(false), pending.WasSent);
     }
 
     /// <inheritdoc />

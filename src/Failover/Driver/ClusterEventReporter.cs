@@ -7,7 +7,8 @@ using Microsoft.Extensions.Logging;
 namespace Failover.Driver;
 
 /// <summary>Logs and counts the events of applied entries. Cluster-wide events are logged once, by the coordinator.</summary>
-internal sealed class ClusterEventReporter(MemberSettings member, IReadOnlyCollection<string> members, FailoverMetrics metrics, ILogger logger)
+internal sealed class ClusterEventReporter(
+    MemberSettings member, IReadOnlyCollection<string> members, FailoverMetrics metrics, ILogger logger)
 {
     private readonly PolicyReporter _policies = new(member, members, logger);
 
@@ -18,7 +19,8 @@ internal sealed class ClusterEventReporter(MemberSettings member, IReadOnlyColle
         var many = isCoordinator ? ManyVacancies.Of(events.OfType<ClusterEvent.Vacated>().Select(vacated => vacated.Cause)) : null;
         if (many is not null)
         {
-            var leaders = events.OfType<ClusterEvent.Vacated>().Select(vacated => vacated.Leader.Member).Distinct().Order(StringComparer.Ordinal);
+            var leaders = events.OfType<ClusterEvent.Vacated>().Select(vacated => vacated.Leader.Member)
+                .Distinct().Order(StringComparer.Ordinal);
             logger.ManyVacated(Severity.Of(many), many.Count, many.Describe(), string.Join(", ", leaders));
         }
 

@@ -71,7 +71,7 @@ internal sealed class CoordinatorLink(DriverContext context, IClusterPort port, 
     }
 
     /// <summary>Starts a Raft election at once, because the coordinator has resigned.</summary>
-    public void OnCoordinatorCeased(string member, long raftTerm)
+    public void OnCoordinatorSteppedDown(string member, long raftTerm)
     {
         _resigned = member;
         CoordinatorLost?.Invoke(member, raftTerm, RankAfter(member));

@@ -72,8 +72,8 @@ internal sealed class CoordinatorRole(
                 _ = StepDownAsync();
                 logger.SteppedDown(stepDown.RaftTerm);
                 break;
-            case CoordinatorOutput.EvaluatePolicy consult:
-                _ = ConsultAsync(consult);
+            case CoordinatorOutput.EvaluatePolicy evaluation:
+                _ = EvaluatePolicyAsync(evaluation);
                 break;
             case CoordinatorOutput.Send send:
                 context.Channels.Send(send.Channel, send.Message);
@@ -227,15 +227,15 @@ internal sealed class CoordinatorRole(
         context.Inbox.Post(now => _coordinator.AddressesProbed(request.Id, findings, now));
     }
 
-    private async Task ConsultAsync(CoordinatorOutput.EvaluatePolicy consult)
+    private async Task EvaluatePolicyAsync(CoordinatorOutput.EvaluatePolicy evaluation)
     {
-        if (!policies.Has(consult.Policy))
+        if (!policies.Has(evaluation.Policy))
         {
-            context.Inbox.Post(now => _coordinator.PolicyUnavailable(consult.Policy, now));
+            context.Inbox.Post(now => _coordinator.PolicyUnavailable(evaluation.Policy, now));
             return;
         }
 
-        var verdict = await policies.DecideAsync(consult.Policy, consult.Context).ConfigureAwait(false);
-        context.Inbox.Post(now => _coordinator.PolicyEvaluated(consult.Id, verdict, now));
+        var verdict = await policies.DecideAsync(evaluation.Policy, evaluation.Context).ConfigureAwait(false);
+        context.Inbox.Post(now => _coordinator.PolicyEvaluated(evaluation.Id, verdict, now));
     }
 }

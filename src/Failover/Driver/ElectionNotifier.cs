@@ -80,7 +80,8 @@ internal sealed class ElectionNotifier(MemberSettings member, MemberSession sess
         _isCaughtUp = true;
         PublishDueAt = null;
         var state = feed.State;
-        Publish(state.Elections.Values.Where(election => election.Term > 0).Select(election => ElectionSnapshots.Of(state, election, session.Id)));
+        Publish(state.Elections.Values.Where(election => election.Term > 0)
+            .Select(election => ElectionSnapshots.Of(state, election, session.Id)));
     }
 
     /// <summary>Terms and leaders of different histories cannot be compared, so every election starts over from the new state.</summary>

@@ -9,7 +9,8 @@ namespace Failover.Driver;
 internal sealed class PromotionPolicyInvoker(IServiceProvider services, TimeSpan timeout, TimeProvider timeProvider, ILogger logger)
 {
     /// <summary>Whether a policy with this name is registered in this process.</summary>
-    public bool Has(string name) => services.GetService<IServiceProviderIsKeyedService>()?.IsKeyedService(typeof(IPromotionPolicy), name) != false;
+    public bool Has(string name) =>
+        services.GetService<IServiceProviderIsKeyedService>()?.IsKeyedService(typeof(IPromotionPolicy), name) != false;
 
     public async Task<PromotionVerdict> DecideAsync(string name, PromotionContext context)
     {
@@ -36,14 +37,16 @@ internal sealed class PromotionPolicyInvoker(IServiceProvider services, TimeSpan
 #pragma warning restore CA1031
         {
             logger.PolicyFailed(LogText.Of(error), context.Election, name, LogText.Of(error.Message));
-            return PromotionVerdict.RequireApproval(PlainText.Shorten($"the policy '{name}' failed: {error.Message}", CommandLimits.Reason));
+            return PromotionVerdict.RequireApproval(Shorten($"the policy '{name}' failed: {error.Message}"));
         }
     }
 
+    private static string Shorten(string reason) => PlainText.Shorten(reason, CommandLimits.Reason);
+
     private static PromotionVerdict? Bounded(PromotionVerdict? verdict) => verdict switch
     {
-        { Kind: PromotionVerdictKind.RequireApproval, Reason: { } reason } => PromotionVerdict.RequireApproval(PlainText.Shorten(reason, CommandLimits.Reason)),
-        { Kind: PromotionVerdictKind.Wait, Reason: { } reason } => PromotionVerdict.Wait(PlainText.Shorten(reason, CommandLimits.Reason)),
+        { Kind: PromotionVerdictKind.RequireApproval, Reason: { } reason } => PromotionVerdict.RequireApproval(Shorten(reason)),
+        { Kind: PromotionVerdictKind.Wait, Reason: { } reason } => PromotionVerdict.Wait(Shorten(reason)),
         _ => verdict,
     };
 }

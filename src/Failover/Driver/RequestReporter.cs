@@ -54,7 +54,8 @@ internal sealed class RequestReporter(IReadOnlyList<ClusterEvent> events, ILogge
                 logger.RequestEscalated(isCounted ? LogLevel.Debug : LogLevel.Critical, request.Election, request.Number);
                 return true;
             case RequestStep.Approved:
-                logger.RequestApproved(request.Election, request.Number, request.Revision, request.Approvals.Count, request.ApprovalsNeeded);
+                logger.RequestApproved(
+                    request.Election, request.Number, request.Revision, request.Approvals.Count, request.ApprovalsNeeded);
                 return false;
             default:
                 return false;

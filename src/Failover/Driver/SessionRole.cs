@@ -67,11 +67,11 @@ internal sealed class SessionRole(
             case SessionOutput.Probe probe:
                 _ = link.ProbeAsync(probe.Member, probe.EndPoint);
                 break;
-            case SessionOutput.EvaluatePolicy consult:
-                _ = ConsultAsync(consult);
+            case SessionOutput.EvaluatePolicy evaluation:
+                _ = EvaluatePolicyAsync(evaluation);
                 break;
-            case SessionOutput.CoordinatorSteppedDown ceased:
-                link.OnCoordinatorCeased(ceased.Member, ceased.RaftTerm);
+            case SessionOutput.CoordinatorSteppedDown steppedDown:
+                link.OnCoordinatorSteppedDown(steppedDown.Member, steppedDown.RaftTerm);
                 break;
             case SessionOutput.Rejected rejection:
                 logger.SessionRefused(rejection.Reason);
@@ -122,9 +122,9 @@ internal sealed class SessionRole(
     }
 
     /// <summary>Evaluates the application's policy on behalf of a coordinator that does not run the application.</summary>
-    private async Task ConsultAsync(SessionOutput.EvaluatePolicy consult)
+    private async Task EvaluatePolicyAsync(SessionOutput.EvaluatePolicy evaluation)
     {
-        var verdict = await policies.DecideAsync(consult.Request.Policy, consult.Request.Context).ConfigureAwait(false);
-        context.Inbox.Post(_ => context.Session.PolicyEvaluated(consult.Channel, consult.Request.Id, verdict));
+        var verdict = await policies.DecideAsync(evaluation.Request.Policy, evaluation.Request.Context).ConfigureAwait(false);
+        context.Inbox.Post(_ => context.Session.PolicyEvaluated(evaluation.Channel, evaluation.Request.Id, verdict));
     }
 }

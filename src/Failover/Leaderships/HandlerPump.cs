@@ -92,7 +92,8 @@ internal sealed class HandlerPump
             var elapsed = _timeProvider.GetElapsedTime(started);
             if (elapsed >= SlowCall)
             {
-                _logger.HandlerSlow(leadershipEvent.Election, HandlerName, leadershipEvent.Method, elapsed.TotalSeconds, _events.Reader.Count);
+                _logger.HandlerSlow(
+                    leadershipEvent.Election, HandlerName, leadershipEvent.Method, elapsed.TotalSeconds, _events.Reader.Count);
             }
         }
     }

@@ -48,7 +48,8 @@ public sealed class OutageMonitorTests
 
         await RunAsync(Create(), WarnAfter + TimeSpan.FromSeconds(1));
 
-        Assert.EndsWith(" a, this member: its disk hangs; b is away; c is away.", Assert.Single(_log.Entries).Text, StringComparison.Ordinal);
+        Assert.EndsWith(
+            " a, this member: its disk hangs; b is away; c is away.", Assert.Single(_log.Entries).Text, StringComparison.Ordinal);
     }
 
     [Fact]

@@ -21,7 +21,8 @@ internal sealed class RegistrationCheck(FailoverBuilder builder, IServiceProvide
     public void Run()
     {
         var hosted = FindHostedTypes().ToList();
-        var lacking = builder.Registrations.LeaderServices.Select(use => use.Job).Distinct().ToDictionary(job => job, job => FindMissing(job, []));
+        var lacking = builder.Registrations.LeaderServices.Select(use => use.Job).Distinct()
+            .ToDictionary(job => job, job => FindMissing(job, []));
         foreach (var use in builder.Registrations.LeaderServices)
         {
             if (hosted.FirstOrDefault(use.Job.IsAssignableFrom) is { } everywhere)

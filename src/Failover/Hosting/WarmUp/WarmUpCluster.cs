@@ -130,7 +130,8 @@ internal sealed class WarmUpCluster : IAsyncDisposable
     /// <summary>Compiles the code that runs a hosted service on the leader, which is the same for every service.</summary>
     private sealed class HostedLeader : BackgroundService
     {
-        protected override Task ExecuteAsync(CancellationToken stoppingToken) => Task.Delay(Timeout.InfiniteTimeSpan, TimeProvider.System, stoppingToken);
+        protected override Task ExecuteAsync(CancellationToken stoppingToken) =>
+            Task.Delay(Timeout.InfiniteTimeSpan, TimeProvider.System, stoppingToken);
     }
 
     /// <summary>Keeps these metrics away from listeners of the <c>Failover</c> meter.</summary>

@@ -14,9 +14,10 @@ internal sealed class WarmUpDirectory : IDisposable
     public WarmUpDirectory()
     {
         var oldest = TimeProvider.System.GetUtcNow().UtcDateTime - MaxUseTime;
-        foreach (var left in new DirectoryInfo(System.IO.Path.GetTempPath()).GetDirectories($"{Prefix}*").Where(left => left.LastWriteTimeUtc < oldest))
+        var existing = new DirectoryInfo(System.IO.Path.GetTempPath()).GetDirectories($"{Prefix}*");
+        foreach (var stale in existing.Where(directory => directory.LastWriteTimeUtc < oldest))
         {
-            TryDelete(left.FullName);
+            TryDelete(stale.FullName);
         }
 
         Path = Directory.CreateTempSubdirectory(Prefix).FullName;

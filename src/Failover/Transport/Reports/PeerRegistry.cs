@@ -16,5 +16,6 @@ internal sealed class PeerRegistry
     /// <summary>
     /// Returns a member's last reported configuration; empty if it has never connected or its release does not report one.
     /// </summary>
-    public PeerConfiguration Find(string member) => _peers.TryGetValue(member, out var found) ? found.Configuration : PeerConfiguration.None;
+    public PeerConfiguration Find(string member) =>
+        _peers.TryGetValue(member, out var found) ? found.Configuration : PeerConfiguration.None;
 }

@@ -71,13 +71,15 @@ internal sealed class PeerStatusProbe(ClusterPortOptions options, PortDialler di
 
         if (Differ(reported.PeerAddress, voters.AddressOf(options.Self)))
         {
-            text += $"; it expects this member at {reported.PeerAddress}, but this member is configured as {voters.AddressOf(options.Self)}";
+            text += $"; it expects this member at {reported.PeerAddress}, " +
+                $"but this member is configured as {voters.AddressOf(options.Self)}";
         }
 
         return text;
     }
 
-    private static bool Differ(string reported, string known) => reported.Length > 0 && !reported.Equals(known, StringComparison.OrdinalIgnoreCase);
+    private static bool Differ(string reported, string known) =>
+        reported.Length > 0 && !reported.Equals(known, StringComparison.OrdinalIgnoreCase);
 
     private static string Describe(SocketException error) => error.SocketErrorCode switch
     {
