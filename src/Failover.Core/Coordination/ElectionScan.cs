@@ -5,7 +5,7 @@ using Failover.Elections;
 namespace Failover.Coordination;
 
 /// <summary>
-/// Remembers the elections whose last visit planned nothing. The result stays the same until the election or the candidate facts change, or
+/// Remembers the elections whose last visit planned nothing. The result stays the same until the election or the candidates change, or
 /// a deadline passes. Without this cache, every member message would cause thousands of vacancies to be examined.
 /// </summary>
 internal sealed class ElectionScan(TermContext context, Timers timers, CandidateTracker candidates)

@@ -14,7 +14,7 @@ internal sealed class ElectionWorklist(Timers timers)
     private readonly Dictionary<string, string> _proposed = [];
     private readonly SortedDictionary<string, ElectionState> _active = new(StringComparer.Ordinal);
 
-    /// <summary>Elections that were on the agenda only for a timer that has since been removed.</summary>
+    /// <summary>Elections that were on the worklist only for a timer that has since been removed.</summary>
     private readonly List<string> _done = [];
 
     /// <summary>Drained or unhealthy members, which may be asked to release their leaderships.</summary>
@@ -42,7 +42,7 @@ internal sealed class ElectionWorklist(Timers timers)
         return _proposals;
     }
 
-    /// <summary>Schedules a visited election for removal from the agenda if it needs no more work.</summary>
+    /// <summary>Schedules a visited election for removal from the worklist if it needs no more work.</summary>
     public void Visited(ElectionState election)
     {
         if (!NeedsWork(election))
@@ -70,7 +70,7 @@ internal sealed class ElectionWorklist(Timers timers)
         }
     }
 
-    /// <summary>Updates the agenda for one election. The election is null if it was planned but never committed.</summary>
+    /// <summary>Updates the worklist for one election. The election is null if it was planned but never committed.</summary>
     private void Update(string name, ElectionState? election)
     {
         Recount(_leaders, _leaderships, name, election?.Leader?.Member);

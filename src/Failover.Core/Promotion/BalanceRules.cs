@@ -26,9 +26,9 @@ internal static class BalanceRules
             return [];
         }
 
-        var able = FindAllowed(state, election).Append(election.Candidates[leader.Member]).ToArray();
-        var highest = able.Max(candidate => candidate.Priority);
-        return [.. able.Where(candidate => candidate.Priority == highest).Select(candidate => candidate.Member)];
+        var eligible = FindAllowed(state, election).Append(election.Candidates[leader.Member]).ToArray();
+        var highest = eligible.Max(candidate => candidate.Priority);
+        return [.. eligible.Where(candidate => candidate.Priority == highest).Select(candidate => candidate.Member)];
     }
 
     /// <summary>The other eligible candidates that the policy would promote without approval.</summary>

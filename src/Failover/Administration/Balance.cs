@@ -111,14 +111,14 @@ internal sealed class Balance(
     /// </summary>
     private static IReadOnlyCollection<string> FindBest(Explanation? explanation, string leader)
     {
-        CandidateReport[] able = [.. explanation?.Candidates.Where(candidate => candidate.Rank is not null) ?? []];
-        if (able.All(candidate => candidate.Member != leader))
+        CandidateReport[] eligible = [.. explanation?.Candidates.Where(candidate => candidate.Rank is not null) ?? []];
+        if (eligible.All(candidate => candidate.Member != leader))
         {
             return [];
         }
 
-        var priority = able.Max(candidate => candidate.Priority);
-        var highest = able.Where(candidate => candidate.Priority == priority).ToArray();
+        var priority = eligible.Max(candidate => candidate.Priority);
+        var highest = eligible.Where(candidate => candidate.Priority == priority).ToArray();
         var position = highest.Max(candidate => candidate.Position);
         return highest.All(candidate => candidate.Position == position) ? [.. highest.Select(candidate => candidate.Member)]
             : highest.Any(candidate => candidate.Member == leader) ? [leader]
