@@ -133,6 +133,18 @@ public sealed class MetricsTests : IDisposable
     }
 
     [Fact]
+    public void Requests_are_tagged_as_opened_or_escalated()
+    {
+        _metrics.RequestChanged("orders", RequestStep.Opened);
+        _metrics.RequestChanged("orders", RequestStep.Escalated);
+
+        Assert.Collection(
+            _measurements,
+            line => Assert.EndsWith("failover.request.change=opened", line, StringComparison.Ordinal),
+            line => Assert.EndsWith("failover.request.change=escalated", line, StringComparison.Ordinal));
+    }
+
+    [Fact]
     public void A_request_is_counted_as_open_while_it_waits_and_this_member_has_a_valid_lease()
     {
         var (time, session) = (new ManualTime(), new SessionId("n1", 1));
