@@ -10,7 +10,7 @@ internal sealed class RunningSample : IAsyncDisposable
 
     private static readonly TimeSpan Patience = TimeSpan.FromMinutes(2);
 
-    private readonly DirectoryInfo _data = Directory.CreateTempSubdirectory("failover-sample-");
+    private readonly TempDirectory _data = new();
     private readonly Process _process;
     private readonly List<string> _lines = [];
     private TaskCompletionSource _printed = new(TaskCreationOptions.RunContinuationsAsynchronously);
@@ -128,7 +128,7 @@ internal sealed class RunningSample : IAsyncDisposable
         _process.Kill();
         await _process.WaitForExitAsync();
         _process.Dispose();
-        _data.Delete(recursive: true);
+        _data.Dispose();
     }
 
     private static long TermOf(string line) =>

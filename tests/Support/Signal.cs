@@ -3,19 +3,19 @@ namespace Failover.TestSupport;
 /// <summary>Lets a test wait for a condition on state that is changed by other threads, without polling.</summary>
 internal sealed class Signal
 {
-    private static readonly TimeSpan Limit = TimeSpan.FromSeconds(60);
-
     private volatile TaskCompletionSource _changed = new(TaskCreationOptions.RunContinuationsAsynchronously);
 
     public void Raise()
     {
-        // In one step: of two threads that raise at once, neither may lose what a waiter has taken in between.
+        // Atomic, so that concurrent calls cannot drop a task that a waiter has already read.
         Interlocked.Exchange(ref _changed, new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously)).TrySetResult();
     }
 
-    public async Task UntilAsync(Func<bool> condition, string what)
+    public Task UntilAsync(Func<bool> condition, string what) => UntilAsync(condition, () => what);
+
+    public async Task UntilAsync(Func<bool> condition, Func<string> describe)
     {
-        using var limit = new CancellationTokenSource(Limit);
+        using var limit = new CancellationTokenSource(Eventually.Limit);
         while (true)
         {
             var changed = _changed;
@@ -30,7 +30,7 @@ internal sealed class Signal
             }
             catch (OperationCanceledException)
             {
-                throw new TimeoutException($"Waited {Limit.TotalSeconds} s in vain: {what}.");
+                throw new TimeoutException($"Timed out after {Eventually.Limit.TotalSeconds} s: {describe()}");
             }
         }
     }

@@ -17,7 +17,7 @@ public sealed class HAProxyTests : IAsyncDisposable
     private static readonly string? Program = $"{Environment.GetEnvironmentVariable("PATH")}:/usr/sbin".Split(':')
         .Select(directory => Path.Combine(directory, "haproxy")).FirstOrDefault(File.Exists);
 
-    private readonly DirectoryInfo _directory = Directory.CreateTempSubdirectory("failover-haproxy-");
+    private readonly TempDirectory _directory = new();
     private readonly ConcurrentQueue<string> _output = new();
     private readonly HttpClient _client;
     private MemberProcess? _haproxy;
@@ -31,7 +31,7 @@ public sealed class HAProxyTests : IAsyncDisposable
 
     private static CancellationToken Cancel => TestContext.Current.CancellationToken;
 
-    private string SocketPath => Path.Combine(_directory.FullName, "socket");
+    private string SocketPath => _directory.PathOf("socket");
 
     public async ValueTask DisposeAsync()
     {
@@ -41,7 +41,7 @@ public sealed class HAProxyTests : IAsyncDisposable
             await _haproxy.DisposeAsync();
         }
 
-        _directory.Delete(recursive: true);
+        _directory.Dispose();
     }
 
     [Fact]
@@ -107,7 +107,7 @@ public sealed class HAProxyTests : IAsyncDisposable
         }
 
         Assert.DoesNotMatch(@"example\.com|bind :", text);
-        var file = Path.Combine(_directory.FullName, "haproxy.cfg");
+        var file = _directory.PathOf("haproxy.cfg");
         await File.WriteAllTextAsync(file, text, Cancel);
         _haproxy = MemberProcess.Start("haproxy", Program!, ["-db", "-f", file], _output.Enqueue);
     }

@@ -3,11 +3,11 @@ namespace Failover.Cli.Tests.CommandLine;
 /// <summary>Saved contexts: addresses that no line has to name.</summary>
 public sealed class ContextTests : IDisposable
 {
-    private readonly string _directory = Directory.CreateTempSubdirectory("failover-cli-").FullName;
+    private readonly TempDirectory _directory = new();
 
-    private string FilePath => Path.Combine(_directory, "own", "contexts.json");
+    private string FilePath => _directory.PathOf("own", "contexts.json");
 
-    public void Dispose() => Directory.Delete(_directory, recursive: true);
+    public void Dispose() => _directory.Dispose();
 
     [Fact]
     public async Task The_first_saved_context_is_in_use_and_others_are_by_name()

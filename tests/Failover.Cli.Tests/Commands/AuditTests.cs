@@ -6,11 +6,11 @@ namespace Failover.Cli.Tests.Commands;
 
 public sealed class AuditTests : IDisposable
 {
-    private readonly string _directory = Directory.CreateTempSubdirectory("failover-cli-").FullName;
+    private readonly TempDirectory _directory = new();
 
-    private string FilePath => Path.Combine(_directory, "audit.jsonl");
+    private string FilePath => _directory.PathOf("audit.jsonl");
 
-    public void Dispose() => Directory.Delete(_directory, recursive: true);
+    public void Dispose() => _directory.Dispose();
 
     [Fact]
     public async Task Lists_the_latest()

@@ -6,15 +6,15 @@ namespace Failover.Cli.Tests.Commands;
 /// <summary>Certificates for a first cluster.</summary>
 public sealed class CertsTests : IDisposable
 {
-    private readonly string _folder = Directory.CreateTempSubdirectory("failover-certs-").FullName;
+    private readonly TempDirectory _folder = new();
 
-    public void Dispose() => Directory.Delete(_folder, recursive: true);
+    public void Dispose() => _folder.Dispose();
 
     [Fact]
     public async Task Each_member_gets_a_certificate_that_names_it_and_a_key_that_is_its_own()
     {
         var tool = new Tool { Clock = TimeProvider.System };
-        Assert.Equal(0, await tool.RunAsync("certs", "n1=shop1.example:7101", "n2=10.0.0.2:7101", "n3", "--out", _folder, "--cluster-id", "shop"));
+        Assert.Equal(0, await tool.RunAsync("certs", "n1=shop1.example:7101", "n2=10.0.0.2:7101", "n3", "--out", _folder.FullName, "--cluster-id", "shop"));
 
         Assert.Contains("\"Certificate\": \"n1.crt\"", tool.Out.Text, StringComparison.Ordinal);
         Assert.True(Load("n1").MatchesHostname("shop1.example"));
@@ -26,7 +26,7 @@ public sealed class CertsTests : IDisposable
             Assert.Contains($"failover://shop/{name}", certificate.Extensions["2.5.29.17"]!.Format(multiLine: false), StringComparison.Ordinal);
             if (!OperatingSystem.IsWindows())
             {
-                Assert.Equal(UnixFileMode.UserRead | UnixFileMode.UserWrite, File.GetUnixFileMode(Path.Combine(_folder, $"{name}.key")));
+                Assert.Equal(UnixFileMode.UserRead | UnixFileMode.UserWrite, File.GetUnixFileMode(_folder.PathOf($"{name}.key")));
             }
         }
     }
@@ -35,7 +35,7 @@ public sealed class CertsTests : IDisposable
     public async Task Members_without_a_vote_share_one_that_names_no_member()
     {
         var tool = new Tool { Clock = TimeProvider.System };
-        Assert.Equal(0, await tool.RunAsync("certs", "--joined", "--out", _folder, "--cluster-id", "shop"));
+        Assert.Equal(0, await tool.RunAsync("certs", "--joined", "--out", _folder.FullName, "--cluster-id", "shop"));
 
         using var certificate = Load("joined");
         Assert.True(IsVouchedFor(certificate));
@@ -50,25 +50,25 @@ public sealed class CertsTests : IDisposable
     {
         var tool = new Tool { Clock = TimeProvider.System };
 
-        Assert.Equal(2, await tool.RunAsync(["certs", .. members, "--out", _folder]));
+        Assert.Equal(2, await tool.RunAsync(["certs", .. members, "--out", _folder.FullName]));
 
         Assert.Contains(problem, tool.Error.Text, StringComparison.Ordinal);
-        Assert.Empty(Directory.GetFiles(_folder));
+        Assert.Empty(Directory.GetFiles(_folder.FullName));
     }
 
     [Fact]
     public async Task A_later_run_renews_with_the_same_authority()
     {
-        Assert.Equal(0, await new Tool { Clock = TimeProvider.System }.RunAsync("certs", "n1", "--out", _folder));
-        var authority = await File.ReadAllTextAsync(Path.Combine(_folder, "ca.crt"), TestContext.Current.CancellationToken);
+        Assert.Equal(0, await new Tool { Clock = TimeProvider.System }.RunAsync("certs", "n1", "--out", _folder.FullName));
+        var authority = await File.ReadAllTextAsync(_folder.PathOf("ca.crt"), TestContext.Current.CancellationToken);
         using var before = Load("n1");
 
-        Assert.Equal(0, await new Tool { Clock = TimeProvider.System }.RunAsync("certs", "n1", "n4", "--out", _folder, "--days", "30"));
+        Assert.Equal(0, await new Tool { Clock = TimeProvider.System }.RunAsync("certs", "n1", "n4", "--out", _folder.FullName, "--days", "30"));
 
         using var after = Load("n1");
         Assert.NotEqual(before.Thumbprint, after.Thumbprint);
         Assert.True(IsVouchedFor(after));
-        Assert.Equal(authority, await File.ReadAllTextAsync(Path.Combine(_folder, "ca.crt"), TestContext.Current.CancellationToken));
+        Assert.Equal(authority, await File.ReadAllTextAsync(_folder.PathOf("ca.crt"), TestContext.Current.CancellationToken));
     }
 
     [Theory]
@@ -79,20 +79,20 @@ public sealed class CertsTests : IDisposable
     {
         var tool = new Tool { Clock = TimeProvider.System };
 
-        Assert.Equal(2, await tool.RunAsync("certs", member, "--out", _folder));
+        Assert.Equal(2, await tool.RunAsync("certs", member, "--out", _folder.FullName));
 
         Assert.Contains("is not a member", tool.Error.Text, StringComparison.Ordinal);
-        Assert.Empty(Directory.GetFiles(_folder));
+        Assert.Empty(Directory.GetFiles(_folder.FullName));
     }
 
     [Fact]
     public async Task An_authority_without_its_key_is_not_replaced()
     {
-        Assert.Equal(0, await new Tool { Clock = TimeProvider.System }.RunAsync("certs", "n1", "--out", _folder));
-        File.Delete(Path.Combine(_folder, "ca.key"));
+        Assert.Equal(0, await new Tool { Clock = TimeProvider.System }.RunAsync("certs", "n1", "--out", _folder.FullName));
+        File.Delete(_folder.PathOf("ca.key"));
         var tool = new Tool { Clock = TimeProvider.System };
 
-        Assert.Equal(2, await tool.RunAsync("certs", "n2", "--out", _folder));
+        Assert.Equal(2, await tool.RunAsync("certs", "n2", "--out", _folder.FullName));
 
         Assert.Contains("ca.crt without ca.key", tool.Error.Text, StringComparison.Ordinal);
     }
@@ -106,7 +106,7 @@ public sealed class CertsTests : IDisposable
     {
         using var key = WriteAuthority(kind, TimeSpan.FromMinutes(-1));
 
-        Assert.Equal(0, await Run("n1", "--out", _folder, "--cluster-id", "a..b"));
+        Assert.Equal(0, await Run("n1", "--out", _folder.FullName, "--cluster-id", "a..b"));
 
         using var certificate = Load("n1");
         Assert.True(IsVouchedFor(certificate));
@@ -116,8 +116,8 @@ public sealed class CertsTests : IDisposable
     [Fact]
     public async Task Two_authorities_differ_in_their_names_and_say_which_key_has_signed()
     {
-        Assert.Equal(0, await Run("n1", "--out", Path.Combine(_folder, "old")));
-        Assert.Equal(0, await Run("n1", "--out", Path.Combine(_folder, "new")));
+        Assert.Equal(0, await Run("n1", "--out", _folder.PathOf("old")));
+        Assert.Equal(0, await Run("n1", "--out", _folder.PathOf("new")));
 
         var (old, next) = (LoadFrom("old", "ca.crt"), LoadFrom("new", "ca.crt"));
         Assert.NotEqual(old.Subject, next.Subject);
@@ -137,10 +137,10 @@ public sealed class CertsTests : IDisposable
         using var key = WriteAuthority(kind, kind == "expired" ? TimeSpan.FromDays(-3) : TimeSpan.FromMinutes(-1));
         var tool = new Tool { Clock = TimeProvider.System };
 
-        Assert.Equal(2, await tool.RunAsync("certs", "n1", "--out", _folder));
+        Assert.Equal(2, await tool.RunAsync("certs", "n1", "--out", _folder.FullName));
 
         Assert.Contains(message, tool.Error.Text.ReplaceLineEndings(" "), StringComparison.Ordinal);
-        Assert.False(File.Exists(Path.Combine(_folder, "n1.crt")));
+        Assert.False(File.Exists(_folder.PathOf("n1.crt")));
     }
 
     [Theory]
@@ -150,10 +150,10 @@ public sealed class CertsTests : IDisposable
     {
         var tool = new Tool { Clock = TimeProvider.System };
 
-        Assert.Equal(2, await tool.RunAsync(["certs", "--out", _folder, .. arguments]));
+        Assert.Equal(2, await tool.RunAsync(["certs", "--out", _folder.FullName, .. arguments]));
 
         Assert.Contains(message, tool.Error.Text, StringComparison.Ordinal);
-        Assert.Empty(Directory.GetFiles(_folder));
+        Assert.Empty(Directory.GetFiles(_folder.FullName));
     }
 
     private static Task<int> Run(params string[] arguments) =>
@@ -172,8 +172,8 @@ public sealed class CertsTests : IDisposable
         request.CertificateExtensions.Add(new X509BasicConstraintsExtension(kind != "no-authority", false, 0, critical: true));
         using var certificate = request.CreateSelfSigned(begin, begin.AddDays(2));
         using var other = ECDsa.Create(ECCurve.NamedCurves.nistP256);
-        File.WriteAllText(Path.Combine(_folder, "ca.crt"), kind == "text" ? "none" : certificate.ExportCertificatePem());
-        File.WriteAllText(Path.Combine(_folder, "ca.key"), kind switch
+        File.WriteAllText(_folder.PathOf("ca.crt"), kind == "text" ? "none" : certificate.ExportCertificatePem());
+        File.WriteAllText(_folder.PathOf("ca.key"), kind switch
         {
             "rsa-pkcs1" => ((RSA)key).ExportRSAPrivateKeyPem(),
             "ec-sec1" => ((ECDsa)key).ExportECPrivateKeyPem(),
@@ -185,17 +185,17 @@ public sealed class CertsTests : IDisposable
     }
 
     private X509Certificate2 LoadFrom(string folder, string file) =>
-        X509CertificateLoader.LoadCertificateFromFile(Path.Combine(_folder, folder, file));
+        X509CertificateLoader.LoadCertificateFromFile(_folder.PathOf(folder, file));
 
     private X509Certificate2 Load(string name) =>
-        X509Certificate2.CreateFromPemFile(Path.Combine(_folder, $"{name}.crt"), Path.Combine(_folder, $"{name}.key"));
+        X509Certificate2.CreateFromPemFile(_folder.PathOf($"{name}.crt"), _folder.PathOf($"{name}.key"));
 
     private bool IsVouchedFor(X509Certificate2 certificate)
     {
         using var chain = new X509Chain();
         chain.ChainPolicy.TrustMode = X509ChainTrustMode.CustomRootTrust;
         chain.ChainPolicy.RevocationMode = X509RevocationMode.NoCheck;
-        chain.ChainPolicy.CustomTrustStore.ImportFromPemFile(Path.Combine(_folder, "ca.crt"));
+        chain.ChainPolicy.CustomTrustStore.ImportFromPemFile(_folder.PathOf("ca.crt"));
         return chain.Build(certificate);
     }
 }

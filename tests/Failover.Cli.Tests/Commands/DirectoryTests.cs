@@ -6,15 +6,15 @@ namespace Failover.Cli.Tests.Commands;
 /// <summary>Data directories, looked at and marked without their members: those that a release wrote.</summary>
 public sealed class DirectoryTests : IDisposable
 {
-    private readonly string _root = Directory.CreateTempSubdirectory("failover-directories-").FullName;
+    private readonly TempDirectory _root = new();
 
-    public DirectoryTests() => ZipFile.ExtractToDirectory(Path.Combine(AppContext.BaseDirectory, "Fixtures", "released-79e273c.zip"), _root);
+    public DirectoryTests() => ZipFile.ExtractToDirectory(Path.Combine(AppContext.BaseDirectory, "Fixtures", "released-79e273c.zip"), _root.FullName);
 
-    private string First => Path.Combine(_root, "n1");
+    private string First => _root.PathOf("n1");
 
     private string Order => Path.Combine(First, "recover");
 
-    public void Dispose() => Directory.Delete(_root, recursive: true);
+    public void Dispose() => _root.Dispose();
 
     [Fact]
     public async Task A_directory_is_described_with_the_line_to_type()
@@ -33,13 +33,13 @@ public sealed class DirectoryTests : IDisposable
     public async Task Of_several_the_one_that_goes_furthest_is_named()
     {
         var tool = new Tool();
-        Assert.Equal(0, await tool.RunAsync("doctor", First, Path.Combine(_root, "n2"), Path.Combine(_root, "n3"), "-o", "json"));
+        Assert.Equal(0, await tool.RunAsync("doctor", First, _root.PathOf("n2"), _root.PathOf("n3"), "-o", "json"));
         using var found = JsonDocument.Parse(tool.Out.Text);
         var furthest = found.RootElement.EnumerateArray().MaxBy(one =>
             (one.GetProperty("list").GetInt64(), one.GetProperty("lastRaftTerm").GetInt64(), one.GetProperty("lastIndex").GetInt64()));
 
         tool = new Tool();
-        Assert.Equal(0, await tool.RunAsync("doctor", First, Path.Combine(_root, "n2"), Path.Combine(_root, "n3")));
+        Assert.Equal(0, await tool.RunAsync("doctor", First, _root.PathOf("n2"), _root.PathOf("n3")));
         Assert.Contains($"{furthest.GetProperty("member")} has the most up-to-date log:", tool.Out.Text, StringComparison.Ordinal);
     }
 
@@ -49,7 +49,7 @@ public sealed class DirectoryTests : IDisposable
         File.Delete(Path.Combine(First, "progress"));
         var tool = new Tool();
 
-        Assert.Equal(1, await tool.RunAsync("doctor", First, Path.Combine(_root, "n2")));
+        Assert.Equal(1, await tool.RunAsync("doctor", First, _root.PathOf("n2")));
 
         Assert.Contains($"{First}: unusable; its member will fail to start.", tool.Out.Text, StringComparison.Ordinal);
         Assert.Contains("failover members replace n1 n1 --reason TEXT", tool.Out.Text, StringComparison.Ordinal);
@@ -65,7 +65,7 @@ public sealed class DirectoryTests : IDisposable
     public async Task A_problem_in_the_environment_is_named_and_does_not_condemn_the_directory(string variable, string value, string fix)
     {
         var (exitCode, output) = await ToolProcess.RunAsync(
-            $"cd '{_root}'; failover doctor n1; failover recover n1 --reason fire --yes", (variable, value));
+            $"cd '{_root.FullName}'; failover doctor n1; failover recover n1 --reason fire --yes", (variable, value));
 
         Assert.Equal(1, exitCode);
         Assert.Equal(2, output.Split('\n').Count(line => line.Contains(fix, StringComparison.Ordinal)));
@@ -80,13 +80,13 @@ public sealed class DirectoryTests : IDisposable
     public async Task A_link_is_followed_or_named_as_the_obstacle(string linked)
     {
         Assert.SkipWhen(OperatingSystem.IsWindows(), "creating a link needs a privilege");
-        var (link, target) = (Path.Combine(_root, linked), Path.Combine(_root, "private"));
+        var (link, target) = (_root.PathOf(linked), _root.PathOf("private"));
         Directory.Move(link, target);
         Directory.CreateSymbolicLink(link, target);
         Assert.Equal(0, await new Tool().RunAsync("doctor", First));
         Assert.Equal(0, await new Tool().RunAsync("recover", First, "--reason", "fire", "--dry-run"));
 
-        Directory.Move(target, Path.Combine(_root, "unmounted"));
+        Directory.Move(target, _root.PathOf("unmounted"));
         var tool = new Tool();
         Assert.Equal(1, await tool.RunAsync("doctor", First));
 

@@ -13,17 +13,17 @@ public sealed class ServeTests : IDisposable
     private const string Silence = "--Logging:LogLevel:Default=None";
 
     private readonly ReservedPort _port = new();
-    private readonly string _folder = Directory.CreateTempSubdirectory("failover-serve-").FullName;
+    private readonly TempDirectory _folder = new();
 
     private static CancellationToken Cancelled => TestContext.Current.CancellationToken;
 
     private string[] Place =>
-        ["--members", $"n1=127.0.0.1:{_port.Number}", "--member", "n1", "--data", Path.Combine(_folder, "data"), Silence];
+        ["--members", $"n1=127.0.0.1:{_port.Number}", "--member", "n1", "--data", _folder.PathOf("data"), Silence];
 
     public void Dispose()
     {
         _port.Dispose();
-        Directory.Delete(_folder, recursive: true);
+        _folder.Dispose();
     }
 
     [Theory]
@@ -64,15 +64,15 @@ public sealed class ServeTests : IDisposable
     [Fact]
     public async Task Who_has_a_token_sees_the_cluster_and_operators_operate_it()
     {
-        Assert.Equal(0, await new Tool().RunAsync("certs", "n1=127.0.0.1", "--out", _folder));
-        var settings = Path.Combine(_folder, "settings.json");
+        Assert.Equal(0, await new Tool().RunAsync("certs", "n1=127.0.0.1", "--out", _folder.FullName));
+        var settings = _folder.PathOf("settings.json");
         await File.WriteAllTextAsync(
             settings,
             $$"""
             {
               "Operators": { "alice": "{{AliceToken}}" },
               "Viewers": { "monitor": "{{MonitorToken}}" },
-              "Failover": { "Tls": { "Certificate": "{{_folder}}/n1.crt", "Key": "{{_folder}}/n1.key", "Authority": "{{_folder}}/ca.crt" } }
+              "Failover": { "Tls": { "Certificate": "{{_folder.FullName}}/n1.crt", "Key": "{{_folder.FullName}}/n1.key", "Authority": "{{_folder.FullName}}/ca.crt" } }
             }
             """,
             Cancelled);
@@ -82,7 +82,7 @@ public sealed class ServeTests : IDisposable
         var url = $"https://127.0.0.1:{port.Number}";
         var run = voter.RunUntilAsync(stop.Token, ["serve", .. Place, "--settings", settings, "--http", url]);
 
-        string[] to = ["--server", url, "--cacert", Path.Combine(_folder, "ca.crt"), "--token"];
+        string[] to = ["--server", url, "--cacert", _folder.PathOf("ca.crt"), "--token"];
         string[] drain = ["drain", "n1", "--reason", "a test", "--yes"];
         await JoinedAsync([.. to, AliceToken]);
         Assert.Equal(0, await new Tool().RunAsync([.. drain, .. to, AliceToken]));
@@ -106,7 +106,7 @@ public sealed class ServeTests : IDisposable
         {
             Member = "n1",
             Members = [KeyValuePair.Create("n1", $"127.0.0.1:{_port.Number}")],
-            DataDirectory = Path.Combine(_folder, "data"),
+            DataDirectory = _folder.PathOf("data"),
             Urls = ["http://127.0.0.1:0"],
             Settings = [$"--Operators:alice={AliceToken}", Silence],
         });
@@ -176,18 +176,18 @@ public sealed class ServeTests : IDisposable
     [Fact]
     public async Task The_token_and_certificate_options_work_and_the_addresses_are_printed()
     {
-        Assert.Equal(0, await new Tool().RunAsync("certs", "n1=127.0.0.1", "--out", _folder));
+        Assert.Equal(0, await new Tool().RunAsync("certs", "n1=127.0.0.1", "--out", _folder.FullName));
         using var stop = new CancellationTokenSource();
         var voter = new Tool();
         using var port = new ReservedPort();
         var url = $"https://127.0.0.1:{port.Number}";
-        string[] certificate = ["--cert", Path.Combine(_folder, "n1.crt"), "--key", Path.Combine(_folder, "n1.key")];
+        string[] certificate = ["--cert", _folder.PathOf("n1.crt"), "--key", _folder.PathOf("n1.key")];
         var run = voter.RunUntilAsync(
             stop.Token, ["serve", .. Place, .. certificate, "--http", url, "--token", AliceToken, "--Failover:ClusterId", "shop"]);
 
         await voter.Out.WaitForAsync($"Applications join with: Failover__ClusterId=shop Failover__Join=n1=127.0.0.1:{_port.Number}");
         Assert.Contains($"Dashboard: {url}/failover/", voter.Out.Text, StringComparison.Ordinal);
-        string[] status = ["status", "--timeout", "1m", "--server", url, "--cacert", Path.Combine(_folder, "ca.crt")];
+        string[] status = ["status", "--timeout", "1m", "--server", url, "--cacert", _folder.PathOf("ca.crt")];
         Assert.Equal(0, await new Tool().RunAsync([.. status, "--token", AliceToken]));
         Assert.Equal(1, await new Tool().RunAsync(status));
         Assert.Equal("", voter.Error.Text);
@@ -223,7 +223,7 @@ public sealed class ServeTests : IDisposable
     {
         Assert.SkipUnless(OperatingSystem.IsLinux(), "Only on Linux is the development certificate in the home directory.");
 
-        var (exitCode, output) = await ToolProcess.RunAsync($"failover serve {string.Join(' ', Place)} --http https://127.0.0.1:0", ("HOME", _folder));
+        var (exitCode, output) = await ToolProcess.RunAsync($"failover serve {string.Join(' ', Place)} --http https://127.0.0.1:0", ("HOME", _folder.FullName));
 
         Assert.True(exitCode == 2, output);
         Assert.StartsWith("failover: An https address needs a certificate", output, StringComparison.Ordinal);

@@ -6,16 +6,16 @@ namespace Failover.Cli.Tests.Commands;
 /// <summary>Offline address corrections in a directory that release f416d8c wrote. The voters are n1, n2 and n4.</summary>
 public sealed class SetAddressTests : IDisposable
 {
-    private readonly string _root = Directory.CreateTempSubdirectory("failover-addresses-").FullName;
+    private readonly TempDirectory _root = new();
 
     public SetAddressTests() =>
-        ZipFile.ExtractToDirectory(Path.Combine(AppContext.BaseDirectory, "Fixtures", "released-f416d8c.zip"), _root);
+        ZipFile.ExtractToDirectory(Path.Combine(AppContext.BaseDirectory, "Fixtures", "released-f416d8c.zip"), _root.FullName);
 
-    private string First => Path.Combine(_root, "n1");
+    private string First => _root.PathOf("n1");
 
     private string VotersFile => Path.Combine(First, "voters");
 
-    public void Dispose() => Directory.Delete(_root, recursive: true);
+    public void Dispose() => _root.Dispose();
 
     [Fact]
     public async Task Only_the_addresses_change()

@@ -1,4 +1,3 @@
-using System.Reflection;
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
 using Failover.Sessions;
@@ -123,9 +122,7 @@ public sealed partial class ShownOutputTests
     /// <summary>Tables fill their last column, too.</summary>
     private static string Trimmed(string output) => string.Join('\n', output.Split('\n').Select(line => line.TrimEnd()));
 
-    private static string Read(string page) => File.ReadAllText(Path.Combine(
-        typeof(ShownOutputTests).Assembly.GetCustomAttributes<AssemblyMetadataAttribute>().Single(attribute => attribute.Key == "RepositoryRoot").Value!,
-        page));
+    private static string Read(string page) => File.ReadAllText(Path.Combine(Repository.Root, page));
 
     /// <summary>Addresses and times differ from run to run, and columns are as wide as what is in them.</summary>
     private static string WithoutFigures(string text) => Space().Replace(Figure().Replace(text, "…"), " ");

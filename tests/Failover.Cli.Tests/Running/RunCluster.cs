@@ -42,7 +42,7 @@ internal sealed class RunCluster : IAsyncDisposable
 
     private static readonly TimeSpan HangTimeout = TimeSpan.FromMinutes(2);
 
-    private readonly string _folder = Directory.CreateTempSubdirectory("failover-run-").FullName;
+    private readonly TempDirectory _folder = new();
     private readonly ReservedPort _port = new();
     private readonly ReservedPort _http = new();
     private readonly CancellationTokenSource _stopVoter = new();
@@ -55,7 +55,7 @@ internal sealed class RunCluster : IAsyncDisposable
     public RunCluster()
     {
         Assert.SkipUnless(OperatingSystem.IsLinux(), "The test program needs flock and timeout.");
-        File.WriteAllText(Path.Combine(_folder, "work.sh"), Script);
+        File.WriteAllText(_folder.PathOf("work.sh"), Script);
         Proxy = new PartitionProxy(_port.Number);
     }
 
@@ -66,19 +66,19 @@ internal sealed class RunCluster : IAsyncDisposable
     public string Url => $"http://127.0.0.1:{_http.Number}";
 
     /// <summary>What the programs have recorded, in order, without a line that is still being written.</summary>
-    public string[] Journal => File.ReadAllText(Path.Combine(_folder, "journal")).Split('\n')[..^1];
+    public string[] Journal => File.ReadAllText(_folder.PathOf("journal")).Split('\n')[..^1];
 
     public Process this[string member] => _wrappers[member];
 
     /// <summary>Makes programs that start later ignore SIGTERM.</summary>
-    public void IgnoreSigterm() => File.WriteAllText(Path.Combine(_folder, "stubborn"), "");
+    public void IgnoreSigterm() => File.WriteAllText(_folder.PathOf("stubborn"), "");
 
     /// <summary>Starts the voter and non-voting wrappers, and returns the first run once all of them are candidates.</summary>
     public async Task<ProgramRun> StartAsync(string[] members, params string[] options)
     {
         _voter = new Tool().RunUntilAsync(
             _stopVoter.Token,
-            "serve", "--member=voter", $"--members=voter={Proxy.Address}", $"--listen=127.0.0.1:{_port.Number}", $"--data={_folder}/voter",
+            "serve", "--member=voter", $"--members=voter={Proxy.Address}", $"--listen=127.0.0.1:{_port.Number}", $"--data={_folder.FullName}/voter",
             $"--http={Url}", "--anonymous", "--Logging:LogLevel:Default=None", "--Failover:CrashDetection=ConnectionRefusedByProxy");
         foreach (var member in members)
         {
@@ -129,7 +129,7 @@ internal sealed class RunCluster : IAsyncDisposable
     /// <summary>Waits until no process of any run holds the lock.</summary>
     public Task WaitUntilIdleAsync() => WaitAsync(async () =>
     {
-        using var probe = Process.Start("flock", ["-n", Path.Combine(_folder, "lock"), "true"]);
+        using var probe = Process.Start("flock", ["-n", _folder.PathOf("lock"), "true"]);
         await probe.WaitForExitAsync();
         return probe.ExitCode == 0;
     });
@@ -176,7 +176,7 @@ internal sealed class RunCluster : IAsyncDisposable
         await _stopVoter.CancelAsync();
         await _voter;
         Array.ForEach<IDisposable>([_stopVoter, Proxy, _port, _http], resource => resource.Dispose());
-        Directory.Delete(_folder, recursive: true);
+        _folder.Dispose();
     }
 
     private static async Task WaitAsync(Func<Task<bool>> condition)
@@ -192,7 +192,7 @@ internal sealed class RunCluster : IAsyncDisposable
     {
         var process = Process.Start(new ProcessStartInfo("env", arguments)
         {
-            WorkingDirectory = _folder,
+            WorkingDirectory = _folder.FullName,
             RedirectStandardOutput = true,
             RedirectStandardError = true,
             Environment = { ["Logging__Console__FormatterName"] = "simple", ["Logging__Console__FormatterOptions__SingleLine"] = "true" },

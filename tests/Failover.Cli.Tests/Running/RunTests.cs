@@ -7,9 +7,9 @@ namespace Failover.Cli.Tests.Running;
 /// <summary>The command line of <c>failover run</c>, and what its program inherits.</summary>
 public sealed class RunTests : IDisposable
 {
-    private readonly string _folder = Directory.CreateTempSubdirectory("failover-run-").FullName;
+    private readonly TempDirectory _folder = new();
 
-    public void Dispose() => Directory.Delete(_folder, recursive: true);
+    public void Dispose() => _folder.Dispose();
 
     [Theory]
     [InlineData("run jobs", "The program is missing.")]
@@ -46,7 +46,7 @@ public sealed class RunTests : IDisposable
     [InlineData("#!/usr/bin/env python0\n", UnixFileMode.UserRead | UnixFileMode.UserExecute, "its interpreter 'python0' is not in PATH")]
     public async Task A_script_that_cannot_be_executed_is_rejected_at_startup(string content, UnixFileMode mode, string message)
     {
-        var (tool, file) = (new Tool(), Path.Combine(_folder, "server"));
+        var (tool, file) = (new Tool(), _folder.PathOf("server"));
         await File.WriteAllTextAsync(file, content, TestContext.Current.CancellationToken);
         File.SetUnixFileMode(file, mode);
 
@@ -96,11 +96,11 @@ public sealed class RunTests : IDisposable
             printf '[%s]' "$@" "$FAILOVER_ELECTION" "$FAILOVER_TERM" "$FAILOVER_MEMBER" "$KEPT" "$Operators__alice" "$(cat)"
             echo problem >&2
             """;
-        await File.WriteAllTextAsync(Path.Combine(_folder, "show.sh"), $"{Script}\n{end}\n", TestContext.Current.CancellationToken);
+        await File.WriteAllTextAsync(_folder.PathOf("show.sh"), $"{Script}\n{end}\n", TestContext.Current.CancellationToken);
         using var port = new ReservedPort();
 
         var (exitCode, output) = await ToolProcess.RunAsync(
-            $"cd '{_folder}'; echo input | failover run jobs --member n1 --members n1=127.0.0.1:{port.Number} --data data --on-exit stop " +
+            $"cd '{_folder.FullName}'; echo input | failover run jobs --member n1 --members n1=127.0.0.1:{port.Number} --data data --on-exit stop " +
             $"{RunCluster.LongLease} -- sh show.sh 'a b' '' --help -- '$HOME' é >out",
             ("KEPT", "kept"),
             ("Operators__alice", "a-token-for-alice"));
@@ -109,6 +109,6 @@ public sealed class RunTests : IDisposable
         Assert.Contains("problem\n", output, StringComparison.Ordinal);
         Assert.Equal(
             "[a b][][--help][--][$HOME][é][jobs][1][n1][kept][][]",
-            await File.ReadAllTextAsync(Path.Combine(_folder, "out"), TestContext.Current.CancellationToken));
+            await File.ReadAllTextAsync(_folder.PathOf("out"), TestContext.Current.CancellationToken));
     }
 }

@@ -9,7 +9,7 @@ internal sealed class TestCertificates : IDisposable
 {
     private static readonly DateTimeOffset From = TimeProvider.System.GetUtcNow().AddDays(-1);
 
-    private readonly string _directory = Directory.CreateTempSubdirectory("failover-cli-").FullName;
+    private readonly TempDirectory _directory = new();
 
     public TestCertificates()
     {
@@ -29,16 +29,16 @@ internal sealed class TestCertificates : IDisposable
 
     public X509Certificate2 Server { get; }
 
-    public string AuthorityFile => Path.Combine(_directory, "ca.pem");
+    public string AuthorityFile => _directory.PathOf("ca.pem");
 
-    public string ClientFile => Path.Combine(_directory, "alice.pem");
+    public string ClientFile => _directory.PathOf("alice.pem");
 
-    public string KeyFile => Path.Combine(_directory, "alice.key");
+    public string KeyFile => _directory.PathOf("alice.key");
 
     public void Dispose()
     {
         Server.Dispose();
-        Directory.Delete(_directory, recursive: true);
+        _directory.Dispose();
     }
 
     private static X509Certificate2 MakeAuthority()

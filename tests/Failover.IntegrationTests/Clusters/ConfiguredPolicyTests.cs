@@ -12,7 +12,7 @@ public sealed class ConfiguredPolicyTests
     [Fact]
     public async Task A_policy_that_is_changed_in_a_rolling_update_counts_when_the_last_member_has_it()
     {
-        using var log = new EventRecorder();
+        using var log = new LogRecorder();
         var policy = PromotionPolicy.AutomaticName;
         await using var cluster = new TestCluster(
             3,

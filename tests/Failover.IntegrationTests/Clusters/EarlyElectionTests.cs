@@ -15,7 +15,7 @@ public sealed class EarlyElectionTests
     [InlineData(false)]
     public async Task A_coordinator_that_crashed_or_left_is_replaced_before_any_election_time_out(bool crashes)
     {
-        using var events = new EventRecorder();
+        using var events = new LogRecorder();
         await using var cluster = new TestCluster(
             3,
             failover =>

@@ -12,7 +12,7 @@ public sealed class HostTests : IDisposable
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(60);
 
     private readonly string _application = $"failover-host-tests-{Guid.NewGuid():N}";
-    private readonly LogKeeper _logs = new();
+    private readonly LogRecorder _logs = new();
     private readonly Runs _runs = new();
 
     private string DefaultDirectory => Path.Combine(
@@ -38,7 +38,7 @@ public sealed class HostTests : IDisposable
             var leadership = await LeadAsync(host);
             await _runs.StartedAsync();
             Assert.Equal(term, leadership.Term);
-            _logs.Forget();
+            _logs.Clear();
 
             if (isAsync)
             {
@@ -51,7 +51,7 @@ public sealed class HostTests : IDisposable
 
             Assert.False(leadership.IsHeld);
             Assert.Equal(0, _runs.Count);
-            Assert.Empty(_logs.Alarming);
+            Assert.Empty(_logs.Warnings);
         }
     }
 
@@ -65,7 +65,7 @@ public sealed class HostTests : IDisposable
 
         Assert.True((await LeadAsync(one)).IsHeld);
         Assert.True((await LeadAsync(other)).IsHeld);
-        Assert.Contains(_logs.Alarming, line => line.Contains("already has a host without Failover settings", StringComparison.Ordinal));
+        Assert.Contains(_logs.Warnings, line => line.Contains("already has a host without Failover settings", StringComparison.Ordinal));
     }
 
     [Fact]
@@ -74,12 +74,12 @@ public sealed class HostTests : IDisposable
         using var host = Build(services => services.AddFailover().AddLeadershipHandler<Silent>("jobs"));
         await host.StartAsync(TestContext.Current.CancellationToken);
         await LeadAsync(host);
-        _logs.Forget();
+        _logs.Clear();
 
         await host.StopAsync(TestContext.Current.CancellationToken);
 
         Assert.Equal(0, _runs.Count);
-        Assert.Empty(_logs.Alarming);
+        Assert.Empty(_logs.Warnings);
     }
 
     [Fact]
@@ -102,7 +102,7 @@ public sealed class HostTests : IDisposable
         await Task.WhenAll(main, test);
 
         Assert.False(isEarly);
-        Assert.Empty(_logs.Alarming);
+        Assert.Empty(_logs.Warnings);
     }
 
     [Fact]
@@ -116,7 +116,7 @@ public sealed class HostTests : IDisposable
         await Task.WhenAll(host.StopAsync(TestContext.Current.CancellationToken), host.StopAsync(TestContext.Current.CancellationToken));
 
         Assert.Equal(0, _runs.CountWhenDatabaseStopped);
-        Assert.Empty(_logs.Alarming);
+        Assert.Empty(_logs.Warnings);
     }
 
     [Fact]
@@ -128,7 +128,7 @@ public sealed class HostTests : IDisposable
 
         await host.StopAsync(TestContext.Current.CancellationToken);
 
-        Assert.Empty(_logs.Alarming);
+        Assert.Empty(_logs.Warnings);
     }
 
     [Fact]
@@ -160,7 +160,7 @@ public sealed class HostTests : IDisposable
         await host.RunAsync(TestContext.Current.CancellationToken).WaitAsync(Patience, TestContext.Current.CancellationToken);
 
         Assert.True(lifetime.ApplicationStopping.IsCancellationRequested);
-        Assert.Empty(_logs.Alarming);
+        Assert.Empty(_logs.Warnings);
     }
 
     [Fact]
@@ -205,11 +205,11 @@ public sealed class HostTests : IDisposable
             await cluster.StartAsync();
             await cluster.WaitForLeaderAsync("jobs");
             await cluster.WaitForCandidatesAsync("jobs");
-            _logs.Forget();
+            _logs.Clear();
         }
 
         // The log may say meanwhile that the machine is busy: event ids from 4000 on.
-        Assert.DoesNotContain(_logs.Alarming, line => !line.StartsWith('4'));
+        Assert.DoesNotContain(_logs.Warnings, line => !line.StartsWith('4'));
     }
 
     private static Task<Leadership> LeadAsync(IHost host) => host.Services.GetRequiredService<ILeaderElection>()

@@ -14,7 +14,7 @@ public sealed class HungDriverTests
     [Fact]
     public async Task A_coordinator_that_is_blocked_by_who_listens_to_its_metrics_is_replaced_and_the_leader_leads_on()
     {
-        using var events = new EventRecorder();
+        using var events = new LogRecorder();
         await using var cluster = new TestCluster(
             3,
             failover =>

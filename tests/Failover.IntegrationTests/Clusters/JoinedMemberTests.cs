@@ -16,7 +16,7 @@ public sealed class JoinedMemberTests : IDisposable
     private const int ConnectionRefused = 3010;
 
     private readonly TestAuthority _authority = new();
-    private readonly EventRecorder _log = new();
+    private readonly LogRecorder _log = new();
 
     /// <summary>The certificate of each of the others has another form, and each of these meets another one first.</summary>
     [Fact]

@@ -14,7 +14,7 @@ public sealed class ManyElectionsTests
     [Fact]
     public async Task Its_crash_is_one_warning_on_each_member_and_one_of_the_coordinator()
     {
-        using var logs = new LogKeeper();
+        using var logs = new LogRecorder();
         var crashes = new CrashWatch();
         await using var cluster = new TestCluster(
             3,
@@ -32,16 +32,16 @@ public sealed class ManyElectionsTests
         await WaitForAllAsync(cluster);
         var victim = cluster.Names.MaxBy(name => LedBy(cluster, name))!;
         var led = LedBy(cluster, victim);
-        logs.Forget();
+        logs.Clear();
 
         await crashes.CrashAsync(cluster, victim);
         await cluster.WaitUntilAsync(
-            () => logs.Alarming.Count(line => line.StartsWith("1006 ", StringComparison.Ordinal)) == 2, () => string.Join('\n', logs.Alarming));
+            () => logs.Warnings.Count(line => line.StartsWith("1006 ", StringComparison.Ordinal)) == 2, () => string.Join('\n', logs.Warnings));
         await WaitForAllAsync(cluster);
 
-        Assert.All(logs.Alarming.Where(line => line.StartsWith("1006 ", StringComparison.Ordinal)), line => Assert.Contains($" {led} elections", line, StringComparison.Ordinal));
-        Assert.Single(logs.Alarming, line => line.StartsWith("2205 ", StringComparison.Ordinal));
-        Assert.DoesNotContain(logs.Alarming, line => line.StartsWith("1003 ", StringComparison.Ordinal) || line.StartsWith("2201 ", StringComparison.Ordinal));
+        Assert.All(logs.Warnings.Where(line => line.StartsWith("1006 ", StringComparison.Ordinal)), line => Assert.Contains($" {led} elections", line, StringComparison.Ordinal));
+        Assert.Single(logs.Warnings, line => line.StartsWith("2205 ", StringComparison.Ordinal));
+        Assert.DoesNotContain(logs.Warnings, line => line.StartsWith("1003 ", StringComparison.Ordinal) || line.StartsWith("2201 ", StringComparison.Ordinal));
     }
 
     [Fact]

@@ -15,7 +15,7 @@ public sealed class OrdinaryStopTests
     [InlineData(false, false)]
     public async Task Nobody_logs_a_warning(bool isLeader, bool isCoordinator)
     {
-        var logs = new LogKeeper();
+        var logs = new LogRecorder();
         await using var cluster = new TestCluster(
             3,
             failover =>
@@ -35,7 +35,7 @@ public sealed class OrdinaryStopTests
         }
 
         var stopped = cluster.Running.First(member => member.Name == leader.Name == isLeader && member.Name == leader.Coordinator == isCoordinator).Name;
-        logs.Forget();
+        logs.Clear();
 
         await cluster.StopAsync(stopped);
 
@@ -43,7 +43,7 @@ public sealed class OrdinaryStopTests
             () => cluster.Running.All(member => member.Coordinator is { } coordinator && coordinator != stopped && IsGoneFor(member)),
             () => $"{stopped} is not gone");
         // Event 4011 reports slow round trips, which a busy machine causes.
-        Assert.DoesNotContain(logs.Alarming, line => !line.StartsWith("4011 ", StringComparison.Ordinal));
+        Assert.DoesNotContain(logs.Warnings, line => !line.StartsWith("4011 ", StringComparison.Ordinal));
 
         bool IsGoneFor(TestMember member) =>
             member.Host.Services.GetRequiredService<IFailoverOperations>().Status is { HasSession: true } status

@@ -22,7 +22,7 @@ public sealed class PartitionTests
     [Fact]
     public async Task A_member_with_another_count_leads_nothing_and_logs_why()
     {
-        var (count, log) = (4, new LogKeeper());
+        var (count, log) = (4, new LogRecorder());
         await using var cluster = new TestCluster(
             1, failover => AddOrders(failover, count).Services.AddSingleton<ILoggerProvider>(log), TolerantTimings.Apply);
         await cluster.StartAsync();
@@ -32,7 +32,7 @@ public sealed class PartitionTests
         count = 8;
         await cluster.StartAsync("n1");
         await cluster.WaitUntilAsync(
-            () => log.Alarming.Any(line => line.StartsWith("2206 This member is not a candidate of orders: its", StringComparison.Ordinal)),
+            () => log.Warnings.Any(line => line.StartsWith("2206 This member is not a candidate of orders: its", StringComparison.Ordinal)),
             () => "the member has not logged the different count");
 
         Assert.Empty(cluster["n1"].GetPartitions(Orders));

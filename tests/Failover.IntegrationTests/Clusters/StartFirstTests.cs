@@ -10,13 +10,13 @@ public sealed class StartFirstTests : IDisposable
 {
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(60);
 
-    private readonly string _directory = Directory.CreateTempSubdirectory("failover-start-first-").FullName;
-    private readonly LogKeeper _logs = new();
+    private readonly TempDirectory _directory = new();
+    private readonly LogRecorder _logs = new();
 
     public void Dispose()
     {
         _logs.Dispose();
-        Directory.Delete(_directory, recursive: true);
+        _directory.Dispose();
     }
 
     [Theory]
@@ -68,7 +68,7 @@ public sealed class StartFirstTests : IDisposable
         builder.Services.AddFailover(options =>
         {
             TolerantTimings.Apply(options);
-            options.DataDirectory = Path.Combine(_directory, directory);
+            options.DataDirectory = _directory.PathOf(directory);
             if (port is not null)
             {
                 options.Member = "n1";

@@ -28,7 +28,7 @@ internal sealed class HistoryCluster : IAsyncDisposable
 
     public TestCluster Members { get; }
 
-    public LogKeeper Log { get; } = new();
+    public LogRecorder Log { get; } = new();
 
     public IFailoverOperations Operations(string member) => Members[member].Host.Services.GetRequiredService<IFailoverOperations>();
 
@@ -56,7 +56,7 @@ internal sealed class HistoryCluster : IAsyncDisposable
         long? term = null;
         await Members.WaitUntilAsync(
             () => (term = Members[member].Election(Election).Leadership?.Term) > afterTerm,
-            () => $"{member} does not lead after term {afterTerm}: {Members[member].Election(Election).Current}\n{string.Join('\n', Log.Alarming)}");
+            () => $"{member} does not lead after term {afterTerm}: {Members[member].Election(Election).Current}\n{string.Join('\n', Log.Warnings)}");
         return term!.Value;
     }
 
@@ -66,7 +66,7 @@ internal sealed class HistoryCluster : IAsyncDisposable
 
     public Task LogsAsync(int eventId) => Members.WaitUntilAsync(() => HasLogged(eventId), () => $"event {eventId} was not logged");
 
-    public bool HasLogged(int eventId) => Log.Alarming.Any(line => line.StartsWith($"{eventId} ", StringComparison.Ordinal));
+    public bool HasLogged(int eventId) => Log.Warnings.Any(line => line.StartsWith($"{eventId} ", StringComparison.Ordinal));
 
     /// <summary>Repeats a command until it is done: the member that it names may still be connecting.</summary>
     public async Task ExecuteAsync(string member, Func<OperatorNote, OperatorCommand> command)
@@ -74,7 +74,7 @@ internal sealed class HistoryCluster : IAsyncDisposable
         var (began, note) = (TimeProvider.System.GetTimestamp(), NextNote());
         while (await Operations(member).ExecuteAsync(command(note), TestContext.Current.CancellationToken) is { Done: false } result)
         {
-            Assert.True(TimeProvider.System.GetElapsedTime(began) < Members.Patience, $"{result.Message}\n{string.Join('\n', Log.Alarming)}");
+            Assert.True(TimeProvider.System.GetElapsedTime(began) < Members.Patience, $"{result.Message}\n{string.Join('\n', Log.Warnings)}");
             note = result.Outcome is OperatorOutcome.Unknown or OperatorOutcome.Unavailable ? note : NextNote();
             await Task.Delay(TimeSpan.FromMilliseconds(50), TimeProvider.System, TestContext.Current.CancellationToken);
         }

@@ -12,13 +12,13 @@ public sealed class HostEndTests : IDisposable
 {
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(60);
 
-    private readonly string _directory = Directory.CreateTempSubdirectory("failover-host-").FullName;
+    private readonly TempDirectory _directory = new();
 
     private static string Child => Path.Combine(AppContext.BaseDirectory, "Failover.HostChild.dll");
 
-    private string[] Settings => [$"--Failover:DataDirectory={_directory}"];
+    private string[] Settings => [$"--Failover:DataDirectory={_directory.FullName}"];
 
-    public void Dispose() => Directory.Delete(_directory, recursive: true);
+    public void Dispose() => _directory.Dispose();
 
     [Fact]
     public async Task A_host_that_is_asked_to_stop_while_it_starts_ends_with_exit_code_0()

@@ -13,7 +13,7 @@ internal sealed class MixedCluster : IAsyncDisposable
     // Reached only by a hang.
     private static readonly TimeSpan Patience = TimeSpan.FromMinutes(5);
 
-    private readonly string _directory = Directory.CreateTempSubdirectory("failover-releases-").FullName;
+    private readonly TempDirectory _directory = new();
     private readonly Dictionary<string, ReservedPort> _ports = InitialVoters.ToDictionary(name => name, _ => new ReservedPort());
     private readonly ConcurrentDictionary<string, MemberProcess> _processes = [];
     private readonly ConcurrentQueue<(string Member, string Line)> _output = [];
@@ -42,7 +42,7 @@ internal sealed class MixedCluster : IAsyncDisposable
             program,
             [
                 $"--Failover:Member={member}",
-                $"--Failover:DataDirectory={Path.Combine(_directory, member)}",
+                $"--Failover:DataDirectory={_directory.PathOf(member)}",
                 $"--AuditFile={AuditFile(member)}",
                 .. membership,
                 .. arguments,
@@ -124,7 +124,7 @@ internal sealed class MixedCluster : IAsyncDisposable
             port.Dispose();
         }
 
-        Directory.Delete(_directory, recursive: true);
+        _directory.Dispose();
     }
 
     private string Output => string.Join(
@@ -133,7 +133,7 @@ internal sealed class MixedCluster : IAsyncDisposable
 
     private string AddressOf(string member) => $"127.0.0.1:{_ports[member].Number}";
 
-    private string AuditFile(string member) => Path.Combine(_directory, $"{member}.jsonl");
+    private string AuditFile(string member) => _directory.PathOf($"{member}.jsonl");
 
     private int CountDone(string member, string line) => _output.Count(output => output.Member == member && output.Line == $"done {line}");
 

@@ -6,7 +6,7 @@ namespace Failover.ReleaseTests.Packages;
 [CollectionDefinition]
 public sealed partial class PackedFeed : ICollectionFixture<PackedFeed>, IAsyncLifetime
 {
-    private readonly string _directory = Directory.CreateTempSubdirectory("failover-package-").FullName;
+    private readonly TempDirectory _directory = new();
 
     /// <summary>Where the repository is, as far as the packages know: otherwise git tells them.</summary>
     public const string Address = "https://git.example/team/failover";
@@ -20,7 +20,7 @@ public sealed partial class PackedFeed : ICollectionFixture<PackedFeed>, IAsyncL
         ?? Path.Combine(Environment.GetFolderPath(Environment.SpecialFolder.UserProfile), ".nuget", "packages");
 
     /// <summary>The folder of the packages.</summary>
-    public string Feed => Path.Combine(_directory, "feed");
+    public string Feed => _directory.PathOf("feed");
 
     /// <summary>The version of all packages.</summary>
     public string Version { get; private set; } = "";
@@ -31,7 +31,7 @@ public sealed partial class PackedFeed : ICollectionFixture<PackedFeed>, IAsyncL
         // The whole solution makes the same packages, and takes longer.
         var projects = OptIn.IsSet(OptIn.MoreCases) ? "Failover.sln" : Path.Combine("src", "Packages.slnf");
         await DotNet.RunAsync(
-            Repository.Root, "pack", projects, "-c", "Release", "-o", Feed, $"-p:ArtifactsPath={Path.Combine(_directory, "artifacts")}", "-p:RunAnalyzers=false",
+            Repository.Root, "pack", projects, "-c", "Release", "-o", Feed, $"-p:ArtifactsPath={_directory.PathOf("artifacts")}", "-p:RunAnalyzers=false",
             $"-p:PrivateRepositoryUrl={Address}.git");
         Version = PackedVersion().Match(Directory.EnumerateFiles(Feed, "Failover.Core.*.nupkg").Single()).Groups[1].Value;
     }
@@ -54,7 +54,7 @@ public sealed partial class PackedFeed : ICollectionFixture<PackedFeed>, IAsyncL
     }
 
     /// <summary>The path of something that is removed at the end.</summary>
-    public string PathOf(string name) => Path.Combine(_directory, name);
+    public string PathOf(string name) => _directory.PathOf(name);
 
     /// <summary>Says to the projects in a folder where packages come from.</summary>
     public void WriteSources(string folder)
@@ -66,7 +66,7 @@ public sealed partial class PackedFeed : ICollectionFixture<PackedFeed>, IAsyncL
 
     public ValueTask DisposeAsync()
     {
-        Directory.Delete(_directory, recursive: true);
+        _directory.Dispose();
         return ValueTask.CompletedTask;
     }
 

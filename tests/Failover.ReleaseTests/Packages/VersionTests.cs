@@ -7,16 +7,16 @@ public sealed class VersionTests : IDisposable
 {
     private static readonly DateTimeOffset Zero = new(2026, 1, 1, 0, 0, 0, TimeSpan.Zero);
 
-    private readonly string _directory = Directory.CreateTempSubdirectory("failover-version-").FullName;
+    private readonly TempDirectory _directory = new();
 
-    private string Origin => Path.Combine(_directory, "repository");
+    private string Origin => _directory.PathOf("repository");
 
     [Fact]
     public async Task The_time_of_the_commit_counts_also_in_a_shallow_clone()
     {
         await CommitAsync("first", Zero.AddSeconds(1_000));
         await CommitAsync("second", Zero.AddSeconds(2_000));
-        await GitAsync(_directory, "clone", "--quiet", "--depth", "1", new Uri(Origin).AbsoluteUri, "clone");
+        await GitAsync(_directory.FullName, "clone", "--quiet", "--depth", "1", new Uri(Origin).AbsoluteUri, "clone");
 
         Assert.Equal(2_000, await ReadAsync("repository"));
         Assert.Equal(2_000, await ReadAsync("clone"));
@@ -27,7 +27,7 @@ public sealed class VersionTests : IDisposable
     {
         await CommitAsync("first", Zero.AddSeconds(1_000));
         await File.WriteAllTextAsync(Path.Combine(Origin, "first"), "changed", TestContext.Current.CancellationToken);
-        var copy = Directory.CreateDirectory(Path.Combine(_directory, "copy")).FullName;
+        var copy = Directory.CreateDirectory(_directory.PathOf("copy")).FullName;
         File.Copy(Path.Combine(Origin, "Version.proj"), Path.Combine(copy, "Version.proj"));
 
         var before = Math.Floor((TimeProvider.System.GetUtcNow() - Zero).TotalSeconds);
@@ -35,7 +35,7 @@ public sealed class VersionTests : IDisposable
         Assert.True(await ReadAsync("copy") >= before);
     }
 
-    public void Dispose() => Directory.Delete(_directory, recursive: true);
+    public void Dispose() => _directory.Dispose();
 
     private async Task CommitAsync(string file, DateTimeOffset time)
     {
@@ -57,7 +57,7 @@ public sealed class VersionTests : IDisposable
     private async Task<long> ReadAsync(string folder)
     {
         const string Target = "GetVersionNumber";
-        using var answer = JsonDocument.Parse(await DotNet.RunAsync(Path.Combine(_directory, folder), "msbuild", "Version.proj", $"-t:{Target}", $"-getTargetResult:{Target}"));
+        using var answer = JsonDocument.Parse(await DotNet.RunAsync(_directory.PathOf(folder), "msbuild", "Version.proj", $"-t:{Target}", $"-getTargetResult:{Target}"));
         var number = answer.RootElement.GetProperty("TargetResults").GetProperty(Target).GetProperty("Items")[0].GetProperty("Identity").GetString()!;
         return long.Parse(number, System.Globalization.CultureInfo.InvariantCulture);
     }

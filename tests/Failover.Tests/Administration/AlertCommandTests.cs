@@ -7,11 +7,11 @@ public sealed class AlertCommandTests : IDisposable
 {
     private static readonly Alert Alert = new("shop/test", Alert.Test, "shop", null, "n1", "a test");
 
-    private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory("failover-command-");
+    private readonly TempDirectory _folder = new();
 
     private static CancellationToken Cancelled => TestContext.Current.CancellationToken;
 
-    public void Dispose() => _folder.Delete(recursive: true);
+    public void Dispose() => _folder.Dispose();
 
     [Theory]
     [InlineData("#!/bin/sh\r\nexit 0\r\n", true, "Windows line endings")]
@@ -65,7 +65,7 @@ public sealed class AlertCommandTests : IDisposable
 
     private string Write(string text, bool isExecutable)
     {
-        var path = Path.Combine(_folder.FullName, "page.sh");
+        var path = _folder.PathOf("page.sh");
         File.WriteAllText(path, text);
         if (isExecutable && !OperatingSystem.IsWindows())
         {

@@ -6,13 +6,13 @@ namespace Failover.Tests.Administration;
 /// <summary>The audit file goes on where it was, whatever a crash left of its last line.</summary>
 public sealed class JsonLinesAuditSinkTests : IDisposable
 {
-    private readonly string _directory = Directory.CreateTempSubdirectory("failover-audit-").FullName;
+    private readonly TempDirectory _directory = new();
 
-    private string FileName => Path.Combine(_directory, "sub", "audit.jsonl");
+    private string FileName => _directory.PathOf("sub", "audit.jsonl");
 
     private static CancellationToken Cancelled => TestContext.Current.CancellationToken;
 
-    public void Dispose() => Directory.Delete(_directory, recursive: true);
+    public void Dispose() => _directory.Dispose();
 
     [Fact]
     public async Task It_begins_with_nothing_and_goes_on_after_the_last_record()

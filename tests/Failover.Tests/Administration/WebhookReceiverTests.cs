@@ -6,7 +6,6 @@ using System.Text;
 using System.Text.Json;
 using Failover.Administration;
 using Failover.Diagnostics;
-using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Time.Testing;
 
 namespace Failover.Tests.Administration;
@@ -87,7 +86,7 @@ public sealed class WebhookReceiverTests
         var options = new FailoverOptions();
         options.Alerts.Webhook = $"http://{server.Authority}/hook";
         var time = new FakeTimeProvider();
-        var log = new WaitingLogger();
+        using var log = new LogRecorder();
         using var metrics = new FailoverMetrics(() => null);
         using var receivers = new AlertReceivers(Microsoft.Extensions.Options.Options.Create(options), metrics, time);
         using var stopping = CancellationTokenSource.CreateLinkedTokenSource(Cancelled);
@@ -98,6 +97,7 @@ public sealed class WebhookReceiverTests
         delivery.Post(Alert with { Text = "over" });
         Assert.Contains("Nobody leads", await server.NextAsync(), StringComparison.Ordinal);
         await log.WaitForAsync(1531);
+        Assert.Equal(1531, log.Entries[0].Id);
 
         // The pause begins a moment after the message.
         while (!server.HasReceived)
@@ -127,21 +127,5 @@ public sealed class WebhookReceiverTests
 
         // Google refuses what it does not know.
         Assert.Equal(address.Contains("google", StringComparison.Ordinal), body.RootElement.EnumerateObject().Count() == 1);
-    }
-
-    private sealed class WaitingLogger : ILogger
-    {
-        private readonly TaskCompletionSource<int> _first = new(TaskCreationOptions.RunContinuationsAsynchronously);
-
-        public async Task WaitForAsync(int id) => Assert.Equal(id, await _first.Task.WaitAsync(Cancelled));
-
-        public IDisposable? BeginScope<TState>(TState state)
-            where TState : notnull => null;
-
-        public bool IsEnabled(LogLevel logLevel) => true;
-
-        public void Log<TState>(
-            LogLevel logLevel, EventId eventId, TState state, Exception? exception, Func<TState, Exception?, string> formatter) =>
-            _first.TrySetResult(eventId.Id);
     }
 }

@@ -6,7 +6,7 @@ namespace Failover.Tests.Configuration;
 /// <summary>Certificates at the start: what is wrong is said of the setting that is to be corrected.</summary>
 public sealed class CertificateRulesTests : IDisposable
 {
-    private readonly string _folder = Directory.CreateTempSubdirectory("failover-tls-").FullName;
+    private readonly TempDirectory _folder = new();
     private readonly TestAuthority _authority = new();
 
     public CertificateRulesTests()
@@ -21,13 +21,13 @@ public sealed class CertificateRulesTests : IDisposable
         Write("empty", "");
         Write("blank", "\n");
         Write("truncated", certificate.ExportCertificatePem()[..200]);
-        File.WriteAllBytes(Path.Combine(_folder, "binary"), certificate.RawData[..200]);
-        Directory.CreateDirectory(Path.Combine(_folder, "directory"));
+        File.WriteAllBytes(_folder.PathOf("binary"), certificate.RawData[..200]);
+        Directory.CreateDirectory(_folder.PathOf("directory"));
         Write("ca.crt", _authority.Root.ExportCertificatePem());
         Write("other.crt", new TestAuthority("Other").Root.ExportCertificatePem());
     }
 
-    public void Dispose() => Directory.Delete(_folder, recursive: true);
+    public void Dispose() => _folder.Dispose();
 
     [Fact]
     public void Those_that_fit_are_accepted() => Assert.NotNull(OptionsTester.Accept(Settings("n1.crt", "n1.key", "ca.crt")).Tls);
@@ -44,7 +44,7 @@ public sealed class CertificateRulesTests : IDisposable
         "the certificate was issued by CN=Test authority, but only CN=Other is trusted.")]
     public void What_is_wrong_is_said_of_its_setting(string certificate, string key, string authority, string? password, string problem) =>
         Assert.Equal(
-            [$"Failover:{problem.Replace("{0}", _folder + Path.DirectorySeparatorChar, StringComparison.Ordinal)}"],
+            [$"Failover:{problem.Replace("{0}", _folder.FullName + Path.DirectorySeparatorChar, StringComparison.Ordinal)}"],
             OptionsTester.Refuse([.. Settings(certificate, key, authority), ("Tls:Password", password)]));
 
     [Theory]
@@ -90,10 +90,10 @@ public sealed class CertificateRulesTests : IDisposable
     [
         ("Member", "n1"),
         ("Members:n1", "127.0.0.1:7101"),
-        ("Tls:Certificate", Path.Combine(_folder, certificate)),
-        ("Tls:Key", Path.Combine(_folder, key)),
-        ("Tls:Authority", Path.Combine(_folder, authority)),
+        ("Tls:Certificate", _folder.PathOf(certificate)),
+        ("Tls:Key", _folder.PathOf(key)),
+        ("Tls:Authority", _folder.PathOf(authority)),
     ];
 
-    private void Write(string name, string text) => File.WriteAllText(Path.Combine(_folder, name), text);
+    private void Write(string name, string text) => File.WriteAllText(_folder.PathOf(name), text);
 }

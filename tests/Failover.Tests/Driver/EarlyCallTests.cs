@@ -19,7 +19,7 @@ public sealed class EarlyCallTests
         var operations = cluster["n1"].Host.Services.GetRequiredService<IFailoverOperations>();
 
         await cluster.WaitUntilAsync(() => operations.Status.Members is [{ Unfit: "no disk" }], () => "the member is not unhealthy");
-        await WaitForPositionAsync().Soon();
+        await WaitForPositionAsync().SoonAsync();
 
         async Task WaitForPositionAsync()
         {
@@ -38,12 +38,12 @@ public sealed class EarlyCallTests
         await using var provider = services.BuildServiceProvider();
         var (election, operations) = (provider.GetRequiredService<ILeaderElection>(), provider.GetRequiredService<IFailoverOperations>());
 
-        var error = await Assert.ThrowsAsync<FailoverException>(() => election.HandOverAsync(null, Cancellation).Soon());
+        var error = await Assert.ThrowsAsync<FailoverException>(() => election.HandOverAsync(null, Cancellation).SoonAsync());
         var command = new OperatorCommand.ResumeElection("orders", new OperatorNote("ann", null, "key"));
 
         Assert.StartsWith("Failover has not started yet.", error.Message, StringComparison.Ordinal);
-        Assert.Equal(OperatorOutcome.Unavailable, (await operations.ExecuteAsync(command, Cancellation).Soon()).Outcome);
-        await Assert.ThrowsAsync<FailoverException>(() => operations.ExplainAsync("orders", Cancellation).Soon());
+        Assert.Equal(OperatorOutcome.Unavailable, (await operations.ExecuteAsync(command, Cancellation).SoonAsync()).Outcome);
+        await Assert.ThrowsAsync<FailoverException>(() => operations.ExplainAsync("orders", Cancellation).SoonAsync());
     }
 
     private sealed class EarlyReporter(ILeaderElection election, IMemberDriver driver) : IHostedService

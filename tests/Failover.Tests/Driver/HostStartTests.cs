@@ -15,7 +15,7 @@ public sealed class HostStartTests : IDisposable
         await using var harness = Harness.Create();
         harness.Start.Begin(_start.Token);
 
-        var error = await Assert.ThrowsAsync<FailoverException>(() => harness.Orders.WaitForLeadershipAsync(_start.Token).Soon());
+        var error = await Assert.ThrowsAsync<FailoverException>(() => harness.Orders.WaitForLeadershipAsync(_start.Token).SoonAsync());
 
         Assert.Equal(
             "A hosted service is waiting for the leadership of election 'orders' during startup, which would deadlock: this member " +
@@ -31,7 +31,7 @@ public sealed class HostStartTests : IDisposable
         harness.Start.Begin(_start.Token);
         List<ElectionSnapshot> seen = [];
 
-        await Assert.ThrowsAsync<FailoverException>(() => WatchAsync().Soon());
+        await Assert.ThrowsAsync<FailoverException>(() => WatchAsync().SoonAsync());
 
         Assert.Equal(0, Assert.Single(seen).Term);
 
@@ -61,7 +61,7 @@ public sealed class HostStartTests : IDisposable
             StringComparison.Ordinal);
         harness.Start.End();
         harness.Elect(term: 1);
-        Assert.Equal(1, (await wait.Soon()).Term);
+        Assert.Equal(1, (await wait.SoonAsync()).Term);
     }
 
     [Fact]
@@ -74,6 +74,6 @@ public sealed class HostStartTests : IDisposable
         var wait = harness.Orders.WaitForLeadershipAsync(_start.Token);
         harness.Elect(term: 1);
 
-        Assert.Equal(1, (await wait.Soon()).Term);
+        Assert.Equal(1, (await wait.SoonAsync()).Term);
     }
 }

@@ -103,7 +103,7 @@ public sealed class MemberDriverTests
 
         for (var dial = 1; dial <= 3; dial++)
         {
-            await port.Dials.ReadAsync(TestContext.Current.CancellationToken).AsTask().Soon();
+            await port.Dials.ReadAsync(TestContext.Current.CancellationToken).AsTask().SoonAsync();
         }
 
         await parts.Driver.CloseAsync();
@@ -122,11 +122,11 @@ public sealed class MemberDriverTests
 
         await parts.Driver.CloseAsync();
 
-        Assert.Equal(default, await waiting.Soon());
-        await Assert.ThrowsAsync<FailoverException>(asking.Soon);
-        Assert.Equal(default, await calls.ExecuteAsync(command, cancellation).Soon());
-        await Assert.ThrowsAsync<FailoverException>(() => calls.ExplainAsync("e", cancellation).Soon());
-        Assert.False(await calls.ConfirmAsync("e", 1, cancellation).Soon());
+        Assert.Equal(default, await waiting.SoonAsync());
+        await Assert.ThrowsAsync<FailoverException>(asking.SoonAsync);
+        Assert.Equal(default, await calls.ExecuteAsync(command, cancellation).SoonAsync());
+        await Assert.ThrowsAsync<FailoverException>(() => calls.ExplainAsync("e", cancellation).SoonAsync());
+        Assert.False(await calls.ConfirmAsync("e", 1, cancellation).SoonAsync());
     }
 
     [Theory]
@@ -219,7 +219,7 @@ public sealed class MemberDriverTests
             block.Wait();
         };
         driver.OnFailed(new IOException("a test"));
-        await entered.Task.Soon();
+        await entered.Task.SoonAsync();
         return block;
     }
 

@@ -80,7 +80,7 @@ public sealed class HealthReporterTests : IAsyncDisposable
             return new TaskCompletionSource<HealthCheckResult>().Task;
         };
         await StartAsync(builder => builder.UseHealthChecks(), firstCheckEnds: false);
-        await called.WaitAsync(TestContext.Current.CancellationToken).Soon();
+        await called.WaitAsync(TestContext.Current.CancellationToken).SoonAsync();
 
         await _time.PassAsync(TimeSpan.FromSeconds(10));
 
@@ -108,7 +108,7 @@ public sealed class HealthReporterTests : IAsyncDisposable
 
         for (var i = 0; i < 3; i++)
         {
-            await counted.WaitAsync(TestContext.Current.CancellationToken).Soon();
+            await counted.WaitAsync(TestContext.Current.CancellationToken).SoonAsync();
             _time.Advance(Interval);
         }
 
@@ -152,7 +152,7 @@ public sealed class HealthReporterTests : IAsyncDisposable
         await reporter.StartAsync(TestContext.Current.CancellationToken);
         if (firstCheckEnds)
         {
-            await _checked.WaitAsync(TestContext.Current.CancellationToken).Soon();
+            await _checked.WaitAsync(TestContext.Current.CancellationToken).SoonAsync();
         }
     }
 
@@ -160,6 +160,6 @@ public sealed class HealthReporterTests : IAsyncDisposable
     private async Task TickAsync()
     {
         _time.Advance(Interval);
-        await _checked.WaitAsync(TestContext.Current.CancellationToken).Soon();
+        await _checked.WaitAsync(TestContext.Current.CancellationToken).SoonAsync();
     }
 }

@@ -13,12 +13,12 @@ using Microsoft.Extensions.Time.Testing;
 namespace Failover.Tests.Hosting;
 
 /// <summary>A member that cannot lead reports why: in its status at once, and in the log if the problem lasts.</summary>
-public sealed class OutageMonitorTests
+public sealed class OutageMonitorTests : IDisposable
 {
     private static readonly TimeSpan WarnAfter = TimeSpan.FromSeconds(10);
 
     private readonly FakeTimeProvider _clock = new();
-    private readonly Transport.RecordingLogger _log = new();
+    private readonly LogRecorder _log = new();
     private readonly ClusterFeed _feed = new();
     private readonly CurrentLease _lease = new();
     private string? _ownProblem;
@@ -26,6 +26,8 @@ public sealed class OutageMonitorTests
     private IReadOnlyList<PeerFinding> _others = [new("b", false, "b is away"), new("c", false, "c is away")];
 
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
+
+    public void Dispose() => _log.Dispose();
 
     [Fact]
     public async Task Without_a_coordinator_it_says_who_is_missing_and_how_many_are_needed()
@@ -59,11 +61,11 @@ public sealed class OutageMonitorTests
         var monitor = Create();
         await RunAsync(monitor, TimeSpan.FromSeconds(60));
         Assert.Equal(3033, Assert.Single(_log.Entries).Id);
-        Assert.Contains("has waited for b, c for 3 s: b is away; c is away.", _log.Entries.Last().Text, StringComparison.Ordinal);
+        Assert.Contains("has waited for b, c for 3 s: b is away; c is away.", _log.Entries[^1].Text, StringComparison.Ordinal);
 
         _awaited = ["c"];
         await RunAsync(monitor, TimeSpan.FromSeconds(60));
-        Assert.Contains("has waited for c for 3 s: c is away.", _log.Entries.Last().Text, StringComparison.Ordinal);
+        Assert.Contains("has waited for c for 3 s: c is away.", _log.Entries[^1].Text, StringComparison.Ordinal);
 
         _awaited = [];
         await RunAsync(monitor, WarnAfter + TimeSpan.FromSeconds(2));

@@ -23,8 +23,8 @@ public sealed class SecondProviderTests : IDisposable
         host.GetRequiredService<HostStart>().Begin(CancellationToken.None);
 
         Assert.Equal(LogLevel.Warning, (await _logs.NextAsync(1408)).Level);
-        var wait = await Assert.ThrowsAsync<FailoverException>(() => election.WaitForLeadershipAsync(TestContext.Current.CancellationToken).Soon());
-        var call = await Assert.ThrowsAsync<FailoverException>(() => election.HandOverAsync(null, TestContext.Current.CancellationToken).Soon());
+        var wait = await Assert.ThrowsAsync<FailoverException>(() => election.WaitForLeadershipAsync(TestContext.Current.CancellationToken).SoonAsync());
+        var call = await Assert.ThrowsAsync<FailoverException>(() => election.HandOverAsync(null, TestContext.Current.CancellationToken).SoonAsync());
 
         Assert.StartsWith(
             "Failover was resolved from a second service provider, created by BuildServiceProvider().",
@@ -62,7 +62,7 @@ public sealed class SecondProviderTests : IDisposable
             message,
             StringComparison.Ordinal);
         await patience.CancelAsync();
-        await Assert.ThrowsAnyAsync<OperationCanceledException>(() => wait.Soon());
+        await Assert.ThrowsAnyAsync<OperationCanceledException>(() => wait.SoonAsync());
     }
 
     private ServiceCollection CreateServices()

@@ -18,7 +18,7 @@ public sealed class ShutdownSequenceTests
                 harness.Script.Note($"driver stops, released: {isReleased}");
                 return Task.CompletedTask;
             },
-            TestContext.Current.CancellationToken).Soon();
+            TestContext.Current.CancellationToken).SoonAsync();
 
         foreach (var expected in new[] { "end 1", "dispose", "driver stops, released: True" })
         {
@@ -52,7 +52,7 @@ public sealed class ShutdownSequenceTests
             },
             TestContext.Current.CancellationToken);
         await harness.Time.PassAsync(TimeSpan.FromSeconds(20));
-        await shutdown.Soon();
+        await shutdown.SoonAsync();
 
         Assert.False(released);
         Assert.Equal("resign orders 1 HandedOver: the host is stopping", await harness.Driver.NextAsync());
@@ -79,7 +79,7 @@ public sealed class ShutdownSequenceTests
             },
             patience.Token);
         await patience.CancelAsync();
-        await shutdown.Soon();
+        await shutdown.SoonAsync();
 
         Assert.False(released);
         Assert.False(harness.Orders.IsLeader);
@@ -98,7 +98,7 @@ public sealed class ShutdownSequenceTests
                 Assert.Equal("resign orders 1 HandedOver: the host is stopping", await harness.Driver.NextAsync());
                 Assert.Equal("released orders 1", await harness.Driver.NextAsync());
             },
-            TestContext.Current.CancellationToken).Soon();
+            TestContext.Current.CancellationToken).SoonAsync();
 
         Assert.False(harness.Script.HasEvents);
     }
@@ -115,7 +115,7 @@ public sealed class ShutdownSequenceTests
                 harness.Elect(term: 1);
                 throw new IOException("port");
             },
-            TestContext.Current.CancellationToken).Soon());
+            TestContext.Current.CancellationToken).SoonAsync());
 
         Assert.False(harness.Orders.IsLeader);
     }

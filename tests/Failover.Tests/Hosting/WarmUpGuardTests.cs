@@ -39,7 +39,7 @@ public sealed class WarmUpGuardTests : IDisposable
 
         _time.Advance(TimeSpan.FromMilliseconds(750));
 
-        await running.Soon();
+        await running.SoonAsync();
         Assert.Equal([2516], _log.TakeIds());
         Assert.True(_lease.Remaining > TimeSpan.FromSeconds(1));
     }

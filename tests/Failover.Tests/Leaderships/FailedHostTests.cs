@@ -50,7 +50,7 @@ public sealed class FailedHostTests : IDisposable
 
         _lifetime.End();
 
-        Assert.StartsWith("The disk is gone. Terminating the process without", await _terminator.Terminated.Soon(), StringComparison.Ordinal);
+        Assert.StartsWith("The disk is gone. Terminating the process without", await _terminator.Terminated.SoonAsync(), StringComparison.Ordinal);
     }
 
     private class ConsoleLifetime : IHostLifetime

@@ -115,7 +115,7 @@ public sealed class HandlerTests
         var completion = harness.Registry.CompleteAsync(TestContext.Current.CancellationToken);
         Assert.False(completion.IsCompleted);
         goOn.SetResult();
-        await completion.Soon();
+        await completion.SoonAsync();
 
         Assert.Equal("changed 1 n1", await harness.Handler.NextAsync());
         Assert.Equal("elected 1", await harness.Handler.NextAsync());
@@ -132,7 +132,7 @@ public sealed class HandlerTests
         var completion = harness.Registry.CompleteAsync(TestContext.Current.CancellationToken);
         await harness.Time.PassAsync(TimeSpan.FromSeconds(5));
 
-        await completion.Soon();
+        await completion.SoonAsync();
     }
 
     [Fact]
@@ -146,7 +146,7 @@ public sealed class HandlerTests
         var completion = harness.Registry.CompleteAsync(patience.Token);
         await patience.CancelAsync();
 
-        await completion.Soon();
+        await completion.SoonAsync();
         string message;
         do
         {

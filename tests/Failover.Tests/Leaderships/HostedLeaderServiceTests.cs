@@ -94,7 +94,7 @@ public sealed class HostedLeaderServiceTests
             if (_hook is { } hook && hook.Method == method)
             {
                 hook.Act();
-                await cancellationToken.Cancelled();
+                await cancellationToken.CancelledAsync();
             }
 
             if (Failing.Contains(method))

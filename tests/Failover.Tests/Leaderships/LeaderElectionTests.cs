@@ -42,12 +42,12 @@ public sealed class LeaderElectionTests
         var lease = harness.Grant();
         harness.Orders.OnLeadershipBegan(1, lease);
         billing.OnLeadershipBegan(1, lease);
-        var tokens = new[] { harness.Orders.Leadership!.Token.Cancelled(), billing.Leadership!.Token.Cancelled() };
+        var tokens = new[] { harness.Orders.Leadership!.Token.CancelledAsync(), billing.Leadership!.Token.CancelledAsync() };
         var lapsed = new TaskCompletionSource();
         harness.Watchdog.Watch(lease, lapsed.SetResult);
 
         harness.Time.Advance(Harness.LeaseDuration);
-        await lapsed.Task.Soon();
+        await lapsed.Task.SoonAsync();
         harness.Orders.OnLeadershipEnded(1, "lease lapsed");
 
         await Task.WhenAll(tokens);
@@ -70,7 +70,7 @@ public sealed class LeaderElectionTests
         Assert.Equal("start 3", await harness.Script.NextAsync());
 
         harness.Orders.OnReleaseRequested(3, "hand-over to n2");
-        await leadership.Token.Cancelled();
+        await leadership.Token.CancelledAsync();
 
         Assert.True(leadership.IsHeld);
         Assert.False(harness.Driver.HasCalls);
@@ -124,7 +124,7 @@ public sealed class LeaderElectionTests
         Assert.False(leadership.IsHeld);
         Assert.Equal(TimeSpan.Zero, leadership.Remaining);
         Assert.Null(harness.Orders.Leadership);
-        await leadership.Token.Cancelled();
+        await leadership.Token.CancelledAsync();
     }
 
     [Fact]
@@ -186,8 +186,8 @@ public sealed class LeaderElectionTests
 
         harness.Elect(term: 4);
 
-        Assert.Equal(4, (await wait.Soon()).Term);
-        Assert.Equal(4, (await harness.Orders.WaitForLeadershipAsync(TestContext.Current.CancellationToken).Soon()).Term);
+        Assert.Equal(4, (await wait.SoonAsync()).Term);
+        Assert.Equal(4, (await harness.Orders.WaitForLeadershipAsync(TestContext.Current.CancellationToken).SoonAsync()).Term);
     }
 
     [Fact]
@@ -206,7 +206,7 @@ public sealed class LeaderElectionTests
         Assert.Equal("released orders 4", await harness.Driver.NextAsync());
         harness.Elect(term: 5);
 
-        Assert.Equal(5, (await wait.Soon()).Term);
+        Assert.Equal(5, (await wait.SoonAsync()).Term);
     }
 
     [Fact]
@@ -218,6 +218,6 @@ public sealed class LeaderElectionTests
 
         await cancellation.CancelAsync();
 
-        await Assert.ThrowsAnyAsync<OperationCanceledException>(wait.Soon);
+        await Assert.ThrowsAnyAsync<OperationCanceledException>(wait.SoonAsync);
     }
 }

@@ -139,7 +139,7 @@ public sealed class LeaderServiceTests
         var goOn = new ManualResetEventSlim();
         harness.Script.Body = (_, _) =>
         {
-            goOn.Wait(Waiting.Limit, CancellationToken.None);
+            goOn.Wait(Eventually.Limit, CancellationToken.None);
             return Task.CompletedTask;
         };
 

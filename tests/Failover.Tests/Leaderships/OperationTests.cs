@@ -15,7 +15,7 @@ public sealed class OperationTests
         Assert.Equal("create", await harness.Script.NextAsync());
         Assert.Equal("start 2", await harness.Script.NextAsync());
 
-        await harness.Orders.ResignAsync("disk is full", TestContext.Current.CancellationToken).Soon();
+        await harness.Orders.ResignAsync("disk is full", TestContext.Current.CancellationToken).SoonAsync();
 
         Assert.Equal("end 2", await harness.Script.NextAsync());
         Assert.Equal("resign orders 2 Resigned: disk is full", await harness.Driver.NextAsync());
@@ -82,7 +82,7 @@ public sealed class OperationTests
 
         // The seat is given back before anybody is promoted.
         Assert.Equal("released orders 2", await harness.Driver.NextAsync());
-        var state = await answered.Task.Soon();
+        var state = await answered.Task.SoonAsync();
         Assert.Equal((2, true, false, VacancyCause.HandedOver), (state.Term, state.IsVacant, state.IsSelf, state.Cause));
         promoted.SetException(new FailoverException("nobody is left to hear this"));
     }
@@ -100,7 +100,7 @@ public sealed class OperationTests
         };
         harness.Elect(term: 2);
 
-        Assert.Equal("nobody else could lead", await refused.Task.Soon());
+        Assert.Equal("nobody else could lead", await refused.Task.SoonAsync());
         Assert.True(harness.Orders.IsLeader);
     }
 
@@ -178,14 +178,14 @@ public sealed class OperationTests
         var calledOff = Task.CompletedTask;
         harness.Driver.Confirm = (_, cancellation) =>
         {
-            calledOff = cancellation.Cancelled();
+            calledOff = cancellation.CancelledAsync();
             return new TaskCompletionSource<bool>().Task;
         };
 
         var confirmation = harness.Orders.ConfirmAsync(TestContext.Current.CancellationToken);
         await harness.Time.PassAsync(TimeSpan.FromSeconds(2));
 
-        var error = await Assert.ThrowsAsync<FailoverException>(confirmation.Soon);
+        var error = await Assert.ThrowsAsync<FailoverException>(confirmation.SoonAsync);
         Assert.Equal("Election 'orders': no quorum confirmed the leadership in term 6 within 2 s.", error.Message);
         await calledOff;
     }

@@ -56,7 +56,7 @@ public sealed class ServiceFailureTests
         await using var harness = CreateHarness();
         harness.Script.Body = async (_, lost) =>
         {
-            await lost.Cancelled();
+            await lost.CancelledAsync();
             throw new InvalidOperationException("half written");
         };
         harness.Elect(term: 1);
@@ -141,7 +141,7 @@ public sealed class ServiceFailureTests
         harness.Script.Body = (_, _) => throw new InvalidOperationException("broken");
         harness.Elect(term: 1);
 
-        await harness.Lifetime.StopRequested.Soon();
+        await harness.Lifetime.StopRequested.SoonAsync();
         Assert.False(harness.Driver.HasCalls);
     }
 
@@ -154,7 +154,7 @@ public sealed class ServiceFailureTests
         harness.Script.Body = (_, _) => throw new InvalidOperationException("broken");
         harness.Elect(term: 1);
 
-        await harness.Lifetime.StopRequested.Soon();
+        await harness.Lifetime.StopRequested.SoonAsync();
         Assert.StartsWith("resign orders 1 ServiceFailed:", await harness.Driver.NextAsync(), StringComparison.Ordinal);
     }
 

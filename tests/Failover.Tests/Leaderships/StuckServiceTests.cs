@@ -39,7 +39,7 @@ public sealed class StuckServiceTests
         harness.Watchdog.Watch(lease, lapsed.SetResult);
 
         harness.Time.Advance(Harness.LeaseDuration - Harness.Margin);
-        await lapsed.Task.Soon();
+        await lapsed.Task.SoonAsync();
         await BarrierAsync(harness);
         Assert.False(harness.Terminator.Terminated.IsCompleted);
         harness.Time.Advance(Harness.Margin / 2);
@@ -47,7 +47,7 @@ public sealed class StuckServiceTests
         Assert.Equal(
             "Failover: leader service ScriptedService of election 'orders' did not stop when the leadership in term 1 was lost. " +
             "Terminating the process before another member can be promoted.",
-            await harness.Terminator.Terminated.Soon());
+            await harness.Terminator.Terminated.SoonAsync());
         Assert.True(harness.Terminator.TerminatedAt < until);
         _mayEnd.SetResult();
     }
@@ -63,7 +63,7 @@ public sealed class StuckServiceTests
         lease.TryExtend(harness.Time.GetTimestampIn(TimeSpan.FromMinutes(1)));
         harness.Time.Advance(Harness.LeaseDuration - (Harness.Margin / 2));
 
-        await harness.Terminator.Terminated.Soon();
+        await harness.Terminator.Terminated.SoonAsync();
         _mayEnd.SetResult();
     }
 
@@ -107,7 +107,7 @@ public sealed class StuckServiceTests
         {
             var looked = new TaskCompletionSource();
             harness.Watchdog.Watch(() => harness.Time.GetTimestamp(), looked.SetResult);
-            await looked.Task.Soon();
+            await looked.Task.SoonAsync();
         }
     }
 

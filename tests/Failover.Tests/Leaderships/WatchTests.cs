@@ -73,7 +73,7 @@ public sealed class WatchTests
 
         await harness.Registry.CompleteAsync(TestContext.Current.CancellationToken);
 
-        Assert.False(await watch.MoveNextAsync().Soon());
+        Assert.False(await watch.MoveNextAsync().SoonAsync());
     }
 
     private static void Change(Harness harness, int count)
@@ -86,7 +86,7 @@ public sealed class WatchTests
 
     private static async Task<long> NextTermAsync(IAsyncEnumerator<ElectionSnapshot> watch)
     {
-        Assert.True(await watch.MoveNextAsync().Soon());
+        Assert.True(await watch.MoveNextAsync().SoonAsync());
         return watch.Current.Term;
     }
 }

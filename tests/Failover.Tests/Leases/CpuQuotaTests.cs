@@ -4,7 +4,7 @@ namespace Failover.Tests.Leases;
 
 public sealed class CpuQuotaTests : IDisposable
 {
-    private readonly DirectoryInfo _root = Directory.CreateTempSubdirectory();
+    private readonly TempDirectory _root = new();
 
     [Fact]
     public void Cgroup_v2_has_the_lowest_limit_of_the_group_and_its_ancestors()
@@ -40,13 +40,13 @@ public sealed class CpuQuotaTests : IDisposable
         Assert.Null(Find());
     }
 
-    public void Dispose() => _root.Delete(recursive: true);
+    public void Dispose() => _root.Dispose();
 
-    private CpuQuota? Find() => CpuQuota.Find(Path.Combine(_root.FullName, "cgroup"), Path.Combine(_root.FullName, "fs"));
+    private CpuQuota? Find() => CpuQuota.Find(_root.PathOf("cgroup"), _root.PathOf("fs"));
 
     private void Write(string name, string content)
     {
-        var path = Path.Combine(_root.FullName, name);
+        var path = _root.PathOf(name);
         Directory.CreateDirectory(Path.GetDirectoryName(path)!);
         File.WriteAllText(path, content);
     }

@@ -36,7 +36,7 @@ public sealed class LeaseDiagnosisTests
         diagnosis.OnConfirmed(new SessionLease(time, time.GetTimestampIn(timing.Lease), timing.SafetyMargin));
         var isWaiting = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
         watchdog.Watch(() => long.MinValue, isWaiting.SetResult);
-        await isWaiting.Task.Soon();
+        await isWaiting.Task.SoonAsync();
 
         time.Advance(expires ? 10 * timing.Lease : timing.Lease / 2);
         diagnosis.OnEnded();

@@ -23,7 +23,7 @@ public sealed class LeaseWatchdogTests
 
         _time.Advance(TimeSpan.FromSeconds(1.8));
 
-        Assert.Equal("driver", await lapsed.Task.Soon());
+        Assert.Equal("driver", await lapsed.Task.SoonAsync());
         Assert.Equal(["second", "the session lease expired"], told.Order());
     }
 
@@ -50,8 +50,8 @@ public sealed class LeaseWatchdogTests
         {
         }
 
-        await looked.WaitAsync(TestContext.Current.CancellationToken).Soon();
-        await looked.WaitAsync(TestContext.Current.CancellationToken).Soon();
+        await looked.WaitAsync(TestContext.Current.CancellationToken).SoonAsync();
+        await looked.WaitAsync(TestContext.Current.CancellationToken).SoonAsync();
         Assert.False(lease.IsEndNotified);
         Assert.True(lease.IsValid);
     }
@@ -68,7 +68,7 @@ public sealed class LeaseWatchdogTests
         watchdog.Dispose();
         _time.Advance(TimeSpan.FromSeconds(3));
 
-        await ended.Task.Soon();
+        await ended.Task.SoonAsync();
     }
 
     [Fact]
@@ -82,7 +82,7 @@ public sealed class LeaseWatchdogTests
         watchdog.Watch(() => _time.GetTimestamp(), later.SetResult);
         _time.Advance(TimeSpan.FromSeconds(5));
 
-        await later.Task.Soon();
+        await later.Task.SoonAsync();
         Assert.True(lease.IsEndNotified);
     }
 
@@ -94,7 +94,7 @@ public sealed class LeaseWatchdogTests
         watchdog.Watch(() => _time.GetTimestamp(), () => throw new InvalidOperationException("broken"));
         watchdog.Watch(() => _time.GetTimestamp(), reached.SetResult);
 
-        await reached.Task.Soon();
+        await reached.Task.SoonAsync();
     }
 
     [Fact]
@@ -105,9 +105,9 @@ public sealed class LeaseWatchdogTests
         using var blocking = new CancellationTokenSource();
         using var alsoBlocking = new CancellationTokenSource();
         using var other = new CancellationTokenSource();
-        blocking.Token.Register(() => release.Wait(Waiting.Limit));
-        alsoBlocking.Token.Register(() => release.Wait(Waiting.Limit));
-        var otherCancelled = other.Token.Cancelled();
+        blocking.Token.Register(() => release.Wait(Eventually.Limit));
+        alsoBlocking.Token.Register(() => release.Wait(Eventually.Limit));
+        var otherCancelled = other.Token.CancelledAsync();
         var due = new TaskCompletionSource();
 
         watchdog.Cancel(blocking);
@@ -116,7 +116,7 @@ public sealed class LeaseWatchdogTests
         watchdog.Watch(() => _time.GetTimestamp(), due.SetResult);
 
         await otherCancelled;
-        await due.Task.Soon();
+        await due.Task.SoonAsync();
         Assert.False(release.IsSet);
         release.Set();
     }
@@ -128,7 +128,7 @@ public sealed class LeaseWatchdogTests
         using var broken = new CancellationTokenSource();
         using var other = new CancellationTokenSource();
         broken.Token.Register(() => throw new InvalidOperationException("broken"));
-        var otherCancelled = other.Token.Cancelled();
+        var otherCancelled = other.Token.CancelledAsync();
 
         watchdog.Cancel(broken);
         watchdog.Cancel(other);

@@ -120,7 +120,7 @@ public sealed class SessionLeaseTests
             lease.End("round over");
 
             Assert.False(lease.IsValid);
-            await Task.WhenAll(extenders).Soon();
+            await Task.WhenAll(extenders).SoonAsync();
             Assert.False(lease.IsValid);
         }
     }

@@ -21,7 +21,7 @@ public sealed class StarvedThreadPoolTests
         using var watchdog = new LeaseWatchdog(clock);
         for (var i = 0; i < Blockers; i++)
         {
-            ThreadPool.UnsafeQueueUserWorkItem(_ => release.Wait(Waiting.Limit), null);
+            ThreadPool.UnsafeQueueUserWorkItem(_ => release.Wait(Eventually.Limit), null);
         }
 
         ThreadPool.UnsafeQueueUserWorkItem(_ => Volatile.Write(ref canaryRan, true), null);
@@ -36,7 +36,7 @@ public sealed class StarvedThreadPoolTests
             leadership.Token.Register(cancelled.Set);
             watchdog.Watch(lease, () => { });
 
-            Assert.True(cancelled.Wait(Waiting.Limit, TestContext.Current.CancellationToken));
+            Assert.True(cancelled.Wait(Eventually.Limit, TestContext.Current.CancellationToken));
             var now = clock.GetTimestamp();
 
             Assert.True(now >= lease.ExpiresAt, "it was cancelled too early");
@@ -56,14 +56,14 @@ public sealed class StarvedThreadPoolTests
         var (time, release) = (new FakeTimeProvider(), new ManualResetEventSlim());
         for (var i = 0; i < Blockers; i++)
         {
-            ThreadPool.UnsafeQueueUserWorkItem(_ => release.Wait(Waiting.Limit), null);
+            ThreadPool.UnsafeQueueUserWorkItem(_ => release.Wait(Eventually.Limit), null);
         }
 
         var probe = new ThreadPoolProbe(time);
         time.Advance(TimeSpan.FromSeconds(1));
         var whileBlocked = probe.Delay;
         release.Set();
-        Assert.True(SpinWait.SpinUntil(() => probe.HasRun, Waiting.Limit));
+        Assert.True(SpinWait.SpinUntil(() => probe.HasRun, Eventually.Limit));
         time.Advance(TimeSpan.FromSeconds(1));
 
         Assert.Equal((TimeSpan.FromSeconds(1), TimeSpan.FromSeconds(1)), (whileBlocked, probe.Delay));

@@ -9,9 +9,9 @@ public sealed class MembershipChangeOnDiskTests : IDisposable
 {
     private static readonly Command Ignored = new Command.SettleVoters(9);
 
-    private readonly string _path = Directory.CreateTempSubdirectory("failover-change-").FullName;
+    private readonly TempDirectory _path = new();
 
-    public void Dispose() => Directory.Delete(_path, recursive: true);
+    public void Dispose() => _path.Dispose();
 
     [Theory]
     [InlineData("n1 n2", "n1", 0, "n1 n2", false)]
@@ -22,9 +22,9 @@ public sealed class MembershipChangeOnDiskTests : IDisposable
         string before, string next, int committed, string expected, bool isOnlyVoter)
     {
         var change = new Command.ChangeVoters([.. before.Split(' ')], StoredLog.SecondSet(next.Split(' ')));
-        await StoredLog.WriteAsync(StoredLog.SettingsOf(_path, before.Split(' ')), committed, change, Ignored);
+        await StoredLog.WriteAsync(StoredLog.SettingsOf(_path.FullName, before.Split(' ')), committed, change, Ignored);
 
-        var found = await DirectoryExamination.ReadAsync(_path, TimeProvider.System, TestContext.Current.CancellationToken);
+        var found = await DirectoryExamination.ReadAsync(_path.FullName, TimeProvider.System, TestContext.Current.CancellationToken);
 
         Assert.Equal((DirectoryCondition.Usable, expected, isOnlyVoter), (found.Condition, string.Join(' ', found.Voters), found.IsOnlyVoter));
         Assert.Equal(expected == next ? null : next.Split(' '), found.ProposedVoters);
@@ -37,8 +37,8 @@ public sealed class MembershipChangeOnDiskTests : IDisposable
     {
         var first = isFinished ? new Command.ChangeVoters(["n1", "n2"], StoredLog.SecondSet("n1")) : Ignored;
 
-        await StoredLog.WriteAsync(StoredLog.SettingsOf(_path, "n1", "n2") with { EntriesPerSnapshot = 2 }, committed: 2, first, Ignored);
+        await StoredLog.WriteAsync(StoredLog.SettingsOf(_path.FullName, "n1", "n2") with { EntriesPerSnapshot = 2 }, committed: 2, first, Ignored);
 
-        Assert.Equal(!isFinished, new SnapshotStore(new DirectoryFiles(_path).Snapshots).Exists);
+        Assert.Equal(!isFinished, new SnapshotStore(new DirectoryFiles(_path.FullName).Snapshots).Exists);
     }
 }

@@ -15,7 +15,7 @@ namespace Failover.Tests.Membership;
 [Collection<RunsAlone>]
 public sealed class ReconfigurableLogTests : IDisposable
 {
-    private readonly DirectoryInfo _directory = Directory.CreateTempSubdirectory("failover-member-log-");
+    private readonly TempDirectory _directory = new();
     private readonly MemberNetwork.Port _port = new MemberNetwork().Join("a");
     private readonly RecordingObserver _observer = new();
 
@@ -24,7 +24,7 @@ public sealed class ReconfigurableLogTests : IDisposable
     public void Dispose()
     {
         _port.Dispose();
-        _directory.Delete(recursive: true);
+        _directory.Dispose();
     }
 
     /// <summary>

@@ -17,7 +17,7 @@ public sealed class CampaignTests
         var term = third.Log.RaftTerm;
         var rejected = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
         await cluster.StopAsync("m1");
-        await ManualCluster.UntilAsync(() => third.Log.Node.Members.Any(member => member is { Name: "m1", Link.IsOpen: false }));
+        await Eventually.TrueAsync(() => third.Log.Node.Members.Any(member => member is { Name: "m1", Link.IsOpen: false }));
         third.Log.Node.Candidacy.Ended += () => rejected.TrySetResult();
 
         third.Log.ReplaceCoordinator("m1", term, rank: 0);
@@ -35,7 +35,7 @@ public sealed class CampaignTests
         var term = third.Log.RaftTerm;
         var rival = new TaskCompletionSource<Task<RaftResponse>>(TaskCreationOptions.RunContinuationsAsynchronously);
         await cluster.StopAsync("m1");
-        await ManualCluster.UntilAsync(() => third.Log.Node.Members.Any(member => member is { Name: "m1", Link.IsOpen: false }));
+        await Eventually.TrueAsync(() => third.Log.Node.Members.Any(member => member is { Name: "m1", Link.IsOpen: false }));
         cluster.Network.Sending = (from, _, frame) =>
         {
             if (from == "m2" && ManualCluster.ResponseIn(frame) is { Verdict: RaftVerdict.No })

@@ -88,7 +88,7 @@ public sealed class CatchUpTests
         var coordinator = await cluster.CoordinatorAsync();
         var absent = cluster.Names.First(name => name != coordinator.Name);
         await cluster.StopAsync(absent);
-        await ManualCluster.UntilAsync(() => !LinkOf(coordinator, absent).IsOpen);
+        await Eventually.TrueAsync(() => !LinkOf(coordinator, absent).IsOpen);
         await LinkOf(coordinator, absent).WaitUntilOpenAsync(Token);
 
         await ProposeAsync(cluster, Commits);
@@ -120,7 +120,7 @@ public sealed class CatchUpTests
         var returned = await cluster.StartAsync("m3");
 
         await returned.Machine.UntilAsync(coordinator.Machine.Entries);
-        Assert.Contains(file, await coordinator.Logger.UntilAsync(3102), StringComparison.Ordinal);
+        Assert.Contains(file, await coordinator.Logger.WaitForAsync(3102), StringComparison.Ordinal);
         await cluster.StopAsync("m2");
         await coordinator.ProposeAsync("z");
         Assert.Equal(term, coordinator.Observer.LeadsIn);

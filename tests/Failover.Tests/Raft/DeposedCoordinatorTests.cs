@@ -31,7 +31,7 @@ public sealed class DeposedCoordinatorTests
 
         if (isHeartbeat)
         {
-            await ManualCluster.UntilAsync(() =>
+            await Eventually.TrueAsync(() =>
             {
                 coordinator.Log.Node.SendHeartbeats();
                 return !coordinator.Log.Node.Leads;
@@ -44,10 +44,10 @@ public sealed class DeposedCoordinatorTests
         }
 
         await coordinator.Observer.Changed.UntilAsync(() => coordinator.Observer.LeadsIn is null, "steps down");
-        await ManualCluster.UntilAsync(() => coordinator.Log.RaftTerm == term + 1);
+        await Eventually.TrueAsync(() => coordinator.Log.RaftTerm == term + 1);
         var successor = cluster.Member("m2");
         successor.Log.ReplaceCoordinator("m1", term, rank: 0);
-        await ManualCluster.UntilAsync(() =>
+        await Eventually.TrueAsync(() =>
         {
             // DotNext grants no vote for 10 ms after a round, and this cluster has no election timer to repeat a failed campaign.
             successor.Log.Node.Campaign();
@@ -77,7 +77,7 @@ public sealed class DeposedCoordinatorTests
 
         cluster.Network.RefuseConnectionsTo(unreachable.Name);
         await unreachable.Observer.Changed.UntilAsync(() => unreachable.Observer.LeadsIn is null, "steps down");
-        var warning = await unreachable.Logger.UntilAsync(3103);
+        var warning = await unreachable.Logger.WaitForAsync(3103);
 
         Assert.Contains(unreachable.Settings.Members[unreachable.Name].ToString()!, warning, StringComparison.Ordinal);
         Assert.False(unreachable.Log.Node.MayCampaign);

@@ -9,7 +9,7 @@ public sealed class DotNextLoggerTests
     [Fact]
     public async Task Warnings_and_errors_are_forwarded_once_and_routine_ones_not_at_all()
     {
-        var (target, isLeading) = (new RecordingLogger(), false);
+        var (target, isLeading) = (new LogRecorder(), false);
         var logger = new DotNextLogger(target, () => isLeading, new FakeTimeProvider(), CancellationToken.None);
 
         Write(LogLevel.Information, 74002, null);
@@ -22,9 +22,9 @@ public sealed class DotNextLoggerTests
         Write(LogLevel.Error, 0, new IOException("repeated"));
         Write(LogLevel.Warning, 74025, null);
 
-        Assert.EndsWith("(its event 0): text System.IO.IOException: first", await target.UntilAsync(3101), StringComparison.Ordinal);
-        Assert.EndsWith("(its event 74025): text", await target.UntilAsync(3100), StringComparison.Ordinal);
-        Assert.Equal(2, target.Events.Count);
+        Assert.EndsWith("(its event 0): text System.IO.IOException: first", await target.WaitForAsync(3101), StringComparison.Ordinal);
+        Assert.EndsWith("(its event 74025): text", await target.WaitForAsync(3100), StringComparison.Ordinal);
+        Assert.Equal(2, target.Entries.Count);
 
         void Write(LogLevel level, int id, Exception? error) => logger.Log(level, id, "text", error, (text, _) => text);
     }
@@ -44,7 +44,7 @@ public sealed class DotNextLoggerTests
 
         await coordinator.ProposeAsync("b");
 
-        Assert.Contains("unforeseen", await coordinator.Logger.UntilAsync(3101), StringComparison.Ordinal);
+        Assert.Contains("unforeseen", await coordinator.Logger.WaitForAsync(3101), StringComparison.Ordinal);
     }
 
     [Fact]
@@ -66,6 +66,6 @@ public sealed class DotNextLoggerTests
         }
 
         await cluster.StopAllAsync();
-        Assert.DoesNotContain(members.SelectMany(member => member.Logger.Events), logged => logged.Id is >= 3100 and <= 3102);
+        Assert.DoesNotContain(members.SelectMany(member => member.Logger.Entries), logged => logged.Id is >= 3100 and <= 3102);
     }
 }

@@ -41,7 +41,7 @@ public sealed class ReplicationTests
                 continue;
             }
 
-            Assert.Equal($"e{number}", coordinator.Machine.Entries.Last());
+            Assert.Equal($"e{number}", coordinator.Machine.Entries[^1]);
             completed++;
         }
     }

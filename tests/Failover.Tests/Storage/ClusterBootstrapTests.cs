@@ -13,13 +13,13 @@ public sealed class ClusterBootstrapTests : IDisposable
     private static readonly string[] Names = ["n1", "n2", "n3"];
     private static readonly BootstrapReport New = new(BootstrapState.New);
 
-    private readonly string _root = Directory.CreateTempSubdirectory("failover-founding-").FullName;
+    private readonly TempDirectory _root = new();
     private readonly List<DataDirectory> _open = [];
 
     public void Dispose()
     {
         _open.ForEach(directory => directory.Dispose());
-        Directory.Delete(_root, recursive: true);
+        _root.Dispose();
     }
 
     [Fact]
@@ -120,7 +120,7 @@ public sealed class ClusterBootstrapTests : IDisposable
     [Fact]
     public void A_member_that_was_told_no_name_keeps_its_log_under_its_new_one()
     {
-        var lone = Path.Combine(_root, "local");
+        var lone = _root.PathOf("local");
         OpenLone("local").Dispose();
 
         var first = Open("n1", lone);
@@ -166,7 +166,7 @@ public sealed class ClusterBootstrapTests : IDisposable
         ClusterId = "test",
         Self = name,
         Members = members.ToDictionary(member => member, _ => (EndPoint)new IPEndPoint(IPAddress.Loopback, 0)),
-        DataDirectory = Path.Combine(_root, name),
+        DataDirectory = _root.PathOf(name),
         Timing = Timing.Default,
     };
 }

@@ -11,16 +11,16 @@ namespace Failover.Tests.Storage;
 /// <summary>A member never changes or deletes data that is not its own.</summary>
 public sealed class DirectoryOwnerTests : IDisposable
 {
-    private readonly string _path = Directory.CreateTempSubdirectory("failover-owner-").FullName;
+    private readonly TempDirectory _path = new();
 
     public DirectoryOwnerTests()
     {
-        DataDirectory.Open(StoredLog.SettingsOf(_path, "n1", "n2")).Dispose();
-        Directory.CreateDirectory(Path.Combine(_path, "raft"));
-        File.Delete(Path.Combine(_path, "lock.holder"));
+        DataDirectory.Open(StoredLog.SettingsOf(_path.FullName, "n1", "n2")).Dispose();
+        Directory.CreateDirectory(_path.PathOf("raft"));
+        File.Delete(_path.PathOf("lock.holder"));
     }
 
-    public void Dispose() => Directory.Delete(_path, recursive: true);
+    public void Dispose() => _path.Dispose();
 
     [Theory]
     [InlineData("shop", "n2", true, 1)]
@@ -32,7 +32,7 @@ public sealed class DirectoryOwnerTests : IDisposable
         if (format == 2)
         {
             BeginSecondSet();
-            await File.WriteAllTextAsync(Path.Combine(_path, "rejoin"), "", TestContext.Current.CancellationToken);
+            await File.WriteAllTextAsync(_path.PathOf("rejoin"), "", TestContext.Current.CancellationToken);
         }
 
         var before = Contents();
@@ -47,16 +47,16 @@ public sealed class DirectoryOwnerTests : IDisposable
     [Fact]
     public async Task A_joining_member_rejects_a_log_whose_owner_is_unknown()
     {
-        File.Delete(Path.Combine(_path, "member"));
+        File.Delete(_path.PathOf("member"));
         await using var log = Create("shop", "n1", joins: true);
 
-        Assert.Equal(Path.Combine(_path, "member"), Assert.Throws<DataDirectoryException>(log.Open).FilePath);
+        Assert.Equal(_path.PathOf("member"), Assert.Throws<DataDirectoryException>(log.Open).FilePath);
     }
 
     [Fact]
     public void A_membership_change_keeps_files_that_the_member_did_not_write()
     {
-        string[] others = [Path.Combine(_path, "snapshots", "orders.zip"), Path.Combine(_path, "voters-2.bak", "member")];
+        string[] others = [_path.PathOf("snapshots", "orders.zip"), _path.PathOf("voters-2.bak", "member")];
         foreach (var file in others)
         {
             Directory.CreateDirectory(Path.GetDirectoryName(file)!);
@@ -66,25 +66,25 @@ public sealed class DirectoryOwnerTests : IDisposable
         BeginSecondSet();
 
         Assert.All(others, file => Assert.True(File.Exists(file)));
-        Assert.False(Directory.Exists(Path.Combine(_path, "raft")));
+        Assert.False(Directory.Exists(_path.PathOf("raft")));
     }
 
     private void BeginSecondSet()
     {
-        using var store = new VoterStore(_path, "shop", "n1");
+        using var store = new VoterStore(_path.FullName, "shop", "n1");
         store.CheckOwner(isJoining: true);
         store.Begin(StoredLog.SecondSet("n1"), VoterList.First, new LogPosition(1, 1), "{}"u8);
     }
 
     private string[] Contents() =>
     [
-        .. Directory.EnumerateFileSystemEntries(_path, "*", SearchOption.AllDirectories).Order(StringComparer.Ordinal)
+        .. Directory.EnumerateFileSystemEntries(_path.FullName, "*", SearchOption.AllDirectories).Order(StringComparer.Ordinal)
             .Select(entry => File.Exists(entry) ? $"{entry} {Convert.ToHexString(File.ReadAllBytes(entry))}" : entry),
     ];
 
     private ReconfigurableLog Create(string cluster, string member, bool joins)
     {
-        var options = new FailoverOptions { ClusterId = cluster, Member = member, DataDirectory = _path, ListenAddress = "127.0.0.1:1" };
+        var options = new FailoverOptions { ClusterId = cluster, Member = member, DataDirectory = _path.FullName, ListenAddress = "127.0.0.1:1" };
         if (joins)
         {
             options.Join.Add("127.0.0.1:2");

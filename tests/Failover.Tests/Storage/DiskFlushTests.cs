@@ -7,9 +7,9 @@ namespace Failover.Tests.Storage;
 /// <summary>Rule 10: a failed flush is an error. BannedSymbols.txt keeps all code away from the methods that ignore it.</summary>
 public sealed class DiskFlushTests : IDisposable
 {
-    private readonly string _root = Directory.CreateTempSubdirectory("failover-flush-").FullName;
+    private readonly TempDirectory _root = new();
 
-    public void Dispose() => Directory.Delete(_root, recursive: true);
+    public void Dispose() => _root.Dispose();
 
     [Fact]
     public void A_failed_fsync_is_reported_as_an_error_of_the_operating_system()
@@ -21,7 +21,7 @@ public sealed class DiskFlushTests : IDisposable
 
         Assert.StartsWith("/data/member.new could not be flushed to disk: ", error.Message, StringComparison.Ordinal);
         Assert.True(StorageErrors.IsRefusal(error));
-        Assert.True(StorageErrors.IsRefusal(Assert.Throws<IOException>(() => DiskFlush.Directory(Path.Combine(_root, "missing")))));
+        Assert.True(StorageErrors.IsRefusal(Assert.Throws<IOException>(() => DiskFlush.Directory(_root.PathOf("missing")))));
     }
 
     [Fact]
@@ -36,7 +36,7 @@ public sealed class DiskFlushTests : IDisposable
     [Fact]
     public void A_directory_is_created_with_its_missing_parents()
     {
-        var path = Path.Combine(_root, "shop", "n1") + Path.DirectorySeparatorChar;
+        var path = _root.PathOf("shop", "n1") + Path.DirectorySeparatorChar;
 
         DurableFile.CreateDirectory(path);
 
@@ -46,7 +46,7 @@ public sealed class DiskFlushTests : IDisposable
     [Fact]
     public async Task A_fence_does_not_keep_a_term_whose_flush_failed()
     {
-        var (path, token) = (Path.Combine(_root, "fence"), TestContext.Current.CancellationToken);
+        var (path, token) = (_root.PathOf("fence"), TestContext.Current.CancellationToken);
         using (var file = (FileStream)await FileFence.EnterAsync(path, 7, token))
         {
             Assert.Throws<IOException>(() => FileFence.Raise(file, 7, 8, _ => throw new IOException("Input/output error")));

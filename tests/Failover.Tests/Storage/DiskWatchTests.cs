@@ -5,10 +5,12 @@ using Microsoft.Extensions.Time.Testing;
 namespace Failover.Tests.Storage;
 
 /// <summary>A disk that neither writes nor fails is noticed, and named.</summary>
-public sealed class DiskWatchTests
+public sealed class DiskWatchTests : IDisposable
 {
     private readonly FakeTimeProvider _clock = new();
-    private readonly EventLog _log = new();
+    private readonly LogRecorder _log = new();
+
+    public void Dispose() => _log.Dispose();
 
     [Fact]
     public async Task A_write_that_does_not_end_is_warned_of_once_after_a_second_with_disk_and_directory()
@@ -21,7 +23,7 @@ public sealed class DiskWatchTests
         Look(watch);
         Look(watch);
 
-        var (id, text) = Assert.Single(_log.Events);
+        var (id, text) = Assert.Single(_log.Entries);
         Assert.Equal(4020, id);
         Assert.Contains("/data/n1", text, StringComparison.Ordinal);
         Assert.Contains("has not finished a write for 1 s", text, StringComparison.Ordinal);
@@ -31,7 +33,7 @@ public sealed class DiskWatchTests
         write.Dispose();
         Look(watch);
         Assert.Null(watch.Problem);
-        Assert.Equal(4021, _log.Events[^1].Id);
+        Assert.Equal(4021, _log.Entries[^1].Id);
     }
 
     [Fact]
@@ -47,7 +49,7 @@ public sealed class DiskWatchTests
             write = next;
         }
 
-        Assert.Empty(_log.Events);
+        Assert.Empty(_log.Entries);
     }
 
     [Theory]
@@ -117,19 +119,5 @@ public sealed class DiskWatchTests
     {
         watch.Look(isAlone);
         _clock.Advance(TimeSpan.FromSeconds(1));
-    }
-
-    private sealed class EventLog : ILogger
-    {
-        public List<(int Id, string Text)> Events { get; } = [];
-
-        public IDisposable? BeginScope<TState>(TState state)
-            where TState : notnull => null;
-
-        public bool IsEnabled(LogLevel logLevel) => true;
-
-        public void Log<TState>(
-            LogLevel logLevel, EventId eventId, TState state, Exception? exception, Func<TState, Exception?, string> formatter) =>
-            Events.Add((eventId.Id, formatter(state, exception)));
     }
 }

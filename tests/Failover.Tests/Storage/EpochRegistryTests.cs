@@ -12,14 +12,14 @@ public sealed class EpochRegistryTests : IDisposable
     private static readonly Dictionary<string, EndPoint> Members =
         Enumerable.Range(1, 3).ToDictionary(number => $"m{number}", _ => (EndPoint)new IPEndPoint(IPAddress.Loopback, 1));
 
-    private readonly string _root = Directory.CreateTempSubdirectory("failover-marks-").FullName;
+    private readonly TempDirectory _root = new();
 
     private ConsensusSettings Settings => new()
     {
         ClusterId = "test",
         Self = "m1",
         Members = Members,
-        DataDirectory = Path.Combine(_root, "m1"),
+        DataDirectory = _root.PathOf("m1"),
         Timing = Timing.Default,
     };
 
@@ -110,7 +110,7 @@ public sealed class EpochRegistryTests : IDisposable
         book.Hear("m2", new EpochExchange(new StorageEpoch(1, Guid.NewGuid()), new StorageEpoch(9, Guid.NewGuid()), default));
 
         generation = 2;
-        using var next = DataDirectory.Open(Settings with { DataDirectory = Path.Combine(_root, "next") });
+        using var next = DataDirectory.Open(Settings with { DataDirectory = _root.PathOf("next") });
         Exception? failure = null;
         book.Open(next, error => failure = error);
         book.Close();
@@ -280,12 +280,12 @@ public sealed class EpochRegistryTests : IDisposable
         Assert.Equal(default, next.Book.For("m3").Listener);
     }
 
-    public void Dispose() => Directory.Delete(_root, recursive: true);
+    public void Dispose() => _root.Dispose();
 
     /// <summary>Copies the directory while it is in use; then the member promises more, of which another member remembers the last.</summary>
     private string Backup(int beyond, out StorageEpoch remembered)
     {
-        var backup = Path.Combine(_root, "backup");
+        var backup = _root.PathOf("backup");
         using var life = new Life(Settings);
         life.WriteAgain();
         Directory.CreateDirectory(backup);

@@ -28,18 +28,7 @@ internal static class ManualCluster
     public static RaftResponse? ResponseIn(ReadOnlyMemory<byte> frame) =>
         RaftFrame.Read(frame).Kind == RaftFrame.Kind.Response ? RaftFrame.ReadResponse(frame).Response : null;
 
-    /// <summary>Polls for a condition that raises no signal.</summary>
-    public static async Task UntilAsync(Func<bool> condition)
-    {
-        using var limit = CancellationTokenSource.CreateLinkedTokenSource(TestContext.Current.CancellationToken);
-        limit.CancelAfter(TimeSpan.FromMinutes(1));
-        while (!condition())
-        {
-            await Task.Delay(TimeSpan.FromMilliseconds(5), TimeProvider.System, limit.Token);
-        }
-    }
-
     /// <summary>Waits until DotNext's timer has expired, and it waits for this member's turn.</summary>
     public static Task UntilReadyToCampaignAsync(this RaftTestMember member) =>
-        UntilAsync(() => !member.Log.Node.Candidacy.Turn.CurrentWait.Task.IsCompleted);
+        Eventually.TrueAsync(() => !member.Log.Node.Candidacy.Turn.CurrentWait.Task.IsCompleted);
 }

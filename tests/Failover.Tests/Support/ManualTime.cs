@@ -22,7 +22,7 @@ internal sealed class ManualTime : FakeTimeProvider
     /// <summary>Waits until somebody waits for exactly that long, and lets it pass.</summary>
     public async Task PassAsync(TimeSpan dueTime)
     {
-        while (await _timers.Reader.ReadAsync().Soon() != dueTime)
+        while (await _timers.Reader.ReadAsync().SoonAsync() != dueTime)
         {
         }
 

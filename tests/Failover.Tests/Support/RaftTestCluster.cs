@@ -108,7 +108,7 @@ internal sealed class RaftTestCluster : IAsyncDisposable
     {
         // Polled, because a member that starts meanwhile may be the one that wins.
         RaftTestMember? coordinator = null;
-        await ManualCluster.UntilAsync(() => (coordinator = Running.FirstOrDefault(member => member.Observer.LeadsIn is not null)) is not null);
+        await Eventually.TrueAsync(() => (coordinator = Running.FirstOrDefault(member => member.Observer.LeadsIn is not null)) is not null);
         return coordinator!;
     }
 

@@ -20,7 +20,7 @@ internal sealed class RaftTestMember : IAsyncDisposable
             Port,
             (_, _) => Task.CompletedTask,
             TestEpochs.Create(),
-            Logger,
+            Logger.CreateLogger<RaftLog>(),
             TimeProvider.System)
         {
             FreeSpace = freeSpace ?? DiskSpace.Free,
@@ -37,7 +37,7 @@ internal sealed class RaftTestMember : IAsyncDisposable
 
     public RecordingObserver Observer { get; } = new();
 
-    public RecordingLogger Logger { get; } = new();
+    public LogRecorder Logger { get; } = new();
 
     public RaftLog Log { get; }
 

@@ -19,7 +19,7 @@ internal sealed class RecordingDriver : IMemberDriver
 
     public bool HasCalls => _calls.Reader.Count > 0;
 
-    public Task<string> NextAsync() => _calls.Reader.ReadAsync().Soon();
+    public Task<string> NextAsync() => _calls.Reader.ReadAsync().SoonAsync();
 
     public void ReportHealth(bool isHealthy, string? reason) => Record(isHealthy ? "healthy" : $"unhealthy: {reason}");
 

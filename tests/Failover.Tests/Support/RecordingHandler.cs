@@ -9,7 +9,7 @@ internal sealed class RecordingHandler : ILeadershipHandler
     /// <summary>Called within every event, before it is recorded.</summary>
     public Func<string, CancellationToken, Task> During { get; set; } = (_, _) => Task.CompletedTask;
 
-    public Task<string> NextAsync() => _events.Reader.ReadAsync().Soon();
+    public Task<string> NextAsync() => _events.Reader.ReadAsync().SoonAsync();
 
     public Task OnElectedAsync(Leadership leadership, CancellationToken cancellationToken) =>
         RecordAsync($"elected {leadership.Term}", cancellationToken);

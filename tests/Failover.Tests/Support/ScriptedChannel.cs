@@ -21,7 +21,7 @@ internal sealed class ScriptedChannel(PeerIdentity remote) : IFrameChannel
     {
         var taken = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
         _incoming.Writer.TryWrite((message, taken));
-        return taken.Task.Soon();
+        return taken.Task.SoonAsync();
     }
 
     public bool TrySend(ReadOnlyMemory<byte> frame) => true;

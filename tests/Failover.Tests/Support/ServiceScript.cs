@@ -18,7 +18,7 @@ internal sealed class ServiceScript
     public static async Task UntilLost(Leadership leadership, CancellationToken lost) =>
         await Task.Delay(Timeout.InfiniteTimeSpan, TimeProvider.System, lost);
 
-    public Task<string> NextAsync() => _events.Reader.ReadAsync().Soon();
+    public Task<string> NextAsync() => _events.Reader.ReadAsync().SoonAsync();
 
     public bool HasEvents => _events.Reader.Count > 0;
 

@@ -77,7 +77,7 @@ public sealed class FrameChannelTests
 
         Assert.Contains(reason, receiver.CloseReason, StringComparison.Ordinal);
         Assert.False(receiver.TrySend("too late"));
-        await pair.A.ConnectionClosed.WaitAsync().SoonAsync();
+        await pair.A.ConnectionClosed.CancelledAsync();
     }
 
     [Fact]

@@ -12,7 +12,7 @@ public sealed class OrdinaryEndTests
     [Fact]
     public async Task The_end_of_a_test_cluster_logs_nothing_above_information()
     {
-        using var provider = new WarningProvider();
+        using var provider = new LogRecorder();
         var cluster = new TestCluster(
             3,
             failover =>
@@ -26,37 +26,10 @@ public sealed class OrdinaryEndTests
             await cluster.StartAsync();
             await cluster.WaitUntilAsync(
                 () => cluster.Running.All(member => member.Election("jobs").Current.Leader is not null), () => "nobody leads");
-            provider.IsRecording = true;
+            provider.Clear();
         }
 
         // Where the machine is busy, the last member may have missed the others for ten seconds before it ends.
-        Assert.DoesNotContain(provider.Kept.Entries, entry => entry.Id != NoCoordinator);
-    }
-
-    private sealed class WarningProvider : ILoggerProvider, ILogger
-    {
-        public RecordingLogger Kept { get; } = new();
-
-        public bool IsRecording { get; set; }
-
-        public ILogger CreateLogger(string categoryName) => this;
-
-        public IDisposable? BeginScope<TState>(TState state)
-            where TState : notnull => null;
-
-        public bool IsEnabled(LogLevel logLevel) => IsRecording && logLevel > LogLevel.Information;
-
-        public void Log<TState>(
-            LogLevel logLevel, EventId eventId, TState state, Exception? exception, Func<TState, Exception?, string> formatter)
-        {
-            if (IsEnabled(logLevel))
-            {
-                Kept.Log(logLevel, eventId, state, exception, formatter);
-            }
-        }
-
-        public void Dispose()
-        {
-        }
+        Assert.DoesNotContain(provider.Warnings, line => !line.StartsWith($"{NoCoordinator} ", StringComparison.Ordinal));
     }
 }

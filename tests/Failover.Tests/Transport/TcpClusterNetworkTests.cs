@@ -91,7 +91,7 @@ public sealed class TcpClusterNetworkTests
     {
         await using var listener = await _network.BindAsync(AnyPort, Cancellation);
         var (dialled, accepted) = await ConnectAsync(listener, listener.EndPoint);
-        var closed = accepted.ConnectionClosed.WaitAsync();
+        var closed = accepted.ConnectionClosed.CancelledAsync();
         if (abort)
         {
             dialled.Abort();

@@ -8,7 +8,7 @@ public sealed class AppHostTests : IDisposable
 {
     private static readonly TimeSpan Patience = TimeSpan.FromMinutes(5);
 
-    private readonly DirectoryInfo _home = Directory.CreateTempSubdirectory("failover-aspire-");
+    private readonly TempDirectory _home = new();
     private readonly HttpClient _client = new();
 
     /// <summary>What each member that runs answered last, for the message of a failure.</summary>
@@ -58,7 +58,7 @@ public sealed class AppHostTests : IDisposable
     public void Dispose()
     {
         _client.Dispose();
-        _home.Delete(recursive: true);
+        _home.Dispose();
     }
 
     /// <summary>Waits for a replica that says of itself that it leads.</summary>

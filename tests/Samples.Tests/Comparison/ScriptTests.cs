@@ -14,13 +14,13 @@ public sealed class ScriptTests : IDisposable
 {
     private const double ReactionSeconds = 3;
 
-    private readonly string _directory = Directory.CreateTempSubdirectory("comparison-tests-").FullName;
+    private readonly TempDirectory _directory = new();
 
     [MoreFact]
     public async Task A_script_of_two_scenarios()
     {
         Assert.SkipWhen(OperatingSystem.IsWindows(), "The faults are POSIX signals.");
-        var script = Path.Combine(_directory, "short.json");
+        var script = _directory.PathOf("short.json");
         await File.WriteAllTextAsync(script, """
             {
               "workload": { "tasksPerSecond": 10, "hashRounds": 500 },
@@ -34,7 +34,7 @@ public sealed class ScriptTests : IDisposable
             """, TestContext.Current.CancellationToken);
         await using var said = new StringWriter();
         var console = AnsiConsole.Create(new AnsiConsoleSettings { Out = new AnsiConsoleOutput(said) });
-        var output = Path.Combine(_directory, "report");
+        var output = _directory.PathOf("report");
 
         var exit = await new ScriptedComparison(new CommandLine { Script = script, Out = output, Seed = 7 }, console).RunAsync(TestContext.Current.CancellationToken);
 
@@ -48,7 +48,7 @@ public sealed class ScriptTests : IDisposable
     [Fact]
     public async Task What_was_measured_is_kept_when_a_scenario_fails()
     {
-        var output = Path.Combine(_directory, "kept");
+        var output = _directory.PathOf("kept");
         await using var said = new StringWriter();
         var console = AnsiConsole.Create(new AnsiConsoleSettings { Out = new AnsiConsoleOutput(said) });
         var command = CommandLine.Parse(["--script", "--out", output]);
@@ -68,7 +68,7 @@ public sealed class ScriptTests : IDisposable
                 : Task.FromResult(Outcomes.Of(scenario.Name, scenario.PerYear, new VacancyFigure(VacancyEnd.Automatic, 1), new VacancyFigure(VacancyEnd.Returned, 2)));
     }
 
-    public void Dispose() => Directory.Delete(_directory, recursive: true);
+    public void Dispose() => _directory.Dispose();
 
     private static void CheckFigures(JsonElement report)
     {

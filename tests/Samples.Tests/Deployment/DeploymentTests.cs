@@ -119,25 +119,18 @@ public sealed class DeploymentTests
             Deployments.OptionsOf(new Dictionary<string, string>(settings) { ["Failover__Member"] = member }))]);
 
         Assert.SkipUnless(File.Exists("/usr/bin/systemd-analyze"), "systemd-analyze is not installed.");
-        var folder = Directory.CreateTempSubdirectory("failover-unit-");
-        try
-        {
-            // The program and its settings are not on this machine, and systemd looks for them.
-            var unit = Path.Combine(folder.FullName, name);
-            await File.WriteAllTextAsync(
-                unit,
-                Deployments.Text($"deploy/systemd/{name}")
-                    .Replace(program, Environment.ProcessPath!, StringComparison.Ordinal)
-                    .Replace("/opt/shop", folder.FullName, StringComparison.Ordinal),
-                TestContext.Current.CancellationToken);
-            using var verify = Process.Start(new ProcessStartInfo("systemd-analyze", ["verify", "--man=no", unit]) { RedirectStandardError = true })!;
-            var complaints = await verify.StandardError.ReadToEndAsync(TestContext.Current.CancellationToken);
-            Assert.DoesNotContain(name, complaints, StringComparison.Ordinal);
-        }
-        finally
-        {
-            folder.Delete(recursive: true);
-        }
+        using var folder = new TempDirectory();
+        // The program and its settings are not on this machine, and systemd looks for them.
+        var unit = folder.PathOf(name);
+        await File.WriteAllTextAsync(
+            unit,
+            Deployments.Text($"deploy/systemd/{name}")
+                .Replace(program, Environment.ProcessPath!, StringComparison.Ordinal)
+                .Replace("/opt/shop", folder.FullName, StringComparison.Ordinal),
+            TestContext.Current.CancellationToken);
+        using var verify = Process.Start(new ProcessStartInfo("systemd-analyze", ["verify", "--man=no", unit]) { RedirectStandardError = true })!;
+        var complaints = await verify.StandardError.ReadToEndAsync(TestContext.Current.CancellationToken);
+        Assert.DoesNotContain(name, complaints, StringComparison.Ordinal);
     }
 
     [Theory]

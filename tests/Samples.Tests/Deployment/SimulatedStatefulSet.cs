@@ -8,12 +8,12 @@ internal sealed class SimulatedStatefulSet(NamedHosts hosts, int maxPods) : IAsy
 {
     private static readonly TimeSpan Timeout = TimeSpan.FromMinutes(2);
 
-    private readonly DirectoryInfo _volumes = Directory.CreateTempSubdirectory("failover-pods-");
+    private readonly TempDirectory _volumes = new();
     private readonly Dictionary<int, RunningSample> _pods = [];
 
     public IEnumerable<RunningSample> Pods => _pods.Values;
 
-    public string VolumeOf(int pod) => Path.Combine(_volumes.FullName, $"data-shop-{pod}");
+    public string VolumeOf(int pod) => _volumes.PathOf($"data-shop-{pod}");
 
     public void Start(params int[] pods)
     {
@@ -54,7 +54,7 @@ internal sealed class SimulatedStatefulSet(NamedHosts hosts, int maxPods) : IAsy
     public async ValueTask DisposeAsync()
     {
         await StopAsync([.. _pods.Keys]);
-        _volumes.Delete(recursive: true);
+        _volumes.Dispose();
     }
 
     private async Task RunUntilAsync(int pod, string[] arguments, Predicate<string> isExpected)

@@ -121,39 +121,32 @@ public sealed partial class AlertTests
     public async Task The_scripts_of_the_guide_open_and_close(string pager, string? ends, string sent)
     {
         Assert.SkipUnless(File.Exists("/usr/bin/jq"), "jq is not installed.");
-        var folder = Directory.CreateTempSubdirectory("failover-pager-");
-        try
+        using var folder = new TempDirectory();
+        var guide = await File.ReadAllTextAsync(Path.Combine(Repository.Root, "docs/operations/monitoring.md"), Cancelled);
+        var script = Script().Matches(guide).Select(match => match.Value).Single(text => text.Contains($"page-{pager}", StringComparison.Ordinal));
+        var program = await WriteProgramAsync(folder, "page", script);
+        foreach (var exitCode in new[] { 0, 22 })
         {
-            var guide = await File.ReadAllTextAsync(Path.Combine(Repository.Root, "docs/operations/monitoring.md"), Cancelled);
-            var script = Script().Matches(guide).Select(match => match.Value).Single(text => text.Contains($"page-{pager}", StringComparison.Ordinal));
-            var program = await WriteProgramAsync(folder, "page", script);
-            foreach (var exitCode in new[] { 0, 22 })
+            await WriteProgramAsync(folder, "curl", $"#!/bin/sh\nprintf '%s\\n' \"$@\"\nexit {exitCode}\n");
+            using var process = Process.Start(new ProcessStartInfo(program, ["text"])
             {
-                await WriteProgramAsync(folder, "curl", $"#!/bin/sh\nprintf '%s\\n' \"$@\"\nexit {exitCode}\n");
-                using var process = Process.Start(new ProcessStartInfo(program, ["text"])
-                {
-                    Environment = { ["PATH"] = $"{folder.FullName}:/usr/bin:/bin", ["PAGER_KEY"] = "k", ["OPSGENIE_KEY"] = "k" },
-                    RedirectStandardInput = true,
-                    RedirectStandardOutput = true,
-                })!;
-                await process.StandardInput.WriteAsync(
-                    $$"""{ "id": "{{(ends is null ? "shop/request-7-1" : "over")}}", "member": "n2", "text": "Nobody leads"{{(ends is null ? "" : $", \"ends\": [\"{ends}\"]")}} }""");
-                process.StandardInput.Close();
+                Environment = { ["PATH"] = $"{folder.FullName}:/usr/bin:/bin", ["PAGER_KEY"] = "k", ["OPSGENIE_KEY"] = "k" },
+                RedirectStandardInput = true,
+                RedirectStandardOutput = true,
+            })!;
+            await process.StandardInput.WriteAsync(
+                $$"""{ "id": "{{(ends is null ? "shop/request-7-1" : "over")}}", "member": "n2", "text": "Nobody leads"{{(ends is null ? "" : $", \"ends\": [\"{ends}\"]")}} }""");
+            process.StandardInput.Close();
 
-                Assert.Contains(sent, await process.StandardOutput.ReadToEndAsync(Cancelled), StringComparison.Ordinal);
-                await process.WaitForExitAsync(Cancelled);
-                Assert.Equal(exitCode == 0, process.ExitCode == 0);
-            }
-        }
-        finally
-        {
-            folder.Delete(recursive: true);
+            Assert.Contains(sent, await process.StandardOutput.ReadToEndAsync(Cancelled), StringComparison.Ordinal);
+            await process.WaitForExitAsync(Cancelled);
+            Assert.Equal(exitCode == 0, process.ExitCode == 0);
         }
     }
 
-    private static async Task<string> WriteProgramAsync(DirectoryInfo folder, string name, string text)
+    private static async Task<string> WriteProgramAsync(TempDirectory folder, string name, string text)
     {
-        var path = Path.Combine(folder.FullName, name);
+        var path = folder.PathOf(name);
         await File.WriteAllTextAsync(path, text, Cancelled);
         if (!OperatingSystem.IsWindows())
         {

@@ -11,11 +11,11 @@ public sealed class FileFenceTests : IDisposable
 {
     private const string LocksAreOff = "DOTNET_SYSTEM_IO_DISABLEFILELOCKING";
 
-    private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory("failover-fence-");
+    private readonly TempDirectory _folder = new();
 
     private static CancellationToken Cancelled => TestContext.Current.CancellationToken;
 
-    private string Fence => Path.Combine(_folder.FullName, "prices.fence");
+    private string Fence => _folder.PathOf("prices.fence");
 
     [Fact]
     public async Task It_admits_one_writer_at_a_time_and_refuses_lower_terms()
@@ -94,5 +94,5 @@ public sealed class FileFenceTests : IDisposable
         Assert.Equal("new", await File.ReadAllTextAsync((string)list.FindNewest(), Cancelled));
     }
 
-    public void Dispose() => _folder.Delete(recursive: true);
+    public void Dispose() => _folder.Dispose();
 }

@@ -13,11 +13,11 @@ namespace Samples.Tests.Guides;
 /// <summary>A service refuses the requests of a leader that was replaced.</summary>
 public sealed class HttpFenceTests : IDisposable
 {
-    private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory("failover-fence-");
+    private readonly TempDirectory _folder = new();
 
     private static CancellationToken Cancelled => TestContext.Current.CancellationToken;
 
-    private string Fence => Path.Combine(_folder.FullName, "prices.fence");
+    private string Fence => _folder.PathOf("prices.fence");
 
     [Fact]
     public async Task A_service_refuses_requests_in_lower_terms_and_without_one()
@@ -58,5 +58,5 @@ public sealed class HttpFenceTests : IDisposable
         }
     }
 
-    public void Dispose() => _folder.Delete(recursive: true);
+    public void Dispose() => _folder.Dispose();
 }

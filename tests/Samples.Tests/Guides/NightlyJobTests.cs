@@ -12,14 +12,14 @@ public sealed class NightlyJobTests : IDisposable
 {
     private static readonly Type Job = new DocsPage("docs/guides/scheduled-jobs.md").Load("DailyReport");
 
-    private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory("failover-night-");
+    private readonly TempDirectory _folder = new();
     private readonly FakeTimeProvider _clock = new();
     private readonly SqliteSource _database;
     private readonly CancellationTokenSource _patience = new(TimeSpan.FromMinutes(5));
 
     public NightlyJobTests()
     {
-        _database = new SqliteSource($"Data Source={Path.Combine(_folder.FullName, "shop.db")};Pooling=False");
+        _database = new SqliteSource($"Data Source={_folder.PathOf("shop.db")};Pooling=False");
         using var setUp = _database.CreateCommand(
             """
             CREATE TABLE fence (election VARCHAR(100) NOT NULL PRIMARY KEY, term BIGINT NOT NULL);
@@ -93,7 +93,7 @@ public sealed class NightlyJobTests : IDisposable
     {
         _database.Dispose();
         _patience.Dispose();
-        _folder.Delete(recursive: true);
+        _folder.Dispose();
     }
 
     private static FakeElection Elect(int term)

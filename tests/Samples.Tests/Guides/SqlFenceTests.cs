@@ -13,7 +13,7 @@ namespace Samples.Tests.Guides;
 /// <summary>A database refuses a leader that was replaced, and nobody else.</summary>
 public sealed class SqlFenceTests : IAsyncLifetime
 {
-    private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory("failover-fence-");
+    private readonly TempDirectory _folder = new();
     private readonly List<DbDataSource> _opened = [];
     private readonly string _schema = $"fence_{Guid.NewGuid():N}";
 
@@ -146,7 +146,7 @@ public sealed class SqlFenceTests : IAsyncLifetime
             await database.DisposeAsync();
         }
 
-        _folder.Delete(recursive: true);
+        _folder.Dispose();
     }
 
     private static async Task EnterAsync(DbDataSource database, Leadership leadership)
@@ -210,7 +210,7 @@ public sealed class SqlFenceTests : IAsyncLifetime
                 database = new MySqlDataSource($"{Server("FAILOVER_TEST_MYSQL")};Database={_schema}");
                 break;
             default:
-                database = new SqliteSource($"Data Source={Path.Combine(_folder.FullName, "test.db")};Pooling=False", counting);
+                database = new SqliteSource($"Data Source={_folder.PathOf("test.db")};Pooling=False", counting);
                 break;
         }
 

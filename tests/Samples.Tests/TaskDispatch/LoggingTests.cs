@@ -22,7 +22,7 @@ public sealed partial class LoggingTests : IDisposable
         {
             ["TaskDispatch:Member"] = "n1",
             ["TaskDispatch:Address"] = "http://127.0.0.1:5001",
-            ["TaskDispatch:LogFile"] = _directory.File("log-.clef"),
+            ["TaskDispatch:LogFile"] = _directory.PathOf("log-.clef"),
         });
         builder.Services.AddTaskDispatch(builder.Configuration.GetSection(TaskDispatchOptions.Section));
         builder.Services.AddTaskDispatchLogging();

@@ -11,7 +11,7 @@ namespace Failover.IntegrationTests.RaftModel.Clusters;
 /// <summary>Real members in one process, with data directories that are deleted at the end.</summary>
 internal sealed class DotNextCluster : IRaftCluster
 {
-    private readonly string _root = Directory.CreateTempSubdirectory("failover-raft-").FullName;
+    private readonly TempDirectory _root = new();
     private readonly TimeSpan _electionTimeout;
     private readonly Dictionary<string, EndPoint> _addresses;
     private readonly MemberNetwork _network = new();
@@ -131,7 +131,7 @@ internal sealed class DotNextCluster : IRaftCluster
     public async ValueTask DisposeAsync()
     {
         await Task.WhenAll(_logs.Values.Select(log => log.DisposeAsync().AsTask()));
-        Directory.Delete(_root, recursive: true);
+        _root.Dispose();
     }
 
     private Answer Ask(Func<Task<bool>> question)
@@ -161,7 +161,7 @@ internal sealed class DotNextCluster : IRaftCluster
         ClusterId = "test",
         Self = member,
         Members = _addresses,
-        DataDirectory = Path.Combine(_root, member),
+        DataDirectory = _root.PathOf(member),
 
         // As in the model.
         EntriesPerSnapshot = 12,

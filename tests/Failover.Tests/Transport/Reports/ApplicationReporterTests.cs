@@ -4,11 +4,13 @@ using Failover.Transport;
 namespace Failover.Tests.Transport.Reports;
 
 /// <summary>Two applications with a copied list of members are told apart.</summary>
-public sealed class ApplicationReporterTests
+public sealed class ApplicationReporterTests : IDisposable
 {
     private readonly PeerRegistry _peers = new();
-    private readonly RecordingLogger _log = new();
+    private readonly LogRecorder _log = new();
     private readonly List<string[]> _elections = [["a"], ["b"]];
+
+    public void Dispose() => _log.Dispose();
 
     [Fact]
     public void Another_application_without_a_common_election_is_warned_of_once()

@@ -6,10 +6,12 @@ using Microsoft.Extensions.Time.Testing;
 namespace Failover.Tests.Transport.Reports;
 
 /// <summary>What goes wrong many times a second is logged rarely.</summary>
-public sealed class RepeatedMessageTests
+public sealed class RepeatedMessageTests : IDisposable
 {
     private readonly FakeTimeProvider _clock = new();
-    private readonly RecordingLogger _log = new();
+    private readonly LogRecorder _log = new();
+
+    public void Dispose() => _log.Dispose();
 
     [Fact]
     public void A_message_that_keeps_coming_is_written_every_five_minutes_with_its_count()

@@ -10,7 +10,7 @@ public sealed class CertificateFilesTests : IDisposable
 {
     private static readonly PbeParameters Encryption = new(PbeEncryptionAlgorithm.Aes256Cbc, HashAlgorithmName.SHA256, 1000);
 
-    private readonly string _folder = Directory.CreateTempSubdirectory("failover-files-").FullName;
+    private readonly TempDirectory _folder = new();
     private readonly TestAuthority _authority = new();
     private readonly X509Certificate2 _certificate;
     private readonly ECDsa _key;
@@ -27,7 +27,7 @@ public sealed class CertificateFilesTests : IDisposable
     {
         _key.Dispose();
         _certificate.Dispose();
-        Directory.Delete(_folder, recursive: true);
+        _folder.Dispose();
     }
 
     [Theory]
@@ -79,7 +79,7 @@ public sealed class CertificateFilesTests : IDisposable
 
         Assert.Equal(_certificate.Thumbprint, fromDer.Thumbprint);
         Assert.Equal(_certificate.Thumbprint, fromPkcs12.Thumbprint);
-        Assert.Single(CertificateFiles.ReadAll(Path.Combine(_folder, "a.cer")));
+        Assert.Single(CertificateFiles.ReadAll(_folder.PathOf("a.cer")));
     }
 
     [Theory]
@@ -112,7 +112,7 @@ public sealed class CertificateFilesTests : IDisposable
             Complaint(certificate, Write("other.key", other.ExportPkcs8PrivateKeyPem())));
         Assert.Equal("Key: contains no private key in PEM format ('-----BEGIN PRIVATE KEY-----').", Complaint(certificate, certificate));
         Assert.Equal("Key: is missing: the certificate file contains no private key.", Complaint(certificate, null));
-        Assert.StartsWith("Key: Could not find file", Complaint(certificate, Path.Combine(_folder, "none.key")), StringComparison.Ordinal);
+        Assert.StartsWith("Key: Could not find file", Complaint(certificate, _folder.PathOf("none.key")), StringComparison.Ordinal);
         Assert.StartsWith(
             "Key: the key uses legacy PEM encryption;",
             Complaint(certificate, Write("old.key", "-----BEGIN EC PRIVATE KEY-----\nProc-Type: 4,ENCRYPTED\n\nAAAA\n-----END EC PRIVATE KEY-----")),
@@ -146,7 +146,7 @@ public sealed class CertificateFilesTests : IDisposable
 
     private string Write(string name, byte[] content)
     {
-        var path = Path.Combine(_folder, name);
+        var path = _folder.PathOf(name);
         File.WriteAllBytes(path, content);
         return path;
     }

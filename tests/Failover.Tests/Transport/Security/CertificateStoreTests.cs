@@ -4,13 +4,15 @@ using Microsoft.Extensions.Time.Testing;
 namespace Failover.Tests.Transport.Security;
 
 /// <summary>What becomes of certificates over time.</summary>
-public sealed class CertificateStoreTests
+public sealed class CertificateStoreTests : IDisposable
 {
     private readonly FakeTimeProvider _clock = new(TimeProvider.System.GetUtcNow());
-    private readonly RecordingLogger _log = new();
+    private readonly LogRecorder _log = new();
     private readonly TestAuthority _authority = new();
 
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
+
+    public void Dispose() => _log.Dispose();
 
     /// <summary>One of 24 hours is not warned of from its first minute on, nor one of ten years on its last day.</summary>
     [Fact]

@@ -31,7 +31,7 @@ internal sealed class PortCluster : IAsyncDisposable
     public IReadOnlyDictionary<string, FakeEpochRegistry> Marks { get; } =
         new[] { "a", "b", "c", "joined" }.ToDictionary(name => name, _ => new FakeEpochRegistry());
 
-    public RecordingLogger Log { get; } = new();
+    public LogRecorder Log { get; } = new();
 
     public long RaftTerm { get; set; } = 7;
 
@@ -50,7 +50,7 @@ internal sealed class PortCluster : IAsyncDisposable
         Self = member,
         Process = Guid.NewGuid(),
         Voters = _voters,
-        ProbeTimeout = Eventually.Patience,
+        ProbeTimeout = Eventually.Limit,
         ListenEndPoint = _memory is null ? new IPEndPoint(IPAddress.Loopback, 0) : null,
     };
 

@@ -7,6 +7,6 @@ internal static class Threads
     {
         var thread = new Thread(() => action()) { IsBackground = true };
         thread.Start();
-        return thread.Join(Eventually.Patience);
+        return thread.Join(Eventually.Limit);
     }
 }

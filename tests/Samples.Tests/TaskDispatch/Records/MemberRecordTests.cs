@@ -102,7 +102,7 @@ public sealed class MemberRecordTests : IDisposable
 
     private string Write(string text)
     {
-        var path = _directory.File("hand-made.jsonl");
+        var path = _directory.PathOf("hand-made.jsonl");
         File.WriteAllText(path, text);
         return path;
     }

@@ -10,7 +10,7 @@ internal sealed class SqliteTestDatabase : ITestDatabase
 
     public StoreProvider Provider => StoreProvider.Sqlite;
 
-    public string ConnectionString => $"Data Source={_directory.File("tasks.db")}";
+    public string ConnectionString => $"Data Source={_directory.PathOf("tasks.db")}";
 
     public DbConnection Connect() => new SqliteConnection(ConnectionString + ";Pooling=False");
 

@@ -1,0 +1,61 @@
+using Microsoft.Extensions.Time.Testing;
+
+namespace Failover.TestSupport;
+
+/// <summary>Waits with a timeout, so that a test fails instead of hanging.</summary>
+internal static class Eventually
+{
+    /// <summary>Long enough for a busy machine. Only a failing test waits this long.</summary>
+    public static readonly TimeSpan Limit = TimeSpan.FromSeconds(60);
+
+    /// <summary>Polls a condition that is cheap to evaluate.</summary>
+    public static Task TrueAsync(Func<bool> condition, Func<string>? otherwise = null) =>
+        PollAsync(() => Task.FromResult(condition()), TimeSpan.FromMilliseconds(1), otherwise ?? (() => "the condition is false"));
+
+    /// <summary>Polls a condition that needs I/O.</summary>
+    public static Task TrueAsync(string what, Func<Task<bool>> condition) =>
+        PollAsync(condition, TimeSpan.FromMilliseconds(20), () => what);
+
+    /// <summary>Advances a fake clock until the task has completed.</summary>
+    public static async Task DoneAsync(this FakeTimeProvider clock, Task task, TimeSpan step)
+    {
+        await TrueAsync(() =>
+        {
+            if (!task.IsCompleted)
+            {
+                clock.Advance(step);
+            }
+
+            return task.IsCompleted;
+        });
+        await task;
+    }
+
+    public static Task SoonAsync(this Task task) => task.WaitAsync(Limit, TestContext.Current.CancellationToken);
+
+    public static Task<T> SoonAsync<T>(this Task<T> task) => task.WaitAsync(Limit, TestContext.Current.CancellationToken);
+
+    public static Task<T> SoonAsync<T>(this ValueTask<T> task) => task.AsTask().SoonAsync();
+
+    /// <summary>Completes when the token is cancelled.</summary>
+    public static Task CancelledAsync(this CancellationToken token)
+    {
+        var cancelled = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        token.Register(cancelled.SetResult);
+        return cancelled.Task.SoonAsync();
+    }
+
+    private static async Task PollAsync(Func<Task<bool>> condition, TimeSpan interval, Func<string> describe)
+    {
+        var start = TimeProvider.System.GetTimestamp();
+        while (!await condition())
+        {
+            if (TimeProvider.System.GetElapsedTime(start) > Limit)
+            {
+                Assert.Fail($"Timed out after {Limit.TotalSeconds} s: {describe()}");
+            }
+
+            await Task.Delay(interval, TimeProvider.System, TestContext.Current.CancellationToken);
+        }
+    }
+}
