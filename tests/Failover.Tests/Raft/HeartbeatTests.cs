@@ -1,3 +1,4 @@
+using Failover.Raft;
 using Failover.Storage;
 
 namespace Failover.Tests.Raft;
@@ -44,6 +45,32 @@ public sealed class HeartbeatTests
         // What it says arrives; what the others answer does not.
         Array.ForEach(others, other => cluster.Network.Cut(other.Name, coordinator.Name));
         Assert.False(await coordinator.Log.ConfirmLeadershipAsync(raftTerm, isUrgent, Token));
+    }
+
+    /// <summary>The entry may end the voter set, and the next leader may still overwrite it (docs/design/membership.md).</summary>
+    [Fact]
+    public async Task A_follower_does_not_apply_an_entry_that_it_has_only_stored()
+    {
+        await using var cluster = new RaftTestCluster(2) { LowerElectionTimeout = TimeSpan.FromSeconds(1) };
+        await cluster.StartAllAsync();
+        var (coordinator, others) = await SettledAsync(cluster);
+        var (follower, committed) = (others[0], others[0].Log.Storage.LastEntryIndex);
+        var acknowledged = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        cluster.Network.Loses = (from, _, _) =>
+        {
+            if (from == follower.Name && follower.Log.Storage.LastEntryIndex > committed)
+            {
+                acknowledged.TrySetResult();
+            }
+
+            return from == follower.Name && acknowledged.Task.IsCompleted;
+        };
+
+        await Assert.ThrowsAsync<NotCoordinatorException>(() => coordinator.ProposeAsync("b"));
+        await acknowledged.Task.WaitAsync(Token);
+
+        Assert.Equal(committed, follower.Log.Storage.LastCommittedEntryIndex);
+        Assert.Equal(["a"], follower.Machine.Entries);
     }
 
     /// <summary>The entry may say that others vote by now, who have elected another coordinator (docs/design/membership.md).</summary>
