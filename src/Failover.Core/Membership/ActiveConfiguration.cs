@@ -34,7 +34,7 @@ internal sealed class ActiveConfiguration(string self, bool hasVote, long genera
     /// <summary>A member only ever moves to a later voter set.</summary>
     public bool Precedes(VoterList voters) => voters.Generation > Generation;
 
-    /// <summary>Returns true once, for the state that ends the log: any later voter set for a voter, and otherwise one that adds it.</summary>
+    /// <summary>Returns true once, when the log ends: at any later voter set for a voter, and otherwise at one that adds it.</summary>
     public bool TryEnd(ClusterState state) =>
         !_isOver && (_isOver = state.Voters is { } voters && Precedes(voters) && (hasVote || voters.Has(self)));
 

@@ -170,12 +170,12 @@ internal sealed class MemberRuntime : IAsyncDisposable
         var log = new ReconfigurableLog(
             _settings, _voters, machine, history, Driver, _timeProvider, Logger(LogCategories.ReconfigurableLog))
         {
-            CreateOwn = (consensus, fenced) => new RaftLog(
+            CreateVoterLog = (consensus, fenced) => new RaftLog(
                 consensus, fenced, Driver, _port, _port.ProbeAsync, epochs, Logger(LogCategories.RaftLog), _timeProvider)
             {
                 Disk = disk,
             },
-            CreateFollowed = CreateNonVoterLog,
+            CreateNonVoterLog = CreateNonVoterLog,
             CatchUp = new CatchUp(
                 _settings, _voters, options.Process, history, machine, _port.DialStateAsync, _timeProvider,
                 Logger(LogCategories.ReconfigurableLog)),

@@ -18,7 +18,7 @@ namespace Failover.Membership;
 internal sealed class ReconfigurableLog : IReplicatedLog
 {
     /// <summary>The minimum interval between requests for a later voter set.</summary>
-    private static readonly TimeSpan AskInterval = TimeSpan.FromMilliseconds(50);
+    private static readonly TimeSpan CatchUpInterval = TimeSpan.FromMilliseconds(50);
 
     private readonly ClusterSettings _settings;
     private readonly CurrentVoters _voters;
@@ -31,9 +31,9 @@ internal sealed class ReconfigurableLog : IReplicatedLog
     private readonly TimeProvider _timeProvider;
     private readonly Channel<Func<Task>> _changes = Channel.CreateUnbounded<Func<Task>>();
     private readonly CancellationTokenSource _stopping = new();
-    private Task _changing = Task.CompletedTask;
-    private volatile ActiveGroup? _present;
-    private int _isAsking;
+    private Task _processing = Task.CompletedTask;
+    private volatile ActiveGroup? _active;
+    private int _isCatchingUp;
 
     public ReconfigurableLog(
         ClusterSettings settings,
@@ -59,10 +59,10 @@ internal sealed class ReconfigurableLog : IReplicatedLog
     }
 
     /// <summary>Creates the log of a voter.</summary>
-    public required Func<ConsensusSettings, IReplicatedStateMachine, RaftLog> CreateOwn { get; init; }
+    public required Func<ConsensusSettings, IReplicatedStateMachine, RaftLog> CreateVoterLog { get; init; }
 
     /// <summary>Creates the log of a non-voting member, starting from the given state.</summary>
-    public required Func<IReplicatedStateMachine, ClusterState, NonVoterLog> CreateFollowed { get; init; }
+    public required Func<IReplicatedStateMachine, ClusterState, NonVoterLog> CreateNonVoterLog { get; init; }
 
     /// <summary>Fetches a later voter set from another member.</summary>
     public required CatchUp CatchUp { get; init; }
@@ -77,10 +77,10 @@ internal sealed class ReconfigurableLog : IReplicatedLog
     public Action<Abandonment>? Abandoned { get; init; }
 
     /// <summary>The followed log while this member is not a voter; otherwise null.</summary>
-    public NonVoterLog? Followed => _present?.Log as NonVoterLog;
+    public NonVoterLog? Followed => _active?.Log as NonVoterLog;
 
     /// <inheritdoc />
-    public long RaftTerm => _present?.Log.RaftTerm ?? 0;
+    public long RaftTerm => _active?.Log.RaftTerm ?? 0;
 
     /// <summary>Loads this member's voter set. Call it before the port opens and the log starts.</summary>
     /// <exception cref="DataDirectoryException">The data directory is in use, or damaged.</exception>
@@ -120,41 +120,41 @@ internal sealed class ReconfigurableLog : IReplicatedLog
         }
         else
         {
-            await _present!.Log.StartAsync(cancellationToken).ConfigureAwait(false);
+            await _active!.Log.StartAsync(cancellationToken).ConfigureAwait(false);
         }
 
         _history.IsLoading = false;
-        _changing = Task.Run(ChangeAsync, CancellationToken.None);
+        _processing = Task.Run(ProcessChangesAsync, CancellationToken.None);
     }
 
     /// <inheritdoc />
     public Task<long> ProposeAsync(ReadOnlyMemory<byte> entry, long raftTerm, CancellationToken cancellationToken) =>
-        _present is { Configuration.MayCoordinate: true } present
-            ? present.Log.ProposeAsync(entry, raftTerm, cancellationToken)
+        _active is { Configuration.MayCoordinate: true } active
+            ? active.Log.ProposeAsync(entry, raftTerm, cancellationToken)
             : Task.FromException<long>(new NotCoordinatorException("The voter set has changed, and is electing a new coordinator."));
 
     /// <inheritdoc />
     public async Task<bool> ConfirmLeadershipAsync(long raftTerm, bool isUrgent, CancellationToken cancellationToken) =>
-        _present is { } present
-        && await present.Log.ConfirmLeadershipAsync(raftTerm, isUrgent, cancellationToken).ConfigureAwait(false)
+        _active is { } active
+        && await active.Log.ConfirmLeadershipAsync(raftTerm, isUrgent, cancellationToken).ConfigureAwait(false)
 
         // Check this last, because the log may have ended during the round trip.
-        && present.Configuration.MayCoordinate;
+        && active.Configuration.MayCoordinate;
 
     /// <inheritdoc />
-    public Task ResignAsync(CancellationToken cancellationToken) => _present?.Log.ResignAsync(cancellationToken) ?? Task.CompletedTask;
+    public Task ResignAsync(CancellationToken cancellationToken) => _active?.Log.ResignAsync(cancellationToken) ?? Task.CompletedTask;
 
     /// <inheritdoc />
     public void ReplaceCoordinator(string coordinator, long? raftTerm, int rank) =>
-        _present?.Log.ReplaceCoordinator(coordinator, raftTerm, rank);
+        _active?.Log.ReplaceCoordinator(coordinator, raftTerm, rank);
 
     /// <summary>Called when the member at an address has a later voter set. Does not block.</summary>
     public void OnLaterListSeen(EndPoint address)
     {
         if (_voters.Value.HasVote && _history.Abandonment is null && !_stopping.IsCancellationRequested
-            && Interlocked.Exchange(ref _isAsking, 1) == 0)
+            && Interlocked.Exchange(ref _isCatchingUp, 1) == 0)
         {
-            _ = AskAsync(address);
+            _ = CatchUpAsync(address);
         }
     }
 
@@ -162,10 +162,10 @@ internal sealed class ReconfigurableLog : IReplicatedLog
     {
         await _stopping.CancelAsync().ConfigureAwait(false);
         _changes.Writer.TryComplete();
-        await _changing.ConfigureAwait(false);
-        if (_present is { } present)
+        await _processing.ConfigureAwait(false);
+        if (_active is { } active)
         {
-            await present.Log.DisposeAsync().ConfigureAwait(false);
+            await active.Log.DisposeAsync().ConfigureAwait(false);
         }
 
         _store.Dispose();
@@ -175,14 +175,15 @@ internal sealed class ReconfigurableLog : IReplicatedLog
     private ActiveGroup Activate(ActiveConfiguration configuration, VoterList? voters)
     {
         _voters.Update(current => voters is null ? current : current.Adopt(voters, configuration.HasVote));
-        var fence = new ConfigurationFence(_machine, configuration, EndWith);
-        return _present = new ActiveGroup(
-            configuration.HasVote ? CreateOwn(SettingsOf(_voters.Value), fence) : CreateFollowed(fence, _machine.State), configuration);
+        var fence = new ConfigurationFence(_machine, configuration, EnqueueSwitch);
+        return _active = new ActiveGroup(
+            configuration.HasVote ? CreateVoterLog(SettingsOf(_voters.Value), fence) : CreateNonVoterLog(fence, _machine.State),
+            configuration);
     }
 
     private void OnHistorySwitched()
     {
-        if (_present?.Configuration is { HasVote: false } configuration)
+        if (_active?.Configuration is { HasVote: false } configuration)
         {
             configuration.OnHistorySwitched();
             _voters.Update(current => current with { Generation = configuration.Generation });
@@ -204,18 +205,18 @@ internal sealed class ReconfigurableLog : IReplicatedLog
             throw _recoveries.Reject("This member is not a voter, and has no data to recover from. Recover a voter instead.");
         }
 
-        var (taken, formerVoters) = await Recovery.PrepareAsync(request, SettingsOf(voters), before, cancellationToken)
+        var (snapshot, formerVoters) = await Recovery.PrepareAsync(request, SettingsOf(voters), before, cancellationToken)
             .ConfigureAwait(false);
-        _store.Begin(taken.Voters, before, new LogPosition(taken.Index, taken.RaftTerm), taken.State.Span);
+        _store.Begin(snapshot.Voters, before, new LogPosition(snapshot.Index, snapshot.RaftTerm), snapshot.State.Span);
         _recoveries.Complete(formerVoters);
-        Activate(_present!.Configuration.Next(taken.Voters), taken.Voters);
-        _logger.Recovered(taken.Index);
+        Activate(_active!.Configuration.Next(snapshot.Voters), snapshot.Voters);
+        _logger.Recovered(snapshot.Index);
     }
 
-    private void EndWith(FinalSnapshot state) => _changes.Writer.TryWrite(() =>
-        _present!.Configuration.Precedes(state.Voters) && _history.Abandonment is null ? TakeOverAsync(state) : Task.CompletedTask);
+    private void EnqueueSwitch(FinalSnapshot state) => _changes.Writer.TryWrite(() =>
+        _active!.Configuration.Precedes(state.Voters) && _history.Abandonment is null ? SwitchToAsync(state) : Task.CompletedTask);
 
-    private async Task ChangeAsync()
+    private async Task ProcessChangesAsync()
     {
         try
         {
@@ -237,11 +238,11 @@ internal sealed class ReconfigurableLog : IReplicatedLog
     /// <summary>Stops a voter permanently, and leaves its data as it is. A non-voting member follows the successor instead.</summary>
     private async Task AbandonAsync()
     {
-        if (_present is { Configuration.HasVote: true } present && _history.Abandonment is { } abandonment)
+        if (_active is { Configuration.HasVote: true } active && _history.Abandonment is { } abandonment)
         {
             const string reason = "a recovery has replaced this member's history";
             StopLeading(reason);
-            await present.Log.DisposeAsync().ConfigureAwait(false);
+            await active.Log.DisposeAsync().ConfigureAwait(false);
             StopLeading(reason);
             _store.Lock();
             _recoveries.Abandon(abandonment);
@@ -257,10 +258,10 @@ internal sealed class ReconfigurableLog : IReplicatedLog
         EndSession?.Invoke(reason);
     }
 
-    private async Task TakeOverAsync(FinalSnapshot taken)
+    private async Task SwitchToAsync(FinalSnapshot snapshot)
     {
-        var (voters, before) = (taken.Voters, _present!);
-        if (taken.IsOtherHistory)
+        var (voters, before) = (snapshot.Voters, _active!);
+        if (snapshot.IsOtherHistory)
         {
             StopLeading("this member bootstrapped a cluster by mistake");
         }
@@ -280,28 +281,28 @@ internal sealed class ReconfigurableLog : IReplicatedLog
         if (next.HasVote)
         {
             var previous = before.Configuration.IsOtherHistory ? VoterConfiguration.NoGeneration : before.Configuration.Generation;
-            _store.Begin(voters, previous, new LogPosition(taken.Index, taken.RaftTerm), taken.State.Span);
+            _store.Begin(voters, previous, new LogPosition(snapshot.Index, snapshot.RaftTerm), snapshot.State.Span);
         }
 
-        var present = Activate(next, voters);
+        var active = Activate(next, voters);
         _logger.TakesOver(voters.Generation, string.Join(", ", voters.Names), next.HasVote ? "is a voter" : "is non-voting");
         Failpoints.Reach(Failpoint.NextLogOpening);
-        await present.Log.StartAsync(_stopping.Token).ConfigureAwait(false);
+        await active.Log.StartAsync(_stopping.Token).ConfigureAwait(false);
     }
 
     /// <summary>Fetches the state from another member after this one has missed a membership change.</summary>
-    private async Task AskAsync(EndPoint address)
+    private async Task CatchUpAsync(EndPoint address)
     {
         try
         {
-            if (await CatchUp.FetchAsync(address, _stopping.Token).ConfigureAwait(false) is { } taken
-                && _present!.Configuration.Precedes(taken.Voters))
+            if (await CatchUp.FetchAsync(address, _stopping.Token).ConfigureAwait(false) is { } snapshot
+                && _active!.Configuration.Precedes(snapshot.Voters))
             {
                 Failpoints.Reach(Failpoint.LaterListReceived);
-                EndWith(taken);
+                EnqueueSwitch(snapshot);
             }
 
-            await Task.Delay(AskInterval, _timeProvider, _stopping.Token).ConfigureAwait(false);
+            await Task.Delay(CatchUpInterval, _timeProvider, _stopping.Token).ConfigureAwait(false);
         }
         catch (Exception error) when (error is IOException or InvalidDataException or OperationCanceledException)
         {
@@ -309,7 +310,7 @@ internal sealed class ReconfigurableLog : IReplicatedLog
         }
         finally
         {
-            Volatile.Write(ref _isAsking, 0);
+            Volatile.Write(ref _isCatchingUp, 0);
         }
     }
 

@@ -91,10 +91,10 @@ public sealed class ReconfigurableLogTests : IDisposable
             settings, voters, new ClusterStateMachine(), new HistoryGuard(), _observer, TimeProvider.System,
             NullLogger<ReconfigurableLog>.Instance)
         {
-            CreateOwn = (consensus, machine) => new RaftLog(
+            CreateVoterLog = (consensus, machine) => new RaftLog(
                 consensus, machine, _observer, _port, (_, _) => Task.CompletedTask, TestEpochs.Create(), NullLogger<RaftLog>.Instance,
                 TimeProvider.System),
-            CreateFollowed = (_, _) => throw new InvalidOperationException("It votes."),
+            CreateNonVoterLog = (_, _) => throw new InvalidOperationException("It votes."),
             CatchUp = null!,
             Recovery = null!,
         };

@@ -104,8 +104,8 @@ public sealed class DirectoryOwnerTests : IDisposable
             TimeProvider.System,
             NullLogger<ReconfigurableLog>.Instance)
         {
-            CreateOwn = (_, _) => throw new InvalidOperationException("The directory was accepted."),
-            CreateFollowed = (_, _) => throw new InvalidOperationException("The directory was accepted."),
+            CreateVoterLog = (_, _) => throw new InvalidOperationException("The directory was accepted."),
+            CreateNonVoterLog = (_, _) => throw new InvalidOperationException("The directory was accepted."),
             CatchUp = null!,
             Recovery = null!,
         };
