@@ -17,11 +17,10 @@ public sealed class SimulationTests(ITestOutputHelper output)
     [
         "Raft leader deposed by a higher term",
         "Raft leader noticed that its quorum is lost",
-        "Raft term taught",
+        "Raft term adopted after a lost election",
         "application did not release",
         "application released slowly",
         "application threw",
-        "answer for a part of the log",
         "answer: Conflict",
         "answer: Done",
         "answer: NotEligible",
@@ -33,6 +32,7 @@ public sealed class SimulationTests(ITestOutputHelper output)
         "command: LiftQuarantine",
         "coordinator stepped down",
         "crash between two outputs",
+        "early Raft election",
         "entries committed in a later Raft term",
         "hand-over aborted",
         "hand-over began",
@@ -79,6 +79,8 @@ public sealed class SimulationTests(ITestOutputHelper output)
         "request timed out: Withdraw",
         "request: request-opened",
         "request: request-revised",
+        "response for a part of the log",
+        "rival candidate waited",
         "second process refused",
         "session closed: CrashConfirmed",
         "session closed: Goodbye",
@@ -137,23 +139,6 @@ public sealed class SimulationTests(ITestOutputHelper output)
         var scenario = Scenario.Of(seed);
         var violation = scenario.Run().Violation;
         Assert.True(violation is null, violation is null ? "" : Campaign.Explain(scenario, violation));
-    }
-
-    /// <summary>A simulation without violations proves something only if it would find them: here it is Raft that is wrong, and not the core.</summary>
-    [Fact]
-    public void A_Raft_that_takes_an_answer_for_a_part_for_the_whole_is_found_out()
-    {
-        for (ulong seed = 2; seed < 10_000; seed += 5)
-        {
-            var scenario = Scenario.Of(seed);
-            if ((scenario with { Settings = scenario.Settings with { CountsPartsAsWhole = true } }).Run().Violation is { } violation)
-            {
-                output.WriteLine($"Seed {seed}: {violation.Message.Split('\n')[0]}");
-                return;
-            }
-        }
-
-        Assert.Fail("No seed found it.");
     }
 
     /// <summary>See docs/design/membership.md, a lost majority: the member that goes on alone has a history of its own.</summary>

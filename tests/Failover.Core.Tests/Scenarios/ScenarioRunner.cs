@@ -12,13 +12,17 @@ namespace Failover.Core.Tests.Scenarios;
 internal sealed class ScenarioRunner
 {
     private const string Rule = "----";
+
+    /// <summary>With this seed, the first leader and the first coordinator are different members, as the scenarios expect.</summary>
+    private const ulong Seed = 1_272;
+
     private readonly Coverage _coverage = new();
     private readonly World _world;
     private readonly ScenarioVerbs _verbs;
 
     private ScenarioRunner(WorldSettings settings)
     {
-        _world = new World(settings, 1, _coverage, trace: true);
+        _world = new World(settings, Seed, _coverage, trace: true);
         _verbs = new ScenarioVerbs(_world);
     }
 

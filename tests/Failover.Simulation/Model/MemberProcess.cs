@@ -67,6 +67,8 @@ internal sealed class MemberProcess
 
     public TimeSpan Now => Host.Clock.Read(World.Agenda.Now);
 
+    private bool ElectsEarly => World.Settings.ElectsEarly && Log.HasVote;
+
     /// <summary>Hands an input to the loop: at once, or when the process goes on.</summary>
     public void Post(Action<TimeSpan> input)
     {
@@ -271,6 +273,11 @@ internal sealed class MemberProcess
         _channels.Remove(channel.Number);
         if (channel.IsDialled)
         {
+            if (Session.IsOn(channel.Number) && ElectsEarly)
+            {
+                ReplaceIfCrashed(channel.Other.Process.Host.Member);
+            }
+
             Session.ChannelClosed(channel.Number, now);
         }
         else
@@ -280,6 +287,24 @@ internal sealed class MemberProcess
     });
 
     public void RecoverApplication() => Post(_ => Application.Recover());
+
+    /// <summary>Starts a Raft election without waiting for the timeout, as the product's <c>CoordinatorLink</c> does.</summary>
+    public void ReplaceCoordinator(string coordinator, long? raftTerm)
+    {
+        if (ElectsEarly)
+        {
+            var rank = Succession.RankOf(Host.Member, coordinator, State.VotersOr(World.ConfiguredVoters), State);
+            Host.Raft?.ReplaceCoordinator(coordinator, raftTerm, rank);
+        }
+    }
+
+    private void ReplaceIfCrashed(string coordinator) => World.Probe(this, coordinator, endPoint: null, response =>
+    {
+        if (response.Refused)
+        {
+            Run(() => ReplaceCoordinator(coordinator, raftTerm: null));
+        }
+    });
 
     private void Take(Action<TimeSpan> input)
     {

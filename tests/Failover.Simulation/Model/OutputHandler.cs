@@ -106,6 +106,9 @@ internal sealed class OutputHandler(MemberProcess process)
                 World.Trace.Line($"{Host.Member}: refused: {refused.Reason}");
                 World.Coverage.Mark(refused.Reason.Contains("two processes", StringComparison.Ordinal) ? "second process refused" : "session refused");
                 break;
+            case SessionOutput.CoordinatorSteppedDown lost:
+                process.ReplaceCoordinator(lost.Member, lost.RaftTerm);
+                break;
             case SessionOutput.Stopped:
                 World.Coverage.Mark("stopped gracefully");
                 process.After(1_000, _ => process.Die(silently: false));

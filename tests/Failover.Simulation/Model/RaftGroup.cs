@@ -1,27 +1,33 @@
+using System.Collections.Immutable;
 using Failover.Simulation.Engine;
 
 namespace Failover.Simulation.Model;
 
-/// <summary>The modelled Raft of a list of members: its nodes, and what they share.</summary>
+/// <summary>The Raft nodes of one voter set, and what they share.</summary>
 internal sealed class RaftGroup
 {
     private readonly SortedDictionary<int, RaftNode> _nodes = [];
+
+    /// <summary>Every applied entry that belongs to the history. A later group's logs begin with these.</summary>
+    private readonly List<RaftEntry> _history;
+
     private long _end = long.MaxValue;
 
-    /// <summary>The first group of a cluster, whose members are there from the beginning.</summary>
+    /// <summary>Creates a cluster's first group, whose nodes all exist from the beginning.</summary>
     public RaftGroup(int members)
+        : this(Enumerable.Range(0, members).Select(NameOf), [])
     {
-        Members = members;
         for (var place = 0; place < members; place++)
         {
             _nodes.Add(place, new RaftNode(this, place));
         }
     }
 
-    private RaftGroup(int members, List<RaftEntry> committed)
+    private RaftGroup(IEnumerable<string> voters, List<RaftEntry> history)
     {
-        Members = members;
-        Committed = committed;
+        Voters = [.. voters];
+        Invariants = new RaftInvariants(this);
+        _history = history;
     }
 
     public required Agenda Agenda { get; init; }
@@ -34,65 +40,65 @@ internal sealed class RaftGroup
 
     public required Trace Trace { get; init; }
 
-    /// <summary>Whether a leader without a quorum notices that, or goes on in its belief.</summary>
+    /// <summary>Whether a leader resigns when it has lost its majority, as in the product.</summary>
     public required bool LeaderNoticesLostQuorum { get; init; }
 
-    /// <summary>Whether a member asks for pre-votes before its Raft term rises, as DotNext's do; without, one that was cut off deposes the leader.</summary>
-    public required bool AsksFirst { get; init; }
+    /// <summary>
+    /// Whether a campaign begins with a pre-vote, as in the product. Otherwise each lost one raises the candidate's Raft term, so that a
+    /// member that was partitioned deposes the leader.
+    /// </summary>
+    public required bool UsesPreVote { get; init; }
 
-    /// <summary>How many entries a message holds at most.</summary>
-    public int MostEntries { get; init; } = int.MaxValue;
+    public int MaxEntriesPerRequest { get; init; } = int.MaxValue;
 
-    /// <summary>A deliberate bug: an answer for a part of the log is taken for all that the leader has.</summary>
-    public bool CountsPartsAsWhole { get; init; }
+    public RaftInvariants Invariants { get; }
 
-    /// <summary>Every entry that counted, in order: what a new node has before its first own entry.</summary>
-    private List<RaftEntry> Committed { get; } = [];
+    /// <summary>The names of all voters, including those that have not joined yet.</summary>
+    public ImmutableArray<string> Voters { get; }
 
-    /// <summary>The members that take part so far.</summary>
+    /// <summary>The voters that have joined.</summary>
     public IEnumerable<RaftNode> Nodes => _nodes.Values;
-
-    /// <summary>How many members are on the list, whether they take part yet or not.</summary>
-    public int Members { get; }
 
     public RaftNode this[int place] => _nodes[place];
 
-    public IEnumerable<RaftNode> Others(int place) => Nodes.Where(node => node.Self != place);
+    public static string NameOf(int place) => ((char)('a' + place)).ToString();
 
-    /// <summary>The group of a later list; with entries of its own where it begins another history.</summary>
-    public static RaftGroup After(RaftGroup earlier, int members, List<RaftEntry>? own = null) => new(members, own ?? earlier.Committed)
-    {
-        Agenda = earlier.Agenda,
-        Random = earlier.Random,
-        Network = earlier.Network,
-        Coverage = earlier.Coverage,
-        Trace = earlier.Trace,
-        LeaderNoticesLostQuorum = earlier.LeaderNoticesLostQuorum,
-        AsksFirst = earlier.AsksFirst,
-        MostEntries = earlier.MostEntries,
-        CountsPartsAsWhole = earlier.CountsPartsAsWhole,
-    };
+    public static int PlaceOf(string name) => name[0] - 'a';
 
-    /// <summary>A member applies an entry.</summary>
-    public void Note(long index, RaftEntry entry)
-    {
-        if (Committed.Count < index && index <= _end)
+    /// <summary>Creates the group of a later voter set. After a recovery, it has a history of its own.</summary>
+    public static RaftGroup After(RaftGroup previous, IEnumerable<string> voters, List<RaftEntry>? history = null) =>
+        new(voters, history ?? previous._history)
         {
-            Committed.Add(entry);
+            Agenda = previous.Agenda,
+            Random = previous.Random,
+            Network = previous.Network,
+            Coverage = previous.Coverage,
+            Trace = previous.Trace,
+            LeaderNoticesLostQuorum = previous.LeaderNoticesLostQuorum,
+            UsesPreVote = previous.UsesPreVote,
+            MaxEntriesPerRequest = previous.MaxEntriesPerRequest,
+        };
+
+    /// <summary>Returns a voter's node, or null if it has not joined yet.</summary>
+    public RaftNode? Find(string name) => _nodes.GetValueOrDefault(PlaceOf(name));
+
+    public void OnApplied(long index, RaftEntry entry)
+    {
+        if (_history.Count < index && index <= _end)
+        {
+            _history.Add(entry);
         }
     }
 
-    /// <summary>With that entry a later list begins.</summary>
+    /// <summary>Records that a later voter set begins with that entry.</summary>
     public void EndsWith(long index) => _end = Math.Min(_end, index);
 
-    /// <summary>A member takes part from now on: it has the state with which the list begins, and has voted for nobody.</summary>
+    /// <summary>Adds a voter that has the state with which this voter set begins, and has not voted.</summary>
     public RaftNode Join(int place, long index, byte[] state, long term)
     {
         var node = new RaftNode(this, place);
-        node.Begin(Committed.GetRange(0, (int)index), state, term);
+        node.Begin(_history.GetRange(0, (int)index), state, term);
         _nodes[place] = node;
         return node;
     }
-
-    public static string NameOf(int place) => ((char)('a' + place)).ToString();
 }

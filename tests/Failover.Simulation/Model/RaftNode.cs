@@ -1,178 +1,381 @@
+using Failover.Raft;
+
 namespace Failover.Simulation.Model;
 
 /// <summary>
-/// One member's Raft, modelled: votes, terms, replication, commits, snapshots. What is durable survives a crash, the rest does not.
+/// One voter's Raft. It drives the product's decisions (<c>Failover.Core/Raft</c>) as the product's <c>RaftNode</c> and
+/// <c>HeartbeatLoop</c> do, and models what DotNext decides: terms, votes and log matching. The term, vote and log survive a crash.
 /// </summary>
-/// <param name="group">The cluster it is part of.</param>
-/// <param name="self">Its place.</param>
-internal sealed partial class RaftNode(RaftGroup group, int self)
+internal sealed class RaftNode
 {
-    private const long LowerTimeout = 150_000;
-    private const long UpperTimeout = 300_000;
-    private readonly List<RaftEntry> _log = [];
-    private Role _role;
-    private long _heardAt = long.MinValue / 2;
-    private long _deadline;
-    private int _leader = -1;
-    private string? _told;
-    private (long Index, byte[] State)? _snapshot;
-    private IRaftProcess? _process;
+    /// <summary>How many round trips a request may take in addition to its timeout, as in <c>MemberLink</c>.</summary>
+    private const int RoundTripsPerRequest = 4;
 
-    private enum Role
+    private readonly RaftGroup _group;
+    private IRaftProcess? _process;
+    private ElectionBackoff _backoff = new(Timing.Default);
+    private RaftCandidate? _candidate;
+    private RaftLeader? _leadership;
+    private string? _leader;
+    private (string Name, long RaftTerm)? _lastLeader;
+    private long _wakeUps;
+
+    public RaftNode(RaftGroup group, int self)
     {
-        Follower,
-        Candidate,
-        Leader,
+        _group = group;
+        Self = self;
+        Voters = new VoterSet(RaftGroup.NameOf(self), group.Voters);
+        Log = new RaftStore(group, this);
     }
 
-    public int Self => self;
+    public int Self { get; }
+
+    public string Name => Voters.Self;
+
+    public VoterSet Voters { get; }
+
+    public RaftStore Log { get; }
 
     public long Term { get; private set; }
 
-    public bool IsLeader => _role == Role.Leader && _process is not null;
+    /// <summary>The candidate that this member has voted for in its Raft term, or null.</summary>
+    public string? Vote { get; private set; }
 
-    public long CommitIndex { get; private set; }
+    public bool IsLeader => _leadership is not null;
 
-    /// <summary>The last entry that the state machine has taken.</summary>
-    public long AppliedIndex { get; private set; }
+    /// <summary>The running process, or null.</summary>
+    public IRaftProcess? Process => _process is { IsAlive: true } ? _process : null;
 
-    private long LastTerm => _log.Count == 0 ? 0 : _log[^1].Term;
+    public TimeSpan Now => TimeSpan.FromMicroseconds(_group.Agenda.Now);
 
-    private bool IsUp => _process is { IsAlive: true };
+    public ElectionTimeouts Timeouts => new(Timing.Default, _backoff.Factor, flushTime: TimeSpan.Zero, mayHaveSlowerLeader: false);
 
-    private int Quorum => (group.Members / 2) + 1;
+    public bool HasLiveLeader =>
+        _leadership is { } own ? Timeouts.IsLeaderLive(own.TimeSinceQuorum) : Schedule.HasLiveLeader(Now, Timeouts);
 
-    /// <summary>A process of this member starts: with its log, and its state as of the last snapshot.</summary>
+    private ElectionSchedule Schedule => _candidate!.Schedule;
+
+    /// <summary>Starts a process of this member, with its log and the state of its last snapshot.</summary>
     public void Start(IRaftProcess process)
     {
-        _process = process;
-        _role = Role.Follower;
-        _leader = -1;
-        _told = null;
-        _heardAt = long.MinValue / 2;
-        _leaderlessSince = group.Agenda.Now;
-        CommitIndex = AppliedIndex = 0;
-        if (_snapshot is { } snapshot)
-        {
-            RestoreState(snapshot.Index, snapshot.State);
-        }
-
-        ResetDeadline();
-        Watch(process);
+        (_process, _leadership, _leader, _lastLeader) = (process, null, null, null);
+        _backoff = new ElectionBackoff(Timing.Default);
+        _candidate = new RaftCandidate(_group, this);
+        Log.Open();
+        WakeAfter(TimeSpan.Zero);
     }
 
-    /// <summary>What is on the disk of a member that begins with the state of others.</summary>
+    /// <summary>Initializes the disk of a member that begins with the state of an earlier voter set.</summary>
     public void Begin(IEnumerable<RaftEntry> log, byte[] state, long term)
     {
-        _log.AddRange(log);
-        _snapshot = _snapshotToSend = (_log.Count, state);
-        Term = Math.Max(term, LastTerm);
+        Log.Initialize(log, state);
+        Term = Math.Max(term, Log.LastTerm);
     }
 
-    /// <summary>Takes part no more, though the process goes on.</summary>
+    /// <summary>Leaves the group while the process keeps running.</summary>
     public void Leave()
     {
         StepDown();
-        Follow(-1);
+        Follow(null);
         Stop();
     }
 
-    /// <summary>The process is gone: what was not durable is forgotten.</summary>
-    public void Stop()
-    {
-        _process = null;
-        _role = Role.Follower;
-        _pending.Clear();
-        _barriers.Clear();
-        _proved.Clear();
-    }
+    /// <summary>Forgets everything that is not durable.</summary>
+    public void Stop() => (_process, _leadership, _candidate) = (null, null, null);
 
-    private void ResetDeadline()
-    {
-        _question++;
-        _deadline = group.Agenda.Now + group.Random.Between(LowerTimeout, UpperTimeout);
-    }
+    /// <inheritdoc cref="RaftStore.Read"/>
+    public (ClusterState State, IReadOnlyList<RaftEntry> Log) Read() => Log.Read();
 
-    private void Watch(IRaftProcess process)
+    /// <summary>Raises the Raft term as lost elections do in Raft without pre-votes.</summary>
+    public void MissElections(int terms) => (Term, Vote) = (Term + terms, Name);
+
+    /// <summary>Appends an entry if this member leads in that Raft term.</summary>
+    public void Propose(byte[] payload, long raftTerm, Action<bool> done)
     {
-        if (_process != process)
+        if (_leadership is { } own && Term == raftTerm)
         {
+            own.Propose(payload, done);
             return;
         }
 
-        if (group.Agenda.Now >= _deadline && !process.IsPaused)
-        {
-            if (_role == Role.Leader)
-            {
-                ResetDeadline();
-                LookForQuorum();
-            }
-            else if (group.AsksFirst)
-            {
-                AskFirst();
-            }
-            else
-            {
-                Campaign();
-            }
-        }
-
-        group.Agenda.At(Math.Max(_deadline, group.Agenda.Now + 10_000), () => Watch(process));
+        _group.Coverage.Mark("proposal refused: no longer Raft leader");
+        _group.Agenda.After(1, () => done(false));
     }
 
-    /// <summary>A higher term: whatever this member was, it is a follower now.</summary>
-    private void Adopt(long term)
+    /// <summary>Confirms with a majority that this member led in that Raft term at some instant after the call.</summary>
+    public void Barrier(long raftTerm, Action<bool> done)
     {
-        Term = term;
-        _question++;
-        _votedFor = -1;
-        StepDown();
+        if (_leadership is { } own && Term == raftTerm)
+        {
+            own.Confirm(done);
+            return;
+        }
+
+        _group.Agenda.After(1, () => done(false));
+    }
+
+    public void Resign(long raftTerm) => _group.Agenda.After(1, () =>
+    {
+        if (Term == raftTerm)
+        {
+            ResignNow();
+        }
+    });
+
+    /// <inheritdoc cref="ElectionSchedule.OnLeaderLost"/>
+    public void ReplaceCoordinator(string coordinator, long? raftTerm, int rank)
+    {
+        var ended = raftTerm ?? (_lastLeader?.Name == coordinator ? _lastLeader?.RaftTerm : null);
+        if (Process is not null && coordinator != Name && ended == Term && Schedule.OnLeaderLost(Term, rank, Now))
+        {
+            _group.Coverage.Mark("early Raft election");
+            WakeAfter(TimeSpan.Zero);
+        }
+    }
+
+    /// <summary>Votes for itself in the next Raft term, for which it has collected the other votes, and leads.</summary>
+    public void Lead()
+    {
+        (Term, Vote) = (Term + 1, Name);
+        _group.Trace.Line($"{Name}: wins Raft term {Term}");
+        _group.Invariants.OnElected(this);
+        Schedule.OnElected(Now);
+        var leadership = _leadership = new RaftLeader(_group, this);
+        Follow(Name);
+        leadership.Begin();
+        WakeAfter(Timing.Default.HeartbeatInterval);
+    }
+
+    public bool Leads(RaftLeader leadership) => _leadership == leadership;
+
+    public void ResignNow()
+    {
+        if (IsLeader)
+        {
+            Schedule.OnResigned(Now);
+            StepDown();
+        }
+    }
+
+    /// <summary>Adopts a Raft term if it is later than this member's.</summary>
+    public void Adopt(long term)
+    {
+        if (term > Term && Process is not null)
+        {
+            (Term, Vote) = (term, null);
+            StepDown();
+        }
+    }
+
+    /// <summary>Records the leader, and notifies the process of a change. The process may die during any notification.</summary>
+    public void Follow(string? leader)
+    {
+        _lastLeader = leader is null ? _lastLeader : (leader, Term);
+        if (leader != _leader)
+        {
+            _leader = leader;
+            Process?.CoordinatorChanged(leader);
+        }
+    }
+
+    public void OnApplied(long index, RaftEntry entry) => _leadership?.OnApplied(index, entry);
+
+    /// <summary>Runs an action after a delay, or when a paused process resumes, unless this node has stopped by then.</summary>
+    public void After(long microseconds, Action action)
+    {
+        var process = _process;
+        _group.Agenda.After(microseconds, () => RunIn(process, action));
+    }
+
+    /// <summary>Schedules the next turn of the heartbeat loop, instead of the pending one.</summary>
+    public void WakeAfter(TimeSpan delay)
+    {
+        var wakeUp = ++_wakeUps;
+        After((long)Math.Ceiling(delay.TotalMicroseconds), () =>
+        {
+            if (wakeUp == _wakeUps)
+            {
+                Tick();
+            }
+        });
+    }
+
+    /// <summary>Sends a request, and calls back unless the request or its response is lost.</summary>
+    public void Send(string member, Action<RaftNode, Action<RaftResponse>> handle, Action<RaftResponse> onResponse)
+    {
+        if (Process is { } process && _group.Find(member) is { Process: not null } other)
+        {
+            Deliver(other, other._process, () => handle(other, response => other.Deliver(this, process, () => onResponse(response))));
+        }
+    }
+
+    /// <summary>Sends a request, and calls back once: with null if there is no response in time.</summary>
+    public void Send(string member, TimeSpan timeout, Action<RaftNode, Action<RaftResponse>> handle, Action<RaftResponse?> onResponse)
+    {
+        var isPending = true;
+        var roundTrip = 2 * _group.Network.Delay(Self, RaftGroup.PlaceOf(member));
+        After((long)timeout.TotalMicroseconds + (RoundTripsPerRequest * roundTrip), () => Complete(null));
+        Send(member, handle, response => Complete(response));
+
+        void Complete(RaftResponse? response)
+        {
+            if (isPending)
+            {
+                isPending = false;
+                onResponse(response);
+            }
+        }
+    }
+
+    public void OnVote(string candidate, RaftRequest.Vote vote, Action<RaftResponse> respond) =>
+        _candidate!.WhenYielding(candidate, vote, yields =>
+        {
+            var isGranted = yields && !HasLiveLeader && Grant(candidate, vote);
+            respond(new RaftResponse(Term, isGranted ? RaftVerdict.Yes : RaftVerdict.No));
+        });
+
+    public RaftResponse OnAppend(string leader, RaftRequest.Append append)
+    {
+        var isHeartbeat = _leader == leader && append.IsHeartbeatFor(Term, Log.LastIndex);
+        if (!AcceptLeader(leader, append.RaftTerm))
+        {
+            return new RaftResponse(Term, RaftVerdict.No, Log.LastIndex);
+        }
+
+        var committed = Log.CommitIndex;
+        var fresh = append.PrecedingIndex > 0 && append.PrecedingIndex < committed ? append.After(committed, Log.TermAt(committed)) : append;
+        if (!Log.TryAppend(fresh))
+        {
+            return new RaftResponse(Term, isHeartbeat ? RaftVerdict.Yes : RaftVerdict.No, Log.LastIndex);
+        }
+
+        Log.Commit(Math.Min(fresh.CommitIndex, fresh.PrecedingIndex + fresh.Entries.Count));
+        return new RaftResponse(Term, append.EndsInLeaderTerm ? RaftVerdict.Stored : RaftVerdict.Yes);
+    }
+
+    public RaftResponse OnInstall(string leader, long term, IReadOnlyList<RaftEntry> entries, byte[] state)
+    {
+        if (!AcceptLeader(leader, term))
+        {
+            return new RaftResponse(Term, RaftVerdict.No);
+        }
+
+        Log.Install(entries, state);
+        return new RaftResponse(Term, RaftVerdict.Yes);
+    }
+
+    private void Tick()
+    {
+        _backoff.Tick(Now, Term, hasLeader: _leader is not null, isElectable: _leader is null && IsMajorityConnected());
+        if (_leadership is not { } own)
+        {
+            var left = Schedule.UntilCampaign(Now, Timeouts);
+            WakeAfter(left > TimeSpan.Zero ? left : Timing.Default.HeartbeatInterval);
+            if (left <= TimeSpan.Zero)
+            {
+                _candidate!.Campaign();
+            }
+
+            return;
+        }
+
+        WakeAfter(Timing.Default.HeartbeatInterval);
+        if (_group.LeaderNoticesLostQuorum && Voters.Quorum > 1 && Timeouts.IsQuorumLost(own.TimeSinceQuorum))
+        {
+            _group.Coverage.Mark("Raft leader noticed that its quorum is lost");
+            ResignNow();
+        }
+        else
+        {
+            own.SendHeartbeats();
+        }
+    }
+
+    private bool IsMajorityConnected() => Voters.ReachedByQuorum(member =>
+        _group.Find(member) is { Process: not null } other && _group.Network.Reaches(Self, other.Self) ? 1 : 0) > 0;
+
+    /// <summary>DotNext's rules for a vote: a Raft term that is not stale, a log that is up to date, and one vote per Raft term.</summary>
+    private bool Grant(string candidate, RaftRequest.Vote vote)
+    {
+        var isEligible = vote.RaftTerm >= Term && (vote.LastTerm, vote.LastIndex).CompareTo((Log.LastTerm, Log.LastIndex)) >= 0;
+        if (vote.IsPreVote)
+        {
+            return isEligible;
+        }
+
+        if (vote.RaftTerm > Term)
+        {
+            Adopt(vote.RaftTerm);
+            Follow(null);
+        }
+
+        if (!isEligible || Process is null || (Vote ?? candidate) != candidate)
+        {
+            return false;
+        }
+
+        Vote = candidate;
+        Schedule.OnVoted(Now);
+        return true;
+    }
+
+    /// <returns>False if the leader's Raft term is stale, or the process has died.</returns>
+    private bool AcceptLeader(string leader, long term)
+    {
+        if (term < Term)
+        {
+            return false;
+        }
+
+        Schedule.OnLeaderMessage(term, Now);
+        Adopt(term);
+        Follow(leader);
+        return Process is not null;
     }
 
     private void StepDown()
     {
-        var led = _role == Role.Leader;
-        _role = Role.Follower;
-        if (led)
+        if (_leadership is { } own)
         {
-            FailPending();
-            _process?.CeasedCoordinator();
-            Follow(-1);
-            ResetDeadline();
+            _leadership = null;
+            own.FailPending();
+            Process?.CeasedCoordinator();
+            Follow(null);
         }
     }
 
-    /// <summary>Notes who leads, and tells the process.</summary>
-    private void Follow(int leader)
+    /// <summary>Delivers a message, which is lost in a partition and at a process that has ended, and waits at a paused one.</summary>
+    private void Deliver(RaftNode other, IRaftProcess? receiver, Action message)
     {
-        if (leader >= 0 || _leader >= 0)
+        if (Process is not null && _group.Network.Reaches(Self, other.Self))
         {
-            _leaderlessSince = group.Agenda.Now;
-        }
-
-        _leader = leader;
-        var name = leader < 0 ? null : RaftGroup.NameOf(leader);
-        if (name != _told)
-        {
-            _told = name;
-            _process?.CoordinatorChanged(name);
-        }
-    }
-
-    /// <summary>Sends something to another node: lost behind a cut and at a dead process, late at a paused one.</summary>
-    private void Tell(RaftNode other, Action<RaftNode> message)
-    {
-        if (!group.Network.Reaches(self, other.Self))
-        {
-            return;
-        }
-
-        group.Agenda.After(group.Network.Delay(self, other.Self), () =>
-        {
-            if (group.Network.Reaches(self, other.Self) && other.IsUp)
+            _group.Agenda.After(_group.Network.Delay(Self, other.Self), () =>
             {
-                other._process!.Run(() => message(other));
+                if (_group.Network.Reaches(Self, other.Self))
+                {
+                    other.RunIn(receiver, message);
+                }
+            });
+        }
+    }
+
+    private void RunIn(IRaftProcess? process, Action action)
+    {
+        if (process is { IsPaused: true })
+        {
+            process.Run(RunIfCurrent);
+        }
+        else
+        {
+            RunIfCurrent();
+        }
+
+        void RunIfCurrent()
+        {
+            if (process is not null && Process == process)
+            {
+                action();
             }
-        });
+        }
     }
 }

@@ -33,9 +33,8 @@ internal sealed class World
             Coverage = coverage,
             Trace = Trace,
             LeaderNoticesLostQuorum = settings.LeaderNoticesLostQuorum,
-            AsksFirst = settings.AsksFirst,
-            MostEntries = settings.SendsInParts ? 1 : int.MaxValue,
-            CountsPartsAsWhole = settings.CountsPartsAsWhole,
+            UsesPreVote = settings.UsesPreVote,
+            MaxEntriesPerRequest = settings.SendsInParts ? 1 : int.MaxValue,
         };
         for (var place = 0; place < settings.Members; place++)
         {
@@ -156,7 +155,7 @@ internal sealed class World
         var voters = snapshot.Voters;
         if (!_later.TryGetValue(voters.Id, out var group))
         {
-            _later.Add(voters.Id, group = RaftGroup.After(_raft, voters.Voters.Length));
+            _later.Add(voters.Id, group = RaftGroup.After(_raft, voters.Names));
         }
 
         host.Logs[voters.Generation] = group.Join(host.Place, snapshot.Index, snapshot.State.ToArray(), raftTerm);
@@ -173,7 +172,7 @@ internal sealed class World
         var recovered = VoterRules.Recover(state, next, ConfiguredVoters, host.Raft.Term, entry, TermFloor.Choose(state, entry.At));
         Trace.Line($"{host.Member}: goes on alone after entry {state.Index}");
         History.Recovered(host, recovered);
-        _later.Add(next.Id, RaftGroup.After(_raft, members: 1, [.. log.Take((int)recovered.Index - 1), new RaftEntry(host.Raft.Term, null)]));
+        _later.Add(next.Id, RaftGroup.After(_raft, next.Names, [.. log.Take((int)recovered.Index - 1), new RaftEntry(host.Raft.Term, null)]));
         CreateLog(host, new FinalSnapshot(next, recovered.Index, host.Raft.Term, CoreCodec.Encode(recovered)), host.Raft.Term);
     }
 

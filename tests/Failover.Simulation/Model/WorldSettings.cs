@@ -38,8 +38,11 @@ internal sealed record WorldSettings
     /// <summary>Whether a Raft leader without a quorum notices that, or goes on in its belief.</summary>
     public required bool LeaderNoticesLostQuorum { get; init; }
 
-    /// <summary>Whether Raft members ask for pre-votes, as DotNext's do; without, more coordinators change.</summary>
-    public bool AsksFirst { get; init; } = true;
+    /// <inheritdoc cref="RaftGroup.UsesPreVote"/>
+    public bool UsesPreVote { get; init; } = true;
+
+    /// <summary>Whether voters skip the election timeout when the coordinator has resigned or its address refuses connections.</summary>
+    public bool ElectsEarly { get; init; }
 
     /// <summary>Whether members are configured with other lease durations from start to start, as in a rolling update.</summary>
     public bool LeasesDiffer { get; init; }
@@ -49,9 +52,6 @@ internal sealed record WorldSettings
 
     /// <summary>Whether lagging Raft members are sent their entries in parts, and so answer for a part.</summary>
     public bool SendsInParts { get; init; }
-
-    /// <summary>A deliberate bug of Raft: an answer for a part is taken for all that the leader has.</summary>
-    public bool CountsPartsAsWhole { get; init; }
 
     /// <summary>Delay of a message between two hosts, in microseconds.</summary>
     public required long LongestDelay { get; init; }

@@ -22,7 +22,8 @@ internal sealed record Scenario(ulong Seed, WorldSettings Settings, IReadOnlyLis
         // For the same reason only some seeds have members with other settings, answers for a part of the log, names that move, and policies that change in the settings, and members without a vote.
         var settings = WorldSettings.Draw(random) with
         {
-            AsksFirst = seed % 4 != 1,
+            UsesPreVote = seed % 4 != 1,
+            ElectsEarly = seed % 3 != 0,
             SendsInParts = seed % 5 == 2,
             LeasesDiffer = seed % 5 == 3,
             Joined = seed % 10 is 0 or 7 ? 1 + (int)(seed / 10 % 3) : ListsChange(seed) ? 2 : 0,

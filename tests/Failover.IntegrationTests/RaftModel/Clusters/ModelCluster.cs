@@ -29,7 +29,7 @@ internal sealed class ModelCluster : IRaftCluster
             Coverage = Coverage,
             Trace = new Trace(_agenda, isOn: false),
             LeaderNoticesLostQuorum = true,
-            AsksFirst = true,
+            UsesPreVote = true,
         };
         Members = [.. Enumerable.Range(0, size).Select(RaftGroup.NameOf)];
     }
