@@ -42,17 +42,17 @@ public static class FailoverEndpointRouteBuilderExtensions
             throw new InvalidOperationException("MapFailover requires Failover services. Call builder.Services.AddFailover(...) first.");
         }
 
-        var http = new OperatorInterface(endpoints.ServiceProvider);
+        var api = new ManagementApi(endpoints.ServiceProvider);
         FailoverRoute[] described =
         [
-            .. new ReadRoutes(http).All(),
-            .. new OverviewRoutes(http).All(),
-            new PermissionRoute(http).Route,
-            .. new LeaderRoutes(http).All(),
-            .. new CommandRoutes(http).All(),
-            .. new BalanceRoutes(http).All(),
-            .. new AlertRoutes(http).All(),
-            new EventRoute(http).Route,
+            .. new QueryRoutes(api).All(),
+            .. new OverviewRoutes(api).All(),
+            new PermissionRoute(api).Route,
+            .. new LeaderRoutes(api).All(),
+            .. new CommandRoutes(api).All(),
+            .. new BalanceRoutes(api).All(),
+            .. new AlertRoutes(api).All(),
+            new EventRoute(api).Route,
         ];
         FailoverRoute[] routes =
         [
@@ -60,6 +60,6 @@ public static class FailoverEndpointRouteBuilderExtensions
             OpenApiRoute.For(described),
             .. DashboardRoutes.All(DashboardFiles.Of(typeof(FailoverEndpointRouteBuilderExtensions).Assembly)),
         ];
-        return RouteMapper.Map(endpoints.MapGroup(prefix), http, routes);
+        return RouteMapper.Map(endpoints.MapGroup(prefix), api, routes);
     }
 }

@@ -30,7 +30,7 @@ public sealed class FailoverHttpOptions
     /// The maximum number of open event streams per caller. Further requests receive 429. Default: 10,000, so that only
     /// <see cref="MaxEventStreams"/> applies. Range: 1 to 10,000.
     /// </summary>
-    public int MaxEventStreamsPerCaller { get; set; } = FailoverHttpOptionsRules.MostStreams;
+    public int MaxEventStreamsPerCaller { get; set; } = FailoverHttpOptionsRules.MaxStreams;
 
     /// <summary>
     /// The maximum number of commands per minute that one caller may send to this member. A small excess is queued; further commands

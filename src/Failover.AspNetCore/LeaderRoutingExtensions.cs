@@ -73,9 +73,9 @@ public static class LeaderRoutingExtensions
         builder.Services.PostConfigure<HttpClientFactoryOptions>(builder.Name, factory => factory.HttpMessageHandlerBuilderActions.Add(
             pipeline =>
             {
-                if (pipeline.AdditionalHandlers.OfType<LeaderRoutingHandler>().FirstOrDefault() is { } earlier)
+                if (pipeline.AdditionalHandlers.OfType<LeaderRoutingHandler>().FirstOrDefault() is { } previous)
                 {
-                    pipeline.AdditionalHandlers.Remove(earlier);
+                    pipeline.AdditionalHandlers.Remove(previous);
                 }
 
                 pipeline.AdditionalHandlers.Add(new LeaderRoutingHandler(

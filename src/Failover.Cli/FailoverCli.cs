@@ -25,7 +25,7 @@ internal sealed class FailoverCli
             help.Action = new HelpWithExamples((HelpAction)help.Action!);
         }
 
-        Connect(Root);
+        BindActions(Root);
     }
 
     public RootCommand Root { get; }
@@ -38,7 +38,7 @@ internal sealed class FailoverCli
         }
         finally
         {
-            _host.DeliverOut();
+            _host.FlushOut();
         }
     }
 
@@ -53,7 +53,7 @@ internal sealed class FailoverCli
         }
 
         var configuration = new InvocationConfiguration { Output = _host.Out, Error = _host.Error, EnableDefaultExceptionHandler = false };
-        if (parse.CommandResult.Command is CliCommand { StopsByItself: true })
+        if (parse.CommandResult.Command is CliCommand { HandlesSignals: true })
         {
             configuration.ProcessTerminationTimeout = null;
         }
@@ -61,27 +61,27 @@ internal sealed class FailoverCli
         return await parse.InvokeAsync(configuration, cancellationToken);
     }
 
-    private void Connect(Command command)
+    private void BindActions(Command command)
     {
-        if (command is CliCommand verb)
+        if (command is CliCommand leaf)
         {
-            verb.SetAction((parse, cancellationToken) => RunAsync(verb, parse, cancellationToken));
+            leaf.SetAction((parse, cancellationToken) => RunAsync(leaf, parse, cancellationToken));
         }
 
         foreach (var child in command.Subcommands)
         {
-            Connect(child);
+            BindActions(child);
         }
     }
 
-    private async Task<int> RunAsync(CliCommand verb, ParseResult parse, CancellationToken cancellationToken)
+    private async Task<int> RunAsync(CliCommand command, ParseResult parse, CancellationToken cancellationToken)
     {
         var isJson = parse.GetValue(_options.Output) == "json";
         try
         {
             var printer = new Printer(_host, isJson);
-            using var client = verb.AsksCluster(parse) ? CreateClient(verb, parse, printer) : null;
-            await verb.RunAsync(new Call(parse, _host, client, printer, _options), cancellationToken);
+            using var client = command.NeedsCluster(parse) ? CreateClient(command, parse, printer) : null;
+            await command.RunAsync(new Call(parse, _host, client, printer, _options), cancellationToken);
             return ExitCode.Done;
         }
         catch (CliException error)
@@ -98,22 +98,23 @@ internal sealed class FailoverCli
         }
     }
 
-    private ClusterClient CreateClient(CliCommand verb, ParseResult parse, Printer printer)
+    private ClusterClient CreateClient(CliCommand command, ParseResult parse, Printer printer)
     {
         var (servers, handler, token) = _options.ConnectionOf(parse, _host, printer);
-        if (token is not null && servers.FirstOrDefault(server => server.Root.Scheme == "http" && !server.Root.IsLoopback) is { } clear)
+        if (token is not null
+            && servers.FirstOrDefault(server => server.Root.Scheme == "http" && !server.Root.IsLoopback) is { } unencrypted)
         {
-            printer.Remark(Piece.Warning($"warning: your token is sent unencrypted to {clear}; use https"));
+            printer.Note(Piece.Warning($"warning: your token is sent unencrypted to {unencrypted}; use https"));
         }
 
         return new ClusterClient(
             _host.CreateHandler(handler),
             servers,
             token,
-            parse.GetValue(_options.Timeout) ?? verb.DefaultTimeout,
+            parse.GetValue(_options.Timeout) ?? command.DefaultTimeout,
             _host.Clock)
         {
-            OnPassedOver = (server, why) => printer.Remark(Piece.Quiet($"{server}: {why}; another member responded")),
+            OnSkipped = (server, why) => printer.Note(Piece.Quiet($"{server}: {why}; another member responded")),
         };
     }
 
@@ -123,7 +124,7 @@ internal sealed class FailoverCli
         var parents = command.Parents.OfType<Command>().Where(parent => parent is not RootCommand).Select(parent => parent.Name);
         var path = command is RootCommand ? "failover" : $"failover {string.Join(' ', parents.Append(command.Name))}";
         return CliException.Usage(
-            Slips.Explain(parse) ?? string.Join(' ', parse.Errors.Select(error => error.Message).Distinct()),
+            UsageErrors.Explain(parse) ?? string.Join(' ', parse.Errors.Select(error => error.Message).Distinct()),
             $"See {path} --help");
     }
 

@@ -8,9 +8,9 @@ namespace Failover.Cli;
 internal static class Program
 {
     public static Task<int> Main(string[] arguments) =>
-        arguments is [Guardian.Command, .. var rest] ? Task.FromResult(Guardian.Run(rest)) : RunToolAsync(arguments);
+        arguments is [Guardian.Command, .. var rest] ? Task.FromResult(Guardian.Run(rest)) : RunCliAsync(arguments);
 
-    private static async Task<int> RunToolAsync(string[] arguments)
+    private static async Task<int> RunCliAsync(string[] arguments)
     {
         if (OperatingSystem.IsWindows())
         {

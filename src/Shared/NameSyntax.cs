@@ -9,6 +9,6 @@ internal static class NameSyntax
 
     public static bool IsValid(string name) =>
         name.Length is > 0 and <= MaxLength
-        && name.All(letter => char.IsAsciiLetterOrDigit(letter) || letter is '-' or '_' or '.')
+        && name.All(character => char.IsAsciiLetterOrDigit(character) || character is '-' or '_' or '.')
         && name.Trim('.').Length > 0;
 }

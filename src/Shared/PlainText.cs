@@ -16,39 +16,39 @@ internal static partial class PlainText
     /// or line breaks is returned unchanged.
     /// </summary>
     public static string OneLine(string text) => text.Any(IsBreak)
-        ? WhiteSpace().Replace(text, blanks => blanks.Value.Any(IsBreak) ? " " : blanks.Value).Trim()
+        ? WhiteSpace().Replace(text, spaces => spaces.Value.Any(IsBreak) ? " " : spaces.Value).Trim()
         : text;
 
     /// <summary>Whether the text is free of line breaks, control characters and bidirectional formatting characters.</summary>
     public static bool IsPlain(string text) => text.All(IsPlain);
 
     /// <summary>Whether a character is allowed in plain text.</summary>
-    public static bool IsPlain(char letter) => !char.IsControl(letter)
-        && char.GetUnicodeCategory(letter) is not (UnicodeCategory.LineSeparator or UnicodeCategory.ParagraphSeparator)
-        && letter is not ((>= '\u202a' and <= '\u202e') or (>= '\u2066' and <= '\u2069'));
+    public static bool IsPlain(char c) => !char.IsControl(c)
+        && char.GetUnicodeCategory(c) is not (UnicodeCategory.LineSeparator or UnicodeCategory.ParagraphSeparator)
+        && c is not ((>= '\u202a' and <= '\u202e') or (>= '\u2066' and <= '\u2069'));
 
     /// <summary>Truncates untrusted text for use in a message, and replaces each disallowed character with a question mark.</summary>
     public static string Masked(string text) =>
-        string.Concat(text.Take(MaxMasked).Select(letter => IsPlain(letter) ? letter : '?')) + (text.Length > MaxMasked ? "…" : "");
+        string.Concat(text.Take(MaxMasked).Select(c => IsPlain(c) ? c : '?')) + (text.Length > MaxMasked ? "…" : "");
 
     /// <summary>Whether the text consists only of visible ASCII characters, as keys and header values must.</summary>
-    public static bool IsVisibleAscii(string text) => text.All(letter => letter is > ' ' and <= '~');
+    public static bool IsVisibleAscii(string text) => text.All(c => c is > ' ' and <= '~');
 
-    private static bool IsBreak(char letter) => letter is (>= '\t' and <= '\r') or '\u0085' or '\u2028' or '\u2029';
+    private static bool IsBreak(char c) => c is (>= '\t' and <= '\r') or '\u0085' or '\u2028' or '\u2029';
 
     [GeneratedRegex(@"\s+", RegexOptions.CultureInvariant)]
     private static partial Regex WhiteSpace();
 
     /// <summary>Truncates the text to a maximum length, including the ellipsis.</summary>
-    public static string Shorten(string text, int most)
+    public static string Shorten(string text, int maxLength)
     {
-        if (text.Length <= most)
+        if (text.Length <= maxLength)
         {
             return text;
         }
 
         // Do not split a surrogate pair: an unpaired surrogate cannot be encoded.
-        var kept = char.IsHighSurrogate(text[most - 2]) ? most - 2 : most - 1;
+        var kept = char.IsHighSurrogate(text[maxLength - 2]) ? maxLength - 2 : maxLength - 1;
         return $"{text[..kept]}…";
     }
 }

@@ -10,7 +10,7 @@ namespace Failover.Shared;
 internal static class SafeText
 {
     /// <summary>The length at which text is truncated. A reason has at most 1,024 characters.</summary>
-    private const int Most = 2_000;
+    private const int MaxLength = 2_000;
 
     public static string Of(string? text)
     {
@@ -23,7 +23,7 @@ internal static class SafeText
         var count = 0;
         foreach (var rune in text.EnumerateRunes())
         {
-            if (count++ == Most)
+            if (count++ == MaxLength)
             {
                 return safe.Append('…').ToString();
             }

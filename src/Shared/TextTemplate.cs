@@ -5,7 +5,7 @@ namespace Failover.Shared;
 /// <summary>Rewords a text that matches a pattern as a whole.</summary>
 /// <param name="Pattern">
 /// Literal text with wildcards, which must not be adjacent: <c>@</c> is a name or a number, <c>*</c> is any text, which is kept unchanged,
-/// and <c>~</c> is another recorded text, which is reworded too.
+/// and <c>~</c> is another recorded text, which is also reworded.
 /// </param>
 /// <param name="Format">A composite format string whose arguments are the wildcards' values.</param>
 internal readonly record struct TextTemplate(string Pattern, string Format)

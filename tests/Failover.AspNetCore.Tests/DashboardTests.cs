@@ -12,7 +12,8 @@ public sealed class DashboardTests : IAsyncLifetime
     private OperatorHost _host = null!;
 
     public async ValueTask InitializeAsync() => _host = await OperatorHost.StartAsync(routes: app => RouteMapper.Map(
-        app.MapGroup("/pages"), new OperatorInterface(app.Services), [.. DashboardRoutes.All(DashboardFiles.Of(typeof(DashboardTests).Assembly))]));
+        app.MapGroup("/pages"), new ManagementApi(app.Services),
+            [.. DashboardRoutes.All(DashboardFiles.Of(typeof(DashboardTests).Assembly))]));
 
     public ValueTask DisposeAsync() => _host.DisposeAsync();
 

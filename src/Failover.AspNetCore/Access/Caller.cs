@@ -37,7 +37,7 @@ internal sealed record Caller(string? Actor, string Method, string? Address)
     public static Caller Developer(HttpContext context) => new(DevelopmentActor, DevelopmentMethod, AddressOf(context));
 
     /// <summary>Creates the note that attributes a command to this caller.</summary>
-    public OperatorNote Sign(string key, string? reason) => new(Actor!, reason, key, Method, Address);
+    public OperatorNote CreateNote(string key, string? reason) => new(Actor!, reason, key, Method, Address);
 
     private static bool IsUsable(string? actor) =>
         !string.IsNullOrWhiteSpace(actor) && actor.Length <= CommandLimits.Actor && PlainText.IsPlain(actor);

@@ -11,7 +11,7 @@ internal static class DevelopmentMode
         ["Forwarded", "X-Forwarded-For", "X-Forwarded-Host", "X-Forwarded-Proto", "X-Real-IP", "X-Original-For", "Via"];
 
     /// <summary>Returns the reason why development mode rejects a request, or null if it is allowed.</summary>
-    public static string? WhyNot(HttpContext context)
+    public static string? FindProblem(HttpContext context)
     {
         var connection = context.Connection;
         if (!IsLoopback(connection.RemoteIpAddress) || !IsLoopback(connection.LocalIpAddress))

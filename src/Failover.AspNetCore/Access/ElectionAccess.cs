@@ -1,22 +1,20 @@
 namespace Failover.AspNetCore.Access;
 
-/// <summary>The elections that a caller may view and operate.</summary>
-/// <param name="See">Selects the visible elections; null for all.</param>
-/// <param name="Operate">Selects the visible elections that may be operated; null for all.</param>
-internal sealed record ElectionAccess(ElectionFilter? See, ElectionFilter? Operate)
+/// <summary>The elections that a caller may view and operate. A null filter allows all of them.</summary>
+internal sealed record ElectionAccess(ElectionFilter? View, ElectionFilter? Operate)
 {
     /// <summary>Access to all current and future elections.</summary>
     public static ElectionAccess Everything { get; } = new(null, null);
 
     /// <summary>Whether every election is visible, so that no filtering is needed.</summary>
-    public bool SeesAll => See is null;
+    public bool SeesAll => View is null;
 
     /// <summary>Whether the caller may see an election.</summary>
-    public async ValueTask<bool> SeesAsync(string election) => See is null || await See.AdmitsAsync(election);
+    public async ValueTask<bool> SeesAsync(string election) => View is null || await View.AllowsAsync(election);
 
     /// <summary>Whether the caller may operate an election, which requires that it is also visible.</summary>
     public async ValueTask<bool> OperatesAsync(string election) =>
-        await SeesAsync(election) && (Operate is null || await Operate.AdmitsAsync(election));
+        await SeesAsync(election) && (Operate is null || await Operate.AllowsAsync(election));
 
     /// <summary>
     /// Whether the caller may drain or undrain a member, which affects every election that it leads or could lead. A member without known

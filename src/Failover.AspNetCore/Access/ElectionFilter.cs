@@ -14,14 +14,14 @@ internal sealed class ElectionFilter(
     private readonly Dictionary<string, bool> _known = new(StringComparer.Ordinal);
 
     /// <summary>Whether the policy grants the caller access to an election.</summary>
-    public async ValueTask<bool> AdmitsAsync(string election)
+    public async ValueTask<bool> AllowsAsync(string election)
     {
-        if (!_known.TryGetValue(election, out var admits))
+        if (!_known.TryGetValue(election, out var isAllowed))
         {
             var decision = await evaluator.AuthorizeAsync(policy, authentication, context, new ElectionResource(election));
-            _known[election] = admits = decision.Succeeded;
+            _known[election] = isAllowed = decision.Succeeded;
         }
 
-        return admits;
+        return isAllowed;
     }
 }

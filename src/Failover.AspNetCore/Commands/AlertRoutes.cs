@@ -8,16 +8,15 @@ using Microsoft.AspNetCore.Http;
 namespace Failover.AspNetCore.Commands;
 
 /// <summary>Tests this member's alert receivers. A test does not change the cluster, so it is not audited.</summary>
-internal sealed class AlertRoutes(OperatorInterface http)
+internal sealed class AlertRoutes(ManagementApi api)
 {
-    /// <summary>The routes.</summary>
     public IEnumerable<FailoverRoute> All() =>
     [
         new()
         {
             Method = HttpMethods.Post,
             Pattern = "/alerts/test",
-            Audience = Audience.Operate,
+            AccessLevel = AccessLevel.Operate,
             Id = "testAlerts",
             Summary = "Sends a test alert to each receiver configured on the responding member, and returns the results.",
             Body = typeof(NoBody),
@@ -30,8 +29,8 @@ internal sealed class AlertRoutes(OperatorInterface http)
     private async Task TestAsync(HttpContext context, Caller caller)
     {
         await BodyReader.ReadAsync(context.Request, HttpJson.Of<NoBody>());
-        var test = await http.Operations.TestAlertsAsync(context.RequestAborted);
-        http.Logger.AlertsTested(
+        var test = await api.Operations.TestAlertsAsync(context.RequestAborted);
+        api.Logger.AlertsTested(
             caller.Actor, caller.Method, caller.Address, test.Receivers.Count(receiver => receiver.Problem is null), test.Receivers.Count);
         await ResponseWriter.JsonAsync(context, test, FailoverJson.Default.AlertTest);
     }

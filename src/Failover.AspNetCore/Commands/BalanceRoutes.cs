@@ -8,20 +8,19 @@ using Microsoft.AspNetCore.Http;
 namespace Failover.AspNetCore.Commands;
 
 /// <summary>Rebalances the leaderships that the caller may operate.</summary>
-internal sealed class BalanceRoutes(OperatorInterface http)
+internal sealed class BalanceRoutes(ManagementApi api)
 {
     private const string Verb = "balance";
 
-    private readonly RefusalLog _refusals = new(http);
+    private readonly RejectionLog _rejections = new(api);
 
-    /// <summary>The routes.</summary>
     public IEnumerable<FailoverRoute> All() =>
     [
         new()
         {
             Method = HttpMethods.Post,
             Pattern = $"/{Verb}",
-            Audience = Audience.Operate,
+            AccessLevel = AccessLevel.Operate,
             Id = Verb,
             Summary = "Distributes leaderships evenly with a batch of handovers. Repeat the request until 'remaining' is 0.",
             Body = typeof(PlainBody),
@@ -42,16 +41,16 @@ internal sealed class BalanceRoutes(OperatorInterface http)
             context.Response.Headers[IdempotencyKey.Header] = key;
             RequestValues.CheckQuery(context.Request);
             body = await BodyReader.ReadAsync(context.Request, HttpJson.Of<PlainBody>());
-            by = caller.Sign(key, TextRule.ReadReason(body.Reason, isRequired: false));
+            by = caller.CreateNote(key, TextRule.ReadReason(body.Reason, isRequired: false));
         }
-        catch (Refusal refusal)
+        catch (ProblemException rejection)
         {
-            await _refusals.RecordAsync(context, caller, Verb, election: null, refusal.Problem);
+            await _rejections.RecordAsync(context, caller, Verb, election: null, rejection.Problem);
             throw;
         }
 
-        var report = await http.Operations.BalanceAsync(by, await FindElectionsAsync(caller), body.DryRun, context.RequestAborted);
-        http.Logger.Balanced(
+        var report = await api.Operations.BalanceAsync(by, await FindElectionsAsync(caller), body.DryRun, context.RequestAborted);
+        api.Logger.Balanced(
             actor,
             caller.Method,
             caller.Address,
@@ -69,15 +68,15 @@ internal sealed class BalanceRoutes(OperatorInterface http)
             return null;
         }
 
-        var admitted = new HashSet<string>(StringComparer.Ordinal);
-        foreach (var election in http.Operations.Status.Elections)
+        var allowed = new HashSet<string>(StringComparer.Ordinal);
+        foreach (var election in api.Operations.Status.Elections)
         {
             if (await caller.Elections.OperatesAsync(election.Name))
             {
-                admitted.Add(election.Name);
+                allowed.Add(election.Name);
             }
         }
 
-        return admitted;
+        return allowed;
     }
 }

@@ -36,23 +36,23 @@ internal static class BodyReader
         catch (Exception error) when (error is JsonException or InvalidOperationException)
         {
             // InvalidOperationException is thrown for a property name with an unpaired surrogate.
-            throw Refuse($"the body is not well-formed JSON: {TextRule.Quote(error.Message)}");
+            throw Reject($"the body is not well-formed JSON: {TextRule.Quote(error.Message)}");
         }
 
         using (document)
         {
             try
             {
-                BodyShape.Check(document.RootElement, type);
-                return document.RootElement.Deserialize(type) ?? throw Refuse("the body must be a JSON object");
+                BodyValidator.Check(document.RootElement, type);
+                return document.RootElement.Deserialize(type) ?? throw Reject("the body must be a JSON object");
             }
             catch (JsonException error)
             {
-                throw BodyShape.Explain(error, type);
+                throw BodyValidator.Explain(error, type);
             }
             catch (InvalidOperationException)
             {
-                throw Refuse("a text in the body is not Unicode: it has half of a surrogate pair, or bytes that are not UTF-8");
+                throw Reject("a text in the body is not Unicode: it has half of a surrogate pair, or bytes that are not UTF-8");
             }
         }
     }
@@ -64,7 +64,7 @@ internal static class BodyReader
             || !type.MediaType.Equals("application/json", StringComparison.OrdinalIgnoreCase)
             || type.Encoding is { } encoding && !Equals(encoding, Encoding.UTF8))
         {
-            throw new Refusal(
+            throw new ProblemException(
                 StatusCodes.Status415UnsupportedMediaType,
                 "the body must be JSON in UTF-8: Content-Type: application/json",
                 "Content-Type");
@@ -97,8 +97,8 @@ internal static class BodyReader
         }
     }
 
-    private static Refusal TooLarge() =>
+    private static ProblemException TooLarge() =>
         new(StatusCodes.Status413PayloadTooLarge, $"the body is larger than {MaxBytes} bytes");
 
-    private static Refusal Refuse(string message) => new(StatusCodes.Status400BadRequest, message);
+    private static ProblemException Reject(string message) => new(StatusCodes.Status400BadRequest, message);
 }

@@ -8,8 +8,8 @@ namespace Failover.AspNetCore.Commands;
 internal static class CommandActor
 {
     /// <summary>The caller's name.</summary>
-    /// <exception cref="Refusal">The caller has no valid name.</exception>
-    public static string Of(Caller caller) => caller.Actor ?? throw new Refusal(
+    /// <exception cref="ProblemException">The caller has no valid name.</exception>
+    public static string Of(Caller caller) => caller.Actor ?? throw new ProblemException(
         StatusCodes.Status403Forbidden,
         "your identity has no name of 1 to 200 characters for the audit trail: configure authentication to set one, or specify " +
         $"its claim in {nameof(FailoverHttpOptions.ActorClaim)}");

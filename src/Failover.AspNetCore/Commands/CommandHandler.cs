@@ -9,49 +9,49 @@ using Microsoft.AspNetCore.Http;
 namespace Failover.AspNetCore.Commands;
 
 /// <summary>Reads an operator command, executes it at most once and returns the outcome. Malformed commands are also audited.</summary>
-internal sealed class CommandHandler(OperatorInterface http)
+internal sealed class CommandHandler(ManagementApi api)
 {
     /// <summary>Requests the message reworded for display. By default it is returned as recorded, because scripts rely on it.</summary>
     private const string WordingHeader = "Failover-Wording";
 
-    private readonly RefusalLog _refusals = new(http);
-    private readonly SubjectGuard _subjects = new(http);
+    private readonly RejectionLog _rejections = new(api);
+    private readonly ResourceGuard _guard = new(api);
 
     /// <summary>Handles one command from an authorized caller.</summary>
-    public async Task HandleAsync<TBody>(HttpContext context, Caller caller, Command<TBody> command)
+    public async Task HandleAsync<TBody>(HttpContext context, Caller caller, CommandDefinition<TBody> command)
         where TBody : CommandBody
     {
         var actor = CommandActor.Of(caller);
-        OperatorCommand asked;
+        OperatorCommand request;
         try
         {
-            asked = await ReadAsync(context, caller, command);
+            request = await ReadAsync(context, caller, command);
         }
-        catch (Refusal refusal)
+        catch (ProblemException rejection)
         {
             var name = (string)context.Request.RouteValues[RequestValues.Name]!;
             var election = !command.IsAboutMember && NameSyntax.IsValid(name) ? name : null;
-            await _refusals.RecordAsync(context, caller, command.Verb, election, refusal.Problem);
+            await _rejections.RecordAsync(context, caller, command.Verb, election, rejection.Problem);
             throw;
         }
 
-        asked = await _subjects.CheckAsync(asked, caller);
-        var result = command.IsDrill && asked is OperatorCommand.HandOverLeadership there
-            ? await http.Operations.DrillAsync(there, context.RequestAborted)
-            : await http.Operations.ExecuteAsync(asked, context.RequestAborted);
-        http.Logger.Answered(
+        request = await _guard.CheckAsync(request, caller);
+        var result = command.IsDrill && request is OperatorCommand.HandOverLeadership handover
+            ? await api.Operations.DrillAsync(handover, context.RequestAborted)
+            : await api.Operations.ExecuteAsync(request, context.RequestAborted);
+        api.Logger.Answered(
             actor,
             caller.Method,
             caller.Address,
             command.Verb,
             RequestValues.ReadName(context),
-            asked.By.Key,
+            request.By.Key,
             result.Outcome,
             result.Message);
         if (!caller.Elections.SeesAll && result is { Outcome: OperatorOutcome.NotFound, Election: not null, Request: 0 })
         {
             // The election was removed after the access check, and the coordinator's message lists hidden elections.
-            throw await http.See(caller).UnknownAsync(RequestValues.ReadName(context));
+            throw await api.ViewFor(caller).UnknownAsync(RequestValues.ReadName(context));
         }
 
         if (context.Request.Headers[WordingHeader] == "display")
@@ -64,7 +64,7 @@ internal sealed class CommandHandler(OperatorInterface http)
             : ResponseWriter.ProblemAsync(context, Problems.Of(result)));
     }
 
-    private static async Task<OperatorCommand> ReadAsync<TBody>(HttpContext context, Caller caller, Command<TBody> command)
+    private static async Task<OperatorCommand> ReadAsync<TBody>(HttpContext context, Caller caller, CommandDefinition<TBody> command)
         where TBody : CommandBody
     {
         var key = IdempotencyKey.Read(context.Request);
@@ -75,10 +75,10 @@ internal sealed class CommandHandler(OperatorInterface http)
         command.Check(body);
         var reason = TextRule.ReadReason(
             body.Reason, command.Reason == ReasonRule.Required || (command.Reason == ReasonRule.WithForce && command.IsForced(body)));
-        var asked = command.Create(name, body, caller.Sign(key, reason)) with { DryRun = body.DryRun };
+        var request = command.Create(name, body, caller.CreateNote(key, reason)) with { DryRun = body.DryRun };
 
         // The first handover of a drill must have a different digest from a plain handover.
-        var meant = command.IsDrill && !asked.DryRun ? asked with { By = asked.By with { Reason = $"drill: {reason}" } } : asked;
-        return asked with { By = asked.By with { Digest = CommandDigest.Of(meant) } };
+        var digested = command.IsDrill && !request.DryRun ? request with { By = request.By with { Reason = $"drill: {reason}" } } : request;
+        return request with { By = request.By with { Digest = CommandDigest.Of(digested) } };
     }
 }

@@ -8,45 +8,44 @@ using Microsoft.AspNetCore.Http;
 namespace Failover.AspNetCore.Commands;
 
 /// <summary>The endpoints for operator commands.</summary>
-internal sealed class CommandRoutes(OperatorInterface http)
+internal sealed class CommandRoutes(ManagementApi api)
 {
-    private readonly CommandHandler _handler = new(http);
+    private readonly CommandHandler _handler = new(api);
 
-    /// <summary>The routes.</summary>
     public IEnumerable<FailoverRoute> All() =>
     [
-        Post(new Command<ApproveBody>("approve", HttpJson.Of<ApproveBody>(), ReasonRule.WithForce,
+        Post(new CommandDefinition<ApproveBody>("approve", HttpJson.Of<ApproveBody>(), ReasonRule.WithForce,
             "Approves a specific revision of a promotion request. The candidate is promoted once it has enough approvals.",
             (name, body, by) => new OperatorCommand.Approve(name, body.Request, body.Revision, body.Candidate, body.Force, by))
         {
             Check = body => NameRule.Check("candidate", body.Candidate),
             IsForced = body => body.Force,
         }),
-        Post(new Command<RejectBody>("reject", HttpJson.Of<RejectBody>(), ReasonRule.Required,
+        Post(new CommandDefinition<RejectBody>("reject", HttpJson.Of<RejectBody>(), ReasonRule.Required,
             "Rejects a specific revision of a promotion request. The candidate is not proposed again during this vacancy.",
             (name, body, by) => new OperatorCommand.Reject(name, body.Request, body.Revision, by))),
-        Post(new Command<PromoteBody>("promote", HttpJson.Of<PromoteBody>(), ReasonRule.Required,
+        Post(new CommandDefinition<PromoteBody>("promote", HttpJson.Of<PromoteBody>(), ReasonRule.Required,
             "Promotes a member without a promotion request. With 'force', a live leader is deposed first.",
             (name, body, by) => new OperatorCommand.PromoteMember(name, body.ExpectedTerm, body.Candidate, body.Force, by))
         {
             Check = body => NameRule.Check("candidate", body.Candidate),
         }),
-        Post(new Command<TargetBody>("hand-over", HttpJson.Of<TargetBody>(), ReasonRule.Optional,
+        Post(new CommandDefinition<TargetBody>("hand-over", HttpJson.Of<TargetBody>(), ReasonRule.Optional,
             "Hands the leadership over to the target, or to the best other candidate.",
             HandOver)
         {
             Check = body => NameRule.Check("target", body.Target),
         }),
-        Post(new Command<ResignBody>("resign", HttpJson.Of<ResignBody>(), ReasonRule.Required,
+        Post(new CommandDefinition<ResignBody>("resign", HttpJson.Of<ResignBody>(), ReasonRule.Required,
             "Makes the leader resign without naming a successor.",
             (name, body, by) => new OperatorCommand.ResignLeader(name, by) { ExpectedTerm = body.ExpectedTerm })),
-        Post(new Command<PauseBody>("pause", HttpJson.Of<PauseBody>(), ReasonRule.Required,
+        Post(new CommandDefinition<PauseBody>("pause", HttpJson.Of<PauseBody>(), ReasonRule.Required,
             "Suspends promotions and promotion requests until the election is resumed or the duration elapses.",
             (name, body, by) => new OperatorCommand.PauseElection(name, body.DurationMs, by))),
-        Post(new Command<PlainBody>("resume", HttpJson.Of<PlainBody>(), ReasonRule.Optional,
+        Post(new CommandDefinition<PlainBody>("resume", HttpJson.Of<PlainBody>(), ReasonRule.Optional,
             "Resumes a paused election.",
             (name, _, by) => new OperatorCommand.ResumeElection(name, by))),
-        Post(new Command<PolicyBody>("policy", HttpJson.Of<PolicyBody>(), ReasonRule.Required,
+        Post(new CommandDefinition<PolicyBody>("policy", HttpJson.Of<PolicyBody>(), ReasonRule.Required,
             "Sets the election's promotion policy.",
             (name, body, by) => new OperatorCommand.SetPolicy(name, body.Policy, by)
             {
@@ -56,27 +55,27 @@ internal sealed class CommandRoutes(OperatorInterface http)
         {
             Check = body => NameRule.Check("policy.name", body.Policy.Name),
         }),
-        Post(new Command<TargetBody>("drill", HttpJson.Of<TargetBody>(), ReasonRule.Optional,
+        Post(new CommandDefinition<TargetBody>("drill", HttpJson.Of<TargetBody>(), ReasonRule.Optional,
             "Rehearses a failover: hands over to the target and back, and measures both vacancies.",
             HandOver)
         {
             IsDrill = true,
             Check = body => NameRule.Check("target", body.Target),
         }),
-        Post(new Command<PlainBody>("remove-election", HttpJson.Of<PlainBody>(), ReasonRule.Required,
+        Post(new CommandDefinition<PlainBody>("remove-election", HttpJson.Of<PlainBody>(), ReasonRule.Required,
             "Removes an election or a partition set of which no live member is a candidate. The first removal begins data format 3.",
             (name, _, by) => new OperatorCommand.RemoveElection(name, by))
         {
             Path = "remove",
             AcceptsPartitionSet = true,
         }),
-        Post(new Command<PlainBody>("drain", HttpJson.Of<PlainBody>(), ReasonRule.Required,
+        Post(new CommandDefinition<PlainBody>("drain", HttpJson.Of<PlainBody>(), ReasonRule.Required,
             "Hands over the member's leaderships and makes it ineligible to lead.",
             (name, _, by) => new OperatorCommand.DrainMember(name, by))
         {
             IsAboutMember = true,
         }),
-        Post(new Command<PlainBody>("undrain", HttpJson.Of<PlainBody>(), ReasonRule.Optional,
+        Post(new CommandDefinition<PlainBody>("undrain", HttpJson.Of<PlainBody>(), ReasonRule.Optional,
             "Makes a drained member eligible to lead again.",
             (name, _, by) => new OperatorCommand.UndrainMember(name, by))
         {
@@ -104,7 +103,7 @@ internal sealed class CommandRoutes(OperatorInterface http)
         Func<string, TBody, OperatorNote, OperatorCommand> create,
         Action<TBody>? check = null)
         where TBody : CommandBody =>
-        Post(new Command<TBody>($"{path}-member", type, ReasonRule.Required, summary, create)
+        Post(new CommandDefinition<TBody>($"{path}-member", type, ReasonRule.Required, summary, create)
         {
             Path = path,
             IsAboutMember = true,
@@ -112,12 +111,12 @@ internal sealed class CommandRoutes(OperatorInterface http)
             Check = check ?? (_ => { }),
         });
 
-    private FailoverRoute Post<TBody>(Command<TBody> command)
+    private FailoverRoute Post<TBody>(CommandDefinition<TBody> command)
         where TBody : CommandBody => new()
         {
             Method = HttpMethods.Post,
             Pattern = $"/{(command.IsAboutMember ? "members" : "elections")}/{{name}}/{command.Path}",
-            Audience = Audience.Operate,
+            AccessLevel = AccessLevel.Operate,
             ConcernsAllElections = command.ChangesVoters,
             AcceptsPartitionSet = command.AcceptsPartitionSet,
             Id = InCamelCase(command.Verb),

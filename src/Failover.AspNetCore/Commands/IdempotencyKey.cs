@@ -19,7 +19,7 @@ internal static class IdempotencyKey
 
         return values is [{ Length: > 0 and <= CommandLimits.Key } key] && PlainText.IsVisibleAscii(key)
             ? key
-            : throw new Refusal(
+            : throw new ProblemException(
                 StatusCodes.Status400BadRequest,
                 $"{Header} must be one value of 1 to {CommandLimits.Key} visible ASCII characters",
                 Header);

@@ -1,8 +1,4 @@
 namespace Failover.AspNetCore.Dashboard;
 
-/// <summary>An embedded file.</summary>
-/// <param name="Path">Its path below the prefix.</param>
-/// <param name="ContentType">Its media type.</param>
-/// <param name="Content">Its bytes.</param>
-/// <param name="Tag">Its ETag, including the quotes.</param>
+/// <summary>An embedded file. The path is relative to the prefix, and the ETag includes its quotes.</summary>
 internal sealed record DashboardFile(string Path, string ContentType, ReadOnlyMemory<byte> Content, string Tag);

@@ -26,7 +26,7 @@ internal static class DashboardRoutes
         Method = HttpMethods.Get,
         AllowsHead = true,
         Pattern = pattern,
-        Audience = Audience.View,
+        AccessLevel = AccessLevel.View,
         Id = pattern,
         Summary = "A file of the dashboard.",
         IsPage = true,

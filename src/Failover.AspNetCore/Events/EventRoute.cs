@@ -8,27 +8,26 @@ using Microsoft.Net.Http.Headers;
 namespace Failover.AspNetCore.Events;
 
 /// <summary>Streams status changes and audit records as server-sent events.</summary>
-internal sealed class EventRoute(OperatorInterface http)
+internal sealed class EventRoute(ManagementApi api)
 {
-    private const string Resume = "Last-Event-ID";
+    private const string LastEventId = "Last-Event-ID";
 
-    private readonly StreamPlaces _places = new(http.Options);
+    private readonly StreamLimiter _limiter = new(api.Options);
 
-    /// <summary>The route.</summary>
     public FailoverRoute Route => new()
     {
         Method = HttpMethods.Get,
         Pattern = "/events",
-        Audience = Audience.View,
+        AccessLevel = AccessLevel.View,
         Id = "getEvents",
         Summary = "Server-sent events: 'status' (a ClusterStatus, at the start and after each change) and 'audit' (an AuditRecord). " +
-            $"Each id is the number of the last audit record sent. Send it as {Resume} to resume the stream on any member.",
+            $"Each id is the number of the last audit record sent. Send it as {LastEventId} to resume the stream on any member.",
         Response = typeof(string),
         ResponseContentType = "text/event-stream",
         Problems = [400, 503],
         Query =
         [
-            new QueryParameter("after", true, $"The record number to start after, if {Resume} is absent. Default: new records only."),
+            new QueryParameter("after", true, $"The record number to start after, if {LastEventId} is absent. Default: new records only."),
             new QueryParameter("only", false, "'changes' replaces all events with 'change', whose data is the log index."),
         ],
         IsStream = true,
@@ -39,11 +38,11 @@ internal sealed class EventRoute(OperatorInterface http)
     {
         var after = ReadPosition(context.Request);
         var isChangesOnly = ReadChangesOnly(context.Request);
-        using var place = _places.Take(caller);
-        using var duration = new CancellationTokenSource(http.Options.EventStreamDuration, http.Clock);
-        using var ending = CancellationTokenSource.CreateLinkedTokenSource(context.RequestAborted, http.Stopping, duration.Token);
+        using var slot = _limiter.Acquire(caller);
+        using var duration = new CancellationTokenSource(api.Options.EventStreamDuration, api.Clock);
+        using var ending = CancellationTokenSource.CreateLinkedTokenSource(context.RequestAborted, api.Stopping, duration.Token);
         context.Response.Headers[HeaderNames.ContentType] = "text/event-stream";
-        await using var stream = new EventStream(http, http.See(caller), context.Response, after) { IsChangesOnly = isChangesOnly };
+        await using var stream = new EventStream(api, api.ViewFor(caller), context.Response, after) { IsChangesOnly = isChangesOnly };
         await stream.RunAsync(ending);
     }
 
@@ -51,20 +50,21 @@ internal sealed class EventRoute(OperatorInterface http)
     {
         "" => false,
         "changes" => true,
-        _ => throw new Refusal(StatusCodes.Status400BadRequest, "'only' must be 'changes'", "only"),
+        _ => throw new ProblemException(StatusCodes.Status400BadRequest, "'only' must be 'changes'", "only"),
     };
 
     private static long? ReadPosition(HttpRequest request)
     {
         RequestValues.CheckQuery(request, "after", "only");
-        if (request.Headers.TryGetValue(Resume, out var values) && values is not [""])
+        if (request.Headers.TryGetValue(LastEventId, out var values) && values is not [""])
         {
             return values is [{ } text] && long.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var number)
                 ? number
-                : throw new Refusal(StatusCodes.Status400BadRequest, $"{Resume} must be the id of an event of this stream", Resume);
+                : throw new ProblemException(
+                    StatusCodes.Status400BadRequest, $"{LastEventId} must be the id of an event of this stream", LastEventId);
         }
 
-        var after = RequestValues.ReadInteger(request, "after", otherwise: -1, least: 0);
+        var after = RequestValues.ReadInteger(request, "after", defaultValue: -1, min: 0);
         return after < 0 ? null : after;
     }
 }

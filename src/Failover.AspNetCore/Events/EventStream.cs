@@ -10,35 +10,34 @@ namespace Failover.AspNetCore.Events;
 /// One client's event stream. The next status is requested only after the previous one has been sent, so a slow client skips status
 /// updates. It never skips an audit record that is still retained and visible to it.
 /// </summary>
-internal sealed class EventStream(OperatorInterface http, Sight sight, HttpResponse response, long? after) : IAsyncDisposable
+internal sealed class EventStream(ManagementApi api, ClusterView view, HttpResponse response, long? after) : IAsyncDisposable
 {
-    private const int RecordsAtOnce = 100;
+    private const int BatchSize = 100;
 
     private static readonly TimeSpan ReconnectDelay = TimeSpan.FromSeconds(1);
 
     private readonly EventWriter _writer = new();
-    private readonly PeriodicTimer _heartbeat = new(http.Options.HeartbeatInterval, http.Clock);
-    private Task? _beat;
+    private readonly PeriodicTimer _heartbeat = new(api.Options.HeartbeatInterval, api.Clock);
+    private Task? _nextHeartbeat;
     private long? _last = after;
 
     /// <summary>Whether the client is only notified of changes, and then reads what it needs.</summary>
     public bool IsChangesOnly { get; init; }
 
-    /// <summary>Sends events until the stream is cancelled or the client disconnects.</summary>
-    /// <param name="ending">Ends the stream. This method also cancels it if a send fails.</param>
+    /// <summary>Sends events until the source is cancelled or the client disconnects, and then cancels the source.</summary>
     public async Task RunAsync(CancellationTokenSource ending)
     {
         response.HttpContext.Features.Get<IHttpResponseBodyFeature>()?.DisableBuffering();
 
         // Disables response buffering in reverse proxies such as nginx.
         response.Headers["X-Accel-Buffering"] = "no";
-        await using var states = http.Operations.WatchAsync(ending.Token).GetAsyncEnumerator(ending.Token);
+        await using var states = api.Operations.WatchAsync(ending.Token).GetAsyncEnumerator(ending.Token);
         var next = states.MoveNextAsync().AsTask();
         try
         {
             _writer.WriteRetry(ReconnectDelay);
             await SendAsync(ending.Token);
-            while (await BeatUntilAsync(next, ending.Token))
+            while (await SendHeartbeatsUntilAsync(next, ending.Token))
             {
                 await SendAsync(states.Current, ending.Token);
                 next = states.MoveNextAsync().AsTask();
@@ -62,12 +61,12 @@ internal sealed class EventStream(OperatorInterface http, Sight sight, HttpRespo
         return ValueTask.CompletedTask;
     }
 
-    private async Task<bool> BeatUntilAsync(Task<bool> next, CancellationToken cancellationToken)
+    private async Task<bool> SendHeartbeatsUntilAsync(Task<bool> next, CancellationToken cancellationToken)
     {
-        while (await Task.WhenAny(next, _beat ??= _heartbeat.WaitForNextTickAsync(cancellationToken).AsTask()) != next)
+        while (await Task.WhenAny(next, _nextHeartbeat ??= _heartbeat.WaitForNextTickAsync(cancellationToken).AsTask()) != next)
         {
-            await _beat;
-            _beat = null;
+            await _nextHeartbeat;
+            _nextHeartbeat = null;
             _writer.WriteComment("still there");
             await SendAsync(cancellationToken);
         }
@@ -85,9 +84,9 @@ internal sealed class EventStream(OperatorInterface http, Sight sight, HttpRespo
         }
 
         _last ??= status.AuditCount;
-        while (sight.ReadWithEarlierDecisions(_last.Value, RecordsAtOnce) is { Count: > 0 } records)
+        while (view.ReadWithOlderDecisions(_last.Value, BatchSize) is { Count: > 0 } records)
         {
-            foreach (var record in await sight.LimitAsync(records))
+            foreach (var record in await view.FilterAsync(records))
             {
                 _writer.Write("audit", record.Number, record, FailoverJson.Default.AuditRecord);
             }
@@ -97,7 +96,7 @@ internal sealed class EventStream(OperatorInterface http, Sight sight, HttpRespo
             await SendAsync(cancellationToken);
         }
 
-        _writer.Write("status", _last.Value, await sight.LimitAsync(status), FailoverJson.Default.ClusterStatus);
+        _writer.Write("status", _last.Value, await view.FilterAsync(status), FailoverJson.Default.ClusterStatus);
         await SendAsync(cancellationToken);
     }
 

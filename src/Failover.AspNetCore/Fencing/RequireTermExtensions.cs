@@ -36,10 +36,10 @@ public static class RequireTermExtensions
                     return await next(context);
                 }
             }
-            catch (StaleTermException refusal) when (refusal.Term == term)
+            catch (StaleTermException rejection) when (rejection.Term == term)
             {
-                http.Response.Headers[HttpFence.Header] = refusal.HighestTerm.ToString(CultureInfo.InvariantCulture);
-                return Results.Problem(refusal.Message, statusCode: StatusCodes.Status412PreconditionFailed);
+                http.Response.Headers[HttpFence.Header] = rejection.HighestTerm.ToString(CultureInfo.InvariantCulture);
+                return Results.Problem(rejection.Message, statusCode: StatusCodes.Status412PreconditionFailed);
             }
         });
     }

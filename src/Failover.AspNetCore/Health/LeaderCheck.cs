@@ -10,13 +10,13 @@ internal sealed class LeaderCheck(IServiceProvider services, string election) : 
     /// <inheritdoc/>
     public Task<HealthCheckResult> CheckHealthAsync(HealthCheckContext context, CancellationToken cancellationToken = default)
     {
-        var here = services.GetElection(election);
-        return Task.FromResult(here.IsLeader
+        var local = services.GetElection(election);
+        return Task.FromResult(local.IsLeader
             ? HealthCheckResult.Healthy($"this member leads '{election}'")
             : new HealthCheckResult(
                 context.Registration.FailureStatus,
-                services.GetOutage(here) is not null
+                services.GetOutage(local) is not null
                     ? $"this member does not lead '{election}'; {Problems.DescribeUnknownLeader(election)}"
-                    : $"this member does not lead '{election}'; leader: {here.Current.Leader?.Member ?? "none"}"));
+                    : $"this member does not lead '{election}'; leader: {local.Current.Leader?.Member ?? "none"}"));
     }
 }

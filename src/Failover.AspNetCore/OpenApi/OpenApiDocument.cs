@@ -16,22 +16,20 @@ internal static class OpenApiDocument
     private static readonly string Version = typeof(OpenApiDocument).Assembly
         .GetCustomAttribute<AssemblyInformationalVersionAttribute>()?.InformationalVersion.Split('+')[0] ?? "0";
 
-    /// <summary>Creates the document.</summary>
-    /// <param name="routes">The routes.</param>
-    /// <param name="prefix">The path prefix of the routes.</param>
+    /// <summary>Creates the document for routes that are mapped below a path prefix.</summary>
     public static JsonObject Create(IReadOnlyList<FailoverRoute> routes, string prefix)
     {
-        var book = new SchemaBook();
+        var schemas = new SchemaRegistry();
         var paths = new JsonObject();
         foreach (var path in routes.GroupBy(route => route.Pattern))
         {
             paths[prefix + path.Key] = new JsonObject(
-                path.Select(route => KeyValuePair.Create(route.Method.ToLowerInvariant(), (JsonNode?)Operation(route, book))));
+                path.Select(route => KeyValuePair.Create(route.Method.ToLowerInvariant(), (JsonNode?)Operation(route, schemas))));
         }
 
         // The event stream carries these types, but its response schema does not refer to them.
-        _ = book.Of(typeof(ClusterStatus));
-        _ = book.Of(typeof(AuditRecord));
+        _ = schemas.Of(typeof(ClusterStatus));
+        _ = schemas.Of(typeof(AuditRecord));
         return new JsonObject
         {
             ["openapi"] = "3.1.0",
@@ -43,25 +41,25 @@ internal static class OpenApiDocument
                     "Access is controlled by the application's authentication and authorization policies.",
             },
             ["paths"] = paths,
-            ["components"] = new JsonObject { ["schemas"] = book.Schemas },
+            ["components"] = new JsonObject { ["schemas"] = schemas.Schemas },
         };
     }
 
-    private static JsonObject Operation(FailoverRoute route, SchemaBook book)
+    private static JsonObject Operation(FailoverRoute route, SchemaRegistry schemas)
     {
         var operation = new JsonObject
         {
             ["operationId"] = route.Id,
             ["summary"] = route.Summary,
-            ["tags"] = new JsonArray(route.Audience.ToString()),
+            ["tags"] = new JsonArray(route.AccessLevel.ToString()),
             ["parameters"] = new JsonArray([.. Parameters(route)]),
         };
         if (route.Body is { } body)
         {
-            operation["requestBody"] = new JsonObject { ["required"] = true, ["content"] = Content("application/json", book.Of(body)) };
+            operation["requestBody"] = new JsonObject { ["required"] = true, ["content"] = Content("application/json", schemas.Of(body)) };
         }
 
-        operation["responses"] = Responses(route, book);
+        operation["responses"] = Responses(route, schemas);
         return operation;
     }
 
@@ -94,21 +92,21 @@ internal static class OpenApiDocument
         }
     }
 
-    private static JsonObject Parameter(string name, string place, string description, bool isInteger, bool isRequired) => new()
+    private static JsonObject Parameter(string name, string location, string description, bool isInteger, bool isRequired) => new()
     {
         ["name"] = name,
-        ["in"] = place,
+        ["in"] = location,
         ["required"] = isRequired,
         ["description"] = description,
         ["schema"] = new JsonObject { ["type"] = isInteger ? "integer" : "string" },
     };
 
-    private static JsonObject Responses(FailoverRoute route, SchemaBook book)
+    private static JsonObject Responses(FailoverRoute route, SchemaRegistry schemas)
     {
         var done = new JsonObject { ["description"] = "Success." };
         if (route.Response is { } response)
         {
-            done["content"] = Content(route.ResponseContentType, book.Of(response));
+            done["content"] = Content(route.ResponseContentType, schemas.Of(response));
         }
 
         if (route.IsCommand)
@@ -125,7 +123,7 @@ internal static class OpenApiDocument
             responses[status.ToString(CultureInfo.InvariantCulture)] = new JsonObject
             {
                 ["description"] = ReasonPhrases.GetReasonPhrase(status) + ".",
-                ["content"] = Content("application/problem+json", book.Of(typeof(Problem))),
+                ["content"] = Content("application/problem+json", schemas.Of(typeof(Problem))),
             };
         }
 

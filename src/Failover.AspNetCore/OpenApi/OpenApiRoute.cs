@@ -10,8 +10,6 @@ internal static class OpenApiRoute
 {
     private const string Pattern = "/openapi.json";
 
-    /// <summary>The route.</summary>
-    /// <param name="routes">The routes to describe.</param>
     public static FailoverRoute For(IReadOnlyList<FailoverRoute> routes)
     {
         // Cached, because the endpoint is anonymous and not rate-limited, and the document is expensive to generate.
@@ -20,7 +18,7 @@ internal static class OpenApiRoute
         {
             Method = HttpMethods.Get,
             Pattern = Pattern,
-            Audience = Audience.Open,
+            AccessLevel = AccessLevel.Open,
             Id = "getOpenApi",
             Summary = "This document.",
             Handle = HandleAsync,

@@ -40,7 +40,7 @@ internal sealed record OverviewQuery
     public required IReadOnlySet<string> Details { get; init; }
 
     /// <summary>Reads and validates the query string.</summary>
-    /// <exception cref="Refusal">A parameter is unknown or malformed.</exception>
+    /// <exception cref="ProblemException">A parameter is unknown or malformed.</exception>
     public static OverviewQuery Read(HttpRequest request)
     {
         RequestValues.CheckQuery(request, [.. Parameters.Select(parameter => parameter.Name)]);
@@ -56,7 +56,7 @@ internal sealed record OverviewQuery
                 _ => throw Reject("state", $"must be {States}"),
             },
             Member = RequestValues.ReadOptionalName(request, "member"),
-            Offset = (int)RequestValues.ReadInteger(request, "offset", otherwise: 0, least: 0, int.MaxValue),
+            Offset = (int)RequestValues.ReadInteger(request, "offset", defaultValue: 0, min: 0, int.MaxValue),
             Limit = (int)RequestValues.ReadInteger(request, "limit", DefaultRows, 1, MaxRows),
             Expand = ReadNames(request, "expand"),
             Details = ReadNames(request, "details"),
@@ -90,5 +90,5 @@ internal sealed record OverviewQuery
         return names.Length <= MaxNames ? [.. names] : throw Reject(field, $"must list at most {MaxNames} names");
     }
 
-    private static Refusal Reject(string field, string rule) => new(StatusCodes.Status400BadRequest, $"'{field}' {rule}", field);
+    private static ProblemException Reject(string field, string rule) => new(StatusCodes.Status400BadRequest, $"'{field}' {rule}", field);
 }

@@ -10,21 +10,20 @@ using Microsoft.Net.Http.Headers;
 namespace Failover.AspNetCore.Overviews;
 
 /// <summary>The endpoints from which the dashboard reads one page at a time.</summary>
-internal sealed class OverviewRoutes(OperatorInterface http)
+internal sealed class OverviewRoutes(ManagementApi api)
 {
     /// <summary>The lease changes constantly, so it is sent outside the body, which can then be revalidated.</summary>
     private const string LeaseHeader = "Failover-Lease-Remaining-Ms";
 
     private const int DefaultLines = 25;
 
-    /// <summary>The routes.</summary>
     public IEnumerable<FailoverRoute> All() =>
     [
         new()
         {
             Method = HttpMethods.Get,
             Pattern = "/overview",
-            Audience = Audience.View,
+            AccessLevel = AccessLevel.View,
             Id = "getOverview",
             Summary = "Totals, the members and one page of elections, worst first. Returns 304 if If-None-Match has the current ETag.",
             Response = typeof(Overview),
@@ -36,7 +35,7 @@ internal sealed class OverviewRoutes(OperatorInterface http)
         {
             Method = HttpMethods.Get,
             Pattern = "/overview/audit",
-            Audience = Audience.View,
+            AccessLevel = AccessLevel.View,
             Id = "getOverviewAudit",
             Summary = "One page of the retained audit records and decisions, newest first, each with texts for display.",
             Response = typeof(IReadOnlyList<AuditLine>),
@@ -54,11 +53,11 @@ internal sealed class OverviewRoutes(OperatorInterface http)
     private async Task SendOverviewAsync(HttpContext context, Caller caller)
     {
         var query = OverviewQuery.Read(context.Request);
-        var status = await http.See(caller).StatusAsync();
+        var status = await api.ViewFor(caller).StatusAsync();
         var body = JsonSerializer.SerializeToUtf8Bytes(Overview.Of(status, query), OverviewJson.Default.Overview);
         var tag = new EntityTagHeaderValue($"\"{Convert.ToHexStringLower(SHA256.HashData(body), 0, 16)}\"");
         var response = context.Response;
-        ResponseWriter.SetOutage(response, http.Operations.Outage);
+        ResponseWriter.SetOutage(response, api.Operations.Outage);
         response.Headers[LeaseHeader] = status.LeaseRemainingMs.ToString("F0", CultureInfo.InvariantCulture);
         response.Headers.ETag = tag.ToString();
 
@@ -76,13 +75,13 @@ internal sealed class OverviewRoutes(OperatorInterface http)
 
     private async Task SendAuditAsync(HttpContext context, Caller caller)
     {
-        var (request, sight) = (context.Request, http.See(caller));
+        var (request, view) = (context.Request, api.ViewFor(caller));
         RequestValues.CheckQuery(request, "before", "limit", "election");
-        var before = RequestValues.ReadInteger(request, "before", otherwise: long.MaxValue, least: 1);
-        var limit = (int)RequestValues.ReadInteger(request, "limit", DefaultLines, 1, Sight.MostRecords);
+        var before = RequestValues.ReadInteger(request, "before", defaultValue: long.MaxValue, min: 1);
+        var limit = (int)RequestValues.ReadInteger(request, "limit", DefaultLines, 1, ClusterView.MaxRecords);
         var records = RequestValues.ReadOptionalName(request, "election") is { } election
-            ? await sight.ReadAuditAsync(0, int.MaxValue, election)
-            : await sight.LimitAsync(sight.ReadWithEarlierDecisions(0, Sight.MostRecords));
+            ? await view.ReadAuditAsync(0, int.MaxValue, election)
+            : await view.FilterAsync(view.ReadWithOlderDecisions(0, ClusterView.MaxRecords));
         IReadOnlyList<AuditLine> lines = [.. records.Where(record => record.Number < before).Reverse().Take(limit).Select(AuditLine.Of)];
         await ResponseWriter.JsonAsync(context, lines, OverviewJson.Default.IReadOnlyListAuditLine);
     }

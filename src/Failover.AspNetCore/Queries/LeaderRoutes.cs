@@ -6,9 +6,8 @@ using Microsoft.AspNetCore.Http;
 namespace Failover.AspNetCore.Queries;
 
 /// <summary>Anonymous endpoints that let load balancers and applications find the leader.</summary>
-internal sealed class LeaderRoutes(OperatorInterface http)
+internal sealed class LeaderRoutes(ManagementApi api)
 {
-    /// <summary>The routes.</summary>
     public IEnumerable<FailoverRoute> All() =>
     [
         Get(
@@ -30,7 +29,7 @@ internal sealed class LeaderRoutes(OperatorInterface http)
         Method = HttpMethods.Get,
         AllowsHead = true,
         Pattern = pattern,
-        Audience = Audience.Open,
+        AccessLevel = AccessLevel.Open,
         Id = id,
         Summary = summary,
         Response = response,
@@ -41,14 +40,14 @@ internal sealed class LeaderRoutes(OperatorInterface http)
     private Task IsLeaderAsync(HttpContext context)
     {
         var name = RequestValues.ReadName(context);
-        if (IsEnrolled(name) && http.Election(name).IsLeader)
+        if (IsRegistered(name) && api.Election(name).IsLeader)
         {
             context.Response.ContentLength = 0;
             return Task.CompletedTask;
         }
 
         _ = FindLeader(context, name);
-        return ResponseWriter.ProblemAsync(context, NotNow(name, $"this member is not the leader of '{name}'"));
+        return ResponseWriter.ProblemAsync(context, Unavailable(name, $"this member is not the leader of '{name}'"));
     }
 
     private Task LeaderAsync(HttpContext context)
@@ -56,26 +55,26 @@ internal sealed class LeaderRoutes(OperatorInterface http)
         var name = RequestValues.ReadName(context);
         return FindLeader(context, name) is { } leader
             ? ResponseWriter.JsonAsync(context, leader, HttpJson.Default.CurrentLeader)
-            : ResponseWriter.ProblemAsync(context, NotNow(name, $"'{name}' has no leader"));
+            : ResponseWriter.ProblemAsync(context, Unavailable(name, $"'{name}' has no leader"));
     }
 
-    private bool IsEnrolled(string name) => http.Elections.Names.Contains(name);
+    private bool IsRegistered(string name) => api.Elections.Names.Contains(name);
 
     private CurrentLeader? FindLeader(HttpContext context, string name)
     {
-        var local = IsEnrolled(name) ? http.Election(name) : null;
-        if ((local is null ? http.Operations.Outage : context.RequestServices.GetOutage(local)) is not null)
+        var local = IsRegistered(name) ? api.Election(name) : null;
+        if ((local is null ? api.Operations.Outage : context.RequestServices.GetOutage(local)) is not null)
         {
-            throw new Refusal(NotNow(name, Problems.DescribeUnknownLeader(name)));
+            throw new ProblemException(Unavailable(name, Problems.DescribeUnknownLeader(name)));
         }
 
         // An election that only other members have registered is still part of the cluster status.
         return local?.Current is { } current ? CurrentLeader.Of(current.Leader, current.Term)
-            : http.Operations.Status.Elections.FirstOrDefault(election => election.Name == name) is { } election
+            : api.Operations.Status.Elections.FirstOrDefault(election => election.Name == name) is { } election
                 ? CurrentLeader.Of(election.Leader, election.Term)
-            : throw new Refusal(StatusCodes.Status404NotFound, $"there is no election '{name}'", RequestValues.Name);
+            : throw new ProblemException(StatusCodes.Status404NotFound, $"there is no election '{name}'", RequestValues.Name);
     }
 
-    private static Problem NotNow(string election, string detail) =>
+    private static Problem Unavailable(string election, string detail) =>
         Problems.Create(StatusCodes.Status503ServiceUnavailable, detail) with { Election = election };
 }

@@ -7,14 +7,13 @@ using Microsoft.AspNetCore.Http;
 namespace Failover.AspNetCore.Queries;
 
 /// <summary>Returns the caller's permissions.</summary>
-internal sealed class PermissionRoute(OperatorInterface http)
+internal sealed class PermissionRoute(ManagementApi api)
 {
-    /// <summary>The route.</summary>
     public FailoverRoute Route => new()
     {
         Method = HttpMethods.Get,
         Pattern = "/permissions",
-        Audience = Audience.View,
+        AccessLevel = AccessLevel.View,
         Id = "getPermissions",
         Summary = "Returns what you may view and operate.",
         Response = typeof(Permissions),
@@ -25,8 +24,8 @@ internal sealed class PermissionRoute(OperatorInterface http)
     private async Task<Permissions> FindAsync(HttpContext context, Caller caller)
     {
         // Read this first: evaluating the operate policy may authenticate the caller with a different scheme.
-        var seen = await http.See(caller).StatusAsync();
-        var operated = await http.Gate.FindOperatedAsync(context);
+        var seen = await api.ViewFor(caller).StatusAsync();
+        var operated = await api.Authorizer.FindOperatedAsync(context);
         List<string> elections = [];
         List<string> members = [];
         if (operated is not null && operated != ElectionAccess.Everything)
@@ -39,7 +38,7 @@ internal sealed class PermissionRoute(OperatorInterface http)
                 }
             }
 
-            var all = http.Operations.Status;
+            var all = api.Operations.Status;
             foreach (var member in all.Members)
             {
                 if (!await operated.OperatesMemberAsync(member.Name, caller.Actor, all))
@@ -53,7 +52,7 @@ internal sealed class PermissionRoute(OperatorInterface http)
         {
             SeesAll = caller.Elections.SeesAll,
             Operates = operated is not null,
-            ChangesVoters = operated is not null && await operated.OperatesAllAsync(http.Operations.Status),
+            ChangesVoters = operated is not null && await operated.OperatesAllAsync(api.Operations.Status),
             ExceptElections = elections,
             ExceptMembers = members,
         };

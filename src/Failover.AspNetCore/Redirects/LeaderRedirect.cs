@@ -25,29 +25,29 @@ internal sealed class LeaderRedirect(string election, RequestDelegate next)
     /// <summary>Handles one request.</summary>
     public Task InvokeAsync(HttpContext context)
     {
-        var here = context.RequestServices.GetElection(election);
+        var local = context.RequestServices.GetElection(election);
         var sentForTerm = TakeTerm(context.Request);
-        if (here.IsLeader)
+        if (local.IsLeader)
         {
             return next(context);
         }
 
         if (context.Request.Headers.ContainsKey(RoutedHeader))
         {
-            return RefuseAsync(context, $"this member is not the leader of '{election}'", StatusCodes.Status421MisdirectedRequest);
+            return RejectAsync(context, $"this member is not the leader of '{election}'", StatusCodes.Status421MisdirectedRequest);
         }
 
-        if (context.RequestServices.GetOutage(here) is not null)
+        if (context.RequestServices.GetOutage(local) is not null)
         {
-            return RefuseAsync(context, Problems.DescribeUnknownLeader(election));
+            return RejectAsync(context, Problems.DescribeUnknownLeader(election));
         }
 
-        var now = here.Current;
-        return now.Leader is not { } leader ? RefuseAsync(context, $"'{election}' has no leader")
-            : now.IsSelf ? RefuseAsync(context, $"this member is the recorded leader of '{election}', but cannot currently act as leader")
-            : sentForTerm >= now.Term ? RefuseAsync(
+        var now = local.Current;
+        return now.Leader is not { } leader ? RejectAsync(context, $"'{election}' has no leader")
+            : now.IsSelf ? RejectAsync(context, $"this member is the recorded leader of '{election}', but cannot currently act as leader")
+            : sentForTerm >= now.Term ? RejectAsync(
                 context, $"the leader of '{election}' is changing: this member knows of no newer leader than the one in the redirect")
-            : AddressOf(leader) is not { } address ? RefuseAsync(
+            : AddressOf(leader) is not { } address ? RejectAsync(
                 context, $"the leader of '{election}', {leader.Member}, advertises no HTTP address: set AdvertisedAddress on that member")
             : RedirectAsync(context, address, now.Term);
     }
@@ -65,7 +65,7 @@ internal sealed class LeaderRedirect(string election, RequestDelegate next)
         return Task.CompletedTask;
     }
 
-    private static Task RefuseAsync(HttpContext context, string detail, int status = StatusCodes.Status503ServiceUnavailable)
+    private static Task RejectAsync(HttpContext context, string detail, int status = StatusCodes.Status503ServiceUnavailable)
     {
         context.Response.Headers.CacheControl = "no-store";
         return ResponseWriter.ProblemAsync(context, Problems.Create(status, detail));

@@ -15,7 +15,7 @@ namespace Failover.AspNetCore.Responses;
     UnmappedMemberHandling = JsonUnmappedMemberHandling.Disallow,
     RespectNullableAnnotations = true,
     MaxDepth = MaxDepth,
-    Converters = [typeof(Word<RequestTimeoutAction>), typeof(Word<OperatorOutcome>)])]
+    Converters = [typeof(EnumNameConverter<RequestTimeoutAction>), typeof(EnumNameConverter<OperatorOutcome>)])]
 [JsonSerializable(typeof(ApproveBody))]
 [JsonSerializable(typeof(RejectBody))]
 [JsonSerializable(typeof(PromoteBody))]
@@ -40,6 +40,6 @@ internal sealed partial class HttpJson : JsonSerializerContext
     public static JsonTypeInfo<T> Of<T>() => (JsonTypeInfo<T>)Default.GetTypeInfo(typeof(T))!;
 
     /// <summary>Serializes an enum by name, and rejects numeric values.</summary>
-    private sealed class Word<TEnum>() : JsonStringEnumConverter<TEnum>(namingPolicy: null, allowIntegerValues: false)
+    private sealed class EnumNameConverter<TEnum>() : JsonStringEnumConverter<TEnum>(namingPolicy: null, allowIntegerValues: false)
         where TEnum : struct, Enum;
 }

@@ -26,7 +26,8 @@ internal static class ResponseWriter
     {
         if (outage is not null)
         {
-            response.Headers["Failover-Outage"] = string.Concat(outage.Select(letter => letter is >= ' ' and <= '~' ? letter : '?'));
+            response.Headers["Failover-Outage"] =
+                string.Concat(outage.Select(character => character is >= ' ' and <= '~' ? character : '?'));
         }
     }
 

@@ -25,7 +25,7 @@ internal sealed record FailoverRoute
     public bool AcceptsPartitionSet { get; init; }
 
     /// <summary>The required authorization.</summary>
-    public required Audience Audience { get; init; }
+    public required AccessLevel AccessLevel { get; init; }
 
     /// <summary>The unique OpenAPI operation id, in camel case.</summary>
     public required string Id { get; init; }
@@ -58,7 +58,8 @@ internal sealed record FailoverRoute
     public IReadOnlyList<int> Problems { get; init; } = [];
 
     /// <summary>All error status codes.</summary>
-    public IEnumerable<int> AllProblems => Problems.Concat(Audience == Audience.Open ? [500] : [401, 403, 429, 500]).Distinct().Order();
+    public IEnumerable<int> AllProblems =>
+        Problems.Concat(AccessLevel == AccessLevel.Open ? [500] : [401, 403, 429, 500]).Distinct().Order();
 
     /// <summary>Whether this is a browser page, which may redirect to a sign-in page. API endpoints return 401 instead.</summary>
     public bool IsPage { get; init; }

@@ -12,7 +12,7 @@ internal static class NameRule
     {
         if (name is not null && !NameSyntax.IsValid(name))
         {
-            throw new Refusal(
+            throw new ProblemException(
                 StatusCodes.Status400BadRequest,
                 $"'{field}' is not a name: a name is 1 to {NameSyntax.MaxLength} letters, digits, '-', '_' or '.'",
                 field);

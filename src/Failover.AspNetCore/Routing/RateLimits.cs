@@ -11,31 +11,31 @@ namespace Failover.AspNetCore.Routing;
 /// </summary>
 internal sealed class RateLimits(FailoverHttpOptions options) : IDisposable
 {
-    private const int SecondsOfAMinute = 60;
+    private const int SecondsPerMinute = 60;
 
     /// <summary>The maximum queueing time. A script that sends requests sequentially is throttled instead of rejected.</summary>
-    private const int SecondsToWait = 5;
+    private const int MaxQueueSeconds = 5;
 
     private readonly PartitionedRateLimiter<Caller> _reads = Create(options.MaxReadsPerMinute);
     private readonly PartitionedRateLimiter<Caller> _commands = Create(options.MaxCommandsPerMinute);
 
     /// <summary>Counts a request. A request over the limit is queued, or rejected if the queue is full.</summary>
-    /// <exception cref="Refusal">The queue is full.</exception>
-    public async ValueTask CountAsync(Audience audience, Caller caller, CancellationToken cancellationToken)
+    /// <exception cref="ProblemException">The queue is full.</exception>
+    public async ValueTask CountAsync(AccessLevel level, Caller caller, CancellationToken cancellationToken)
     {
-        if (audience == Audience.Open)
+        if (level == AccessLevel.Open)
         {
             return;
         }
 
-        var isCommand = audience == Audience.Operate;
+        var isCommand = level == AccessLevel.Operate;
         using var permit = await (isCommand ? _commands : _reads).AcquireAsync(caller, cancellationToken: cancellationToken);
         if (!permit.IsAcquired)
         {
-            var most = isCommand ? $"{options.MaxCommandsPerMinute} commands" : $"{options.MaxReadsPerMinute} requests";
-            throw new Refusal(
+            var max = isCommand ? $"{options.MaxCommandsPerMinute} commands" : $"{options.MaxReadsPerMinute} requests";
+            throw new ProblemException(
                 StatusCodes.Status429TooManyRequests,
-                $"you have sent more than {most} in a minute to this member; the request was not executed, so retry it shortly");
+                $"you have sent more than {max} in a minute to this member; the request was not executed, so retry it shortly");
         }
     }
 
@@ -46,12 +46,12 @@ internal sealed class RateLimits(FailoverHttpOptions options) : IDisposable
         _commands.Dispose();
     }
 
-    private static PartitionedRateLimiter<Caller> Create(int mostPerMinute) => PartitionedRateLimiter.Create<Caller, string>(caller =>
+    private static PartitionedRateLimiter<Caller> Create(int maxPerMinute) => PartitionedRateLimiter.Create<Caller, string>(caller =>
         RateLimitPartition.GetTokenBucketLimiter(caller.Key, _ => new TokenBucketRateLimiterOptions
         {
-            TokenLimit = mostPerMinute,
-            TokensPerPeriod = Math.Max(1, mostPerMinute / SecondsOfAMinute),
-            QueueLimit = mostPerMinute / SecondsOfAMinute * SecondsToWait,
-            ReplenishmentPeriod = TimeSpan.FromSeconds(Math.Max(1.0, (double)SecondsOfAMinute / mostPerMinute)),
+            TokenLimit = maxPerMinute,
+            TokensPerPeriod = Math.Max(1, maxPerMinute / SecondsPerMinute),
+            QueueLimit = maxPerMinute / SecondsPerMinute * MaxQueueSeconds,
+            ReplenishmentPeriod = TimeSpan.FromSeconds(Math.Max(1.0, (double)SecondsPerMinute / maxPerMinute)),
         }));
 }

@@ -28,23 +28,23 @@ internal static class RequestValues
             {
                 var field = TextRule.Quote(name);
                 var names = known.IsEmpty ? "none" : string.Join(", ", known);
-                throw Refuse(field, $"the query parameter '{field}' is not known here; known are: {names}");
+                throw Reject(field, $"the query parameter '{field}' is not known here; known are: {names}");
             }
         }
     }
 
     /// <summary>Reads an integer query parameter and checks its range.</summary>
-    public static long ReadInteger(HttpRequest request, string name, long otherwise, long least, long most = long.MaxValue)
+    public static long ReadInteger(HttpRequest request, string name, long defaultValue, long min, long max = long.MaxValue)
     {
         if (!request.Query.TryGetValue(name, out var values))
         {
-            return otherwise;
+            return defaultValue;
         }
 
         return values is [{ } text] && long.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var value)
-            && value >= least && value <= most
+            && value >= min && value <= max
             ? value
-            : throw Refuse(name, $"'{name}' must be an integer from {least}{(most == long.MaxValue ? "" : $" to {most}")}");
+            : throw Reject(name, $"'{name}' must be an integer from {min}{(max == long.MaxValue ? "" : $" to {max}")}");
     }
 
     /// <summary>Reads a name from the query, or returns null if it is absent.</summary>
@@ -59,5 +59,5 @@ internal static class RequestValues
         return values;
     }
 
-    private static Refusal Refuse(string field, string message) => new(StatusCodes.Status400BadRequest, message, field);
+    private static ProblemException Reject(string field, string message) => new(StatusCodes.Status400BadRequest, message, field);
 }

@@ -10,18 +10,18 @@ namespace Failover.AspNetCore.Routing;
 /// <summary>Maps the table of routes.</summary>
 internal static class RouteMapper
 {
-    // Replaces the application's fallback policy, which may be meant for other users or name another authentication scheme; Gate does the
-    // authorization. Policies that the application adds to the group (RequireAuthorization) still apply.
-    private static readonly AuthorizationPolicy LeftToTheGate = new AuthorizationPolicyBuilder().RequireAssertion(_ => true).Build();
+    // Replaces the application's fallback policy, which may be meant for other users or name another authentication scheme.
+    // RequestAuthorizer does the authorization. Policies that the application adds to the group (RequireAuthorization) still apply.
+    private static readonly AuthorizationPolicy AllowAll = new AuthorizationPolicyBuilder().RequireAssertion(_ => true).Build();
 
     // Ordered after the real endpoints but before the application's fallback, which would return a page for a misspelled command.
     private const int OtherMethods = 1;
     private const int OtherPaths = 2;
 
     /// <summary>Maps the routes into a group.</summary>
-    public static IEndpointConventionBuilder Map(RouteGroupBuilder group, OperatorInterface http, IReadOnlyList<FailoverRoute> routes)
+    public static IEndpointConventionBuilder Map(RouteGroupBuilder group, ManagementApi api, IReadOnlyList<FailoverRoute> routes)
     {
-        var pipeline = new RoutePipeline(http);
+        var pipeline = new RoutePipeline(api);
         foreach (var path in routes.GroupBy(route => route.Pattern))
         {
             foreach (var route in path)
@@ -30,14 +30,14 @@ internal static class RouteMapper
             }
 
             var allowed = string.Join(", ", path.SelectMany(Methods).Order());
-            group.Map(path.Key, context => RefuseMethodAsync(context, allowed)).WithOrder(OtherMethods);
+            group.Map(path.Key, context => RejectMethodAsync(context, allowed)).WithOrder(OtherMethods);
         }
 
-        group.Map("/{**path}", RefusePathAsync).WithOrder(OtherPaths);
-        group.WithMetadata(LeftToTheGate).ExcludeFromDescription();
-        if (http.Options.AllowAnonymousOnLoopback)
+        group.Map("/{**path}", RejectPathAsync).WithOrder(OtherPaths);
+        group.WithMetadata(AllowAll).ExcludeFromDescription();
+        if (api.Options.AllowAnonymousOnLoopback)
         {
-            http.Logger.DevelopmentMode();
+            api.Logger.DevelopmentMode();
         }
 
         return group;
@@ -60,7 +60,7 @@ internal static class RouteMapper
     private static IEnumerable<string> Methods(FailoverRoute route) =>
         route.AllowsHead ? [route.Method, HttpMethods.Head] : [route.Method];
 
-    private static Task RefuseMethodAsync(HttpContext context, string allowed)
+    private static Task RejectMethodAsync(HttpContext context, string allowed)
     {
         ResponseWriter.SetHeaders(context.Response);
         context.Response.Headers.Allow = allowed;
@@ -68,7 +68,7 @@ internal static class RouteMapper
             context, Problems.Create(StatusCodes.Status405MethodNotAllowed, $"this endpoint allows only {allowed}"));
     }
 
-    private static Task RefusePathAsync(HttpContext context)
+    private static Task RejectPathAsync(HttpContext context)
     {
         ResponseWriter.SetHeaders(context.Response);
         return ResponseWriter.ProblemAsync(

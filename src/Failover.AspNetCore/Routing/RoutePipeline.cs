@@ -7,9 +7,9 @@ namespace Failover.AspNetCore.Routing;
 /// <summary>
 /// Runs every request through headers, authorization, rate limits and its handler, and converts errors to problem details.
 /// </summary>
-internal sealed class RoutePipeline(OperatorInterface http)
+internal sealed class RoutePipeline(ManagementApi api)
 {
-    private readonly SubjectGuard _subjects = new(http);
+    private readonly ResourceGuard _guard = new(api);
 
     /// <summary>The route as a request delegate.</summary>
     public RequestDelegate For(FailoverRoute route) => context => RunAsync(context, route);
@@ -21,18 +21,18 @@ internal sealed class RoutePipeline(OperatorInterface http)
         {
             if (HttpMethods.IsPost(route.Method))
             {
-                CrossSite.Check(context.Request);
+                CsrfGuard.Check(context.Request);
             }
 
-            if (await http.Gate.AdmitAsync(context, route.Audience) is { } caller)
+            if (await api.Authorizer.AuthorizeAsync(context, route.AccessLevel) is { } caller)
             {
-                await http.Limits.CountAsync(route.Audience, caller, context.RequestAborted);
-                await _subjects.CheckAsync(context, route, caller);
+                await api.Limits.CountAsync(route.AccessLevel, caller, context.RequestAborted);
+                await _guard.CheckAsync(context, route, caller);
                 await route.Handle(context, caller);
             }
             else
             {
-                NoteNotAdmitted(context, route, context.Response.StatusCode, "the application's authentication scheme sent the response");
+                LogDenial(context, route, context.Response.StatusCode, "the application's authentication scheme sent the response");
             }
         }
         catch (OperationCanceledException) when (context.RequestAborted.IsCancellationRequested)
@@ -49,28 +49,28 @@ internal sealed class RoutePipeline(OperatorInterface http)
     {
         var problem = error switch
         {
-            Refusal refusal => refusal.Problem,
+            ProblemException rejection => rejection.Problem,
             FailoverException => Problems.Create(StatusCodes.Status503ServiceUnavailable, error.Message),
             BadHttpRequestException bad => Problems.Create(bad.StatusCode, bad.Message),
             _ => null,
         };
         if (problem is null)
         {
-            http.Logger.Failed(error, route.Method, route.Pattern);
+            api.Logger.Failed(error, route.Method, route.Pattern);
             problem = Problems.Create(
                 StatusCodes.Status500InternalServerError,
                 "an internal error occurred; see the member's log. The request may have been executed");
         }
         else if (problem.Status == StatusCodes.Status403Forbidden
-            || (problem.Status == StatusCodes.Status404NotFound && route.Audience == Audience.Operate))
+            || (problem.Status == StatusCodes.Status404NotFound && route.AccessLevel == AccessLevel.Operate))
         {
             // A 404 for a command may mean that the election is hidden from the caller.
-            NoteNotAdmitted(context, route, problem.Status, problem.Detail);
+            LogDenial(context, route, problem.Status, problem.Detail);
         }
 
         return ResponseWriter.ProblemAsync(context, problem);
     }
 
-    private void NoteNotAdmitted(HttpContext context, FailoverRoute route, int status, string detail) =>
-        http.Logger.NotAdmitted(route.Method, route.Pattern, context.Connection.RemoteIpAddress?.ToString(), status, detail);
+    private void LogDenial(HttpContext context, FailoverRoute route, int status, string detail) =>
+        api.Logger.NotAdmitted(route.Method, route.Pattern, context.Connection.RemoteIpAddress?.ToString(), status, detail);
 }

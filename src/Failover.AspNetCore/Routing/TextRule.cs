@@ -15,28 +15,28 @@ internal static class TextRule
     {
         if (string.IsNullOrWhiteSpace(text))
         {
-            return isRequired ? throw Refuse("'reason' is missing: this needs one, for the audit trail") : null;
+            return isRequired ? throw Reject("'reason' is missing: this needs one, for the audit trail") : null;
         }
 
         var reason = PlainText.OneLine(text);
         if (reason.Length > CommandLimits.Reason)
         {
-            throw Refuse($"'reason' has {reason.Length} characters; it may have {CommandLimits.Reason}");
+            throw Reject($"'reason' has {reason.Length} characters; it may have {CommandLimits.Reason}");
         }
 
         return PlainText.IsPlain(reason)
             ? reason
-            : throw Refuse(
-                $"'reason' contains a control character (U+{(int)reason.First(letter => !PlainText.IsPlain(letter)):X4}); leave it out");
+            : throw Reject(
+                $"'reason' contains a control character (U+{(int)reason.First(c => !PlainText.IsPlain(c)):X4}); leave it out");
     }
 
     /// <summary>Truncates and sanitizes untrusted text, so that it can be included in a response or a log message.</summary>
     public static string Quote(string text)
     {
-        const int most = 60;
-        var cut = text.Length > most ? text[..most] + "…" : text;
+        const int max = 60;
+        var cut = text.Length > max ? text[..max] + "…" : text;
         return string.Concat(cut.Select(c => PlainText.IsPlain(c) && !char.IsSurrogate(c) ? c : '?'));
     }
 
-    private static Refusal Refuse(string message) => new(StatusCodes.Status400BadRequest, message, "reason");
+    private static ProblemException Reject(string message) => new(StatusCodes.Status400BadRequest, message, "reason");
 }

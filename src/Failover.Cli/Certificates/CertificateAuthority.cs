@@ -6,12 +6,12 @@ namespace Failover.Cli.Certificates;
 /// <summary>A certificate authority (CA), stored in a folder, that issues certificates for the members of one cluster.</summary>
 internal sealed class CertificateAuthority : IDisposable
 {
-    private const int AuthorityDays = 3650;
-    private const string ServerUse = "1.3.6.1.5.5.7.3.1";
-    private const string ClientUse = "1.3.6.1.5.5.7.3.2";
+    private const int CaValidityDays = 3650;
+    private const string ServerAuthentication = "1.3.6.1.5.5.7.3.1";
+    private const string ClientAuthentication = "1.3.6.1.5.5.7.3.2";
 
     /// <summary>How far certificates are backdated, to tolerate clock skew.</summary>
-    private static readonly TimeSpan Leeway = TimeSpan.FromHours(1);
+    private static readonly TimeSpan ClockSkew = TimeSpan.FromHours(1);
 
     private readonly X509Certificate2 _certificate;
     private readonly string _path;
@@ -33,7 +33,7 @@ internal sealed class CertificateAuthority : IDisposable
         if (isNew)
         {
             using var key = ECDsa.Create(ECCurve.NamedCurves.nistP256);
-            var certificate = Make(key, clusterId, now);
+            var certificate = CreateSelfSigned(key, clusterId, now);
             PrivateFile.Write(keyPath, key.ExportPkcs8PrivateKeyPem() + "\n");
             File.WriteAllText(certificatePath, certificate.ExportCertificatePem() + "\n");
             return new CertificateAuthority(certificate, certificatePath, now);
@@ -51,14 +51,15 @@ internal sealed class CertificateAuthority : IDisposable
 
     /// <summary>Writes a member's certificate and key, replacing any existing files.</summary>
     /// <exception cref="CliException">Members would reject certificates from this CA.</exception>
-    public void Issue(CertifiedMember member, string folder, string clusterId, int days)
+    public void Issue(CertificateSubject member, string folder, string clusterId, int days)
     {
         using var key = ECDsa.Create(ECCurve.NamedCurves.nistP256);
         var request = new CertificateRequest($"CN={member.Name}", key, HashAlgorithmName.SHA256);
         request.CertificateExtensions.Add(member.NamesIn(clusterId));
         request.CertificateExtensions.Add(new X509BasicConstraintsExtension(certificateAuthority: false, false, 0, critical: true));
         request.CertificateExtensions.Add(new X509KeyUsageExtension(X509KeyUsageFlags.DigitalSignature, critical: true));
-        request.CertificateExtensions.Add(new X509EnhancedKeyUsageExtension([new Oid(ServerUse), new Oid(ClientUse)], critical: false));
+        request.CertificateExtensions.Add(
+            new X509EnhancedKeyUsageExtension([new Oid(ServerAuthentication), new Oid(ClientAuthentication)], critical: false));
         request.CertificateExtensions.Add(new X509SubjectKeyIdentifierExtension(request.PublicKey, critical: false));
         request.CertificateExtensions.Add(IdentifyIssuer());
         using var issued = Sign(request, days);
@@ -75,7 +76,7 @@ internal sealed class CertificateAuthority : IDisposable
 
     public void Dispose() => _certificate.Dispose();
 
-    private static X509Certificate2 Make(ECDsa key, string clusterId, DateTimeOffset now)
+    private static X509Certificate2 CreateSelfSigned(ECDsa key, string clusterId, DateTimeOffset now)
     {
         var identifier = new X509SubjectKeyIdentifierExtension(new PublicKey(key), critical: false);
 
@@ -87,7 +88,7 @@ internal sealed class CertificateAuthority : IDisposable
         request.CertificateExtensions.Add(
             new X509KeyUsageExtension(X509KeyUsageFlags.KeyCertSign | X509KeyUsageFlags.CrlSign, critical: true));
         request.CertificateExtensions.Add(identifier);
-        return request.CreateSelfSigned(now - Leeway, now.AddDays(AuthorityDays));
+        return request.CreateSelfSigned(now - ClockSkew, now.AddDays(CaValidityDays));
     }
 
     private static X509Certificate2 Read(string certificatePath, string keyPath)
@@ -119,7 +120,7 @@ internal sealed class CertificateAuthority : IDisposable
 
     private X509Certificate2 Sign(CertificateRequest request, int days)
     {
-        var (begin, end) = (_now - Leeway, _now.AddDays(days));
+        var (begin, end) = (_now - ClockSkew, _now.AddDays(days));
         if (_certificate.NotAfter <= _now)
         {
             throw CliException.Usage(

@@ -39,7 +39,7 @@ internal sealed class Call(ParseResult parse, CliHost host, ClusterClient? clien
                 return status.HasSession ? status : first.WithOutageMarked();
             }
 
-            Client.MoveOn();
+            Client.NextServer();
             status = await Client.GetAsync<ClusterStatus>("status", cancellationToken);
         }
     }

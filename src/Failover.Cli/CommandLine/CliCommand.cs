@@ -6,10 +6,10 @@ internal abstract class CliCommand(string name, string description, params Examp
     public IReadOnlyList<Example> Examples { get; } = examples;
 
     /// <summary>Whether the command needs a connection to a cluster.</summary>
-    public virtual bool AsksCluster(ParseResult parse) => true;
+    public virtual bool NeedsCluster(ParseResult parse) => true;
 
     /// <summary>Whether the command handles Ctrl+C and SIGTERM itself, and must not be given a shutdown timeout.</summary>
-    public virtual bool StopsByItself => false;
+    public virtual bool HandlesSignals => false;
 
     /// <summary>The timeout if <c>--timeout</c> is not specified.</summary>
     public virtual TimeSpan DefaultTimeout => GlobalOptions.DefaultTimeout;

@@ -3,15 +3,15 @@ namespace Failover.Cli.CommandLine;
 /// <summary>A command that only groups subcommands.</summary>
 internal sealed class CommandGroup : Command, IHasExamples
 {
-    public CommandGroup(string name, string description, params CliCommand[] verbs)
+    public CommandGroup(string name, string description, params CliCommand[] commands)
         : base(name, description)
     {
-        foreach (var verb in verbs)
+        foreach (var command in commands)
         {
-            Subcommands.Add(verb);
+            Subcommands.Add(command);
         }
 
-        Examples = [.. verbs.Select(verb => verb.Examples[0])];
+        Examples = [.. commands.Select(command => command.Examples[0])];
     }
 
     public IReadOnlyList<Example> Examples { get; }

@@ -76,7 +76,7 @@ internal sealed class ElectionFilter
             string[] names = [.. status.Elections.Select(election => election.Partition?.Set ?? election.Name).Distinct()];
             throw NotFound(
                 $"No election matches '{unmatched}'.",
-                Closest.Choice(unmatched, names, "election"),
+                Spelling.Suggest(unmatched, names, "election"),
                 "To match part of a name, use * as a wildcard.");
         }
 
@@ -112,6 +112,7 @@ internal sealed class ElectionFilter
         string[] names = [.. status.Members.Select(member => member.Name).Union(status.Elections.Select(LastLeader).OfType<string>())];
         return names.Contains(typed)
             ? typed
-            : Closest.ButForCase(typed, names) ?? throw NotFound($"There is no member '{typed}'.", Closest.Choice(typed, names, "member"));
+            : Spelling.MatchIgnoringCase(typed, names)
+                ?? throw NotFound($"There is no member '{typed}'.", Spelling.Suggest(typed, names, "member"));
     }
 }

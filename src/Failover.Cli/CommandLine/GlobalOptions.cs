@@ -81,10 +81,11 @@ internal sealed class GlobalOptions
     {
         var (servers, saved) = ServersOf(parse, host, printer);
         var token = TokenOf(parse, host, saved);
-        if (token is not null && servers.FirstOrDefault(server => server is { IsSchemeAssumed: true, Root.IsLoopback: false }) is { } vague)
+        if (token is not null
+            && servers.FirstOrDefault(server => server is { IsSchemeAssumed: true, Root.IsLoopback: false }) is { } ambiguous)
         {
             throw CliException.Usage(
-                $"Specify http:// or https:// before {vague.Root.Authority}. Your token is sent to this address, and only https " +
+                $"Specify http:// or https:// before {ambiguous.Root.Authority}. Your token is sent to this address, and only https " +
                 "encrypts it.");
         }
 
@@ -129,7 +130,7 @@ internal sealed class GlobalOptions
         var saved = contexts.Find(name);
         if (saved.Token is not null && file.IsOpenToOthers())
         {
-            printer.Remark(Piece.Warning($"warning: other users can read your token in {file.Path}; run chmod 600 on it"));
+            printer.Note(Piece.Warning($"warning: other users can read your token in {file.Path}; run chmod 600 on it"));
         }
 
         return (Parse(saved.Servers, $"The saved context {name}"), saved);

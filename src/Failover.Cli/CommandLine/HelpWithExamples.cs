@@ -4,7 +4,7 @@ using System.CommandLine.Invocation;
 namespace Failover.Cli.CommandLine;
 
 /// <summary>Appends examples to the standard help.</summary>
-internal sealed class HelpWithExamples(HelpAction usual) : SynchronousCommandLineAction
+internal sealed class HelpWithExamples(HelpAction standard) : SynchronousCommandLineAction
 {
     // Show help even if the command line has errors.
     public override bool ClearsParseErrors => true;
@@ -14,7 +14,7 @@ internal sealed class HelpWithExamples(HelpAction usual) : SynchronousCommandLin
         var output = parseResult.InvocationConfiguration.Output;
         using var help = new StringWriter();
         parseResult.InvocationConfiguration.Output = help;
-        var code = usual.Invoke(parseResult);
+        var code = standard.Invoke(parseResult);
         parseResult.InvocationConfiguration.Output = output;
 
         // The standard help uses the assembly name as the program name.
@@ -25,7 +25,7 @@ internal sealed class HelpWithExamples(HelpAction usual) : SynchronousCommandLin
             foreach (var example in examples)
             {
                 output.WriteLine($"  failover {example.Line}");
-                output.WriteLine($"      {example.Does}");
+                output.WriteLine($"      {example.Description}");
             }
 
             output.WriteLine();

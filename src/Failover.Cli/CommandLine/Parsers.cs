@@ -8,7 +8,7 @@ internal static class Parsers
 {
     private const string DurationForm = "a number and a unit, for example 90s, 10m, 2h or 1d";
 
-    public static Option<TimeSpan?> Duration(string name, string description, TimeSpan least, TimeSpan most, string? none = null)
+    public static Option<TimeSpan?> Duration(string name, string description, TimeSpan min, TimeSpan max, string? none = null)
     {
         var option = new Option<TimeSpan?>(name) { Description = description, HelpName = "time" };
         option.CustomParser = result =>
@@ -19,19 +19,19 @@ internal static class Parsers
                 return TimeSpan.Zero;
             }
 
-            if (DurationText.Parse(text) is { } duration && duration >= least && duration <= most)
+            if (DurationText.Parse(text) is { } duration && duration >= min && duration <= max)
             {
                 return duration;
             }
 
-            var range = $"from {DurationText.Format(least)} to {DurationText.Format(most)}";
+            var range = $"from {DurationText.Format(min)} to {DurationText.Format(max)}";
             result.AddError($"{name}: '{text}' is not valid; use {DurationForm} ({range}){(none is null ? "" : $", or {none}")}.");
             return null;
         };
         return option;
     }
 
-    public static Option<int?> Count(string name, string description, int least, int most, string? none = null)
+    public static Option<int?> Count(string name, string description, int min, int max, string? none = null)
     {
         var option = new Option<int?>(name) { Description = description, HelpName = "number" };
         option.CustomParser = result =>
@@ -43,56 +43,56 @@ internal static class Parsers
             }
 
             if (int.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var number)
-                && number >= least && number <= most)
+                && number >= min && number <= max)
             {
                 return number;
             }
 
             result.AddError(
                 $"{name}: '{text}' is not valid; " +
-                $"use a number from {Words.Number(least)} to {Words.Number(most)}{(none is null ? "" : $", or {none}")}.");
+                $"use a number from {Words.Number(min)} to {Words.Number(max)}{(none is null ? "" : $", or {none}")}.");
             return null;
         };
         return option;
     }
 
-    public static Option<long?> Number(string name, string description, long least)
+    public static Option<long?> Number(string name, string description, long min)
     {
         var option = new Option<long?>(name) { Description = description, HelpName = "number" };
         option.CustomParser = result =>
         {
             var text = result.Tokens[0].Value;
-            if (long.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var number) && number >= least)
+            if (long.TryParse(text, NumberStyles.None, CultureInfo.InvariantCulture, out var number) && number >= min)
             {
                 return number;
             }
 
-            result.AddError($"{name}: '{text}' is not valid; use a number from {Words.Number(least)} upwards.");
+            result.AddError($"{name}: '{text}' is not valid; use a number from {Words.Number(min)} upwards.");
             return null;
         };
         return option;
     }
 
-    public static Option<string?> Text(string name, string description, int most, string helpName = "text") =>
-        Text(name, description, most, helpName, text => text);
+    public static Option<string?> Text(string name, string description, int max, string helpName = "text") =>
+        Text(name, description, max, helpName, text => text);
 
     /// <summary>A single-line text option. Tabs and line breaks are replaced with spaces.</summary>
-    public static Option<string?> Sentence(string name, string description, int most) =>
-        Text(name, description, most, "text", PlainText.OneLine);
+    public static Option<string?> Sentence(string name, string description, int max) =>
+        Text(name, description, max, "text", PlainText.OneLine);
 
-    private static Option<string?> Text(string name, string description, int most, string helpName, Func<string, string> read)
+    private static Option<string?> Text(string name, string description, int max, string helpName, Func<string, string> read)
     {
         var option = new Option<string?>(name) { Description = description, HelpName = helpName };
         option.CustomParser = result =>
         {
             var text = read(result.Tokens[0].Value);
-            if (text.Trim().Length > 0 && text.Length <= most)
+            if (text.Trim().Length > 0 && text.Length <= max)
             {
                 return text;
             }
 
-            var problem = text.Length > most ? $"the value has {Words.Number(text.Length)} characters" : "the value is empty";
-            result.AddError($"{name}: {problem}; use 1 to {Words.Number(most)} characters.");
+            var problem = text.Length > max ? $"the value has {Words.Number(text.Length)} characters" : "the value is empty";
+            result.AddError($"{name}: {problem}; use 1 to {Words.Number(max)} characters.");
             return null;
         };
         return option;

@@ -47,9 +47,9 @@ internal sealed class AlertsTestCommand : CliCommand
     {
         var members = await Task.WhenAll(call.Client.Servers.Select(server => FindMemberAsync(call, server, cancellationToken)));
         return call.Client.Servers.Zip(members)
-            .Where(answer => answer.Second is not null)
-            .DistinctBy(answer => answer.Second)
-            .ToDictionary(answer => answer.Second!, answer => answer.First);
+            .Where(pair => pair.Second is not null)
+            .DistinctBy(pair => pair.Second)
+            .ToDictionary(pair => pair.Second!, pair => pair.First);
     }
 
     private static async Task<string?> FindMemberAsync(Call call, ServerAddress server, CancellationToken cancellationToken)
@@ -105,7 +105,7 @@ internal sealed class AlertsTestCommand : CliCommand
                 grid.Add(
                     Piece.Strong(test.Member),
                     receiver.Receiver,
-                    receiver.Problem is { } refusal ? Piece.Bad(refusal) : Piece.Good("accepted; check that it arrived"));
+                    receiver.Problem is { } failure ? Piece.Bad(failure) : Piece.Good("accepted; check that it arrived"));
             }
         }
 

@@ -84,8 +84,8 @@ internal sealed class ApproveCommand : DecisionCommand
         }
 
         var approvable = requests.Count(request => request.Candidate is not null);
-        var question = approvable == 0 ? "" : $"Approve {CountText.Of(approvable, "request")}, each at the revision shown?";
-        await ConfirmAsync(call, question, cancellationToken);
+        var prompt = approvable == 0 ? "" : $"Approve {CountText.Of(approvable, "request")}, each at the revision shown?";
+        await ConfirmAsync(call, prompt, cancellationToken);
         await new BulkApproval(call, Complete(call, new PlainBody()), KeyOf(call)).RunAsync(requests, changed, cancellationToken);
     }
 }

@@ -10,7 +10,7 @@ internal sealed class AuditListCommand : CliCommand
     private readonly Option<long?> _after = Parsers.Number(
         "--after", "Start after this record number, oldest first. Default: the latest records.", 0);
     private readonly Option<int?> _limit = Parsers.Count(
-        "--limit", $"The maximum number of records. Default: {DefaultLimit}.", 1, AuditReader.LongestPage);
+        "--limit", $"The maximum number of records. Default: {DefaultLimit}.", 1, AuditReader.MaxPageSize);
     private readonly Option<bool> _decisions = new("--decisions")
     {
         Description = "Only records that operators caused. The latest 1,000 are retained, however many automatic records follow them.",
@@ -71,7 +71,7 @@ internal sealed class AuditListCommand : CliCommand
 
         if (!call.Get(_decisions) && election is null && status.AuditCount > AuditTrail.Length)
         {
-            call.Printer.Remark("Earlier decisions of operators: ", Piece.Command("failover audit list --decisions"));
+            call.Printer.Note("Earlier decisions of operators: ", Piece.Command("failover audit list --decisions"));
         }
     }
 
@@ -114,20 +114,20 @@ internal sealed class AuditListCommand : CliCommand
             Print(call, record);
         }
 
-        call.Printer.Deliver();
+        call.Printer.TryFlush();
         var next = after + 1;
         bool? seesAll = null;
-        await foreach (var happened in new EventStream(call.Client, call.Printer, call.Clock).FollowAsync(after, cancellationToken))
+        await foreach (var streamEvent in new EventStream(call.Client, call.Printer, call.Clock).FollowAsync(after, cancellationToken))
         {
-            status = happened.Status ?? status;
-            if (happened.Audit is not { } record)
+            status = streamEvent.Status ?? status;
+            if (streamEvent.Audit is not { } record)
             {
                 continue;
             }
 
             if (record.Number != next && !call.Get(_decisions) && (seesAll ??= await call.SeesAllAsync(cancellationToken)))
             {
-                call.Printer.Remark(
+                call.Printer.Note(
                     Piece.Warning(
                         $"records {Words.Number(next)} to {Words.Number(record.Number - 1)} are missing: " +
                         "the cluster retains only the latest records"));
@@ -140,7 +140,7 @@ internal sealed class AuditListCommand : CliCommand
                 Print(call, record);
             }
 
-            if (!call.Printer.Deliver())
+            if (!call.Printer.TryFlush())
             {
                 return;
             }

@@ -7,7 +7,7 @@ namespace Failover.Cli.Commands;
 internal static class AuditReader
 {
     /// <summary>The server's maximum page size.</summary>
-    public const int LongestPage = 1_000;
+    public const int MaxPageSize = 1_000;
 
     public static Task<IReadOnlyList<AuditRecord>> ReadPageAsync(
         Call call,
@@ -19,7 +19,7 @@ internal static class AuditReader
     /// <summary>The retained records that operators caused, oldest first. They all fit on one page.</summary>
     public static Task<IReadOnlyList<AuditRecord>> ReadDecisionsAsync(
         Call call, long after, string? election, CancellationToken cancellationToken) =>
-        ReadAsync(call, "audit/decisions", after, LongestPage, election, cancellationToken);
+        ReadAsync(call, "audit/decisions", after, MaxPageSize, election, cancellationToken);
 
     /// <summary>Whether a streamed record belongs in the view of an election; every record does if the election is null.</summary>
     public static bool Concerns(AuditRecord record, string? election, ClusterStatus status) =>
@@ -34,13 +34,13 @@ internal static class AuditReader
     {
         while (true)
         {
-            var page = await ReadPageAsync(call, after, LongestPage, election, cancellationToken);
+            var page = await ReadPageAsync(call, after, MaxPageSize, election, cancellationToken);
             foreach (var record in page)
             {
                 yield return record;
             }
 
-            if (page.Count < LongestPage || page[^1].Number <= after)
+            if (page.Count < MaxPageSize || page[^1].Number <= after)
             {
                 yield break;
             }

@@ -22,7 +22,7 @@ internal sealed class AuditVerifyCommand : CliCommand
         Options.Add(_head);
     }
 
-    public override bool AsksCluster(ParseResult parse) => parse.GetValue(_file) is null;
+    public override bool NeedsCluster(ParseResult parse) => parse.GetValue(_file) is null;
 
     public override async Task RunAsync(Call call, CancellationToken cancellationToken)
     {

@@ -4,31 +4,31 @@ internal sealed class BalanceCommand() : ClusterCommand(
     "balance",
     "Distributes leaderships evenly, a few handovers at a time. Operators' decisions are preserved.",
     ReasonRule.Optional,
-    asks: true,
+    confirms: true,
     new Example("balance --dry-run", "Lists the planned handovers."),
     new Example("balance --yes", "Performs them, for example after a crashed member has returned."))
 {
     private const string Route = "balance";
-    private const int MostNames = 10;
+    private const int MaxNames = 10;
 
     // Each response waits for several handovers, and each handover waits for the application to release.
     public override TimeSpan DefaultTimeout => TimeSpan.FromMinutes(2);
 
     protected override async Task<Plan> PlanAsync(Call call, CancellationToken cancellationToken)
     {
-        var question = "";
-        if (MustAsk(call))
+        var prompt = "";
+        if (NeedsConfirmation(call))
         {
-            var report = await call.Client.ActAsync<BalanceReport>(
+            var report = await call.Client.ExecuteAsync<BalanceReport>(
                 Route, new PlainBody { DryRun = true }, Guid.NewGuid().ToString("N"), cancellationToken);
             if (report.Moves.Count > 0)
             {
                 PrintMoves(call.Printer, report.Moves);
-                question = $"Perform {CountText.Of(report.Moves.Count, "handover")}? Each election has no leader during its handover.";
+                prompt = $"Perform {CountText.Of(report.Moves.Count, "handover")}? Each election has no leader during its handover.";
             }
         }
 
-        return new Plan(Route, new PlainBody(), question);
+        return new Plan(Route, new PlainBody(), prompt);
     }
 
     protected override async Task SendAsync(Call call, Plan plan, string key, CancellationToken cancellationToken)
@@ -37,7 +37,7 @@ internal sealed class BalanceCommand() : ClusterCommand(
         BalanceReport report;
         do
         {
-            report = await call.Client.ActAsync<BalanceReport>(plan.Route, Complete(call, plan.Body), key, cancellationToken);
+            report = await call.Client.ExecuteAsync<BalanceReport>(plan.Route, Complete(call, plan.Body), key, cancellationToken);
             foreach (var move in report.Moves)
             {
                 moves[move.Election] = move;
@@ -45,7 +45,7 @@ internal sealed class BalanceCommand() : ClusterCommand(
 
             if (report.Remaining > 0)
             {
-                call.Printer.Remark(Piece.Quiet($"{CountText.Of(report.Remaining, "handover")} remaining."));
+                call.Printer.Note(Piece.Quiet($"{CountText.Of(report.Remaining, "handover")} remaining."));
             }
         }
         while (report.Remaining > 0 && report.Moves.Any(IsDone));
@@ -97,8 +97,8 @@ internal sealed class BalanceCommand() : ClusterCommand(
 
         foreach (var (reason, elections) in report.LeftOut)
         {
-            var more = elections.Count > MostNames ? $" and {Words.Number(elections.Count - MostNames)} more" : "";
-            printer.Line(Piece.Warning("Skipped"), $" ({reason}): {string.Join(", ", elections.Take(MostNames))}{more}.");
+            var more = elections.Count > MaxNames ? $" and {Words.Number(elections.Count - MaxNames)} more" : "";
+            printer.Line(Piece.Warning("Skipped"), $" ({reason}): {string.Join(", ", elections.Take(MaxNames))}{more}.");
         }
     }
 

@@ -4,17 +4,12 @@ using System.Text;
 namespace Failover.Cli.Commands;
 
 /// <summary>Approves several requests, each with its own command, so that one that has changed does not affect the others.</summary>
-/// <param name="call">The call.</param>
-/// <param name="shared">The fields that all the commands share.</param>
-/// <param name="key">The idempotency key from which each command's key is derived.</param>
+/// <remarks>The idempotency key of each command is derived from <c>key</c>.</remarks>
 internal sealed class BulkApproval(Call call, CommandBody shared, string key)
 {
     private readonly List<ApprovalReport> _reports = [];
 
-    /// <summary>Sends the approvals and prints their results.</summary>
-    /// <param name="requests">The requests, at the revisions that the operator saw.</param>
-    /// <param name="changed">The results for requests that are already known to have changed.</param>
-    /// <param name="cancellationToken">Cancelled by the user.</param>
+    /// <summary>Sends the approvals, and prints their results after those of the requests that are known to have changed.</summary>
     /// <exception cref="CliException">At least one request was not approved.</exception>
     public async Task RunAsync(
         IReadOnlyList<PromotionRequest> requests, IReadOnlyList<ApprovalReport> changed, CancellationToken cancellationToken)
@@ -57,7 +52,7 @@ internal sealed class BulkApproval(Call call, CommandBody shared, string key)
             new ApproveBody { Request = request.Number, Revision = request.Revision, Reason = shared.Reason, DryRun = shared.DryRun };
         var plan = Plan.ForElection(request.Election, "approve", body, "");
         var derived = SHA256.HashData(Encoding.UTF8.GetBytes($"{key} {request.Number} {request.Revision}"));
-        return (await call.Client.ActAsync(plan.Route, plan.Body, Convert.ToHexStringLower(derived, 0, 16), cancellationToken)).Message;
+        return (await call.Client.ExecuteAsync(plan.Route, plan.Body, Convert.ToHexStringLower(derived, 0, 16), cancellationToken)).Message;
     }
 
     private void Add(ApprovalReport report)
@@ -76,7 +71,7 @@ internal sealed class BulkApproval(Call call, CommandBody shared, string key)
         };
         var message = DisplayText.Of(ResultText.WithoutDryRun(report.Message)).TrimEnd('.');
         call.Printer.Line(verdict, report.Election is null ? "" : $"{report.Election}: ", $"{message}.");
-        call.Printer.Deliver();
+        call.Printer.TryFlush();
     }
 
     private void Finish(CliException? outage)

@@ -44,26 +44,26 @@ internal sealed class CertsCommand : CliCommand
     {
         _members.Validators.Add(result =>
         {
-            foreach (var token in result.Tokens.Where(token => CertifiedMember.Parse(token.Value) is null))
+            foreach (var token in result.Tokens.Where(token => CertificateSubject.Parse(token.Value) is null))
             {
                 result.AddError($"<members>: '{token.Value}' is not a member; use n1, n1=host or n1=host:port.");
             }
 
-            if (result.Tokens.Any(token => "ca".Equals(CertifiedMember.Parse(token.Value)?.Name, StringComparison.OrdinalIgnoreCase)))
+            if (result.Tokens.Any(token => "ca".Equals(CertificateSubject.Parse(token.Value)?.Name, StringComparison.OrdinalIgnoreCase)))
             {
                 result.AddError("<members>: the files of a member 'ca' would overwrite the CA's files; choose another name.");
             }
         });
         Validators.Add(result =>
         {
-            var names = result.GetResult(_members)?.Tokens.Select(token => CertifiedMember.Parse(token.Value)?.Name).ToList() ?? [];
+            var names = result.GetResult(_members)?.Tokens.Select(token => CertificateSubject.Parse(token.Value)?.Name).ToList() ?? [];
             var isJoined = result.GetResult(_joined) is { Implicit: false };
             if (names.Count == 0 && !isJoined)
             {
                 result.AddError("<members>: specify the members, for example 'certs n1 n2 n3', or use --joined.");
             }
 
-            if (isJoined && names.Contains(CertifiedMember.Joined.FileName, StringComparer.OrdinalIgnoreCase))
+            if (isJoined && names.Contains(CertificateSubject.Joined.FileName, StringComparer.OrdinalIgnoreCase))
             {
                 result.AddError("--joined: its files would overwrite those of the member 'joined'; use another --out for one of them.");
             }
@@ -89,14 +89,14 @@ internal sealed class CertsCommand : CliCommand
         Options.Add(_days);
     }
 
-    public override bool AsksCluster(ParseResult parse) => false;
+    public override bool NeedsCluster(ParseResult parse) => false;
 
     public override async Task RunAsync(Call call, CancellationToken cancellationToken)
     {
-        var members = call.Parse.GetValue(_members)!.Select(text => CertifiedMember.Parse(text)!).ToList();
+        var members = call.Parse.GetValue(_members)!.Select(text => CertificateSubject.Parse(text)!).ToList();
         if (call.Parse.GetValue(_joined))
         {
-            members.Add(CertifiedMember.Joined);
+            members.Add(CertificateSubject.Joined);
         }
 
         var (folder, cluster) = (Path.GetFullPath(call.Get(_folder)!), call.Get(_cluster)!);
@@ -117,17 +117,17 @@ internal sealed class CertsCommand : CliCommand
         }
     }
 
-    private static string Explain(List<CertifiedMember> members, string folder, bool isNew)
+    private static string Explain(List<CertificateSubject> members, string folder, bool isNew)
     {
         var first = members[0].FileName;
-        var whose = members[0] == CertifiedMember.Joined
+        var whose = members[0] == CertificateSubject.Joined
             ? "Copy ca.crt, joined.crt and joined.key to each non-voting member."
             : $"Give each member ca.crt and its own certificate and key; for {first}, these are {first}.crt and {first}.key." +
-                (members.Contains(CertifiedMember.Joined) ? " Non-voting members use joined.crt and joined.key." : "");
+                (members.Contains(CertificateSubject.Joined) ? " Non-voting members use joined.crt and joined.key." : "");
         return $$"""
             {{(isNew ? "Created a CA (ca.crt, ca.key) and certificates" : "Created certificates")}} for {{string.Join(
                 ", ",
-                members.Select(member => member == CertifiedMember.Joined ? "non-voting members" : member.Name))}} in {{folder}}.
+                members.Select(member => member == CertificateSubject.Joined ? "non-voting members" : member.Name))}} in {{folder}}.
 
             {{whose}} Then configure:
 

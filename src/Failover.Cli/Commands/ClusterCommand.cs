@@ -12,8 +12,8 @@ internal abstract class ClusterCommand : MutatingCommand
         CommandLimits.Key,
         "key");
 
-    protected ClusterCommand(string name, string description, ReasonRule reasonRule, bool asks, params Example[] examples)
-        : base(name, description, reasonRule, asks, examples)
+    protected ClusterCommand(string name, string description, ReasonRule reasonRule, bool confirms, params Example[] examples)
+        : base(name, description, reasonRule, confirms, examples)
     {
         _key.Validators.Add(result =>
         {
@@ -28,12 +28,12 @@ internal abstract class ClusterCommand : MutatingCommand
     protected override async Task ChangeAsync(Call call, CancellationToken cancellationToken)
     {
         var plan = await PlanAsync(call, cancellationToken);
-        foreach (var line in Outlook.Before(plan.Released, isDrain: this is DrainCommand))
+        foreach (var line in ImpactReport.Predict(plan.Released, isDrain: this is DrainCommand))
         {
-            call.Printer.Remark(line);
+            call.Printer.Note(line);
         }
 
-        await ConfirmAsync(call, plan.Question, cancellationToken);
+        await ConfirmAsync(call, plan.Prompt, cancellationToken);
         var key = KeyOf(call);
         try
         {
@@ -58,11 +58,11 @@ internal abstract class ClusterCommand : MutatingCommand
     /// <summary>Sends the request and prints the result.</summary>
     protected virtual async Task SendAsync(Call call, Plan plan, string key, CancellationToken cancellationToken)
     {
-        var result = await call.Client.ActAsync(plan.Route, Complete(call, plan.Body), key, cancellationToken);
+        var result = await call.Client.ExecuteAsync(plan.Route, Complete(call, plan.Body), key, cancellationToken);
         Print(call, result);
         if (!call.IsJson && !result.IsDryRun)
         {
-            await TellOutcomeAsync(call, plan, cancellationToken);
+            await ReportOutcomeAsync(call, plan, cancellationToken);
         }
     }
 
@@ -70,21 +70,21 @@ internal abstract class ClusterCommand : MutatingCommand
     protected abstract Task<Plan> PlanAsync(Call call, CancellationToken cancellationToken);
 
     /// <summary>Queries and prints the state that resulted from the command.</summary>
-    protected virtual Task TellOutcomeAsync(Call call, Plan plan, CancellationToken cancellationToken) =>
-        Outlook.TellAsync(call, plan.Released, cancellationToken);
+    protected virtual Task ReportOutcomeAsync(Call call, Plan plan, CancellationToken cancellationToken) =>
+        ImpactReport.ReportAsync(call, plan.Released, cancellationToken);
 
     /// <summary>Returns the next steps to suggest after a rejection.</summary>
     protected virtual Task<IReadOnlyList<string>> AdviseAsync(Call call, CliException error, CancellationToken cancellationToken) =>
         Task.FromResult<IReadOnlyList<string>>([]);
 
     /// <summary>Before a prompt, shows the result of a dry run, which also rejects an invalid command.</summary>
-    protected async Task RehearseAsync(Call call, Plan plan, CancellationToken cancellationToken)
+    protected async Task ShowDryRunAsync(Call call, Plan plan, CancellationToken cancellationToken)
     {
-        if (MustAsk(call))
+        if (NeedsConfirmation(call))
         {
-            var outlook = await call.Client.ActAsync(
+            var preview = await call.Client.ExecuteAsync(
                 plan.Route, Complete(call, plan.Body) with { DryRun = true }, Guid.NewGuid().ToString("N"), cancellationToken);
-            call.Printer.Remark(Piece.Warning("Would be done: "), $"{Plain(outlook.Message)}.");
+            call.Printer.Note(Piece.Warning("Would be done: "), $"{Reword(preview.Message)}.");
         }
     }
 

@@ -26,7 +26,7 @@ internal sealed class ContextAddCommand : ContextCommand
                 "A context needs the address of at least one member.", call.Repeat(("--server", "http://localhost:8080")));
         }
 
-        if (Closest.ButForCase(name, saved.Contexts.Keys) is { } taken)
+        if (Spelling.MatchIgnoringCase(name, saved.Contexts.Keys) is { } taken)
         {
             throw CliException.Usage(
                 $"The context {taken} already exists.", $"To replace it, remove it first: failover context remove {taken}");
@@ -36,19 +36,19 @@ internal sealed class ContextAddCommand : ContextCommand
         {
             Servers = servers,
             Token = call.Get(options.Token),
-            Cert = Whole(call.Get(options.Certificate)),
-            Key = Whole(call.Get(options.Key)),
-            Cacert = Whole(call.Get(options.Authority)),
+            Cert = FullPath(call.Get(options.Certificate)),
+            Key = FullPath(call.Get(options.Key)),
+            Cacert = FullPath(call.Get(options.Authority)),
         };
-        var now = saved with { Current = saved.Current ?? name };
-        file.Write(now);
-        Tell(
+        var updated = saved with { Current = saved.Current ?? name };
+        file.Write(updated);
+        PrintDone(
             call,
-            now.Current == name
+            updated.Current == name
                 ? $"Saved {name} in {file.Path}. It is now the current context."
                 : $"Saved {name} in {file.Path}. To switch to it: failover context use {name}");
     }
 
     /// <summary>Saves an absolute path, because the CLI can run from any directory.</summary>
-    private static string? Whole(string? path) => path is null ? null : Path.GetFullPath(path);
+    private static string? FullPath(string? path) => path is null ? null : Path.GetFullPath(path);
 }

@@ -5,7 +5,7 @@ namespace Failover.Cli.Commands;
 /// <summary>A command that uses only the contexts file, and needs no cluster.</summary>
 internal abstract class ContextCommand(string name, string description, params Example[] examples) : CliCommand(name, description, examples)
 {
-    public sealed override bool AsksCluster(ParseResult parse) => false;
+    public sealed override bool NeedsCluster(ParseResult parse) => false;
 
     public sealed override Task RunAsync(Call call, CancellationToken cancellationToken)
     {
@@ -17,12 +17,12 @@ internal abstract class ContextCommand(string name, string description, params E
 
     protected static Argument<string> NameArgument(string description) => Parsers.Name("name", description);
 
-    protected static void Tell(Call call, string done)
+    protected static void PrintDone(Call call, string done)
     {
-        call.Printer.Remark(Piece.Good("Done: "), done);
+        call.Printer.Note(Piece.Good("Done: "), done);
         if (!string.IsNullOrWhiteSpace(call.Host.Variable("FAILOVER_SERVERS")))
         {
-            call.Printer.Remark(Piece.Warning("FAILOVER_SERVERS is set and overrides the current context; --context NAME overrides both."));
+            call.Printer.Note(Piece.Warning("FAILOVER_SERVERS is set and overrides the current context; --context NAME overrides both."));
         }
     }
 }

@@ -18,7 +18,7 @@ internal sealed class ContextRemoveCommand : ContextCommand
         var name = saved.FindName(call.Get(_name));
         saved.Contexts.Remove(name);
         file.Write(saved.Current == name ? saved with { Current = null } : saved);
-        Tell(
+        PrintDone(
             call,
             saved.Current == name && saved.Contexts.Count > 0
                 ? $"Deleted {name}. To select another context: failover context use {saved.Contexts.Keys.First()}"

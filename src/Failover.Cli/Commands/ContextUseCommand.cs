@@ -20,6 +20,6 @@ internal sealed class ContextUseCommand : ContextCommand
         var saved = file.Read();
         var name = saved.FindName(call.Get(_name));
         file.Write(saved with { Current = name });
-        Tell(call, $"Switched to {name}: {string.Join(", ", saved.Contexts[name].Servers)}.");
+        PrintDone(call, $"Switched to {name}: {string.Join(", ", saved.Contexts[name].Servers)}.");
     }
 }

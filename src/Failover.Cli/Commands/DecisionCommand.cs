@@ -11,7 +11,7 @@ internal abstract class DecisionCommand : ElectionCommand
     private readonly Option<int?> _revision = Parsers.Count("--revision", "The revision that you reviewed.", 1, int.MaxValue);
 
     protected DecisionCommand(string name, string description, ReasonRule reasonRule, params Example[] examples)
-        : base(name, description, reasonRule, asks: true, examples)
+        : base(name, description, reasonRule, confirms: true, examples)
     {
         Options.Add(_request);
         Options.Add(_revision);
@@ -38,7 +38,11 @@ internal abstract class DecisionCommand : ElectionCommand
             {
                 Outcome = OperatorOutcome.Conflict,
                 Election = election.Name,
-                Next = [$"Now: {ElectionView.Headline(election).Text}.", .. VacancyView.NextStep(election) is { } next ? [next] : Array.Empty<string>()],
+                Next =
+                [
+                    $"Now: {ElectionView.Headline(election).Text}.",
+                    .. VacancyView.NextStep(election) is { } next ? [next] : Array.Empty<string>(),
+                ],
             };
         }
 
@@ -72,12 +76,7 @@ internal abstract class DecisionCommand : ElectionCommand
     }
 
     /// <summary>Creates the plan for one revision of a request.</summary>
-    /// <param name="call">The call.</param>
-    /// <param name="election">The election's name.</param>
-    /// <param name="request">The request's number.</param>
-    /// <param name="revision">The request's revision.</param>
-    /// <param name="candidate">The candidate that the operator specified, or null.</param>
-    /// <param name="proposed">The candidate that the request proposes, or null if it was not looked up.</param>
+    /// <remarks><c>candidate</c> is the operator's choice, if any. <c>proposed</c> is null if the request was not looked up.</remarks>
     protected abstract Plan MakePlan(Call call, string election, long request, int revision, string? candidate, string? proposed);
 
     private static (string Option, string? Value)[] Pin(long request, int revision) =>

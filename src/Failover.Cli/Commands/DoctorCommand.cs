@@ -18,7 +18,7 @@ internal sealed class DoctorCommand : CliCommand
             new Example("doctor n1-data n2-data", "Also shows which directory has the most up-to-date log.")) =>
         Arguments.Add(_directories);
 
-    public override bool AsksCluster(ParseResult parse) => false;
+    public override bool NeedsCluster(ParseResult parse) => false;
 
     public override async Task RunAsync(Call call, CancellationToken cancellationToken)
     {
@@ -37,13 +37,13 @@ internal sealed class DoctorCommand : CliCommand
             DirectoryView.Print(call.Printer, found, call.Clock);
         }
 
-        if (found.Count(one => !one.IsUsable && one.Condition != DirectoryCondition.Refused) is > 0 and var unfit)
+        if (found.Count(one => !one.IsUsable && one.Condition != DirectoryCondition.Refused) is > 0 and var unusable)
         {
             throw new CliException(
                 ExitCode.Failed,
                 found.Count == 1
                     ? "This directory is unusable."
-                    : $"{Words.Number(unfit)} of {Words.Number(found.Count)} directories cannot be used.");
+                    : $"{Words.Number(unusable)} of {Words.Number(found.Count)} directories cannot be used.");
         }
 
         if (found.FirstOrDefault(one => one.Condition == DirectoryCondition.Refused) is { } unexamined)

@@ -4,7 +4,7 @@ internal sealed class DrainCommand() : MemberCommand(
     "drain",
     "Moves all leaderships off a member and keeps it ineligible until it is undrained. Each election's policy chooses the successor.",
     ReasonRule.Required,
-    asks: true,
+    confirms: true,
     new Example("drain n1 --reason 'new kernel'", "Shows the effect on each election that n1 leads, and asks for confirmation."))
 {
     protected override Plan MakePlan(Call call, string member, ClusterStatus? status) =>

@@ -12,7 +12,7 @@ internal sealed class DrillCommand : ElectionCommand
             "drill",
             "Rehearses a failover: hands the leadership over and back, and measures both gaps without a leader.",
             ReasonRule.Optional,
-            asks: true,
+            confirms: true,
             new Example("drill dispatcher", "Asks for confirmation, runs the drill, and shows both gaps."),
             new Example("drill dispatcher --target n3 --yes --output json", "For a monthly job."))
     {

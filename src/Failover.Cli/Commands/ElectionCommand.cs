@@ -3,8 +3,8 @@ namespace Failover.Cli.Commands;
 /// <summary>A command on an election. It reads the election first, and again after a rejection to report the current state.</summary>
 internal abstract class ElectionCommand : ClusterCommand
 {
-    protected ElectionCommand(string name, string description, ReasonRule reasonRule, bool asks, params Example[] examples)
-        : base(name, description, reasonRule, asks, examples)
+    protected ElectionCommand(string name, string description, ReasonRule reasonRule, bool confirms, params Example[] examples)
+        : base(name, description, reasonRule, confirms, examples)
     {
         Arguments.Add(Election);
     }
@@ -59,7 +59,7 @@ internal abstract class ElectionCommand : ClusterCommand
             var election = await KnownNames.FindElectionAsync(call, call.Get(Election), cancellationToken);
             string[] candidates = [.. election.Candidates.Select(candidate => candidate.Member)];
             return CandidateOf(call) is { } typed && KnownNames.FindMember(typed, candidates) is var named && !candidates.Contains(named)
-                ? [Closest.Choice(typed, candidates, "candidate")]
+                ? [Spelling.Suggest(typed, candidates, "candidate")]
                 : [$"Now: {ElectionView.Headline(election).Text}.", .. Advise(call, error, election)];
         }
         catch (CliException missing)

@@ -39,7 +39,7 @@ internal sealed class ElectionsCommand : CliCommand
         }
         else
         {
-            ElectionGrid.Print(call.Printer, elections, call.Clock, isOld: status.Outage is not null);
+            ElectionGrid.Print(call.Printer, elections, call.Clock, isOutage: status.Outage is not null);
         }
     }
 

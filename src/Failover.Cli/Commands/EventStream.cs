@@ -12,16 +12,14 @@ namespace Failover.Cli.Commands;
 /// </summary>
 internal sealed class EventStream(ClusterClient client, Printer printer, TimeProvider clock)
 {
-    private static readonly TimeSpan DelayWhenNoneAnswers = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan DelayAfterFailedRound = TimeSpan.FromSeconds(1);
     private static readonly TimeSpan DelayAfterBriefStream = TimeSpan.FromMilliseconds(250);
 
     private long _last;
     private long _index = -1;
-    private int _silent;
+    private int _failures;
 
-    /// <summary>Streams events until cancelled.</summary>
-    /// <param name="after">The number of the last audit record already seen.</param>
-    /// <param name="cancellationToken">Stops the stream.</param>
+    /// <summary>Streams the events after an audit record number, until cancelled.</summary>
     public async IAsyncEnumerable<WatchedEvent> FollowAsync(long after, [EnumeratorCancellation] CancellationToken cancellationToken)
     {
         _last = after;
@@ -37,7 +35,7 @@ internal sealed class EventStream(ClusterClient client, Printer printer, TimePro
                 {
                     ended = await events.MoveNextAsync() ? null : "the server closed the stream";
                 }
-                catch (Exception error) when (IsOfTheMember(error, cancellationToken))
+                catch (Exception error) when (IsMemberFailure(error, cancellationToken))
                 {
                     ended = ConnectionFailure.Describe(server, error);
                 }
@@ -48,27 +46,27 @@ internal sealed class EventStream(ClusterClient client, Printer printer, TimePro
                 }
             }
 
-            await MoveOnAsync(server, ended, clock.GetElapsedTime(began), cancellationToken);
+            await ReconnectAsync(server, ended, clock.GetElapsedTime(began), cancellationToken);
         }
     }
 
-    private async Task MoveOnAsync(ServerAddress server, string why, TimeSpan lived, CancellationToken cancellationToken)
+    private async Task ReconnectAsync(ServerAddress server, string why, TimeSpan duration, CancellationToken cancellationToken)
     {
-        client.MoveOn();
-        var isAround = ++_silent % client.ServerCount == 0;
-        if (_silent <= client.ServerCount)
+        client.NextServer();
+        var isRoundComplete = ++_failures % client.ServerCount == 0;
+        if (_failures <= client.ServerCount)
         {
-            printer.Remark(Piece.Quiet(isAround && client.ServerCount > 1
+            printer.Note(Piece.Quiet(isRoundComplete && client.ServerCount > 1
                 ? $"{server}: {why}; no other member responds, retrying"
                 : $"{server}: {why}; reconnecting to {client.Current}"));
         }
 
-        if (isAround)
+        if (isRoundComplete)
         {
             // Every member has failed once. Back off, but keep trying in case one returns.
-            await Task.Delay(DelayWhenNoneAnswers, clock, cancellationToken);
+            await Task.Delay(DelayAfterFailedRound, clock, cancellationToken);
         }
-        else if (_silent == 1 && lived < DelayAfterBriefStream)
+        else if (_failures == 1 && duration < DelayAfterBriefStream)
         {
             await Task.Delay(DelayAfterBriefStream, clock, cancellationToken);
         }
@@ -82,18 +80,18 @@ internal sealed class EventStream(ClusterClient client, Printer printer, TimePro
         if (response.StatusCode != HttpStatusCode.OK)
         {
             var body = await response.Content.ReadAsByteArrayAsync(cancellationToken);
-            var answer = ServerResponse.Of(server, response, body);
-            if (answer.IsUndecided)
+            var failure = ServerResponse.Of(server, response, body);
+            if (failure.IsRetryable)
             {
-                throw new HttpRequestException(ResponseReader.Describe(answer));
+                throw new HttpRequestException(ResponseReader.Describe(failure));
             }
 
-            throw ResponseReader.Refusal(answer, key: null);
+            throw ResponseReader.ToError(failure, key: null);
         }
 
         if (response.Content.Headers.ContentType?.MediaType != "text/event-stream")
         {
-            throw ResponseReader.NotUnderstood(server, "an event stream");
+            throw ResponseReader.UnexpectedResponse(server, "an event stream");
         }
 
         await using var stream = new IdleStream(
@@ -108,7 +106,7 @@ internal sealed class EventStream(ClusterClient client, Printer printer, TimePro
                     throw new HttpRequestException("the member is disconnected from the cluster");
                 }
 
-                _silent = 0;
+                _failures = 0;
                 yield return decoded;
             }
         }
@@ -132,15 +130,15 @@ internal sealed class EventStream(ClusterClient client, Printer printer, TimePro
     };
 
     /// <summary>Filters out duplicates and outdated statuses, which can arrive after a reconnect.</summary>
-    private bool IsNew(WatchedEvent happened)
+    private bool IsNew(WatchedEvent streamEvent)
     {
-        if (happened.Audit is { } record && record.Number > _last)
+        if (streamEvent.Audit is { } record && record.Number > _last)
         {
             _last = record.Number;
             return true;
         }
 
-        if (happened.Status is { } status && status.Index >= _index)
+        if (streamEvent.Status is { } status && status.Index >= _index)
         {
             _index = status.Index;
             return true;
@@ -149,7 +147,7 @@ internal sealed class EventStream(ClusterClient client, Printer printer, TimePro
         return false;
     }
 
-    private static bool IsOfTheMember(Exception error, CancellationToken cancellationToken) =>
+    private static bool IsMemberFailure(Exception error, CancellationToken cancellationToken) =>
         !cancellationToken.IsCancellationRequested
         && error is HttpRequestException or IOException or TimeoutException or OperationCanceledException or JsonException;
 }

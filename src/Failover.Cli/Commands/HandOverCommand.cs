@@ -11,7 +11,7 @@ internal sealed class HandOverCommand : ElectionCommand
             "hand-over",
             "Transfers a leadership. The current leader stops and releases it before the successor is promoted.",
             ReasonRule.Optional,
-            asks: true,
+            confirms: true,
             new Example("hand-over dispatcher --target n2", "Transfers the leadership to n2."),
             new Example("hand-over dispatcher --dry-run", "Shows which member would be promoted."))
     {

@@ -20,11 +20,11 @@ internal sealed class HealthCommand() : CliCommand(
             Print(call.Printer, found);
         }
 
-        if (found.Count(server => !server.Healthy) is > 0 and var ill)
+        if (found.Count(server => !server.Healthy) is > 0 and var unhealthy)
         {
             throw new CliException(
                 found.All(server => server.Member is null) ? ExitCode.Unreachable : ExitCode.Failed,
-                $"{Words.Number(ill)} of {Words.Number(found.Length)} addresses failed the health check.");
+                $"{Words.Number(unhealthy)} of {Words.Number(found.Length)} addresses failed the health check.");
         }
     }
 

@@ -11,7 +11,7 @@ namespace Failover.Cli.Commands;
 /// <summary>A command that runs a cluster member in this process.</summary>
 internal abstract class HostCommand : CliCommand
 {
-    private const int LongestPath = 4_096;
+    private const int MaxPathLength = 4_096;
 
     private readonly Option<string?> _member =
         Parsers.NameOption("--member", "The name of this member: one of --members. [Failover:Member]", "name");
@@ -23,15 +23,15 @@ internal abstract class HostCommand : CliCommand
         "--join", "host:port", "The voters to join as a non-voting member, separated by commas. [Failover:Join]");
 
     private readonly Option<string?> _listen =
-        Parsers.Text("--listen", "The listen address, if peers use another. [Failover:ListenAddress]", LongestPath, "host:port");
+        Parsers.Text("--listen", "The listen address, if peers use another. [Failover:ListenAddress]", MaxPathLength, "host:port");
 
     private readonly Option<string?> _data =
-        Parsers.Text("--data", "A persistent directory for the Raft log. [Failover:DataDirectory]", LongestPath, "directory");
+        Parsers.Text("--data", "A persistent directory for the Raft log. [Failover:DataDirectory]", MaxPathLength, "directory");
 
     private readonly Option<string[]> _http;
 
     private readonly Option<string?> _settings = Parsers.Text(
-        "--settings", "A JSON file with settings, instead of the appsettings.json of the working directory.", LongestPath, "file");
+        "--settings", "A JSON file with settings, instead of the appsettings.json of the working directory.", MaxPathLength, "file");
 
     private readonly Option<bool> _anonymous = new("--anonymous")
     {
@@ -78,10 +78,10 @@ internal abstract class HostCommand : CliCommand
         }
     }
 
-    public override bool AsksCluster(ParseResult parse) => false;
+    public override bool NeedsCluster(ParseResult parse) => false;
 
     /// <summary>The host handles signals itself, and needs its full shutdown time.</summary>
-    public override bool StopsByItself => true;
+    public override bool HandlesSignals => true;
 
     /// <summary>Runs the member until it stops. <see cref="Environment.ExitCode"/> then shows whether it failed.</summary>
     protected static async Task HostAsync(Call call, ServeOptions options, CancellationToken cancellationToken)
@@ -95,11 +95,11 @@ internal abstract class HostCommand : CliCommand
         }
         catch (OptionsValidationException error)
         {
-            throw Refuse([.. error.Failures]);
+            throw Invalid([.. error.Failures]);
         }
         catch (Exception error) when (error is InvalidDataException or FormatException)
         {
-            throw Refuse([error.InnerException is { } cause ? $"{error.Message} {cause.Message}" : error.Message]);
+            throw Invalid([error.InnerException is { } cause ? $"{error.Message} {cause.Message}" : error.Message]);
         }
         catch (IOException error) when (error.InnerException is AddressInUseException)
         {
@@ -141,7 +141,7 @@ internal abstract class HostCommand : CliCommand
             : null,
     };
 
-    private static CliException Refuse(string[] problems) => problems.Length == 1
+    private static CliException Invalid(string[] problems) => problems.Length == 1
         ? CliException.Usage(problems[0])
         : CliException.Usage($"{problems.Length} settings cannot be used:", problems);
 

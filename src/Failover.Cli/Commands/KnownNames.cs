@@ -34,9 +34,9 @@ internal static class KnownNames
         {
             var elections = await call.Client.GetAsync<IReadOnlyList<ElectionStatus>>("elections", cancellationToken);
             string[] names = [.. elections.Select(election => election.Name)];
-            return Closest.ButForCase(typed, names) is { } meant
-                ? await read(meant)
-                : throw missing.WithNext([DescribePartitionSet(typed, elections) ?? Closest.Choice(typed, names, "election")]);
+            return Spelling.MatchIgnoringCase(typed, names) is { } match
+                ? await read(match)
+                : throw missing.WithNext([DescribePartitionSet(typed, elections) ?? Spelling.Suggest(typed, names, "election")]);
         }
     }
 
@@ -63,6 +63,6 @@ internal static class KnownNames
     public static string FindMember(string typed, IEnumerable<string> names)
     {
         string[] known = [.. names];
-        return known.Contains(typed) ? typed : Closest.ButForCase(typed, known) ?? typed;
+        return known.Contains(typed) ? typed : Spelling.MatchIgnoringCase(typed, known) ?? typed;
     }
 }

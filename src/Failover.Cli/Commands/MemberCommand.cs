@@ -3,8 +3,8 @@ namespace Failover.Cli.Commands;
 /// <summary>A command on a member.</summary>
 internal abstract class MemberCommand : ClusterCommand
 {
-    protected MemberCommand(string name, string description, ReasonRule reasonRule, bool asks, params Example[] examples)
-        : base(name, description, reasonRule, asks, examples)
+    protected MemberCommand(string name, string description, ReasonRule reasonRule, bool confirms, params Example[] examples)
+        : base(name, description, reasonRule, confirms, examples)
     {
         Arguments.Add(Member);
     }

@@ -12,7 +12,7 @@ internal sealed class MembersAddCommand : MembershipCommand
             new Example("members add n4 --reason 'a fourth machine'", "Shows the same, and asks for confirmation.")) =>
         Options.Add(_address);
 
-    protected override Task TellOutcomeAsync(Call call, Plan plan, CancellationToken cancellationToken) =>
+    protected override Task ReportOutcomeAsync(Call call, Plan plan, CancellationToken cancellationToken) =>
         ShowAddressAsync(call, call.Get(Member), cancellationToken);
 
     protected override Plan MakePlan(Call call, string member, ClusterStatus? status) =>

@@ -27,14 +27,14 @@ internal sealed class MembersReplaceCommand : MembershipCommand
             new ReplaceBody { Next = next, Address = call.Get(_address) });
     }
 
-    protected override Task TellOutcomeAsync(Call call, Plan plan, CancellationToken cancellationToken)
+    protected override Task ReportOutcomeAsync(Call call, Plan plan, CancellationToken cancellationToken)
     {
         var member = call.Get(Member);
         if (string.Equals(member, call.Get(_next), StringComparison.OrdinalIgnoreCase))
         {
-            call.Printer.Remark(Piece.Warning(
-                $"If Failover:Members of {member} lists only {member}, replace it with Failover:Join and Failover:ListenAddress before you " +
-                "start it. Otherwise it bootstraps a second cluster, and leads until the others reach it."));
+            call.Printer.Note(Piece.Warning(
+                $"If Failover:Members of {member} lists only {member}, replace it with Failover:Join and Failover:ListenAddress " +
+                "before you start it. Otherwise it bootstraps a second cluster, and leads until the others reach it."));
         }
 
         return ShowAddressAsync(call, call.Get(_next), cancellationToken);

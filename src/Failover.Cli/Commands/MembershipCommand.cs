@@ -4,19 +4,19 @@ namespace Failover.Cli.Commands;
 
 /// <summary>A command that changes the voters. It previews the new voter set before the prompt.</summary>
 internal abstract class MembershipCommand(string name, string description, params Example[] examples)
-    : MemberCommand(name, description, ReasonRule.Required, asks: true, examples)
+    : MemberCommand(name, description, ReasonRule.Required, confirms: true, examples)
 {
     protected sealed override async Task<Plan> PlanAsync(Call call, CancellationToken cancellationToken)
     {
         var plan = await base.PlanAsync(call, cancellationToken);
-        await RehearseAsync(call, plan, cancellationToken);
+        await ShowDryRunAsync(call, plan, cancellationToken);
         return plan;
     }
 
     /// <summary>With <c>--yes</c> no dry run has shown the address of a new voter, and the result does not contain it.</summary>
     protected async Task ShowAddressAsync(Call call, string member, CancellationToken cancellationToken)
     {
-        if (MustAsk(call))
+        if (NeedsConfirmation(call))
         {
             return;
         }
@@ -26,7 +26,7 @@ internal abstract class MembershipCommand(string name, string description, param
             var voters = (await call.GetStatusAsync(cancellationToken)).Members.Where(known => !known.IsJoined).ToArray();
             if (voters.FirstOrDefault(voter => voter.Name.Equals(member, StringComparison.OrdinalIgnoreCase)) is { } added)
             {
-                call.Printer.Remark(
+                call.Printer.Note(
                     $"{VoterAddress.Describe(added.Name, added.ClusterAddress, voters.Select(voter => voter.ClusterAddress))}.");
             }
         }

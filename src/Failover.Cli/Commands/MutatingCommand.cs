@@ -6,14 +6,14 @@ internal abstract class MutatingCommand : CliCommand
     private readonly ReasonRule _reasonRule;
     private readonly Option<bool>? _yes;
 
-    protected MutatingCommand(string name, string description, ReasonRule reasonRule, bool asks, params Example[] examples)
+    protected MutatingCommand(string name, string description, ReasonRule reasonRule, bool confirms, params Example[] examples)
         : base(name, description, examples)
     {
         _reasonRule = reasonRule;
         Reason = Parsers.Sentence("--reason", $"The reason to record in the audit trail.{Describe(reasonRule)}", CommandLimits.Reason);
         Options.Add(Reason);
         Options.Add(DryRun);
-        if (asks)
+        if (confirms)
         {
             Options.Add(
                 _yes = new Option<bool>("--yes", "-y")
@@ -37,7 +37,7 @@ internal abstract class MutatingCommand : CliCommand
     public sealed override Task RunAsync(Call call, CancellationToken cancellationToken)
     {
         CheckReason(call);
-        CheckCanAsk(call);
+        CheckCanPrompt(call);
         return ChangeAsync(call, cancellationToken);
     }
 
@@ -47,20 +47,20 @@ internal abstract class MutatingCommand : CliCommand
     protected bool IsForced(Call call) => Force is not null && call.Get(Force);
 
     /// <summary>Whether the user must confirm the change.</summary>
-    protected bool MustAsk(Call call) => _yes is not null && !call.Get(_yes) && !call.Get(DryRun);
+    protected bool NeedsConfirmation(Call call) => _yes is not null && !call.Get(_yes) && !call.Get(DryRun);
 
-    /// <summary>Prompts for confirmation if it is required and the question is not empty.</summary>
+    /// <summary>Prompts for confirmation if it is required and the prompt is not empty.</summary>
     /// <exception cref="CliException">The user declined.</exception>
-    protected async Task ConfirmAsync(Call call, string question, CancellationToken cancellationToken)
+    protected async Task ConfirmAsync(Call call, string prompt, CancellationToken cancellationToken)
     {
-        if (!MustAsk(call) || question.Length == 0)
+        if (!NeedsConfirmation(call) || prompt.Length == 0)
         {
             return;
         }
 
-        call.Printer.Ask($"{question} [y/N]");
-        var answer = await call.Host.In.ReadLineAsync(cancellationToken);
-        if (answer?.Trim().ToUpperInvariant() is not ("Y" or "YES"))
+        call.Printer.Prompt($"{prompt} [y/N]");
+        var input = await call.Host.In.ReadLineAsync(cancellationToken);
+        if (input?.Trim().ToUpperInvariant() is not ("Y" or "YES"))
         {
             throw new CliException(ExitCode.Failed, "Nothing was done.");
         }
@@ -74,11 +74,11 @@ internal abstract class MutatingCommand : CliCommand
             return;
         }
 
-        call.Printer.Line(result.IsDryRun ? Piece.Warning("Would be done: ") : Piece.Good("Done: "), $"{Plain(result.Message)}.");
+        call.Printer.Line(result.IsDryRun ? Piece.Warning("Would be done: ") : Piece.Good("Done: "), $"{Reword(result.Message)}.");
     }
 
     /// <summary>Rewords a result's message, without the dry-run prefix and the final period, which the caller prints itself.</summary>
-    protected static string Plain(string message) => DisplayText.Of(ResultText.WithoutDryRun(message)).TrimEnd('.');
+    protected static string Reword(string message) => DisplayText.Of(ResultText.WithoutDryRun(message)).TrimEnd('.');
 
     private static string Describe(ReasonRule rule) => rule switch
     {
@@ -97,9 +97,9 @@ internal abstract class MutatingCommand : CliCommand
         }
     }
 
-    private void CheckCanAsk(Call call)
+    private void CheckCanPrompt(Call call)
     {
-        if (MustAsk(call) && (call.IsJson || !call.Host.CanAsk))
+        if (NeedsConfirmation(call) && (call.IsJson || !call.Host.CanPrompt))
         {
             var why = call.IsJson ? "--output json disables the prompt" : "there is no terminal to confirm it";
             throw CliException.Usage(

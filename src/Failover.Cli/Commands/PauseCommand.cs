@@ -10,7 +10,7 @@ internal sealed class PauseCommand : ElectionCommand
             "pause",
             "Suspends promotions and promotion requests until the election is resumed or --for elapses. The current leader continues.",
             ReasonRule.Required,
-            asks: false,
+            confirms: false,
             new Example("pause dispatcher --for 10m --reason 'network maintenance'", "Pauses the election for ten minutes."))
     {
         Options.Add(_for);

@@ -1,10 +1,7 @@
 namespace Failover.Cli.Commands;
 
-/// <summary>The request that a command is about to send.</summary>
-/// <param name="Route">The endpoint, relative to the server's address.</param>
-/// <param name="Body">The body, without the fields that all commands share.</param>
-/// <param name="Question">The confirmation prompt, or empty if there is nothing to confirm.</param>
-internal sealed record Plan(string Route, CommandBody Body, string Question)
+/// <summary>The request that a command is about to send. The body lacks the common fields, and an empty prompt is skipped.</summary>
+internal sealed record Plan(string Route, CommandBody Body, string Prompt)
 {
     /// <summary>Options that fix the values that were looked up, so that a retry sends the same request.</summary>
     public IReadOnlyList<(string Option, string? Value)> Pins { get; init; } = [];
@@ -12,9 +9,9 @@ internal sealed record Plan(string Route, CommandBody Body, string Question)
     /// <summary>The elections that lose their leader, as they were before the command.</summary>
     public IReadOnlyList<ElectionStatus> Released { get; init; } = [];
 
-    public static Plan ForElection(string election, string act, CommandBody body, string question) =>
-        new($"elections/{Uri.EscapeDataString(election)}/{act}", body, question);
+    public static Plan ForElection(string election, string action, CommandBody body, string prompt) =>
+        new($"elections/{Uri.EscapeDataString(election)}/{action}", body, prompt);
 
-    public static Plan ForMember(string member, string act, string question, CommandBody? body = null) =>
-        new($"members/{Uri.EscapeDataString(member)}/{act}", body ?? new PlainBody(), question);
+    public static Plan ForMember(string member, string action, string prompt, CommandBody? body = null) =>
+        new($"members/{Uri.EscapeDataString(member)}/{action}", body ?? new PlainBody(), prompt);
 }

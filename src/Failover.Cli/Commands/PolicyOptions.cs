@@ -44,7 +44,7 @@ internal sealed class PolicyOptions
         HelpName = "true|false",
     };
 
-    private readonly Option<int?> _mostPromotions = Parsers.Count(
+    private readonly Option<int?> _maxPromotions = Parsers.Count(
         "--most-promotions",
         "For automatic-within-limits: the maximum number of automatic promotions per --window; or none.",
         1,
@@ -67,7 +67,7 @@ internal sealed class PolicyOptions
 
     private Option[] All =>
     [
-        _name, _approvals, _requestTimeout, _onTimeout, _approveFirstLeader, _approveReturn, _automaticHandover, _mostPromotions, _window,
+        _name, _approvals, _requestTimeout, _onTimeout, _approveFirstLeader, _approveReturn, _automaticHandover, _maxPromotions, _window,
         _withinLabel,
     ];
 
@@ -99,7 +99,7 @@ internal sealed class PolicyOptions
         ApproveFirstLeader = call.Get(_approveFirstLeader) ?? policy.ApproveFirstLeader,
         ApproveReturn = call.Get(_approveReturn) ?? policy.ApproveReturn,
         AutomaticHandover = call.Get(_automaticHandover) ?? policy.AutomaticHandover,
-        MostPromotions = call.Get(_mostPromotions) is { } most ? (int?)Positive(most) : policy.MostPromotions,
+        MostPromotions = call.Get(_maxPromotions) is { } max ? (int?)Positive(max) : policy.MostPromotions,
         WindowMs = (long?)call.Get(_window)?.TotalMilliseconds ?? policy.WindowMs,
         WithinLabel = call.Get(_withinLabel) is { } label ? (label == None ? null : label) : policy.WithinLabel,
     };

@@ -9,7 +9,7 @@ internal sealed class PolicyResetCommand : ElectionCommand
             "reset",
             "Restores the policy from the members' settings. If that policy needs no approval, it may promote immediately.",
             ReasonRule.Required,
-            asks: true,
+            confirms: true,
             new Example("policy reset dispatcher --reason 'the audit is over'", "Reverts the changes made with 'policy set'."))
     {
         Options.Add(_revision);

@@ -10,7 +10,7 @@ internal sealed class PolicySetCommand : ElectionCommand
             "set",
             "Changes the policy of an election. Omitted options keep their values. A policy without approval may promote immediately.",
             ReasonRule.Required,
-            asks: true,
+            confirms: true,
             new Example(
                 "policy set dispatcher --name operator-approved --approvals 2 --request-timeout 5m --on-timeout escalate --reason 'audit'",
                 "Two operators must approve."),

@@ -16,7 +16,7 @@ internal sealed class PromoteCommand : ElectionCommand
             "Promotes a member without a promotion request. With --force, first deposes the current leader " +
             "and waits until it can no longer act.",
             ReasonRule.Required,
-            asks: true,
+            confirms: true,
             new Example("promote dispatcher n2 --reason 'n1 will not come back'", "Shows the current state, and asks for confirmation."),
             new Example(
                 "promote dispatcher n2 --expected-term 41 --force --reason 'n1 hangs' --yes",
@@ -74,7 +74,7 @@ internal sealed class PromoteCommand : ElectionCommand
             [.. elections.Where(other => other.Leader?.Member == leader && other.Name != election.Name).Select(other => other.Name)];
         if (others.Length > 0)
         {
-            call.Printer.Remark(Piece.Warning(
+            call.Printer.Note(Piece.Warning(
                 $"If {leader} is deposed, it also loses {CountText.Of(others.Length, "other election")}: {OperatorRules.List(others)}."));
         }
     }
@@ -100,12 +100,12 @@ internal sealed class PromoteCommand : ElectionCommand
 
     private Plan MakePlan(Call call, string election, string candidate, long term, string deposes)
     {
-        var question = $"{deposes}promote {candidate} in {election}, after term {Words.Number(term)}?";
+        var prompt = $"{deposes}promote {candidate} in {election}, after term {Words.Number(term)}?";
         return Plan.ForElection(
             election,
             "promote",
             new PromoteBody { Candidate = candidate, ExpectedTerm = term, Force = IsForced(call) },
-            char.ToUpperInvariant(question[0]) + question[1..]) with
+            char.ToUpperInvariant(prompt[0]) + prompt[1..]) with
         {
             Pins = [("--expected-term", Words.Number(term))],
         };

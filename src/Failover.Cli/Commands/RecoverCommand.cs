@@ -9,15 +9,16 @@ internal sealed class RecoverCommand : MutatingCommand
     private readonly Argument<string> _directory =
         new("directory") { Description = "The data directory of the surviving voter, on this machine." };
     private readonly Option<long?> _minimumTerm = Parsers.Number(
-        "--minimum-term", "Continue from at least this term. Default: the Unix time in microseconds, or more.", least: 1);
+        "--minimum-term", "Continue from at least this term. Default: the Unix time in microseconds, or more.", min: 1);
 
     public RecoverCommand()
         : base(
             "recover",
             "Recovers from permanent quorum loss by making a stopped member the only voter at its next start.",
             ReasonRule.Required,
-            asks: true,
-            new Example("recover /var/lib/shop --reason 'both other sites burnt down'", "Shows what would be lost, and asks for confirmation."),
+            confirms: true,
+            new Example(
+                "recover /var/lib/shop --reason 'both other sites burnt down'", "Shows what would be lost, and asks for confirmation."),
             new Example("recover /var/lib/shop --reason test --dry-run", "Only shows what would be lost."))
     {
         Force = ForceOption("Recover even if the address of another voter accepts connections. Recorded in the audit trail.");
@@ -26,7 +27,7 @@ internal sealed class RecoverCommand : MutatingCommand
         Options.Add(Force);
     }
 
-    public override bool AsksCluster(ParseResult parse) => false;
+    public override bool NeedsCluster(ParseResult parse) => false;
 
     protected override async Task ChangeAsync(Call call, CancellationToken cancellationToken)
     {
@@ -39,18 +40,21 @@ internal sealed class RecoverCommand : MutatingCommand
         var found = await DirectoryExamination.ReadAsync(call.Get(_directory), call.Clock, cancellationToken);
         Check(found, request);
         var others = string.Join(", ", found.Voters.Union(found.ProposedVoters ?? []).Where(voter => voter != found.Member));
-        call.Printer.Remark($"The voters are {string.Join(", ", found.Voters)}. Afterwards {found.Member} is the only voter, until you add others.");
-        call.Printer.Remark(
+        call.Printer.Note(
+            $"The voters are {string.Join(", ", found.Voters)}. Afterwards {found.Member} is the only voter, until you add others.");
+        call.Printer.Note(
             $"It continues from entry {Words.Number(found.LastIndex)}",
             found.LastRecordAt is { } at ? $", whose last audit record is from {Words.Time(at)}" : "",
             ". Changes that only the others have are lost: possibly the last promotions, approvals and audit records.");
         if (others.Length > 0)
         {
-            call.Printer.Remark(Piece.Warning(
-                $"Make sure that the others ({others}) are off and stay off: if they keep running, there are two clusters with two leaders."));
+            call.Printer.Note(Piece.Warning(
+                $"Make sure that the others ({others}) are off and stay off: " +
+                "if they keep running, there are two clusters with two leaders."));
         }
 
-        var condition = others.Length == 0 ? "" : $", {(request.IsForced ? "even if" : "unless")} the address of {others} accepts connections";
+        var condition =
+            others.Length == 0 ? "" : $", {(request.IsForced ? "even if" : "unless")} the address of {others} accepts connections";
         var message = $"{found.Member} becomes the only voter at its next start{condition}";
         if (!call.Get(DryRun))
         {
@@ -68,7 +72,7 @@ internal sealed class RecoverCommand : MutatingCommand
         Print(call, new OperatorResult("", OperatorOutcome.Done, message) { IsDryRun = call.Get(DryRun) });
         if (!call.Get(DryRun))
         {
-            call.Printer.Remark($"Start it now. To cancel instead, delete the file {Path.Combine(found.Directory, "recover")}");
+            call.Printer.Note($"Start it now. To cancel instead, delete the file {Path.Combine(found.Directory, "recover")}");
         }
     }
 

@@ -8,8 +8,8 @@ internal sealed class RejectCommand() : DecisionCommand(
     new Example("reject dispatcher --request 7 --revision 2 --reason 'wait for n1' --yes", "Rejects that revision only."))
 {
     // The next request usually opens within milliseconds.
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(1);
-    private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(100);
+    private static readonly TimeSpan NextRequestTimeout = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(100);
 
     protected override void Check(Call call, ElectionStatus election, PromotionRequest request)
     {
@@ -19,7 +19,7 @@ internal sealed class RejectCommand() : DecisionCommand(
             && election.PassedOver.All(passed => passed.Session != candidate.Session));
         if (isLast)
         {
-            call.Printer.Remark(Piece.Bad(
+            call.Printer.Note(Piece.Bad(
                 $"There is no other candidate. {election.Name} will have no leader until one joins or you promote a member."));
         }
     }
@@ -32,15 +32,15 @@ internal sealed class RejectCommand() : DecisionCommand(
             $"Reject request {Words.Number(request)}, revision {Words.Number(revision)}" +
             (proposed is null ? "?" : $": {proposed} is not proposed again during this vacancy of {election}?"));
 
-    protected override async Task TellOutcomeAsync(Call call, Plan plan, CancellationToken cancellationToken)
+    protected override async Task ReportOutcomeAsync(Call call, Plan plan, CancellationToken cancellationToken)
     {
         var started = call.Clock.GetTimestamp();
         var now = await KnownNames.FindElectionAsync(call, call.Get(Election), cancellationToken);
         while (now.Leader is null
             && (now.Request is null || now.Request.Number == ((RejectBody)plan.Body).Request)
-            && call.Clock.GetElapsedTime(started) < Patience)
+            && call.Clock.GetElapsedTime(started) < NextRequestTimeout)
         {
-            await Task.Delay(Pause, call.Clock, cancellationToken);
+            await Task.Delay(PollInterval, call.Clock, cancellationToken);
             now = await KnownNames.FindElectionAsync(call, now.Name, cancellationToken);
         }
 

@@ -10,7 +10,7 @@ internal sealed class RemoveElectionCommand : ClusterCommand
             "Removes an election or a partition set that no running member uses. The first removal begins data format 3, which " +
             "prevents a downgrade below 1.0.",
             ReasonRule.Required,
-            asks: true,
+            confirms: true,
             new Example("remove-election reports --reason 'renamed to billing'", "Shows what would happen, and asks for confirmation."))
     {
         Arguments.Add(_election);
@@ -20,7 +20,7 @@ internal sealed class RemoveElectionCommand : ClusterCommand
     {
         var name = await FindNameAsync(call, cancellationToken);
         var plan = Plan.ForElection(name, "remove", new PlainBody(), $"Remove {name}?");
-        await RehearseAsync(call, plan, cancellationToken);
+        await ShowDryRunAsync(call, plan, cancellationToken);
         return plan;
     }
 
@@ -36,7 +36,7 @@ internal sealed class RemoveElectionCommand : ClusterCommand
         {
             var status = await call.GetStatusAsync(cancellationToken);
             string[] names = [.. status.Elections.Select(election => election.Partition?.Set ?? election.Name).Distinct()];
-            return names.Contains(typed) ? typed : Closest.ButForCase(typed, names) ?? typed;
+            return names.Contains(typed) ? typed : Spelling.MatchIgnoringCase(typed, names) ?? typed;
         }
         catch (CliException error) when (error.ExitCode == ExitCode.Failed)
         {

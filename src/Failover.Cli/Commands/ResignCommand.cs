@@ -10,7 +10,7 @@ internal sealed class ResignCommand : ElectionCommand
             "resign",
             "Makes the leader resign. The election's policy chooses the successor, and may require approval.",
             ReasonRule.Required,
-            asks: true,
+            confirms: true,
             new Example("resign dispatcher --reason 'stop the work until the database is back'", "Asks for confirmation first."))
     {
         Options.Add(_term);

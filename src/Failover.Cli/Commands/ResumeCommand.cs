@@ -4,7 +4,7 @@ internal sealed class ResumeCommand() : ElectionCommand(
     "resume",
     "Resumes a paused election.",
     ReasonRule.Optional,
-    asks: false,
+    confirms: false,
     new Example("resume dispatcher", "Allows promotions again."))
 {
     protected override Plan MakePlan(Call call, ElectionStatus election) => MakePlan(call, election.Name);

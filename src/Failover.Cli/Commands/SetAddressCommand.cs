@@ -28,7 +28,7 @@ internal sealed class SetAddressCommand : CliCommand
         Options.Add(_dryRun);
     }
 
-    public override bool AsksCluster(ParseResult parse) => false;
+    public override bool NeedsCluster(ParseResult parse) => false;
 
     public override async Task RunAsync(Call call, CancellationToken cancellationToken)
     {
@@ -53,9 +53,9 @@ internal sealed class SetAddressCommand : CliCommand
 
         var (member, address) = addresses.First();
         call.Printer.Line(isDryRun ? Piece.Warning("Would be done: ") : Piece.Good("Done: "), $"{message}.");
-        call.Printer.Remark(
+        call.Printer.Note(
             "Repeat this on the other voters and start them. Then record the correction in the cluster and its audit trail:");
-        call.Printer.Remark("  ", Piece.Command($"failover members move {member} {ShellWords.Quote(address)} --reason TEXT"));
+        call.Printer.Note("  ", Piece.Command($"failover members move {member} {ShellWords.Quote(address)} --reason TEXT"));
     }
 
     private static string? Correct(DirectoryReport found, Dictionary<string, string> addresses, bool isDryRun)

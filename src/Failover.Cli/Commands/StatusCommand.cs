@@ -5,14 +5,15 @@ internal sealed class StatusCommand : CliCommand
     private readonly Option<bool> _check = new("--check")
     {
         Description =
-            $"For monitoring: exit with code {Words.Number(ExitCode.NotSo)} if an election has no leader, " +
+            $"For monitoring: exit with code {Words.Number(ExitCode.ConditionNotMet)} if an election has no leader, " +
             $"or {Words.Number(ExitCode.Unreachable)} if no queried member is connected to the cluster. " +
             "With --name, only those elections are checked.",
     };
 
     private readonly Option<bool> _checkVoters = new("--check-voters")
     {
-        Description = $"For monitoring: exit with code {Words.Number(ExitCode.NotSo)} if a voter is down. Can be combined with --check.",
+        Description =
+            $"For monitoring: exit with code {Words.Number(ExitCode.ConditionNotMet)} if a voter is down. Can be combined with --check.",
     };
 
     private readonly Option<bool> _all = new("--all") { Description = "List every election, partition and member." };
@@ -66,7 +67,7 @@ internal sealed class StatusCommand : CliCommand
             && _filter.SelectByName(call, status).Where(election => election.Leader is null).ToArray() is [var first, ..] vacant)
         {
             var others = vacant.Length == 1 ? "" : $"; also vacant: {CountText.Of(vacant.Length - 1, "other election")}";
-            throw new CliException(ExitCode.NotSo, $"{ElectionView.Vacancy(first, call.Clock)}{others}.")
+            throw new CliException(ExitCode.ConditionNotMet, $"{ElectionView.Vacancy(first, call.Clock)}{others}.")
             {
                 Election = first.Name,
                 Next = [$"See why: failover explain {ShellWords.Quote(first.Name)}"],
@@ -75,7 +76,7 @@ internal sealed class StatusCommand : CliCommand
 
         if (call.Get(_checkVoters) && VoterText.Warning(voters) is { } warning)
         {
-            throw new CliException(ExitCode.NotSo, warning)
+            throw new CliException(ExitCode.ConditionNotMet, warning)
             {
                 Next = ["Restart the voter or, if it is lost, replace it: failover members replace --help"],
             };

@@ -6,7 +6,7 @@ internal sealed class WaitCommand : CliCommand
     private const string ForRequest = "request";
     private const string ForVacancy = "vacancy";
 
-    private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(250);
+    private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(250);
 
     private readonly Argument<string> _election = Parsers.Election();
     private readonly Option<string?> _for = Parsers.Word(
@@ -21,7 +21,7 @@ internal sealed class WaitCommand : CliCommand
         : base(
             "wait",
             "Waits for an election to reach a state. If --timeout (default: 2m) elapses first, " +
-            $"exits with code {Words.Number(ExitCode.NotSo)}.",
+            $"exits with code {Words.Number(ExitCode.ConditionNotMet)}.",
             new Example("wait dispatcher --for leader --timeout 2m", "In a script, after a deployment."),
             new Example("wait dispatcher --member n2", "After a handover."),
             new Example("wait dispatcher --for request --timeout 1h", "Returns when a promotion needs approval."))
@@ -47,7 +47,7 @@ internal sealed class WaitCommand : CliCommand
         {
             var isLast = call.Clock.GetElapsedTime(started) >= call.Timeout;
             var election = await FindAsync(call, isLast, cancellationToken);
-            if (election is not null && IsSo(call, election) && await IsNowAsync(call, cancellationToken))
+            if (election is not null && IsMet(call, election) && await IsConnectedAsync(call, cancellationToken))
             {
                 Print(call, election);
                 return;
@@ -56,7 +56,7 @@ internal sealed class WaitCommand : CliCommand
             if (isLast && election is not null)
             {
                 throw new CliException(
-                    ExitCode.NotSo,
+                    ExitCode.ConditionNotMet,
                     $"Timed out after {DurationText.Format(call.Timeout)}. {election.Name} now: " +
                     $"{ElectionView.Headline(election).Text}.")
                 {
@@ -65,7 +65,7 @@ internal sealed class WaitCommand : CliCommand
                 };
             }
 
-            await Task.Delay(Pause, call.Clock, cancellationToken);
+            await Task.Delay(PollInterval, call.Clock, cancellationToken);
         }
     }
 
@@ -94,7 +94,7 @@ internal sealed class WaitCommand : CliCommand
         }
     }
 
-    private bool IsSo(Call call, ElectionStatus election) => (call.Get(_for) ?? ForLeader) switch
+    private bool IsMet(Call call, ElectionStatus election) => (call.Get(_for) ?? ForLeader) switch
     {
         ForRequest => election.Request is not null,
         ForVacancy => election.Leader is null,
@@ -103,12 +103,12 @@ internal sealed class WaitCommand : CliCommand
     };
 
     /// <summary>Whether the responding member is connected to the cluster. A partitioned member returns stale state.</summary>
-    private static async Task<bool> IsNowAsync(Call call, CancellationToken cancellationToken)
+    private static async Task<bool> IsConnectedAsync(Call call, CancellationToken cancellationToken)
     {
         var status = await call.Client.GetFromAsync<ClusterStatus>(call.Client.Current, "status", cancellationToken);
         if (!status.HasSession)
         {
-            call.Client.MoveOn();
+            call.Client.NextServer();
         }
 
         return status.HasSession;

@@ -21,28 +21,28 @@ internal sealed class WatchCommand : CliCommand
         var election = call.Get(_election) is { Length: > 0 } name ? name : null;
         var watcher = new StatusChanges(call, election);
         var stream = new EventStream(call.Client, call.Printer, call.Clock);
-        await foreach (var happened in stream.FollowAsync(status.AuditCount, cancellationToken))
+        await foreach (var streamEvent in stream.FollowAsync(status.AuditCount, cancellationToken))
         {
-            status = happened.Status ?? status;
-            if (happened.Audit is { } record && !AuditReader.Concerns(record, election, status))
+            status = streamEvent.Status ?? status;
+            if (streamEvent.Audit is { } record && !AuditReader.Concerns(record, election, status))
             {
                 continue;
             }
 
             if (call.IsJson)
             {
-                call.Printer.JsonLine(happened, CliJson.Default.WatchedEvent);
+                call.Printer.JsonLine(streamEvent, CliJson.Default.WatchedEvent);
             }
-            else if (happened.Audit is { } audit)
+            else if (streamEvent.Audit is { } audit)
             {
                 AuditView.Follow(call.Printer, audit);
             }
-            else if (happened.Status is { } next)
+            else if (streamEvent.Status is { } next)
             {
                 watcher.Show(next);
             }
 
-            if (!call.Printer.Deliver())
+            if (!call.Printer.TryFlush())
             {
                 return;
             }

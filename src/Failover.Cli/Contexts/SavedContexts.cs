@@ -11,8 +11,8 @@ internal sealed record SavedContexts
     /// <summary>Returns the saved spelling of a name, ignoring case.</summary>
     /// <exception cref="CliException">No such context exists.</exception>
     public string FindName(string typed) => Contexts.ContainsKey(typed) ? typed
-        : Closest.ButForCase(typed, Contexts.Keys)
-            ?? throw CliException.Usage($"There is no saved context {typed}.", Closest.Choice(typed, Contexts.Keys, "saved context"));
+        : Spelling.MatchIgnoringCase(typed, Contexts.Keys)
+            ?? throw CliException.Usage($"There is no saved context {typed}.", Spelling.Suggest(typed, Contexts.Keys, "saved context"));
 
     /// <summary>Returns the context with that name, ignoring case.</summary>
     /// <exception cref="CliException">No such context exists.</exception>

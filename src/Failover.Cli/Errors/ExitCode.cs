@@ -18,7 +18,7 @@ internal static class ExitCode
     public const int Conflict = 4;
 
     /// <summary>The cluster responded, but the condition of a <c>status</c> check or of <c>wait</c> is not met.</summary>
-    public const int NotSo = 5;
+    public const int ConditionNotMet = 5;
 
     /// <summary>Ended by Ctrl+C or SIGTERM.</summary>
     public const int Interrupted = 130;

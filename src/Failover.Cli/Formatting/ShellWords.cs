@@ -9,9 +9,9 @@ internal static class ShellWords
         ? word
         : $"'{word.Replace("'", "'\\''", StringComparison.Ordinal)}'";
 
-    private static bool IsPlain(char letter) =>
-        char.IsAsciiLetterOrDigit(letter) || "-_./:@%+=,".Contains(letter, StringComparison.Ordinal);
+    private static bool IsPlain(char c) =>
+        char.IsAsciiLetterOrDigit(c) || "-_./:@%+=,".Contains(c, StringComparison.Ordinal);
 
     private static bool IsOption(string word) =>
-        word.StartsWith("--", StringComparison.Ordinal) && word[2..].All(letter => char.IsAsciiLetterLower(letter) || letter == '-');
+        word.StartsWith("--", StringComparison.Ordinal) && word[2..].All(c => char.IsAsciiLetterLower(c) || c == '-');
 }

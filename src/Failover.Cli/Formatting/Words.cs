@@ -39,14 +39,14 @@ internal static class Words
         where T : struct, Enum
     {
         var words = new StringBuilder();
-        foreach (var letter in value.ToString())
+        foreach (var character in value.ToString())
         {
-            if (char.IsUpper(letter) && words.Length > 0)
+            if (char.IsUpper(character) && words.Length > 0)
             {
                 words.Append(' ');
             }
 
-            words.Append(char.ToLowerInvariant(letter));
+            words.Append(char.ToLowerInvariant(character));
         }
 
         return words.ToString();

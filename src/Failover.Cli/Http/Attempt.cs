@@ -10,10 +10,10 @@ internal sealed record Attempt(ServerAddress Server)
     public string Why { get; init; } = "";
 
     /// <summary>Whether the server was reached, so that a retry may succeed.</summary>
-    public bool WasHeard { get; init; }
+    public bool WasReached { get; init; }
 
     /// <summary>Whether the response came from something other than a member, such as a proxy.</summary>
-    public bool IsStranger { get; init; }
+    public bool IsForeign { get; init; }
 
     /// <summary>Whether a member responded that it cannot process the request now.</summary>
     public bool IsUnavailable { get; init; }
@@ -22,13 +22,13 @@ internal sealed record Attempt(ServerAddress Server)
     public bool IsWithoutHttp { get; init; }
 
     /// <summary>Whether the attempt was cancelled by the timeout.</summary>
-    public bool IsCutShort { get; init; }
+    public bool IsTimedOut { get; init; }
 
     /// <summary>Whether the member may have executed the request.</summary>
-    public bool MayHaveActed { get; init; }
+    public bool MayHaveExecuted { get; init; }
 
     public static Attempt NotReached(ServerAddress server, string why) => new(server) { Why = why };
 
     /// <summary>The request was sent, but no response arrived.</summary>
-    public static Attempt Lost(ServerAddress server, string why) => new(server) { Why = why, WasHeard = true, MayHaveActed = true };
+    public static Attempt Lost(ServerAddress server, string why) => new(server) { Why = why, WasReached = true, MayHaveExecuted = true };
 }

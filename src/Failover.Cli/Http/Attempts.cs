@@ -11,41 +11,41 @@ internal sealed class Attempts
     private readonly Dictionary<ServerAddress, int> _withoutHttp = [];
 
     /// <summary>Whether a member may have executed the request without confirming it.</summary>
-    public bool MayHaveActed => _uncertain.Count > 0;
+    public bool MayHaveExecuted => _uncertain.Count > 0;
 
     /// <summary>Whether a server was reached in this round, so that another round may succeed.</summary>
-    public bool Heard { get; private set; }
+    public bool WasReached { get; private set; }
 
     /// <summary>Whether a member responded that it cannot process the request now.</summary>
     public bool IsUnavailable => _failures.Values.Any(attempt => attempt.IsUnavailable);
 
     /// <summary>Whether all responses came from something other than a member, such as a proxy.</summary>
-    public bool HeardOnlyStrangers =>
-        _failures.Values.Any(attempt => attempt.IsStranger) && _failures.Values.All(attempt => attempt.IsStranger || !attempt.WasHeard);
+    public bool HasOnlyForeignResponses =>
+        _failures.Values.Any(attempt => attempt.IsForeign) && _failures.Values.All(attempt => attempt.IsForeign || !attempt.WasReached);
 
     /// <summary>The servers whose attempts failed.</summary>
     public IReadOnlyCollection<ServerAddress> Servers => _failures.Keys;
 
-    public void BeginRound() => Heard = false;
+    public void BeginRound() => WasReached = false;
 
     public void Failed(Attempt attempt)
     {
         var withoutHttp = _withoutHttp[attempt.Server] = attempt.IsWithoutHttp ? _withoutHttp.GetValueOrDefault(attempt.Server) + 1 : 0;
-        Heard |= attempt.WasHeard && withoutHttp < MaxAttemptsWithoutHttp;
-        if (attempt.MayHaveActed)
+        WasReached |= attempt.WasReached && withoutHttp < MaxAttemptsWithoutHttp;
+        if (attempt.MayHaveExecuted)
         {
             _uncertain.TryAdd(attempt.Server, attempt);
         }
 
         // An attempt that the timeout cancelled is less informative than the one before it.
-        if (!attempt.IsCutShort || !_failures.ContainsKey(attempt.Server))
+        if (!attempt.IsTimedOut || !_failures.ContainsKey(attempt.Server))
         {
             _failures[attempt.Server] = attempt;
         }
     }
 
     /// <summary>Returns why the attempt at that server failed, or null if there was none.</summary>
-    public string? WhyNot(ServerAddress server) => _failures.GetValueOrDefault(server)?.Why;
+    public string? FindReason(ServerAddress server) => _failures.GetValueOrDefault(server)?.Why;
 
     /// <summary>Returns the last failure at each server.</summary>
     public IReadOnlyList<string> Describe() => Describe(_failures);

@@ -16,14 +16,14 @@ internal sealed class ClusterClient : IDisposable
     private const string NoResponse = "no response in time";
     private const string NoResponseYet = "no response yet";
 
-    private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(250);
+    private static readonly TimeSpan RetryDelay = TimeSpan.FromMilliseconds(250);
 
     private readonly HttpClient _http;
     private readonly IReadOnlyList<ServerAddress> _servers;
     private readonly string? _token;
     private readonly TimeSpan _timeout;
     private readonly TimeProvider _clock;
-    private readonly HashSet<ServerAddress> _passedOver = [];
+    private readonly HashSet<ServerAddress> _reported = [];
     private int _current;
 
     public ClusterClient(
@@ -41,7 +41,7 @@ internal sealed class ClusterClient : IDisposable
     }
 
     /// <summary>Called once for each member that was skipped in favor of another.</summary>
-    public Action<ServerAddress, string> OnPassedOver { get; init; } = (_, _) => { };
+    public Action<ServerAddress, string> OnSkipped { get; init; } = (_, _) => { };
 
     /// <summary>The member that responded last, or will be tried next.</summary>
     public ServerAddress Current => _servers[_current];
@@ -54,40 +54,40 @@ internal sealed class ClusterClient : IDisposable
     public void Dispose() => _http.Dispose();
 
     /// <summary>Switches to the next member.</summary>
-    public void MoveOn() => _current = (_current + 1) % _servers.Count;
+    public void NextServer() => _current = (_current + 1) % _servers.Count;
 
     public async Task<T> GetAsync<T>(string route, CancellationToken cancellationToken)
         where T : class
     {
         var attempts = new Attempts();
-        using var patience = new CancellationTokenSource(_timeout, _clock);
-        using var ending = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, patience.Token);
+        using var deadline = new CancellationTokenSource(_timeout, _clock);
+        using var linked = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, deadline.Token);
         while (true)
         {
             attempts.BeginRound();
-            var race = new ReadRace(
+            var race = new HedgedRead(
                 [.. _servers.Skip(_current), .. _servers.Take(_current)],
-                (server, token) => TryAsync(Request(HttpMethod.Get, server, route), server, patience.Token, token, cancellationToken),
+                (server, token) => TryAsync(Request(HttpMethod.Get, server, route), server, deadline.Token, token, cancellationToken),
                 _clock);
-            if (await race.RunAsync(attempts, ending.Token) is { } attempt)
+            if (await race.RunAsync(attempts, linked.Token) is { } attempt)
             {
-                Take(attempts, attempt.Server);
+                SwitchTo(attempts, attempt.Server);
                 return ResponseReader.Read<T>(attempt.Response!);
             }
 
-            if (!attempts.Heard || patience.IsCancellationRequested)
+            if (!attempts.WasReached || deadline.IsCancellationRequested)
             {
                 throw ResponseReader.Unreachable(attempts, key: null);
             }
 
-            await Task.Delay(Pause, _clock, ending.Token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            await Task.Delay(RetryDelay, _clock, linked.Token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
             cancellationToken.ThrowIfCancellationRequested();
         }
     }
 
     /// <summary>Sends a GET to one member, without fallback. Throws <see cref="CliException"/> on failure.</summary>
     public Task<T> GetFromAsync<T>(ServerAddress server, string route, CancellationToken cancellationToken)
-        where T : class => AskAsync<T>(server, Request(HttpMethod.Get, server, route), cancellationToken);
+        where T : class => SendOnceAsync<T>(server, Request(HttpMethod.Get, server, route), cancellationToken);
 
     /// <summary>Sends a POST to one member, without fallback. Throws <see cref="CliException"/> on failure.</summary>
     public Task<T> PostToAsync<T>(ServerAddress server, string route, CancellationToken cancellationToken)
@@ -95,30 +95,32 @@ internal sealed class ClusterClient : IDisposable
     {
         var request = Request(HttpMethod.Post, server, route);
         request.Content = new CommandContent("{}");
-        return AskAsync<T>(server, request, cancellationToken);
+        return SendOnceAsync<T>(server, request, cancellationToken);
     }
 
-    private async Task<T> AskAsync<T>(ServerAddress server, HttpRequestMessage request, CancellationToken cancellationToken)
+    private async Task<T> SendOnceAsync<T>(ServerAddress server, HttpRequestMessage request, CancellationToken cancellationToken)
         where T : class
     {
-        using var patience = new CancellationTokenSource(_timeout, _clock);
-        using var ending = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, patience.Token);
-        var attempt = await TryAsync(request, server, patience.Token, ending.Token, cancellationToken);
-        return attempt.Response is { } answer ? ResponseReader.Read<T>(answer) : throw new CliException(ExitCode.Unreachable, attempt.Why);
+        using var deadline = new CancellationTokenSource(_timeout, _clock);
+        using var linked = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, deadline.Token);
+        var attempt = await TryAsync(request, server, deadline.Token, linked.Token, cancellationToken);
+        return attempt.Response is { } response
+            ? ResponseReader.Read<T>(response)
+            : throw new CliException(ExitCode.Unreachable, attempt.Why);
     }
 
-    public async Task<OperatorResult> ActAsync(string route, CommandBody body, string key, CancellationToken cancellationToken)
+    public async Task<OperatorResult> ExecuteAsync(string route, CommandBody body, string key, CancellationToken cancellationToken)
     {
-        var result = await ActAsync<OperatorResult>(route, body, key, cancellationToken);
-        return result.Done ? result : throw ResponseReader.Refusal(result);
+        var result = await ExecuteAsync<OperatorResult>(route, body, key, cancellationToken);
+        return result.Done ? result : throw ResponseReader.ToError(result);
     }
 
     /// <summary>Sends a command and returns the body of the 200 response.</summary>
-    public async Task<T> ActAsync<T>(string route, CommandBody body, string key, CancellationToken cancellationToken)
+    public async Task<T> ExecuteAsync<T>(string route, CommandBody body, string key, CancellationToken cancellationToken)
         where T : class
     {
         var json = JsonSerializer.Serialize(body, body.GetType(), ContractJson.Default);
-        var answer = await AskInTurnAsync(
+        var response = await SendRoundRobinAsync(
             server =>
             {
                 var request = Request(HttpMethod.Post, server, route);
@@ -128,7 +130,7 @@ internal sealed class ClusterClient : IDisposable
             },
             key,
             cancellationToken);
-        return ResponseReader.Read<T>(answer, key);
+        return ResponseReader.Read<T>(response, key);
     }
 
     /// <summary>Opens the event stream at the current member. The caller disposes the response and handles HTTP errors.</summary>
@@ -141,12 +143,12 @@ internal sealed class ClusterClient : IDisposable
 
         // A long timeout must not keep the stream waiting for one unresponsive member.
         var share = _timeout / _servers.Count;
-        using var patience = new CancellationTokenSource(
+        using var deadline = new CancellationTokenSource(
             _servers.Count > 1 && share > StreamIdleTimeout ? StreamIdleTimeout : share, _clock);
-        using var either = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, patience.Token);
+        using var linked = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, deadline.Token);
         try
         {
-            return await _http.SendAsync(request, HttpCompletionOption.ResponseHeadersRead, either.Token);
+            return await _http.SendAsync(request, HttpCompletionOption.ResponseHeadersRead, linked.Token);
         }
         catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
         {
@@ -154,7 +156,7 @@ internal sealed class ClusterClient : IDisposable
         }
     }
 
-    private async Task<ServerResponse> AskInTurnAsync(
+    private async Task<ServerResponse> SendRoundRobinAsync(
         Func<ServerAddress, HttpRequestMessage> create,
         string key,
         CancellationToken cancellationToken)
@@ -175,69 +177,69 @@ internal sealed class ClusterClient : IDisposable
                 }
 
                 // A member that hangs must not use up the time of the others.
-                using var patience = new CancellationTokenSource(left / (_servers.Count - i), _clock);
-                using var ending = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, patience.Token);
-                var attempt = await TryAsync(create(Current), Current, patience.Token, ending.Token, cancellationToken);
-                if (attempt.Response is { } answer)
+                using var deadline = new CancellationTokenSource(left / (_servers.Count - i), _clock);
+                using var linked = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, deadline.Token);
+                var attempt = await TryAsync(create(Current), Current, deadline.Token, linked.Token, cancellationToken);
+                if (attempt.Response is { } response)
                 {
-                    Take(attempts, attempt.Server);
-                    return answer;
+                    SwitchTo(attempts, attempt.Server);
+                    return response;
                 }
 
                 attempts.Failed(attempt);
-                MoveOn();
+                NextServer();
             }
 
             // A round that the timeout would cancel turns a certain rejection into an unknown outcome.
             var leftAfter = _timeout - _clock.GetElapsedTime(started);
-            var needed = attempts.MayHaveActed ? Pause : (leftBefore - leftAfter) + (2 * Pause);
-            if (!attempts.Heard || leftAfter <= needed)
+            var needed = attempts.MayHaveExecuted ? RetryDelay : (leftBefore - leftAfter) + (2 * RetryDelay);
+            if (!attempts.WasReached || leftAfter <= needed)
             {
                 throw ResponseReader.Unreachable(attempts, key);
             }
 
             // A member is reachable but unavailable. A coordinator election usually completes within a second.
-            await Task.Delay(Pause, _clock, cancellationToken);
+            await Task.Delay(RetryDelay, _clock, cancellationToken);
         }
     }
 
     /// <summary>Sends one request to one member.</summary>
     /// <param name="request">The request, which this method disposes.</param>
     /// <param name="server">The member.</param>
-    /// <param name="patience">Cancelled at the timeout.</param>
-    /// <param name="ending">Cancelled at the timeout, or when the response is no longer needed.</param>
+    /// <param name="deadline">Cancelled at the timeout.</param>
+    /// <param name="linked">Cancelled at the timeout, or when the response is no longer needed.</param>
     /// <param name="cancellationToken">Cancelled by the user, in which case this method throws.</param>
     private async Task<Attempt> TryAsync(
         HttpRequestMessage request,
         ServerAddress server,
-        CancellationToken patience,
-        CancellationToken ending,
+        CancellationToken deadline,
+        CancellationToken linked,
         CancellationToken cancellationToken)
     {
         using var sent = request;
         try
         {
-            using var response = await _http.SendAsync(request, HttpCompletionOption.ResponseContentRead, ending);
-            var answer = ServerResponse.Of(server, response, await response.Content.ReadAsByteArrayAsync(ending));
+            using var message = await _http.SendAsync(request, HttpCompletionOption.ResponseContentRead, linked);
+            var response = ServerResponse.Of(server, message, await message.Content.ReadAsByteArrayAsync(linked));
 
             // Only 503 and 429 guarantee that the request had no effect.
-            return answer.IsUndecided
+            return response.IsRetryable
                 ? new Attempt(server)
                 {
-                    Why = ResponseReader.Describe(answer),
-                    WasHeard = true,
-                    IsStranger = ResponseReader.IsStrangers(answer),
-                    IsUnavailable = !ResponseReader.IsStrangers(answer),
-                    MayHaveActed = !answer.IsWithoutEffect,
+                    Why = ResponseReader.Describe(response),
+                    WasReached = true,
+                    IsForeign = ResponseReader.IsForeign(response),
+                    IsUnavailable = !ResponseReader.IsForeign(response),
+                    MayHaveExecuted = !response.HadNoEffect,
                 }
-                : new Attempt(server) { Response = answer };
+                : new Attempt(server) { Response = response };
         }
-        catch (OperationCanceledException) when (ending.IsCancellationRequested && !cancellationToken.IsCancellationRequested)
+        catch (OperationCanceledException) when (linked.IsCancellationRequested && !cancellationToken.IsCancellationRequested)
         {
             var attempt = request.Content is CommandContent { WasSent: false }
                 ? Attempt.NotReached(server, NoConnection)
-                : Attempt.Lost(server, patience.IsCancellationRequested ? NoResponse : NoResponseYet);
-            return attempt with { IsCutShort = true };
+                : Attempt.Lost(server, deadline.IsCancellationRequested ? NoResponse : NoResponseYet);
+            return attempt with { IsTimedOut = true };
         }
         catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
         {
@@ -250,17 +252,17 @@ internal sealed class ClusterClient : IDisposable
     }
 
     /// <summary>Makes the responding member the current one, and reports those that were skipped.</summary>
-    private void Take(Attempts attempts, ServerAddress answered)
+    private void SwitchTo(Attempts attempts, ServerAddress responder)
     {
-        var silent = new List<ServerAddress>();
-        for (; Current != answered; MoveOn())
+        var skipped = new List<ServerAddress>();
+        for (; Current != responder; NextServer())
         {
-            silent.Add(Current);
+            skipped.Add(Current);
         }
 
-        foreach (var server in attempts.Servers.Union(silent).Where(server => server != answered && _passedOver.Add(server)))
+        foreach (var server in attempts.Servers.Union(skipped).Where(server => server != responder && _reported.Add(server)))
         {
-            OnPassedOver(server, attempts.WhyNot(server) ?? NoResponseYet);
+            OnSkipped(server, attempts.FindReason(server) ?? NoResponseYet);
         }
     }
 

@@ -11,7 +11,7 @@ internal static class HandlerFactory
 {
     private static readonly TimeSpan DefaultConnectTimeout = TimeSpan.FromSeconds(3);
 
-    private static readonly Oid ServerUse = new("1.3.6.1.5.5.7.3.1");
+    private static readonly Oid ServerAuthentication = new("1.3.6.1.5.5.7.3.1");
 
     public static HttpMessageHandler Create(HandlerSettings settings)
     {
@@ -20,7 +20,7 @@ internal static class HandlerFactory
             // A redirect could send the token to an arbitrary host.
             AllowAutoRedirect = false,
             UseCookies = false,
-            Proxy = OutsideProxy.OfSystem,
+            Proxy = SystemProxy.Instance,
             ConnectTimeout = settings.ConnectTimeout ?? DefaultConnectTimeout,
             ConnectCallback = ConnectAsync,
             SslOptions = { CertificateChainPolicy = SystemAuthorities.WithoutDownloads, RemoteCertificateValidationCallback = TrustSystem },
@@ -117,7 +117,7 @@ internal static class HandlerFactory
 
             var problem = errors.HasFlag(SslPolicyErrors.RemoteCertificateNameMismatch)
                 ? "the certificate is for another host"
-                : authorities.FindProblem(server, chain?.ChainPolicy.ExtraStore ?? [], ServerUse);
+                : authorities.FindProblem(server, chain?.ChainPolicy.ExtraStore ?? [], ServerAuthentication);
             return problem is null ? true : throw new AuthenticationException(problem);
         };
     }

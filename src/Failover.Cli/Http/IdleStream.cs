@@ -1,7 +1,7 @@
 namespace Failover.Cli.Http;
 
 /// <summary>A read-only stream with an idle timeout.</summary>
-internal sealed class IdleStream(Stream inner, TimeSpan patience, TimeProvider clock) : Stream
+internal sealed class IdleStream(Stream inner, TimeSpan timeout, TimeProvider clock) : Stream
 {
     public override bool CanRead => true;
 
@@ -19,15 +19,15 @@ internal sealed class IdleStream(Stream inner, TimeSpan patience, TimeProvider c
 
     public override async ValueTask<int> ReadAsync(Memory<byte> buffer, CancellationToken cancellationToken = default)
     {
-        using var timer = new CancellationTokenSource(patience, clock);
-        using var either = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, timer.Token);
+        using var timer = new CancellationTokenSource(timeout, clock);
+        using var linked = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, timer.Token);
         try
         {
-            return await inner.ReadAsync(buffer, either.Token);
+            return await inner.ReadAsync(buffer, linked.Token);
         }
         catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)
         {
-            throw new TimeoutException($"no data received for {patience.TotalSeconds:0} s");
+            throw new TimeoutException($"no data received for {timeout.TotalSeconds:0} s");
         }
     }
 

@@ -6,18 +6,18 @@ namespace Failover.Cli.Http;
 /// <summary>Converts responses into values, or into errors with next steps.</summary>
 internal static class ResponseReader
 {
-    public static T Read<T>(ServerResponse answer, string? key = null)
+    public static T Read<T>(ServerResponse response, string? key = null)
         where T : class
     {
-        if (!answer.IsDone)
+        if (!response.IsDone)
         {
-            throw Refusal(answer, key);
+            throw ToError(response, key);
         }
 
-        return TryRead<T>(answer.Body) ?? throw NotUnderstood(answer.Server, "in a format that this version supports", key);
+        return TryRead<T>(response.Body) ?? throw UnexpectedResponse(response.Server, "in a format that this version supports", key);
     }
 
-    public static CliException NotUnderstood(ServerAddress server, string expected, string? key = null) =>
+    public static CliException UnexpectedResponse(ServerAddress server, string expected, string? key = null) =>
         new(ExitCode.Failed, $"Unexpected response from {server}: it is not {expected}.")
         {
             Key = key,
@@ -29,7 +29,7 @@ internal static class ResponseReader
         };
 
     /// <summary>Converts a failed result that arrived with status 200, which violates the API contract.</summary>
-    public static CliException Refusal(OperatorResult result) => new(ExitCode.Of(result.Outcome), Sentence(result.Message))
+    public static CliException ToError(OperatorResult result) => new(ExitCode.Of(result.Outcome), Sentence(result.Message))
     {
         Outcome = result.Outcome,
         Field = result.Field,
@@ -39,14 +39,14 @@ internal static class ResponseReader
         Request = result.Request,
     };
 
-    public static CliException Refusal(ServerResponse answer, string? key)
+    public static CliException ToError(ServerResponse response, string? key)
     {
-        var problem = TryRead<Problem>(answer.Body) ?? new Problem();
+        var problem = TryRead<Problem>(response.Body) ?? new Problem();
         var outcome =
-            Enum.TryParse<OperatorOutcome>(problem.Outcome, out var parsed) && Enum.IsDefined(parsed) ? parsed : OutcomeOf(answer.Status);
+            Enum.TryParse<OperatorOutcome>(problem.Outcome, out var parsed) && Enum.IsDefined(parsed) ? parsed : OutcomeOf(response.Status);
         var message = problem.Detail ?? problem.Title
-            ?? (IsStrangers(answer) ? $"No member responded: {answer.Server} returned {Describe(answer)}"
-                : $"{answer.Server} returned {(int)answer.Status} {answer.Status}");
+            ?? (IsForeign(response) ? $"No member responded: {response.Server} returned {Describe(response)}"
+                : $"{response.Server} returned {(int)response.Status} {response.Status}");
         return new CliException(outcome is { } known ? ExitCode.Of(known) : ExitCode.Failed, Sentence(message))
         {
             Outcome = outcome,
@@ -55,14 +55,14 @@ internal static class ResponseReader
             Election = problem.Election,
             Term = problem.Term ?? 0,
             Request = problem.Request ?? 0,
-            Next = NextOf(answer, isOurs: problem.Outcome is not null || problem.Detail is not null),
+            Next = NextOf(response, isFromMember: problem.Outcome is not null || problem.Detail is not null),
         };
     }
 
     public static CliException Unreachable(Attempts attempts, string? key)
     {
         const string ShowMembers = "To see which members are connected, run: failover status";
-        if (key is not null && attempts.MayHaveActed)
+        if (key is not null && attempts.MayHaveExecuted)
         {
             return new CliException(ExitCode.Unreachable, "The command was sent but not confirmed. It may have been done, or may still be.")
             {
@@ -74,7 +74,7 @@ internal static class ResponseReader
 
         (string Message, IEnumerable<string> Advice) failure = attempts switch
         {
-            { Heard: true, HeardOnlyStrangers: true } =>
+            { WasReached: true, HasOnlyForeignResponses: true } =>
                 ("The response came from something other than a member.", AdviceOnProxies(attempts.Servers)),
             { IsUnavailable: true } => ("No member could process the request.", [ShowMembers]),
             _ => ("No member could be reached.", [AdviceOnServers(attempts.Servers)]),
@@ -87,21 +87,21 @@ internal static class ResponseReader
         };
     }
 
-    public static string Describe(ServerResponse answer) =>
-        TryRead<Problem>(answer.Body) is { } problem && (problem.Detail ?? problem.Title) is { } text
-            ? $"{(int)answer.Status}, {text}"
-            : $"{(int)answer.Status} {answer.Status}{(!IsStrangers(answer) ? ""
-                : answer.Proxy is { } proxy ? $", probably from the proxy {proxy.GetLeftPart(UriPartial.Authority)}"
+    public static string Describe(ServerResponse response) =>
+        TryRead<Problem>(response.Body) is { } problem && (problem.Detail ?? problem.Title) is { } text
+            ? $"{(int)response.Status}, {text}"
+            : $"{(int)response.Status} {response.Status}{(!IsForeign(response) ? ""
+                : response.Proxy is { } proxy ? $", probably from the proxy {proxy.GetLeftPart(UriPartial.Authority)}"
                 : ", probably not from a member")}";
 
     /// <summary>
     /// Whether the response probably came from something other than a member, such as a proxy. Members return problem details, although an
     /// application's authentication may return an empty body.
     /// </summary>
-    public static bool IsStrangers(ServerResponse answer) =>
-        TryRead<Problem>(answer.Body) is not { } problem
-            ? answer.Body.Length > 0 || answer.Proxy is not null
-            : problem is { Detail: null, Title: null, Outcome: null } && answer.Proxy is not null;
+    public static bool IsForeign(ServerResponse response) =>
+        TryRead<Problem>(response.Body) is not { } problem
+            ? response.Body.Length > 0 || response.Proxy is not null
+            : problem is { Detail: null, Title: null, Outcome: null } && response.Proxy is not null;
 
     public static string Describe(Exception error)
     {
@@ -131,21 +131,21 @@ internal static class ResponseReader
         : "Check the addresses, add members with --server or FAILOVER_SERVERS, or allow more time with --timeout.";
 
     private static IEnumerable<string> AdviceOnProxies(IEnumerable<ServerAddress> servers) =>
-        servers.FirstOrDefault(server => OutsideProxy.OfSystem.GetProxy(server.Root) is not null) is { } behind
+        servers.FirstOrDefault(server => SystemProxy.Instance.GetProxy(server.Root) is not null) is { } behind
             ? [$"To bypass the proxy for members in your network, add {behind.Root.Host} to the variable NO_PROXY."]
             : [];
 
-    private static string[] NextOf(ServerResponse answer, bool isOurs) => answer.Status switch
+    private static string[] NextOf(ServerResponse response, bool isFromMember) => response.Status switch
     {
-        _ when !isOurs && answer.Proxy is not null => [.. AdviceOnProxies([answer.Server])],
-        HttpStatusCode.NotFound when !isOurs && answer.Server.IsDefault => [AdviceOnServers([answer.Server])],
-        HttpStatusCode.Unauthorized when answer.HadToken => ["Check the token in --token, FAILOVER_TOKEN or the saved context."],
+        _ when !isFromMember && response.Proxy is not null => [.. AdviceOnProxies([response.Server])],
+        HttpStatusCode.NotFound when !isFromMember && response.Server.IsDefault => [AdviceOnServers([response.Server])],
+        HttpStatusCode.Unauthorized when response.HadToken => ["Check the token in --token, FAILOVER_TOKEN or the saved context."],
         HttpStatusCode.Unauthorized => ["Authenticate with --token or FAILOVER_TOKEN, or with --cert and --key."],
-        HttpStatusCode.Forbidden when !isOurs =>
+        HttpStatusCode.Forbidden when !isFromMember =>
         ["You may lack the required role. If the application has no authentication configured, it rejects all commands."],
-        HttpStatusCode.NotFound when !isOurs =>
-        [$"{answer.Server} has no such endpoint. Check the path; the default is /failover."],
-        _ when answer.Location is { } location =>
+        HttpStatusCode.NotFound when !isFromMember =>
+        [$"{response.Server} has no such endpoint. Check the path; the default is /failover."],
+        _ when response.Location is { } location =>
         [$"The server redirects to {location}. Redirects are not followed, to protect your token; use that URL if you trust it."],
         _ => [],
     };

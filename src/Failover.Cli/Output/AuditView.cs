@@ -13,7 +13,7 @@ internal static class AuditView
             return;
         }
 
-        if (printer.IsForScreen)
+        if (printer.IsTerminal)
         {
             foreach (var record in records)
             {
@@ -43,7 +43,7 @@ internal static class AuditView
     /// <summary>Prints one streamed record on a single line or, on a terminal, with its details on a second line.</summary>
     public static void Follow(Printer printer, AuditRecord record)
     {
-        if (printer.IsForScreen)
+        if (printer.IsTerminal)
         {
             Entry(printer, record);
             return;

@@ -6,13 +6,13 @@ namespace Failover.Cli.Output;
 internal sealed record CliHost
 {
     private const int StandardOutput = 1;
-    private const int UsualWidth = 120;
-    private const int LeastWidth = 40;
+    private const int DefaultWidth = 120;
+    private const int MinWidth = 40;
 
     public required TextWriter Out { get; init; }
 
     /// <summary>Flushes buffered output. Returns false if the reader has closed the pipe.</summary>
-    public Func<bool> DeliverOut { get; init; } = () => true;
+    public Func<bool> FlushOut { get; init; } = () => true;
 
     public required TextWriter Error { get; init; }
 
@@ -26,13 +26,13 @@ internal sealed record CliHost
     public required bool IsInTerminal { get; init; }
 
     /// <summary>Whether a user can see both the details and the prompt, and can respond.</summary>
-    public bool CanAsk => IsInTerminal && IsOutTerminal && IsErrorTerminal;
+    public bool CanPrompt => IsInTerminal && IsOutTerminal && IsErrorTerminal;
 
     /// <summary>Measures the terminal width, which can change during a long-running command.</summary>
-    public Func<int> MeasureWidth { get; init; } = () => UsualWidth;
+    public Func<int> MeasureWidth { get; init; } = () => DefaultWidth;
 
     /// <summary>The width of the terminal, in characters.</summary>
-    public int Width => Math.Max(MeasureWidth(), LeastWidth);
+    public int Width => Math.Max(MeasureWidth(), MinWidth);
 
     /// <summary>Reads an environment variable.</summary>
     public required Func<string, string?> Variable { get; init; }
@@ -52,13 +52,13 @@ internal sealed record CliHost
         return new()
         {
             Out = pipe ?? Console.Out,
-            DeliverOut = pipe is null ? () => true : pipe.Deliver,
+            FlushOut = pipe is null ? () => true : pipe.TryFlush,
             Error = Console.Error,
             In = Console.In,
             IsOutTerminal = !Console.IsOutputRedirected,
             IsErrorTerminal = !Console.IsErrorRedirected,
             IsInTerminal = !Console.IsInputRedirected,
-            MeasureWidth = () => Console.IsOutputRedirected && Console.IsErrorRedirected ? UsualWidth : Console.WindowWidth,
+            MeasureWidth = () => Console.IsOutputRedirected && Console.IsErrorRedirected ? DefaultWidth : Console.WindowWidth,
             Variable = Environment.GetEnvironmentVariable,
             Clock = TimeProvider.System,
         };

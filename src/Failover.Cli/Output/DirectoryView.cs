@@ -11,9 +11,9 @@ internal static class DirectoryView
     /// <summary>Prints the reports and the suggested next steps.</summary>
     public static void Print(Printer printer, IReadOnlyList<DirectoryReport> found, TimeProvider clock)
     {
-        foreach (var one in found)
+        foreach (var report in found)
         {
-            Print(printer, one, clock);
+            Print(printer, report, clock);
             printer.Line();
         }
 
@@ -22,7 +22,7 @@ internal static class DirectoryView
 
     private static void Print(Printer printer, DirectoryReport found, TimeProvider clock)
     {
-        printer.Line(Piece.Strong(found.Directory), ": ", Verdict(found));
+        printer.Line(Piece.Strong(found.Directory), ": ", DescribeCondition(found));
         if (found.Condition is DirectoryCondition.Unfit or DirectoryCondition.TooNew)
         {
             printer.Line("  ", found.Problem);
@@ -33,7 +33,7 @@ internal static class DirectoryView
             PrintFacts(printer, found);
         }
 
-        PrintMarks(printer, found);
+        PrintNotices(printer, found);
         if (found.Elections is { Count: > 0 } elections)
         {
             printer.Line();
@@ -41,7 +41,7 @@ internal static class DirectoryView
         }
     }
 
-    private static Piece Verdict(DirectoryReport found) => found.Condition switch
+    private static Piece DescribeCondition(DirectoryReport found) => found.Condition switch
     {
         DirectoryCondition.Usable when found.IsAbandoned => Piece.Warning("intact, but its member is no longer in service."),
         DirectoryCondition.Usable => Piece.Good("usable; its member can start."),
@@ -77,7 +77,7 @@ internal static class DirectoryView
         printer.Line("  size       ", $"{(found.Bytes / Mebibyte).ToString("0.0", System.Globalization.CultureInfo.InvariantCulture)} MiB");
     }
 
-    private static void PrintMarks(Printer printer, DirectoryReport found)
+    private static void PrintNotices(Printer printer, DirectoryReport found)
     {
         if (found.Recover is { } reason)
         {
@@ -111,7 +111,7 @@ internal static class DirectoryView
 
     private static void PrintElections(Printer printer, IReadOnlyList<ElectionStatus> elections, TimeProvider clock)
     {
-        var grid = new Grid("ELECTION", "LAST LEADER", "TERM", "SINCE", "NOTE") { Spare = ["SINCE"] };
+        var grid = new Grid("ELECTION", "LAST LEADER", "TERM", "SINCE", "NOTE") { Optional = ["SINCE"] };
         foreach (var election in elections)
         {
             grid.Add(
@@ -127,39 +127,42 @@ internal static class DirectoryView
 
     private static void Advise(Printer printer, IReadOnlyList<DirectoryReport> found)
     {
-        foreach (var member in found.Where(one => one is { Condition: DirectoryCondition.Unfit, Voters.Count: > 1 }).Select(one => one.Member!))
+        var unusable = found.Where(report => report is { Condition: DirectoryCondition.Unfit, Voters.Count: > 1 });
+        foreach (var member in unusable.Select(report => report.Member!))
         {
             printer.Line($"While a majority of the voters is running, this command lets {member} rejoin with an empty directory:");
             printer.Line("  ", Piece.Command($"failover members replace {member} {member} --reason TEXT"));
         }
 
-        if (found.Any(one => one.Condition == DirectoryCondition.InUse))
+        if (found.Any(report => report.Condition == DirectoryCondition.InUse))
         {
             printer.Line("To see the state of a running member: ", Piece.Command("failover status"));
             return;
         }
 
-        var stopped = found.Where(one => one is { Condition: DirectoryCondition.Usable, Recover: null, IsOnlyVoter: false, IsAbandoned: false }).ToArray();
+        var stopped = found
+            .Where(report => report is { Condition: DirectoryCondition.Usable, Recover: null, IsOnlyVoter: false, IsAbandoned: false })
+            .ToArray();
         if (stopped.Length == 0)
         {
             return;
         }
 
-        if (stopped.Select(one => one.Cluster).Distinct().Count() > 1
-            || stopped.Select(one => ClusterHistory.Of(one.Origin)?.Root).OfType<long>().Distinct().Count() > 1)
+        if (stopped.Select(report => report.Cluster).Distinct().Count() > 1
+            || stopped.Select(report => ClusterHistory.Of(report.Origin)?.Root).OfType<long>().Distinct().Count() > 1)
         {
             printer.Line("These directories cannot be compared, because they belong to different clusters or a reinitialized one.");
             return;
         }
 
         // Compare logs as Raft does: the one with the later term contains all earlier committed entries.
-        var furthest = stopped.MaxBy(one => (one.TermFloor, one.List, one.LastRaftTerm, one.LastIndex))!;
+        var newest = stopped.MaxBy(report => (report.TermFloor, report.List, report.LastRaftTerm, report.LastIndex))!;
         if (stopped.Length > 1)
         {
-            printer.Line($"{furthest.Member} has the most up-to-date log: {furthest.Directory}");
+            printer.Line($"{newest.Member} has the most up-to-date log: {newest.Directory}");
         }
 
         printer.Line("Start the members. Only if a majority is permanently lost, make this member the only voter:");
-        printer.Line("  ", Piece.Command($"failover recover {ShellWords.Quote(furthest.Directory)} --reason TEXT"));
+        printer.Line("  ", Piece.Command($"failover recover {ShellWords.Quote(newest.Directory)} --reason TEXT"));
     }
 }

@@ -3,17 +3,13 @@ namespace Failover.Cli.Output;
 /// <summary>Prints a table of elections.</summary>
 internal static class ElectionGrid
 {
-    /// <summary>Prints every election, in the given order.</summary>
-    /// <param name="printer">The output.</param>
-    /// <param name="elections">The elections.</param>
-    /// <param name="clock">The time from which ages are computed.</param>
-    /// <param name="isOld">Whether there is no majority, so that the recorded leaders no longer lead.</param>
-    public static void Print(Printer printer, IEnumerable<ElectionStatus> elections, TimeProvider clock, bool isOld) =>
-        Print(printer, elections.Select(election => RowOf(election, clock, isOld)));
+    /// <summary>Prints every election, in the given order. During an outage, the recorded leaders are shown as former leaders.</summary>
+    public static void Print(Printer printer, IEnumerable<ElectionStatus> elections, TimeProvider clock, bool isOutage) =>
+        Print(printer, elections.Select(election => RowOf(election, clock, isOutage)));
 
     /// <summary>Prints up to <c>maxRows</c> rows, the worst first, and returns the number of elections that they do not cover.</summary>
     public static int PrintWorstFirst(
-        Printer printer, IEnumerable<ElectionStatus> elections, TimeProvider clock, bool isOld, bool groupsSets, int maxRows)
+        Printer printer, IEnumerable<ElectionStatus> elections, TimeProvider clock, bool isOutage, bool groupsSets, int maxRows)
     {
         var rows = elections.GroupBy(election => groupsSets ? election.Partition?.Set ?? election.Name : election.Name)
             .Select(group => (Name: group.Key, Elections: group.ToArray()))
@@ -24,7 +20,7 @@ internal static class ElectionGrid
             .ToArray();
         Print(printer, rows.Take(maxRows).Select(row => groupsSets && row.Elections[0].Partition is not null
             ? RowOfSet(row.Elections, clock)
-            : RowOf(row.Elections[0], clock, isOld)));
+            : RowOf(row.Elections[0], clock, isOutage)));
         return rows.Skip(maxRows).Sum(row => row.Elections.Length);
     }
 
@@ -52,7 +48,7 @@ internal static class ElectionGrid
 
     private static void Print(Printer printer, IEnumerable<Piece[]> rows)
     {
-        var grid = new Grid("ELECTION", "LEADER", "TERM", "SINCE", "POLICY", "NOTE") { Spare = ["POLICY", "TERM"] };
+        var grid = new Grid("ELECTION", "LEADER", "TERM", "SINCE", "POLICY", "NOTE") { Optional = ["POLICY", "TERM"] };
         foreach (var row in rows)
         {
             grid.Add(row);
@@ -61,10 +57,10 @@ internal static class ElectionGrid
         printer.Grid(grid);
     }
 
-    private static Piece[] RowOf(ElectionStatus election, TimeProvider clock, bool isOld) =>
+    private static Piece[] RowOf(ElectionStatus election, TimeProvider clock, bool isOutage) =>
     [
         Piece.Strong(election.Name),
-        isOld ? Piece.Quiet(election.Leader is { } last ? $"none (last {last.Member})" : "none") : Leader(election),
+        isOutage ? Piece.Quiet(election.Leader is { } last ? $"none (last {last.Member})" : "none") : Leader(election),
         Words.Number(election.Term),
         Words.Ago(election.Since, clock),
         election.Policy.Name,

@@ -97,7 +97,7 @@ internal static class ElectionView
 
         var grid = new Grid("CANDIDATE", "RANK", "SESSION", "PRIORITY", "POSITION", "LEADS", "LABELS", "OBJECTION")
         {
-            Spare = ["SESSION", "LABELS", "PRIORITY", "LEADS"],
+            Optional = ["SESSION", "LABELS", "PRIORITY", "LEADS"],
         };
         foreach (var candidate in candidates)
         {
@@ -109,7 +109,7 @@ internal static class ElectionView
                 Words.Number(candidate.Position),
                 Words.Number(candidate.Leaderships),
                 Words.Labels(candidate.Labels),
-                Against(candidate, passedOver));
+                Objection(candidate, passedOver));
         }
 
         printer.Grid(grid);
@@ -117,7 +117,7 @@ internal static class ElectionView
 
     public static void History(Printer printer, IReadOnlyList<TermRecord> history)
     {
-        var grid = new Grid("TERM", "LEADER", "FROM", "AFTER", "VACANT BEFORE") { Spare = ["FROM"] };
+        var grid = new Grid("TERM", "LEADER", "FROM", "AFTER", "VACANT BEFORE") { Optional = ["FROM"] };
         foreach (var term in history)
         {
             grid.Add(
@@ -131,7 +131,7 @@ internal static class ElectionView
         printer.Grid(grid);
     }
 
-    private static Piece Against(CandidateReport candidate, IReadOnlyList<PassedOver> passedOver)
+    private static Piece Objection(CandidateReport candidate, IReadOnlyList<PassedOver> passedOver)
     {
         var rejected = passedOver.FirstOrDefault(passed => passed.Session == candidate.Session)?.Reason;
         return (candidate with { Excluded = DisplayText.Of(candidate.Excluded) }) switch

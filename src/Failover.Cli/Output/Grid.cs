@@ -8,7 +8,7 @@ internal sealed class Grid(params string[] columns)
     public IReadOnlyList<string> Columns { get; } = columns;
 
     /// <summary>The columns to omit on a narrow terminal, least important first.</summary>
-    public IReadOnlyList<string> Spare { get; init; } = [];
+    public IReadOnlyList<string> Optional { get; init; } = [];
 
     public IReadOnlyList<Piece[]> Rows => _rows;
 

@@ -8,10 +8,10 @@ internal static class GridLayout
     private const string Gap = "  ";
 
     /// <summary>The minimum readable width of the last column.</summary>
-    private const int LeastProse = 24;
+    private const int MinLastColumnWidth = 24;
 
     /// <summary>Lays out the table for redirected output, with one line per row.</summary>
-    public static IEnumerable<IReadOnlyList<Piece>> Whole(Grid grid)
+    public static IEnumerable<IReadOnlyList<Piece>> Unwrapped(Grid grid)
     {
         var table = Table(grid);
         var widths = table[0].Select((_, column) => NaturalWidth(table, column)).ToArray();
@@ -23,15 +23,15 @@ internal static class GridLayout
     {
         var table = Table(grid);
         var columns = Enumerable.Range(0, grid.Columns.Count).ToList();
-        foreach (var spare in grid.Spare.Select(name => grid.Columns.ToList().IndexOf(name)))
+        foreach (var optional in grid.Optional.Select(name => grid.Columns.ToList().IndexOf(name)))
         {
-            if (RoomOfLast(table, columns, width) is null)
+            if (WidthOfLast(table, columns, width) is null)
             {
-                columns.Remove(spare);
+                columns.Remove(optional);
             }
         }
 
-        return RoomOfLast(table, columns, width) is { } room
+        return WidthOfLast(table, columns, width) is { } room
             ? table.SelectMany(row =>
                 Row([.. columns.Select(column => row[column])], [.. columns.Select(column => NaturalWidth(table, column))], room))
             : grid.Rows.SelectMany(row => Block(grid, row, width));
@@ -45,11 +45,11 @@ internal static class GridLayout
     private static int NaturalWidth(List<Piece[]> table, int column) => table.Max(row => LineBreaker.WidthOf(row[column].Text));
 
     /// <summary>Returns the width available to the last column, or null if these columns do not fit.</summary>
-    private static int? RoomOfLast(List<Piece[]> table, List<int> columns, int width)
+    private static int? WidthOfLast(List<Piece[]> table, List<int> columns, int width)
     {
         var room = width - columns[..^1].Sum(column => NaturalWidth(table, column) + Gap.Length);
         var needed = Math.Min(
-            NaturalWidth(table, columns[^1]), Math.Max(LeastProse, table.Max(row => LineBreaker.WidestWord(row[columns[^1]]))));
+            NaturalWidth(table, columns[^1]), Math.Max(MinLastColumnWidth, table.Max(row => LineBreaker.WidestWord(row[columns[^1]]))));
         return room >= needed ? room : null;
     }
 
@@ -69,15 +69,15 @@ internal static class GridLayout
 
     private static IEnumerable<IReadOnlyList<Piece>> Block(Grid grid, Piece[] row, int width)
     {
-        var told = Enumerable.Range(1, row.Length - 1)
-            .Where(column => row[column].Text is not ("" or "-") && !grid.Spare.Contains(grid.Columns[column]))
+        var shown = Enumerable.Range(1, row.Length - 1)
+            .Where(column => row[column].Text is not ("" or "-") && !grid.Optional.Contains(grid.Columns[column]))
             .ToArray();
-        var labels = told.Select(column => grid.Columns[column].ToLowerInvariant()).ToArray();
+        var labels = shown.Select(column => grid.Columns[column].ToLowerInvariant()).ToArray();
         var margin = Gap.Length + labels.Select(label => label.Length).DefaultIfEmpty().Max() + Gap.Length;
         return
         [
             [Safe(row[0])],
-            .. told.SelectMany(
+            .. shown.SelectMany(
                 (column, index) =>
                     LineBreaker.Break([Gap, Piece.Quiet(labels[index].PadRight(margin - Gap.Length)), Safe(row[column])], width, margin)),
         ];

@@ -20,14 +20,14 @@ internal static class LineBreaker
         }
 
         var words = Split(pieces);
-        var indent = new string(' ', Math.Min(hang ?? words[0].Blanks + 2, width / 2));
+        var indent = new string(' ', Math.Min(hang ?? words[0].Spaces + 2, width / 2));
         List<IReadOnlyList<Piece>> lines = [];
         List<Piece> line = [];
         var used = 0;
         foreach (var word in words)
         {
             var isFirst = line.Count == 0;
-            if (!isFirst && used + word.Blanks + word.Width > width)
+            if (!isFirst && used + word.Spaces + word.Width > width)
             {
                 lines.Add(line);
                 line = [indent];
@@ -35,8 +35,8 @@ internal static class LineBreaker
             }
             else
             {
-                line.Add(new string(' ', word.Blanks));
-                used += word.Blanks;
+                line.Add(new string(' ', word.Spaces));
+                used += word.Spaces;
             }
 
             line.AddRange(word.Parts);
@@ -55,23 +55,23 @@ internal static class LineBreaker
     private static List<Word> Split(IReadOnlyList<Piece> pieces)
     {
         List<Word> words = [];
-        var blanks = 0;
+        var spaces = 0;
         var isInWord = false;
         foreach (var piece in pieces)
         {
-            foreach (var part in piece.IsWhole ? [piece.Text] : Runs(piece.Text))
+            foreach (var part in piece.IsUnbreakable ? [piece.Text] : Runs(piece.Text))
             {
-                if (!piece.IsWhole && part[0] == ' ')
+                if (!piece.IsUnbreakable && part[0] == ' ')
                 {
-                    blanks += part.Length;
+                    spaces += part.Length;
                     isInWord = false;
                     continue;
                 }
 
                 if (!isInWord)
                 {
-                    words.Add(new Word(blanks));
-                    blanks = 0;
+                    words.Add(new Word(spaces));
+                    spaces = 0;
                     isInWord = true;
                 }
 
@@ -79,7 +79,7 @@ internal static class LineBreaker
             }
         }
 
-        return words.Count > 0 ? words : [new Word(blanks)];
+        return words.Count > 0 ? words : [new Word(spaces)];
     }
 
     /// <summary>Splits text into alternating runs of spaces and other characters.</summary>
@@ -99,9 +99,9 @@ internal static class LineBreaker
     }
 
     /// <summary>A word, whose parts may have different styles, and the number of spaces before it.</summary>
-    private sealed class Word(int blanks)
+    private sealed class Word(int spaces)
     {
-        public int Blanks { get; } = blanks;
+        public int Spaces { get; } = spaces;
 
         public List<Piece> Parts { get; } = [];
 

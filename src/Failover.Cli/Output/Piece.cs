@@ -4,14 +4,14 @@ namespace Failover.Cli.Output;
 internal readonly record struct Piece(string Text, Tone Tone = Tone.Plain)
 {
     /// <summary>Whether the text must not be wrapped, so that it can be copied.</summary>
-    public bool IsWhole { get; init; }
+    public bool IsUnbreakable { get; init; }
 
     public static implicit operator Piece(string? text) => new(text ?? "");
 
     public static Piece Strong(string? text) => new(text ?? "", Tone.Strong);
 
     /// <summary>A command line to copy.</summary>
-    public static Piece Command(string? text) => new(text ?? "", Tone.Strong) { IsWhole = true };
+    public static Piece Command(string? text) => new(text ?? "", Tone.Strong) { IsUnbreakable = true };
 
     public static Piece Quiet(string? text) => new(text ?? "", Tone.Quiet);
 

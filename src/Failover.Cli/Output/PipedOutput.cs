@@ -13,15 +13,15 @@ internal sealed class PipedOutput(Stream pipe) : StringWriter(CultureInfo.Invari
     private const int BrokenPipe = 32;
 
     private static readonly UTF8Encoding Utf8 = new(encoderShouldEmitUTF8Identifier: false);
-    private bool _isRead = true;
+    private bool _hasReader = true;
 
     public override Encoding Encoding => Utf8;
 
     /// <summary>Writes the buffered output. Once the reader has closed the pipe, discards the output and returns false.</summary>
-    public bool Deliver()
+    public bool TryFlush()
     {
         var text = GetStringBuilder();
-        if (_isRead && text.Length > 0)
+        if (_hasReader && text.Length > 0)
         {
             try
             {
@@ -29,11 +29,11 @@ internal sealed class PipedOutput(Stream pipe) : StringWriter(CultureInfo.Invari
             }
             catch (IOException error) when (error.HResult == BrokenPipe)
             {
-                _isRead = false;
+                _hasReader = false;
             }
         }
 
         text.Clear();
-        return _isRead;
+        return _hasReader;
     }
 }

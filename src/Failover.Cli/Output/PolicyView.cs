@@ -10,8 +10,8 @@ internal static class PolicyView
         if (policy.Name == PromotionPolicy.WithinLimitsName)
         {
             parts.Add(
-                policy.MostPromotions is { } most
-                    ? $"at most {Words.Number(most)} promotions in {DurationText.Format(policy.WindowMs)}"
+                policy.MostPromotions is { } max
+                    ? $"at most {Words.Number(max)} promotions in {DurationText.Format(policy.WindowMs)}"
                     : "any number of promotions");
             parts.Add(policy.WithinLabel is { } label ? $"within the same {label}" : "within any label");
         }
@@ -62,7 +62,7 @@ internal static class PolicyView
         ("--approve-first-leader", policy.ApproveFirstLeader ? "true" : "false"),
         ("--approve-return", policy.ApproveReturn ? "true" : "false"),
         ("--automatic-handover", policy.AutomaticHandover ? "true" : "false"),
-        ("--most-promotions", policy.MostPromotions is { } most ? Words.Number(most) : "none"),
+        ("--most-promotions", policy.MostPromotions is { } max ? Words.Number(max) : "none"),
         ("--window", DurationText.Format(policy.WindowMs)),
         ("--within-label", policy.WithinLabel ?? "none"),
     ];

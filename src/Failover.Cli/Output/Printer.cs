@@ -29,30 +29,30 @@ internal sealed class Printer
     public bool IsJson { get; }
 
     /// <summary>Whether the output is text for a terminal, and must fit its width.</summary>
-    public bool IsForScreen => !IsJson && _host.IsOutTerminal;
+    public bool IsTerminal => !IsJson && _host.IsOutTerminal;
 
     public void Line(params ReadOnlySpan<Piece> pieces) => Write(_out, _host.IsOutTerminal, pieces);
 
     public void ErrorLine(params ReadOnlySpan<Piece> pieces)
     {
-        _host.DeliverOut();
+        _host.FlushOut();
         Write(_error, _host.IsErrorTerminal, pieces);
     }
 
     /// <summary>Flushes the output. Returns false if the reader has closed the pipe.</summary>
-    public bool Deliver() => _host.DeliverOut();
+    public bool TryFlush() => _host.FlushOut();
 
     /// <summary>Prints a prompt without a line break.</summary>
-    public void Ask(string question)
+    public void Prompt(string prompt)
     {
-        _host.DeliverOut();
-        WriteLines(_error, Lines([question], _host.IsErrorTerminal), endsLast: false);
+        _host.FlushOut();
+        WriteLines(_error, Lines([prompt], _host.IsErrorTerminal), endsLast: false);
         _host.Error.Write(' ');
         _host.Error.Flush();
     }
 
     /// <summary>Writes a note to standard error, unless the output is JSON.</summary>
-    public void Remark(params ReadOnlySpan<Piece> pieces)
+    public void Note(params ReadOnlySpan<Piece> pieces)
     {
         if (!IsJson)
         {
@@ -61,7 +61,7 @@ internal sealed class Printer
     }
 
     public void Grid(Grid grid) =>
-        WriteLines(_out, _host.IsOutTerminal ? GridLayout.Fit(grid, _host.Width) : GridLayout.Whole(grid));
+        WriteLines(_out, _host.IsOutTerminal ? GridLayout.Fit(grid, _host.Width) : GridLayout.Unwrapped(grid));
 
     /// <summary>Writes one value as indented JSON.</summary>
     public void Json<T>(T value, JsonTypeInfo<T> type) => _host.Out.WriteLine(Encode(value, type, indented: true));
@@ -71,7 +71,7 @@ internal sealed class Printer
 
     public void ErrorJson<T>(T value, JsonTypeInfo<T> type)
     {
-        _host.DeliverOut();
+        _host.FlushOut();
         _host.Error.WriteLine(Encode(value, type, indented: true));
     }
 

@@ -7,7 +7,7 @@ internal static class RequestView
     {
         var grid = new Grid("REQUEST", "REVISION", "ELECTION", "CANDIDATE", "APPROVALS", "OPENED", "WHY")
         {
-            Spare = ["REVISION", "APPROVALS", "OPENED"],
+            Optional = ["REVISION", "APPROVALS", "OPENED"],
         };
         foreach (var request in requests)
         {
@@ -33,7 +33,7 @@ internal static class RequestView
     /// <summary>Prints the requests that are about to be approved together, each with its essential evidence.</summary>
     public static void Summarize(Printer printer, IEnumerable<PromotionRequest> requests)
     {
-        var grid = new Grid("ELECTION", "REQUEST", "REVISION", "CANDIDATE", "APPROVALS", "PREVIOUS LEADER") { Spare = ["APPROVALS"] };
+        var grid = new Grid("ELECTION", "REQUEST", "REVISION", "CANDIDATE", "APPROVALS", "PREVIOUS LEADER") { Optional = ["APPROVALS"] };
         foreach (var request in requests)
         {
             var evidence = request.Evidence;
@@ -91,9 +91,9 @@ internal static class RequestView
             evidence.OldLeader is null ? ""
                 : evidence.IsOldLeaderReplaced ? "; its process has exited, and a new one at its address is about to join"
                 : $"; its address {Describe(evidence.OldLeaderAddress)}");
-        foreach (var sighting in evidence.Sightings)
+        foreach (var probe in evidence.Sightings)
         {
-            printer.Line($"  seen from {sighting.By}: its address {Describe(sighting.Address)}{LastHeard(evidence, sighting)}");
+            printer.Line($"  seen from {probe.By}: its address {Describe(probe.Address)}{LastContact(evidence, probe)}");
         }
 
         printer.Line(
@@ -121,10 +121,10 @@ internal static class RequestView
     /// <summary>
     /// Only the coordinator is in regular contact with the members, so another member's time would be that of an old probe.
     /// </summary>
-    private static string LastHeard(Evidence evidence, Sighting sighting) =>
-        sighting.HeardMsAgo is { } ago
+    private static string LastContact(Evidence evidence, Sighting probe) =>
+        probe.HeardMsAgo is { } ago
         && evidence.Candidates.FirstOrDefault(candidate => candidate.IsCoordinator) is var coordinator
-        && (coordinator is null || coordinator.Member == sighting.By)
+        && (coordinator is null || coordinator.Member == probe.By)
             ? $", last contact {DisplayText.Duration(ago)} earlier"
             : "";
 

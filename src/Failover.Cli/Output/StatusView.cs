@@ -8,14 +8,10 @@ internal static class StatusView
     private const int MaxVacancies = 3;
 
     /// <summary>The assumed certificate lifetime if the member does not report a start date.</summary>
-    private static readonly TimeSpan UsualLife = TimeSpan.FromDays(300);
+    private static readonly TimeSpan AssumedLifetime = TimeSpan.FromDays(300);
 
     /// <summary>Prints the totals, and then the elections and members that need attention most.</summary>
-    /// <param name="printer">The output.</param>
-    /// <param name="status">The status of the whole cluster.</param>
-    /// <param name="clock">The time from which ages are computed.</param>
-    /// <param name="selected">The elections that a filter selected, or null for all, with each partition set as one row.</param>
-    /// <param name="showsAll">Whether to print every row, however many there are.</param>
+    /// <remarks>If no filter has selected elections, each partition set is one row.</remarks>
     public static void Print(
         Printer printer, ClusterStatus status, TimeProvider clock, IReadOnlyList<ElectionStatus>? selected = null, bool showsAll = false)
     {
@@ -66,7 +62,7 @@ internal static class StatusView
     private static void WarnOfCertificate(Printer printer, ClusterStatus status, TimeProvider clock)
     {
         if (status.CertificateExpires is { } end
-            && CertificateLife.CountWarnings(status.CertificateBegins ?? end - UsualLife, end, clock.GetUtcNow()) > 0)
+            && CertificateLife.CountWarnings(status.CertificateBegins ?? end - AssumedLifetime, end, clock.GetUtcNow()) > 0)
         {
             printer.Line(Piece.Warning(
                 $"The certificate of {status.Member} expires at {end.UtcDateTime:yyyy-MM-dd HH:mm} UTC. " +
@@ -116,7 +112,7 @@ internal static class StatusView
 
         var groupsSets = selected is null && !showsAll;
         var omitted = ElectionGrid.PrintWorstFirst(
-            printer, elections, clock, isOld: status.Outage is not null, groupsSets, showsAll ? int.MaxValue : MaxElections);
+            printer, elections, clock, isOutage: status.Outage is not null, groupsSets, showsAll ? int.MaxValue : MaxElections);
         if (omitted > 0)
         {
             printer.Line(Piece.Quiet($"… and {CountText.Of(omitted, "more election")}. Use --state, --member, --name or --all."));
@@ -141,9 +137,9 @@ internal static class StatusView
         }
     }
 
-    public static void Members(Printer printer, IReadOnlyList<MemberStatus> members, params string[] spare)
+    public static void Members(Printer printer, IReadOnlyList<MemberStatus> members, params string[] optional)
     {
-        var grid = new Grid("MEMBER", "SESSION", "CLUSTER ADDRESS", "ADDRESS", "LABELS", "LEADS", "NOTE") { Spare = spare };
+        var grid = new Grid("MEMBER", "SESSION", "CLUSTER ADDRESS", "ADDRESS", "LABELS", "LEADS", "NOTE") { Optional = optional };
         foreach (var member in members)
         {
             grid.Add(

@@ -16,7 +16,7 @@ internal abstract class ProcessGroup
     /// <exception cref="System.ComponentModel.Win32Exception">The program cannot be started.</exception>
     public abstract (int Id, Func<ProgramExit> Wait) Start(string[] command);
 
-    /// <summary>Asks all processes to stop.</summary>
+    /// <summary>Signals all processes to stop.</summary>
     public abstract void Terminate();
 
     /// <summary>Kills all processes, and blocks until they have ended.</summary>

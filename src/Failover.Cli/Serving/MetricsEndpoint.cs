@@ -37,7 +37,7 @@ internal static class MetricsEndpoint
         async Task AuthorizeAsync(HttpContext context, RequestDelegate next)
         {
             var authentication = await context.AuthenticateAsync();
-            if (isPublic || authentication.Succeeded || (allowsLocalRequests && DevelopmentMode.WhyNot(context) is null))
+            if (isPublic || authentication.Succeeded || (allowsLocalRequests && DevelopmentMode.FindProblem(context) is null))
             {
                 await next(context);
                 return;

@@ -6,9 +6,7 @@ namespace Failover.Cli.Serving;
 internal static partial class SettingArguments
 {
     /// <summary>Accepts <c>--Section:Key=value</c> and <c>--Section:Key value</c>, and returns both in the first form.</summary>
-    /// <param name="parse">The command line.</param>
-    /// <param name="words">The arguments that are not options.</param>
-    /// <param name="onOther">Receives the arguments that do not start with a dash. If it is null, they are errors.</param>
+    /// <remarks>Arguments without a leading dash are passed to <paramref name="onOther"/>, or are errors if it is null.</remarks>
     /// <exception cref="CliException">An argument is not a setting, or has no value.</exception>
     public static IReadOnlyList<string> Read(ParseResult parse, IEnumerable<string> words, Action<string>? onOther = null)
     {
@@ -23,7 +21,7 @@ internal static partial class SettingArguments
             }
             else if (!Setting().IsMatch(argument))
             {
-                throw CliException.Usage(Slips.Explain(parse, argument), help);
+                throw CliException.Usage(UsageErrors.Explain(parse, argument), help);
             }
             else if (argument.Contains('=', StringComparison.Ordinal))
             {

@@ -12,7 +12,7 @@ internal static class SignInPage
 
     private const string Field = "token";
     private const string Dashboard = "/failover/";
-    private const int LongestForm = 4_096;
+    private const int MaxFormBytes = 4_096;
 
     private const string Form = """
         <!doctype html>
@@ -36,21 +36,21 @@ internal static class SignInPage
         </html>
         """;
 
-    public static void Map(IEndpointRouteBuilder endpoints, OperatorBook people)
+    public static void Map(IEndpointRouteBuilder endpoints, TokenRegistry users)
     {
         endpoints.MapGet(Path, context => ShowAsync(context, StatusCodes.Status200OK, "Enter your token to open the dashboard."));
-        endpoints.MapPost(Path, context => SignInAsync(context, people));
+        endpoints.MapPost(Path, context => SignInAsync(context, users));
     }
 
-    private static async Task SignInAsync(HttpContext context, OperatorBook people)
+    private static async Task SignInAsync(HttpContext context, TokenRegistry users)
     {
         if (context.Features.Get<IHttpMaxRequestBodySizeFeature>() is { IsReadOnly: false } size)
         {
-            size.MaxRequestBodySize = LongestForm;
+            size.MaxRequestBodySize = MaxFormBytes;
         }
 
         var token = context.Request.HasFormContentType ? (await context.Request.ReadFormAsync(context.RequestAborted))[Field].ToString().Trim() : "";
-        if (people.Find(token) is null)
+        if (users.Find(token) is null)
         {
             await ShowAsync(context, StatusCodes.Status401Unauthorized, "The token is not valid.");
             return;

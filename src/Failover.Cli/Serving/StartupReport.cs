@@ -9,20 +9,20 @@ internal static class StartupReport
     {
         foreach (var warning in WarningsOnAccess(host).Concat(WarningsOnIgnoredOptions(call, host)))
         {
-            call.Printer.Remark(Piece.Warning(warning));
+            call.Printer.Note(Piece.Warning(warning));
         }
 
         var dashboards = host.Urls.Select(url => Piece.Command($"{WithoutWildcard(url)}/failover/")).ToList();
         if (call.IsJson || options.Run is not null)
         {
             // Standard output is reserved for JSON, or for the program.
-            dashboards.ForEach(dashboard => call.Printer.Remark("Dashboard: ", dashboard));
+            dashboards.ForEach(dashboard => call.Printer.Note("Dashboard: ", dashboard));
             return;
         }
 
         dashboards.ForEach(dashboard => call.Printer.Line("Dashboard: ", dashboard));
         call.Printer.Line("Applications join with: ", Piece.Command(JoinVariables(host.Settings, host.Voters)));
-        call.Printer.Deliver();
+        call.Printer.TryFlush();
     }
 
     private static string WithoutWildcard(string url) =>
@@ -57,7 +57,7 @@ internal static class StartupReport
         var (options, command) = (call.Options, call.Parse.CommandResult.Command.Name);
         if (call.Get(options.Token) is { } token && host.Operators.Find(token) is null)
         {
-            yield return $"--token is ignored: {OperatorBook.TokenRule}.";
+            yield return $"--token is ignored: {TokenRegistry.TokenRule}.";
         }
 
         if (call.Get(options.Certificate) is not null && !host.ServesHttps)

@@ -7,7 +7,7 @@ using Microsoft.Extensions.DependencyInjection;
 namespace Failover.Cli.Serving;
 
 /// <summary>Authenticates users by a bearer token or, in browsers, by the cookie from <see cref="SignInPage"/>.</summary>
-internal sealed class TokenAuthentication(OperatorBook people) : IAuthenticationHandler
+internal sealed class TokenAuthentication(TokenRegistry users) : IAuthenticationHandler
 {
     public const string Cookie = "failover-token";
 
@@ -31,7 +31,7 @@ internal sealed class TokenAuthentication(OperatorBook people) : IAuthentication
         var token = header.StartsWith(Prefix, StringComparison.OrdinalIgnoreCase) ? header[Prefix.Length..].Trim() : Context.Request.Cookies[Cookie];
         return Task.FromResult(
             string.IsNullOrEmpty(token) ? AuthenticateResult.NoResult()
-            : people.Find(token) is { } holder ? AuthenticateResult.Success(TicketOf(holder))
+            : users.Find(token) is { } holder ? AuthenticateResult.Success(TicketOf(holder))
             : AuthenticateResult.Fail("The token is not valid."));
     }
 
@@ -39,7 +39,9 @@ internal sealed class TokenAuthentication(OperatorBook people) : IAuthentication
     public Task ChallengeAsync(AuthenticationProperties? properties)
     {
         var request = Context.Request;
-        if (!people.IsEmpty && HttpMethods.IsGet(request.Method) && request.Headers.Accept.ToString().Contains("text/html", StringComparison.Ordinal))
+        if (!users.IsEmpty
+            && HttpMethods.IsGet(request.Method)
+            && request.Headers.Accept.ToString().Contains("text/html", StringComparison.Ordinal))
         {
             Context.Response.Redirect(SignInPage.Path);
             return Task.CompletedTask;
@@ -57,9 +59,9 @@ internal sealed class TokenAuthentication(OperatorBook people) : IAuthentication
     }
 
     /// <summary>Registers the scheme and the authorization policies.</summary>
-    public static void AddTo(IServiceCollection services, OperatorBook people)
+    public static void AddTo(IServiceCollection services, TokenRegistry users)
     {
-        services.AddSingleton(people);
+        services.AddSingleton(users);
         services.AddAuthenticationCore(options =>
         {
             options.AddScheme<TokenAuthentication>(Scheme, displayName: null);

@@ -1,6 +1,4 @@
 namespace Failover.Cli.Serving;
 
-/// <summary>An operator or viewer.</summary>
-/// <param name="Name">The name for the audit trail.</param>
-/// <param name="Operates">Whether the user may run commands in addition to viewing.</param>
+/// <summary>An operator or a viewer, with the name for the audit trail.</summary>
 internal sealed record TokenHolder(string Name, bool Operates);

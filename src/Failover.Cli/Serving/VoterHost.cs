@@ -37,7 +37,7 @@ internal sealed class VoterHost : IAsyncDisposable
             Args = ["--hostBuilder:reloadConfigOnChange=false", .. options.Settings],
         });
         AddSettings(builder.Configuration, options);
-        Operators = OperatorBook.Read(builder.Configuration, options.Token);
+        Operators = TokenRegistry.Read(builder.Configuration, options.Token);
         AllowsAnonymous = options.AllowsAnonymous;
 
         builder.Logging.AddFilter(HostCategory, level => _isStarted && level >= LogLevel.Warning);
@@ -66,7 +66,7 @@ internal sealed class VoterHost : IAsyncDisposable
         _app.MapHealthChecks("/health/ready", new HealthCheckOptions { Predicate = check => check.Tags.Contains("ready") });
     }
 
-    public OperatorBook Operators { get; }
+    public TokenRegistry Operators { get; }
 
     public bool AllowsAnonymous { get; }
 

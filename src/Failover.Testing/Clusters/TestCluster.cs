@@ -85,14 +85,14 @@ public sealed class TestCluster : IAsyncDisposable
         }
     });
 
-    private async Task StartAsync(string name, Action<FailoverOptions> place)
+    private async Task StartAsync(string name, Action<FailoverOptions> configureMembership)
     {
         var builder = Host.CreateEmptyApplicationBuilder(null);
         builder.Services.AddSingleton(Network.For(name));
         _configure(builder.Services.AddFailover(options =>
         {
             options.Member = name;
-            place(options);
+            configureMembership(options);
             _options(options);
         }));
         var member = new TestMember(name, builder.Build());
@@ -218,13 +218,13 @@ public sealed class TestCluster : IAsyncDisposable
         var running = Running.ToArray();
         Array.ForEach(running, member => Network.Pause(member.Name));
         await Task.WhenAll(running.Select(member => CrashAsync(member.Name))).ConfigureAwait(false);
-        for (var tries = 1; Directory.Exists(_directory); tries++)
+        for (var attempt = 1; Directory.Exists(_directory); attempt++)
         {
             try
             {
                 Directory.Delete(_directory, recursive: true);
             }
-            catch (IOException) when (tries < 100)
+            catch (IOException) when (attempt < 100)
             {
                 // An aborted log may still be writing a file while its directory is deleted.
                 await Task.Delay(TimeSpan.FromMilliseconds(50), TimeProvider.System).ConfigureAwait(false);
@@ -235,10 +235,10 @@ public sealed class TestCluster : IAsyncDisposable
     private async Task PollAsync(Func<Task<bool>> condition, Func<string> describe)
     {
         using var timer = new PeriodicTimer(PollInterval);
-        var end = TimeProvider.System.GetTimestamp();
+        var started = TimeProvider.System.GetTimestamp();
         while (!await condition().ConfigureAwait(false))
         {
-            if (TimeProvider.System.GetElapsedTime(end) > Patience)
+            if (TimeProvider.System.GetElapsedTime(started) > Patience)
             {
                 throw new TimeoutException($"After {Patience.TotalSeconds:F0} s, {describe()}.");
             }

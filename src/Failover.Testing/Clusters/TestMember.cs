@@ -63,10 +63,10 @@ public sealed class TestMember
     }
 
     /// <summary>Simulates a kill: no leadership is released, and the session is not closed.</summary>
-    internal async Task AbortAsync(Action whenNothingActs)
+    internal async Task AbortAsync(Action onStopped)
     {
         IsGone = true;
-        await Host.Services.GetRequiredService<FailoverHostedService>().AbortAsync(whenNothingActs).ConfigureAwait(false);
+        await Host.Services.GetRequiredService<FailoverHostedService>().AbortAsync(onStopped).ConfigureAwait(false);
         Host.Dispose();
     }
 }

@@ -61,7 +61,7 @@ public sealed class FakeElection : ILeaderElection
             End(VacancyCause.Resigned);
             var leadership = new FakeLeadership(Name, Current.Term + 1);
             _leadership = leadership;
-            Show(Current with { Term = leadership.Term, Leader = new LeaderInfo(_member, 1, null, NoLabels), IsSelf = true });
+            Publish(Current with { Term = leadership.Term, Leader = new LeaderInfo(_member, 1, null, NoLabels), IsSelf = true });
             _granted.SetResult(leadership);
             return leadership;
         }
@@ -85,8 +85,8 @@ public sealed class FakeElection : ILeaderElection
     {
         lock (_lock)
         {
-            _leadership?.Lapse();
-            ForgetGrant();
+            _leadership?.Expire();
+            ResetGrant();
         }
     }
 
@@ -99,7 +99,7 @@ public sealed class FakeElection : ILeaderElection
         lock (_lock)
         {
             End(VacancyCause.HandedOver);
-            Show(Current with { Term = Current.Term + 1, Leader = new LeaderInfo(member, 1, address, NoLabels), IsSelf = false });
+            Publish(Current with { Term = Current.Term + 1, Leader = new LeaderInfo(member, 1, address, NoLabels), IsSelf = false });
         }
     }
 
@@ -199,18 +199,18 @@ public sealed class FakeElection : ILeaderElection
         if (_leadership is { } ended)
         {
             _leadership = null;
-            ForgetGrant();
+            ResetGrant();
             ended.End();
         }
 
         if (!Current.IsVacant)
         {
-            Show(Current with { Leader = null, IsSelf = false, Cause = cause });
+            Publish(Current with { Leader = null, IsSelf = false, Cause = cause });
         }
     }
 
     /// <summary>Makes later callers wait for the next leadership.</summary>
-    private void ForgetGrant()
+    private void ResetGrant()
     {
         if (_granted.Task.IsCompleted)
         {
@@ -218,7 +218,7 @@ public sealed class FakeElection : ILeaderElection
         }
     }
 
-    private void Show(ElectionSnapshot snapshot)
+    private void Publish(ElectionSnapshot snapshot)
     {
         Current = snapshot;
         _watchers.ForEach(watcher => watcher.TryWrite(snapshot));

@@ -19,7 +19,7 @@ internal sealed class FakeLeadership(string election, long term) : Leadership
     public override CancellationToken Token => _ended.Token;
 
     /// <summary>Expires the leadership without cancelling its token, as happens in a paused process.</summary>
-    public void Lapse() => _isHeld = false;
+    public void Expire() => _isHeld = false;
 
     public void End()
     {

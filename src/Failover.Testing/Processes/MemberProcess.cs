@@ -87,8 +87,8 @@ public sealed partial class MemberProcess : IAsyncDisposable
         }
 
         var process = new Process { StartInfo = start };
-        process.OutputDataReceived += (_, output) => Tell(line, output.Data);
-        process.ErrorDataReceived += (_, output) => Tell(line, output.Data);
+        process.OutputDataReceived += (_, output) => Forward(line, output.Data);
+        process.ErrorDataReceived += (_, output) => Forward(line, output.Data);
         process.Start();
         process.BeginOutputReadLine();
         process.BeginErrorReadLine();
@@ -132,7 +132,7 @@ public sealed partial class MemberProcess : IAsyncDisposable
         _process.Dispose();
     }
 
-    private static void Tell(Action<string>? line, string? text)
+    private static void Forward(Action<string>? line, string? text)
     {
         if (text is not null)
         {

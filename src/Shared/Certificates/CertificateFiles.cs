@@ -27,7 +27,7 @@ internal static class CertificateFiles
         using var key = ReadKey(keyPath is null ? file : PemFile.Read(keyPath, CertificatePart.Key), keyPath is null, password);
         foreach (var certificate in certificates)
         {
-            if (TryJoin(certificate, key) is { } own)
+            if (TryAttachKey(certificate, key) is { } own)
             {
                 certificates.Remove(certificate);
                 return (Usable(own), certificates);
@@ -127,7 +127,7 @@ internal static class CertificateFiles
             : new CertificateFileException(CertificatePart.Key, "contains a private key that is corrupt, or is neither RSA nor EC.");
     }
 
-    private static X509Certificate2? TryJoin(X509Certificate2 certificate, AsymmetricAlgorithm key)
+    private static X509Certificate2? TryAttachKey(X509Certificate2 certificate, AsymmetricAlgorithm key)
     {
         try
         {

@@ -60,13 +60,13 @@ internal sealed class PemFile
     /// <summary>Windows tools write UTF-16, with or without a byte-order mark.</summary>
     private static string Decode(byte[] content)
     {
-        var usual = content switch
+        var fallback = content switch
         {
             [0, not 0, ..] => Encoding.BigEndianUnicode,
             [not 0, 0, ..] => Encoding.Unicode,
             _ => Encoding.UTF8,
         };
-        using var reader = new StreamReader(new MemoryStream(content), usual, detectEncodingFromByteOrderMarks: true);
+        using var reader = new StreamReader(new MemoryStream(content), fallback, detectEncodingFromByteOrderMarks: true);
         return reader.ReadToEnd();
     }
 }

@@ -7,7 +7,6 @@ namespace Failover.Shared;
 /// A configured set of certificate authorities (CAs). Each is a trust anchor: listing an intermediate CA does not trust its issuer. Nothing
 /// is downloaded. Thread-safe.
 /// </summary>
-/// <param name="certificates">The CA certificates.</param>
 internal sealed class TrustedAuthorities(X509Certificate2Collection certificates)
 {
     /// <summary>The status flags of a chain that ends at an intermediate CA.</summary>
@@ -55,7 +54,7 @@ internal sealed class TrustedAuthorities(X509Certificate2Collection certificates
                 }
             }
 
-            return problem ?? DescribeStranger(certificate);
+            return problem ?? DescribeUnknownIssuer(certificate);
         }
         catch (Exception error) when (error is CryptographicException or ArgumentException)
         {
@@ -106,7 +105,7 @@ internal sealed class TrustedAuthorities(X509Certificate2Collection certificates
                 .FirstOrDefault();
     }
 
-    private string DescribeStranger(X509Certificate2 certificate)
+    private string DescribeUnknownIssuer(X509Certificate2 certificate)
     {
         var issuer = Name(certificate.IssuerName);
         var known = Certificates.Select(authority => Name(authority.SubjectName)).Distinct(StringComparer.Ordinal).ToList();

@@ -111,9 +111,9 @@ public sealed class MutatingCommandTests
     {
         var host = new Tool { Answer = "y" }.Host();
 
-        Assert.True(host.CanAsk);
-        Assert.False((host with { IsOutTerminal = false }).CanAsk);
-        Assert.False((host with { IsErrorTerminal = false }).CanAsk);
+        Assert.True(host.CanPrompt);
+        Assert.False((host with { IsOutTerminal = false }).CanPrompt);
+        Assert.False((host with { IsErrorTerminal = false }).CanPrompt);
     }
 
     [Fact]

@@ -61,7 +61,7 @@ public sealed class FailureReasonTests
             TimeProvider.System);
 
         var error = await Assert.ThrowsAsync<CliException>(
-            () => client.ActAsync("elections/dispatcher/resume", new PlainBody(), "key", TestContext.Current.CancellationToken));
+            () => client.ExecuteAsync("elections/dispatcher/resume", new PlainBody(), "key", TestContext.Current.CancellationToken));
 
         Assert.Equal(OperatorOutcome.Unavailable, error.Outcome);
     }

@@ -34,7 +34,7 @@ public sealed class PipeTests
         }
 
         Assert.Equal(0, pipe.Writes);
-        Assert.True(output.Deliver());
+        Assert.True(output.TryFlush());
         Assert.Equal(1, pipe.Writes);
         Assert.Equal(10_000 * 34, pipe.Length);
     }

@@ -3,7 +3,7 @@ using System.CommandLine.Parsing;
 namespace Failover.Cli.CommandLine;
 
 /// <summary>Builds error messages, with suggestions, for unknown commands and options.</summary>
-internal static class Slips
+internal static class UsageErrors
 {
     /// <summary>Returns the message for the first unrecognized argument, or null if there is none.</summary>
     public static string? Explain(ParseResult parse) => parse.UnmatchedTokens is [var typed, ..] ? Explain(parse, typed) : null;
@@ -15,7 +15,7 @@ internal static class Slips
         if (typed.StartsWith('-'))
         {
             var options = OptionsOf(parse.CommandResult).Where(option => !option.Hidden).Select(option => option.Name);
-            return $"Unknown option {typed}.{Suggest(Closest.To(typed, options))}";
+            return $"Unknown option {typed}.{Suggest(Spelling.FindClosest(typed, options))}";
         }
 
         if (command is CliCommand { Subcommands.Count: 0 })
@@ -24,11 +24,11 @@ internal static class Slips
         }
 
         var words = command.Subcommands.Where(child => !child.Hidden).Select(child => child.Name).ToArray();
-        var meant = typed is "version" or "help" && command is RootCommand ? $"--{typed}" : Closest.To(typed, words);
-        return $"Unknown command '{typed}'.{Suggest(meant) ?? $" Available commands: {string.Join(", ", words)}."}";
+        var match = typed is "version" or "help" && command is RootCommand ? $"--{typed}" : Spelling.FindClosest(typed, words);
+        return $"Unknown command '{typed}'.{Suggest(match) ?? $" Available commands: {string.Join(", ", words)}."}";
     }
 
-    private static string? Suggest(string? meant) => meant is null ? null : $" Did you mean {meant}?";
+    private static string? Suggest(string? match) => match is null ? null : $" Did you mean {match}?";
 
     private static IEnumerable<Option> OptionsOf(CommandResult command) =>
         [.. command.Command.Options, .. command.Parent is CommandResult parent ? OptionsOf(parent).Where(option => option.Recursive) : []];

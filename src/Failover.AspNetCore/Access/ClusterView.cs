@@ -9,17 +9,17 @@ namespace Failover.AspNetCore.Access;
 /// A view of the cluster, filtered for one caller. Every authorized caller sees all members; elections and their audit records are filtered
 /// by the application's policies.
 /// </summary>
-internal sealed class Sight(IFailoverOperations operations, ElectionAccess access)
+internal sealed class ClusterView(IFailoverOperations operations, ElectionAccess access)
 {
     /// <summary>The maximum number of records per read, which is all that the cluster retains.</summary>
-    public const int MostRecords = 1_000;
+    public const int MaxRecords = 1_000;
 
-    private const int MostLedListed = 100;
+    private const int MaxLeadsListed = 100;
     /// <summary>Returns the current, filtered status.</summary>
-    public ValueTask<ClusterStatus> StatusAsync() => LimitAsync(operations.Status);
+    public ValueTask<ClusterStatus> StatusAsync() => FilterAsync(operations.Status);
 
     /// <summary>Removes the elections that the caller may not see from a status.</summary>
-    public async ValueTask<ClusterStatus> LimitAsync(ClusterStatus status)
+    public async ValueTask<ClusterStatus> FilterAsync(ClusterStatus status)
     {
         if (access.SeesAll)
         {
@@ -41,7 +41,7 @@ internal sealed class Sight(IFailoverOperations operations, ElectionAccess acces
         {
             Elections = elections,
             PartitionSets = PartitionSetStatus.Summarize(elections),
-            Members = [.. status.Members.Select(member => member with { Leads = [.. led[member.Name].Take(MostLedListed)] })],
+            Members = [.. status.Members.Select(member => member with { Leads = [.. led[member.Name].Take(MaxLeadsListed)] })],
         };
     }
 
@@ -50,13 +50,13 @@ internal sealed class Sight(IFailoverOperations operations, ElectionAccess acces
     {
         if (election is not null)
         {
-            return await SelectAsync(ReadWithEarlierDecisions(after, MostRecords), limit, election);
+            return await SelectAsync(ReadWithOlderDecisions(after, MaxRecords), limit, election);
         }
 
         // Without earlier decisions: clients verify this as one chain.
         return access.SeesAll
             ? operations.ReadAudit(after, limit)
-            : await SelectAsync(operations.ReadAudit(after, MostRecords), limit, election);
+            : await SelectAsync(operations.ReadAudit(after, MaxRecords), limit, election);
     }
 
     /// <summary>Retained records that operators caused, oldest first.</summary>
@@ -64,7 +64,7 @@ internal sealed class Sight(IFailoverOperations operations, ElectionAccess acces
         SelectAsync(operations.ReadDecisions(after), limit, election);
 
     /// <summary>Returns the retained records after a number, preceded by the retained decisions in the gap. Not filtered.</summary>
-    public IReadOnlyList<AuditRecord> ReadWithEarlierDecisions(long after, int limit)
+    public IReadOnlyList<AuditRecord> ReadWithOlderDecisions(long after, int limit)
     {
         var records = operations.ReadAudit(after, limit);
         return records is [var first, ..] && first.Number - 1 > after
@@ -77,7 +77,7 @@ internal sealed class Sight(IFailoverOperations operations, ElectionAccess acces
     /// A record for an election that does not exist comes from a mistyped command. Its error lists the existing elections, so only callers
     /// who see all of them may read it. The record of a removal lists none.
     /// </remarks>
-    public async ValueTask<IReadOnlyList<AuditRecord>> LimitAsync(IReadOnlyList<AuditRecord> records)
+    public async ValueTask<IReadOnlyList<AuditRecord>> FilterAsync(IReadOnlyList<AuditRecord> records)
     {
         if (access.SeesAll)
         {
@@ -85,26 +85,26 @@ internal sealed class Sight(IFailoverOperations operations, ElectionAccess acces
         }
 
         var known = operations.Status.Elections.Select(election => election.Name).ToHashSet(StringComparer.Ordinal);
-        var seen = new List<AuditRecord>();
+        var visible = new List<AuditRecord>();
         foreach (var record in records)
         {
             if (record.Election is not { } election
                 || ((known.Contains(election) || record.Verb == AuditVerbs.ElectionRemoved) && await access.SeesAsync(election)))
             {
-                seen.Add(record);
+                visible.Add(record);
             }
             else if (DeposalRecords.IsDeposal(record))
             {
                 // Like a drain it concerns the whole member, so only the name of the election is withheld.
-                seen.Add(record with { Election = null });
+                visible.Add(record with { Election = null });
             }
         }
 
-        return seen;
+        return visible;
     }
 
     /// <summary>Finds an election. A hidden election gets the same error as one that does not exist.</summary>
-    /// <exception cref="Refusal">The election does not exist or is hidden.</exception>
+    /// <exception cref="ProblemException">The election does not exist or is hidden.</exception>
     public async ValueTask<ElectionStatus> FindElectionAsync(string name)
     {
         var all = operations.Status.Elections;
@@ -114,12 +114,12 @@ internal sealed class Sight(IFailoverOperations operations, ElectionAccess acces
     }
 
     /// <summary>Creates the 404 error for an unknown election, which lists the visible elections.</summary>
-    public async ValueTask<Refusal> UnknownAsync(string name)
+    public async ValueTask<ProblemException> UnknownAsync(string name)
     {
-        const int most = 10;
+        const int max = 10;
         var names = (await StatusAsync()).Elections.Select(election => election.Name).ToArray();
-        var list = names.Length == 0 ? "none yet" : string.Join(", ", names.Take(most)) + (names.Length > most ? " …" : "");
-        return new Refusal(Problems.Create(
+        var list = names.Length == 0 ? "none yet" : string.Join(", ", names.Take(max)) + (names.Length > max ? " …" : "");
+        return new ProblemException(Problems.Create(
             StatusCodes.Status404NotFound, $"there is no election '{name}'; there {(names.Length == 1 ? "is" : "are")} {list}") with
         {
             Election = name,
@@ -129,13 +129,14 @@ internal sealed class Sight(IFailoverOperations operations, ElectionAccess acces
     private async ValueTask<IReadOnlyList<AuditRecord>> SelectAsync(IReadOnlyList<AuditRecord> records, int limit, string? election)
     {
         // Names are withheld first, so that the filter cannot be used to guess one.
-        var seen = await LimitAsync(records);
-        var status = election is not null && seen.Any(DeposalRecords.IsDeposal) && await access.SeesAsync(election)
+        var visible = await FilterAsync(records);
+        var status = election is not null && visible.Any(DeposalRecords.IsDeposal) && await access.SeesAsync(election)
             ? operations.Status.Elections.FirstOrDefault(known => known.Name == election)
             : null;
         return
         [
-            .. seen.Where(record => election is null || record.Election == election || DeposalRecords.Affects(record, status)).Take(limit),
+            .. visible.Where(record => election is null || record.Election == election || DeposalRecords.Affects(record, status))
+                .Take(limit),
         ];
     }
 }

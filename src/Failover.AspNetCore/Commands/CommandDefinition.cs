@@ -4,13 +4,8 @@ using Failover.AspNetCore.Contracts;
 namespace Failover.AspNetCore.Commands;
 
 /// <summary>Defines a management API command: its endpoint, its body and the operator command that it creates.</summary>
-/// <typeparam name="TBody">The type of the request body.</typeparam>
-/// <param name="Verb">The command's name in the audit trail.</param>
-/// <param name="Type">The JSON metadata for the body.</param>
-/// <param name="Reason">When a reason is required.</param>
-/// <param name="Summary">The OpenAPI summary.</param>
-/// <param name="Create">Creates the operator command from the name in the path, the body and the caller's note.</param>
-internal sealed record Command<TBody>(
+/// <remarks><c>Verb</c> is its name in the audit trail. <c>Create</c> receives the name in the path.</remarks>
+internal sealed record CommandDefinition<TBody>(
     string Verb,
     JsonTypeInfo<TBody> Type,
     ReasonRule Reason,

@@ -3,10 +3,10 @@ using System.Net;
 namespace Failover.Cli.Http;
 
 /// <summary>The system proxy, bypassed for loopback addresses, which a proxy cannot reach.</summary>
-internal sealed class OutsideProxy(IWebProxy system) : IWebProxy
+internal sealed class SystemProxy(IWebProxy system) : IWebProxy
 {
     /// <summary>The proxy from the environment or the system settings.</summary>
-    public static OutsideProxy OfSystem { get; } = new(HttpClient.DefaultProxy);
+    public static SystemProxy Instance { get; } = new(HttpClient.DefaultProxy);
 
     public ICredentials? Credentials
     {

@@ -9,7 +9,7 @@ using Failover.Serialization;
 namespace Failover.AspNetCore.OpenApi;
 
 /// <summary>Generates JSON schemas for the API's types from the metadata that is used to serialize them.</summary>
-internal sealed class SchemaBook
+internal sealed class SchemaRegistry
 {
     // These types become named components; all others are inlined.
     private static readonly HashSet<Type> Named =
@@ -52,7 +52,7 @@ internal sealed class SchemaBook
         // A placeholder stops the recursion if a property refers back to this type.
         _schemas[type.Name] = true;
         var options = type.Namespace == typeof(Overview).Namespace ? OverviewJson.Default.Options
-            : type.Assembly == typeof(SchemaBook).Assembly ? HttpJson.Default.Options
+            : type.Assembly == typeof(SchemaRegistry).Assembly ? HttpJson.Default.Options
             : FailoverJson.Default.Options;
         _schemas[type.Name] = options.GetTypeInfo(type).GetJsonSchemaAsNode(new JsonSchemaExporterOptions
         {

@@ -10,15 +10,15 @@ namespace Failover.AspNetCore.Routing;
 /// Rejects requests for an election or a member that the caller may not access. The check is based on the path, so that no endpoint can
 /// omit it, and runs before the body is read.
 /// </summary>
-internal sealed class SubjectGuard(OperatorInterface http)
+internal sealed class ResourceGuard(ManagementApi api)
 {
     /// <summary>Checks an authorized caller's access to the election or member in the path.</summary>
-    /// <exception cref="Refusal">The caller may not see it (404) or may not operate it (403).</exception>
+    /// <exception cref="ProblemException">The caller may not see it (404) or may not operate it (403).</exception>
     public async ValueTask CheckAsync(HttpContext context, FailoverRoute route, Caller caller)
     {
         // An invalid name is rejected later, when the handler reads it.
         if (caller.Elections == ElectionAccess.Everything
-            || route.Audience == Audience.Open
+            || route.AccessLevel == AccessLevel.Open
             || context.GetRouteValue(RequestValues.Name) is not string name
             || !NameSyntax.IsValid(name))
         {
@@ -26,15 +26,15 @@ internal sealed class SubjectGuard(OperatorInterface http)
         }
 
         if (route.AcceptsPartitionSet
-            && (await http.See(caller).StatusAsync()).PartitionSets.FirstOrDefault(set => set.Name == name) is { } seen)
+            && (await api.ViewFor(caller).StatusAsync()).PartitionSets.FirstOrDefault(set => set.Name == name) is { } seen)
         {
             await CheckPartitionsAsync(caller, new PartitionSet(name, seen.Count));
         }
         else if (route.IsAboutElection)
         {
-            await CheckElectionAsync(route.Audience, caller, name);
+            await CheckElectionAsync(route.AccessLevel, caller, name);
         }
-        else if (route.IsAboutMember && route.Audience == Audience.Operate)
+        else if (route.IsAboutMember && route.AccessLevel == AccessLevel.Operate)
         {
             await CheckMemberAsync(caller, name, route.ConcernsAllElections);
         }
@@ -42,7 +42,7 @@ internal sealed class SubjectGuard(OperatorInterface http)
 
     /// <summary>Checks what only the body reveals: a forced promotion may depose a leader, which ends all of its leaderships.</summary>
     /// <returns>The command to execute.</returns>
-    /// <exception cref="Refusal">The leader also leads an election that the caller may not operate (403).</exception>
+    /// <exception cref="ProblemException">The leader also leads an election that the caller may not operate (403).</exception>
     public async ValueTask<OperatorCommand> CheckAsync(OperatorCommand command, Caller caller)
     {
         if (caller.Elections == ElectionAccess.Everything || command is not OperatorCommand.PromoteMember { Force: true } promotion)
@@ -70,18 +70,18 @@ internal sealed class SubjectGuard(OperatorInterface http)
 
     private ClusterStatus CurrentStatus()
     {
-        var status = http.Operations.Status;
+        var status = api.Operations.Status;
         return status.HasSession
             ? status
-            : throw new Refusal(
+            : throw new ProblemException(
                 StatusCodes.Status503ServiceUnavailable,
                 $"{status.Member} has no session, so it cannot check which elections the command affects: retry, or use another member");
     }
 
-    private async Task CheckElectionAsync(Audience audience, Caller caller, string name)
+    private async Task CheckElectionAsync(AccessLevel level, Caller caller, string name)
     {
-        _ = await http.See(caller).FindElectionAsync(name);
-        if (audience == Audience.Operate && !await caller.Elections.OperatesAsync(name))
+        _ = await api.ViewFor(caller).FindElectionAsync(name);
+        if (level == AccessLevel.Operate && !await caller.Elections.OperatesAsync(name))
         {
             throw Forbid($"you may see the election '{name}', but not operate it");
         }
@@ -112,5 +112,5 @@ internal sealed class SubjectGuard(OperatorInterface http)
         }
     }
 
-    private static Refusal Forbid(string detail) => new(StatusCodes.Status403Forbidden, detail);
+    private static ProblemException Forbid(string detail) => new(StatusCodes.Status403Forbidden, detail);
 }

@@ -3,19 +3,19 @@ using Failover.Configuration;
 namespace Failover.Cli.Formatting;
 
 /// <summary>Suggests corrections for mistyped names.</summary>
-internal static class Closest
+internal static class Spelling
 {
     /// <summary>Returns the only case-insensitive match, or null if there is none or more than one.</summary>
-    public static string? ButForCase(string typed, IEnumerable<string> words) =>
+    public static string? MatchIgnoringCase(string typed, IEnumerable<string> words) =>
         words.Where(word => string.Equals(word, typed, StringComparison.OrdinalIgnoreCase)).Take(2).ToArray() is [var only] ? only : null;
 
     /// <summary>Returns the closest word within a small edit distance, or null.</summary>
-    public static string? To(string typed, IEnumerable<string> words)
+    public static string? FindClosest(string typed, IEnumerable<string> words)
     {
-        var most = Math.Max(1, typed.Length / 3);
+        var max = Math.Max(1, typed.Length / 3);
         return words
             .Select(word => (Word: word, Distance: EditDistance.Between(typed, word)))
-            .Where(found => found.Distance <= most && found.Distance < found.Word.Length)
+            .Where(found => found.Distance <= max && found.Distance < found.Word.Length)
             .OrderBy(found => found.Distance)
             .ThenBy(found => found.Word, StringComparer.Ordinal)
             .Select(found => found.Word)
@@ -23,12 +23,12 @@ internal static class Closest
     }
 
     /// <summary>Suggests the closest name, or lists the known names.</summary>
-    public static string Choice(string typed, IReadOnlyCollection<string> names, string kind)
+    public static string Suggest(string typed, IReadOnlyCollection<string> names, string kind)
     {
-        const int most = 10;
-        return To(typed, names) is { } meant ? $"Did you mean {meant}?"
+        const int max = 10;
+        return FindClosest(typed, names) is { } match ? $"Did you mean {match}?"
             : names.Count == 0 ? $"There is no {kind} yet."
             : $"The known {(names.Count == 1 ? "name is" : "names are")} " +
-                $"{string.Join(", ", names.Take(most))}{(names.Count > most ? $" and {Words.Number(names.Count - most)} more" : "")}.";
+                $"{string.Join(", ", names.Take(max))}{(names.Count > max ? $" and {Words.Number(names.Count - max)} more" : "")}.";
     }
 }

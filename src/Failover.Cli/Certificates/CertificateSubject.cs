@@ -6,10 +6,10 @@ using System.Security.Cryptography.X509Certificates;
 namespace Failover.Cli.Certificates;
 
 /// <summary>The subject of a certificate: a member's name and, optionally, the host that peers connect to.</summary>
-internal sealed record CertifiedMember(string Name, string? Host)
+internal sealed record CertificateSubject(string Name, string? Host)
 {
     /// <summary>The subject that all non-voting members share. It cannot match a voter's name.</summary>
-    public static readonly CertifiedMember Joined = new("~joined", null) { FileName = "joined" };
+    public static readonly CertificateSubject Joined = new("~joined", null) { FileName = "joined" };
 
     private static readonly Asn1Tag DnsName = new(TagClass.ContextSpecific, 2);
     private static readonly Asn1Tag Uri = new(TagClass.ContextSpecific, 6);
@@ -19,7 +19,7 @@ internal sealed record CertifiedMember(string Name, string? Host)
     public string FileName { get; private init; } = Name;
 
     /// <summary>Parses <c>n1</c>, <c>n1=host</c> or <c>n1=host:port</c>. Returns null for any other format.</summary>
-    public static CertifiedMember? Parse(string text)
+    public static CertificateSubject? Parse(string text)
     {
         var parts = text.Split('=', 2, StringSplitOptions.TrimEntries);
         if (!NameSyntax.IsValid(parts[0]))
@@ -29,13 +29,13 @@ internal sealed record CertifiedMember(string Name, string? Host)
 
         if (parts.Length == 1)
         {
-            return new CertifiedMember(parts[0], null);
+            return new CertificateSubject(parts[0], null);
         }
 
         var host = IPEndPoint.TryParse(parts[1], out var address) ? address.Address.ToString()
             : parts[1].LastIndexOf(':') is > 0 and var colon ? parts[1][..colon]
             : parts[1];
-        return System.Uri.CheckHostName(host) == UriHostNameType.Unknown ? null : new CertifiedMember(parts[0], host);
+        return System.Uri.CheckHostName(host) == UriHostNameType.Unknown ? null : new CertificateSubject(parts[0], host);
     }
 
     /// <summary>Builds the subject alternative names for this member.</summary>

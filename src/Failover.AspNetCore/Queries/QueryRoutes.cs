@@ -8,48 +8,47 @@ using Microsoft.AspNetCore.Http;
 namespace Failover.AspNetCore.Queries;
 
 /// <summary>The read-only endpoints. They return this member's view of the cluster, filtered for the caller.</summary>
-internal sealed class ReadRoutes(OperatorInterface http)
+internal sealed class QueryRoutes(ManagementApi api)
 {
-    private const int UsualRecords = 100;
+    private const int DefaultLimit = 100;
 
     private delegate ValueTask<IReadOnlyList<AuditRecord>> RecordReader(long after, int limit, string? election);
 
     private static FailoverJson Json => FailoverJson.Default;
 
-    /// <summary>The routes.</summary>
     public IEnumerable<FailoverRoute> All() =>
     [
         Get("/status", "getStatus", "This member's view of the cluster.", typeof(ClusterStatus),
-            async (context, sight) => await ResponseWriter.JsonAsync(context, await sight.StatusAsync(), Json.ClusterStatus)),
+            async (context, view) => await ResponseWriter.JsonAsync(context, await view.StatusAsync(), Json.ClusterStatus)),
         Get("/elections", "getElections", "All elections that you may see.", typeof(IReadOnlyList<ElectionStatus>),
-            async (context, sight) =>
-                await ResponseWriter.JsonAsync(context, (await sight.StatusAsync()).Elections, Json.IReadOnlyListElectionStatus)),
+            async (context, view) =>
+                await ResponseWriter.JsonAsync(context, (await view.StatusAsync()).Elections, Json.IReadOnlyListElectionStatus)),
         Get("/elections/{name}", "getElection", "One election.", typeof(ElectionStatus),
-            async (context, sight) =>
+            async (context, view) =>
                 await ResponseWriter.JsonAsync(
-                    context, await sight.FindElectionAsync(RequestValues.ReadName(context)), Json.ElectionStatus)) with
+                    context, await view.FindElectionAsync(RequestValues.ReadName(context)), Json.ElectionStatus)) with
         {
             Problems = [400, 404],
         },
         Get("/elections/{name}/explain", "explain", "The coordinator's explanation of the leader or vacancy, and of each candidate.",
             typeof(Explanation), ExplainAsync) with { Problems = [400, 404, 503] },
         Get("/members", "getMembers", "All members.", typeof(IReadOnlyList<MemberStatus>),
-            async (context, sight) =>
-                await ResponseWriter.JsonAsync(context, (await sight.StatusAsync()).Members, Json.IReadOnlyListMemberStatus)),
+            async (context, view) =>
+                await ResponseWriter.JsonAsync(context, (await view.StatusAsync()).Members, Json.IReadOnlyListMemberStatus)),
         Get("/requests", "getRequests", "The pending promotion requests.", typeof(IReadOnlyList<PromotionRequest>),
-            async (context, sight) =>
-                await ResponseWriter.JsonAsync(context, OpenRequests(await sight.StatusAsync()), Json.IReadOnlyListPromotionRequest)),
-        GetRecords("/audit", "getAudit", "The retained audit records, oldest first.", sight => sight.ReadAuditAsync),
+            async (context, view) =>
+                await ResponseWriter.JsonAsync(context, OpenRequests(await view.StatusAsync()), Json.IReadOnlyListPromotionRequest)),
+        GetRecords("/audit", "getAudit", "The retained audit records, oldest first.", view => view.ReadAuditAsync),
         GetRecords("/audit/decisions", "getDecisions",
             "The audit records that operators caused, oldest first. The latest 1000 are retained, however many automatic records follow.",
-            sight => sight.ReadDecisionsAsync),
+            view => view.ReadDecisionsAsync),
     ];
 
-    private FailoverRoute GetRecords(string pattern, string id, string summary, Func<Sight, RecordReader> reader) =>
+    private FailoverRoute GetRecords(string pattern, string id, string summary, Func<ClusterView, RecordReader> reader) =>
         Get(pattern, id, summary, typeof(IReadOnlyList<AuditRecord>),
-            async (context, sight) =>
+            async (context, view) =>
                 await ResponseWriter.JsonAsync(
-                    context, await ReadRecordsAsync(context.Request, reader(sight)), Json.IReadOnlyListAuditRecord)) with
+                    context, await ReadRecordsAsync(context.Request, reader(view)), Json.IReadOnlyListAuditRecord)) with
         {
             Problems = [400],
             Query =
@@ -60,25 +59,26 @@ internal sealed class ReadRoutes(OperatorInterface http)
             ],
         };
 
-    private FailoverRoute Get(string pattern, string id, string summary, Type response, Func<HttpContext, Sight, Task> handle) => new()
+    private FailoverRoute Get(
+        string pattern, string id, string summary, Type response, Func<HttpContext, ClusterView, Task> handle) => new()
     {
         Method = HttpMethods.Get,
         Pattern = pattern,
-        Audience = Audience.View,
+        AccessLevel = AccessLevel.View,
         Id = id,
         Summary = summary,
         Response = response,
         Handle = (context, caller) =>
         {
-            ResponseWriter.SetOutage(context.Response, http.Operations.Outage);
-            return handle(context, http.See(caller));
+            ResponseWriter.SetOutage(context.Response, api.Operations.Outage);
+            return handle(context, api.ViewFor(caller));
         },
     };
 
-    private async Task ExplainAsync(HttpContext context, Sight sight)
+    private async Task ExplainAsync(HttpContext context, ClusterView view)
     {
         var name = RequestValues.ReadName(context);
-        var explanation = await http.Operations.ExplainAsync(name, context.RequestAborted) ?? throw await sight.UnknownAsync(name);
+        var explanation = await api.Operations.ExplainAsync(name, context.RequestAborted) ?? throw await view.UnknownAsync(name);
         await ResponseWriter.JsonAsync(context, explanation, Json.Explanation);
     }
 
@@ -88,8 +88,8 @@ internal sealed class ReadRoutes(OperatorInterface http)
     private static async Task<IReadOnlyList<AuditRecord>> ReadRecordsAsync(HttpRequest request, RecordReader read)
     {
         RequestValues.CheckQuery(request, "after", "limit", "election");
-        var after = RequestValues.ReadInteger(request, "after", otherwise: 0, least: 0);
-        var limit = (int)RequestValues.ReadInteger(request, "limit", UsualRecords, 1, Sight.MostRecords);
+        var after = RequestValues.ReadInteger(request, "after", defaultValue: 0, min: 0);
+        var limit = (int)RequestValues.ReadInteger(request, "limit", DefaultLimit, 1, ClusterView.MaxRecords);
         return await read(after, limit, RequestValues.ReadOptionalName(request, "election"));
     }
 }

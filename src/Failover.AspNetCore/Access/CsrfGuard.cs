@@ -7,7 +7,7 @@ namespace Failover.AspNetCore.Access;
 /// Protects against cross-site request forgery. The JSON content type of commands already forces a CORS preflight; this check also holds if
 /// the application's CORS policy is too permissive.
 /// </summary>
-internal static class CrossSite
+internal static class CsrfGuard
 {
     private const string FetchSite = "Sec-Fetch-Site";
 
@@ -19,12 +19,12 @@ internal static class CrossSite
     {
         if (request.Headers.TryGetValue(FetchSite, out var site) && site != "same-origin" && site != "none")
         {
-            throw Refuse(FetchSite);
+            throw Reject(FetchSite);
         }
 
         if (request.Headers.Origin is { Count: > 0 } origin && !(origin is [{ } only] && IsOwn(only, request.Host)))
         {
-            throw Refuse("Origin");
+            throw Reject("Origin");
         }
     }
 
@@ -35,7 +35,7 @@ internal static class CrossSite
         && uri.IdnHost.Trim('[', ']').Equals(host.Host.Trim('[', ']'), StringComparison.OrdinalIgnoreCase)
         && uri.Port == (host.Port ?? (uri.Scheme == Uri.UriSchemeHttps ? HttpsPort : HttpPort));
 
-    private static Refusal Refuse(string header) => new(
+    private static ProblemException Reject(string header) => new(
         StatusCodes.Status403Forbidden,
         $"the {header} header indicates a request from another site; behind a proxy, forward the original Host header",
         header);

@@ -11,42 +11,40 @@ namespace Failover.AspNetCore.Access;
 /// Authorizes requests with the application's policies. It evaluates them itself, before the request is read, so that missing or misordered
 /// middleware cannot expose an endpoint.
 /// </summary>
-/// <param name="options">The settings.</param>
-/// <param name="elections">Returns the names of the current elections.</param>
-internal sealed class Gate(FailoverHttpOptions options, Func<IEnumerable<string>> elections)
+internal sealed class RequestAuthorizer(FailoverHttpOptions options, Func<IEnumerable<string>> elections)
 {
     private const string Guide = "see docs/operations/authentication.md";
 
-    private readonly PolicyDivider _divider = new();
+    private readonly PolicySplitter _splitter = new();
 
     /// <summary>Authorizes a request, or responds with a challenge or a denial.</summary>
     /// <returns>The caller, or null if a response has been sent.</returns>
-    /// <exception cref="Refusal">Access is denied, and no authentication scheme can handle the denial.</exception>
-    public async Task<Caller?> AdmitAsync(HttpContext context, Audience audience)
+    /// <exception cref="ProblemException">Access is denied, and no authentication scheme can handle the denial.</exception>
+    public async Task<Caller?> AuthorizeAsync(HttpContext context, AccessLevel level)
     {
-        if (audience == Audience.Open)
+        if (level == AccessLevel.Open)
         {
             return Caller.Of(context, options.ActorClaim);
         }
 
-        var verdict = await JudgeAsync(context, audience);
-        if (verdict.Access is { } access)
+        var evaluation = await EvaluateAsync(context, level);
+        if (evaluation.Access is { } access)
         {
             return Caller.Of(context, options.ActorClaim) with { Elections = access };
         }
 
-        if (verdict.Policy is not { } policy)
+        if (evaluation.Policy is not { } policy)
         {
-            return AdmitDeveloper(context, out var reason) ?? throw NotConfigured(audience, reason);
+            return AuthorizeDeveloper(context, out var reason) ?? throw NotConfigured(level, reason);
         }
 
-        if (verdict.IsChallenged)
+        if (evaluation.IsChallenged)
         {
-            return AdmitDeveloper(context, out var reason) ?? await ChallengeAsync(context, policy, reason);
+            return AuthorizeDeveloper(context, out var reason) ?? await ChallengeAsync(context, policy, reason);
         }
 
-        var refusal = verdict.AdmitsToNone ? "does not grant you access to any election" : "denies you access";
-        return await ForbidAsync(context, policy, $"the application's policy {NameOf(audience)} {refusal}");
+        var denial = evaluation.AllowsNoElection ? "does not grant you access to any election" : "denies you access";
+        return await ForbidAsync(context, policy, $"the application's policy {NameOf(level)} {denial}");
     }
 
     /// <summary>
@@ -54,54 +52,54 @@ internal sealed class Gate(FailoverHttpOptions options, Func<IEnumerable<string>
     /// </summary>
     public async Task<ElectionAccess?> FindOperatedAsync(HttpContext context)
     {
-        var verdict = await JudgeAsync(context, Audience.Operate);
-        return verdict.Access
-            ?? (verdict.Policy is null || verdict.IsChallenged ? AdmitDeveloper(context, out _)?.Elections : null);
+        var evaluation = await EvaluateAsync(context, AccessLevel.Operate);
+        return evaluation.Access
+            ?? (evaluation.Policy is null || evaluation.IsChallenged ? AuthorizeDeveloper(context, out _)?.Elections : null);
     }
 
-    private async Task<Verdict> JudgeAsync(HttpContext context, Audience audience)
+    private async Task<Evaluation> EvaluateAsync(HttpContext context, AccessLevel level)
     {
-        var policy = await FindPolicyAsync(context, audience);
+        var policy = await FindPolicyAsync(context, level);
         if (policy is null || context.RequestServices.GetService<IPolicyEvaluator>() is not { } evaluator)
         {
-            return new Verdict();
+            return new Evaluation();
         }
 
-        var divided = await _divider.DivideAsync(context, policy);
+        var split = await _splitter.SplitAsync(context, policy);
         var authentication = await evaluator.AuthenticateAsync(policy, context);
-        var decision = await evaluator.AuthorizeAsync(divided.OfRequest, authentication, context, context);
+        var decision = await evaluator.AuthorizeAsync(split.PerRequest, authentication, context, context);
         if (!decision.Succeeded)
         {
-            return new Verdict { Policy = policy, IsChallenged = decision.Challenged };
+            return new Evaluation { Policy = policy, IsChallenged = decision.Challenged };
         }
 
-        var own = FilterBy(divided.OfElection);
-        if (divided.AsksOnlyOfElections && !await AdmitsToAnyAsync(own!))
+        var own = FilterBy(split.PerElection);
+        if (split.IsPerElectionOnly && !await AllowsAnyAsync(own!))
         {
-            return new Verdict { Policy = policy, AdmitsToNone = true };
+            return new Evaluation { Policy = policy, AllowsNoElection = true };
         }
 
-        if (audience == Audience.View)
+        if (level == AccessLevel.View)
         {
-            return new Verdict { Policy = policy, Access = Of(own, null) };
+            return new Evaluation { Policy = policy, Access = Of(own, null) };
         }
 
-        var view = await FindPolicyAsync(context, Audience.View);
-        var see = view is null || view == policy ? own : FilterBy((await _divider.DivideAsync(context, view)).OfElection);
-        return new Verdict { Policy = policy, Access = Of(see, own) };
+        var view = await FindPolicyAsync(context, AccessLevel.View);
+        var visible = view is null || view == policy ? own : FilterBy((await _splitter.SplitAsync(context, view)).PerElection);
+        return new Evaluation { Policy = policy, Access = Of(visible, own) };
 
-        ElectionFilter? FilterBy(AuthorizationPolicy? ofElection) =>
-            ofElection is null ? null : new ElectionFilter(evaluator, authentication, context, ofElection);
+        ElectionFilter? FilterBy(AuthorizationPolicy? perElection) =>
+            perElection is null ? null : new ElectionFilter(evaluator, authentication, context, perElection);
     }
 
-    private static ElectionAccess Of(ElectionFilter? see, ElectionFilter? operate) =>
-        see is null && operate is null ? ElectionAccess.Everything : new ElectionAccess(see, operate);
+    private static ElectionAccess Of(ElectionFilter? visible, ElectionFilter? operate) =>
+        visible is null && operate is null ? ElectionAccess.Everything : new ElectionAccess(visible, operate);
 
-    private async Task<bool> AdmitsToAnyAsync(ElectionFilter filter)
+    private async Task<bool> AllowsAnyAsync(ElectionFilter filter)
     {
         foreach (var election in elections())
         {
-            if (await filter.AdmitsAsync(election))
+            if (await filter.AllowsAsync(election))
             {
                 return true;
             }
@@ -110,7 +108,7 @@ internal sealed class Gate(FailoverHttpOptions options, Func<IEnumerable<string>
         return false;
     }
 
-    private async Task<AuthorizationPolicy?> FindPolicyAsync(HttpContext context, Audience audience)
+    private async Task<AuthorizationPolicy?> FindPolicyAsync(HttpContext context, AccessLevel level)
     {
         if (context.RequestServices.GetService<IAuthorizationPolicyProvider>() is not { } policies)
         {
@@ -118,12 +116,12 @@ internal sealed class Gate(FailoverHttpOptions options, Func<IEnumerable<string>
         }
 
         var operate = options.OperatePolicy;
-        return audience == Audience.Operate
+        return level == AccessLevel.Operate
             ? await policies.GetPolicyAsync(operate)
             : await policies.GetPolicyAsync(options.ViewPolicy) ?? await policies.GetPolicyAsync(operate);
     }
 
-    private Caller? AdmitDeveloper(HttpContext context, out string? reason)
+    private Caller? AuthorizeDeveloper(HttpContext context, out string? reason)
     {
         reason = null;
         if (!options.AllowAnonymousOnLoopback)
@@ -131,7 +129,7 @@ internal sealed class Gate(FailoverHttpOptions options, Func<IEnumerable<string>
             return null;
         }
 
-        reason = DevelopmentMode.WhyNot(context);
+        reason = DevelopmentMode.FindProblem(context);
         return reason is null ? Caller.Developer(context) : null;
     }
 
@@ -140,9 +138,9 @@ internal sealed class Gate(FailoverHttpOptions options, Func<IEnumerable<string>
         var schemes = await SchemesAsync(context, policy, provider => provider.GetDefaultChallengeSchemeAsync());
         if (schemes.Count == 0)
         {
-            throw new Refusal(
+            throw new ProblemException(
                 StatusCodes.Status403Forbidden,
-                $"the application has no authentication scheme to identify you: call AddAuthentication; {Guide}{Also(reason)}");
+                $"the application has no authentication scheme to identify you: call AddAuthentication; {Guide}{DevelopmentNote(reason)}");
         }
 
         foreach (var scheme in schemes)
@@ -150,7 +148,7 @@ internal sealed class Gate(FailoverHttpOptions options, Func<IEnumerable<string>
             await context.ChallengeAsync(scheme);
         }
 
-        await ExplainAsync(context, $"{DescribeChallenge(context.Request)}{Also(reason)}");
+        await ExplainAsync(context, $"{DescribeChallenge(context.Request)}{DevelopmentNote(reason)}");
         return null;
     }
 
@@ -167,7 +165,7 @@ internal sealed class Gate(FailoverHttpOptions options, Func<IEnumerable<string>
         var schemes = await SchemesAsync(context, policy, provider => provider.GetDefaultForbidSchemeAsync());
         if (schemes.Count == 0)
         {
-            throw new Refusal(StatusCodes.Status403Forbidden, detail);
+            throw new ProblemException(StatusCodes.Status403Forbidden, detail);
         }
 
         foreach (var scheme in schemes)
@@ -203,18 +201,19 @@ internal sealed class Gate(FailoverHttpOptions options, Func<IEnumerable<string>
             ? ResponseWriter.ProblemAsync(context, Problems.Create(context.Response.StatusCode, detail))
             : Task.CompletedTask;
 
-    private Refusal NotConfigured(Audience audience, string? reason) => new(
+    private ProblemException NotConfigured(AccessLevel level, string? reason) => new(
         StatusCodes.Status403Forbidden,
         "no authorization policy is configured for this endpoint: configure authentication and add the authorization policy " +
-        $"'{NameOf(audience)}', or, for local development, set {nameof(FailoverHttpOptions.AllowAnonymousOnLoopback)}; " +
-        $"{Guide}{Also(reason)}");
+        $"'{NameOf(level)}', or, for local development, set {nameof(FailoverHttpOptions.AllowAnonymousOnLoopback)}; " +
+        $"{Guide}{DevelopmentNote(reason)}");
 
-    private string NameOf(Audience audience) => audience == Audience.Operate ? options.OperatePolicy : options.ViewPolicy;
+    private string NameOf(AccessLevel level) => level == AccessLevel.Operate ? options.OperatePolicy : options.ViewPolicy;
 
-    private static string Also(string? reason) => reason is null ? "" : $". Development mode does not allow the request: {reason}";
+    private static string DevelopmentNote(string? reason) =>
+        reason is null ? "" : $". Development mode does not allow the request: {reason}";
 
     /// <summary>The result of evaluating a policy for a request.</summary>
-    private readonly record struct Verdict
+    private readonly record struct Evaluation
     {
         /// <summary>The policy, or null if none is configured.</summary>
         public AuthorizationPolicy? Policy { get; init; }
@@ -226,6 +225,6 @@ internal sealed class Gate(FailoverHttpOptions options, Func<IEnumerable<string>
         public bool IsChallenged { get; init; }
 
         /// <summary>Whether the policy has only per-election requirements and grants access to no existing election.</summary>
-        public bool AdmitsToNone { get; init; }
+        public bool AllowsNoElection { get; init; }
     }
 }

@@ -1,7 +1,7 @@
 namespace Failover.AspNetCore.Access;
 
 /// <summary>The authorization that an endpoint requires.</summary>
-internal enum Audience
+internal enum AccessLevel
 {
     /// <summary>None: the endpoint allows anonymous access.</summary>
     Open,

@@ -1,10 +1,10 @@
 namespace Failover.AspNetCore.Responses;
 
 /// <summary>Aborts a request with a problem details response.</summary>
-internal sealed class Refusal(Problem problem) : Exception(problem.Detail)
+internal sealed class ProblemException(Problem problem) : Exception(problem.Detail)
 {
     /// <summary>Creates a rejection with the given status code.</summary>
-    public Refusal(int status, string detail, string? field = null)
+    public ProblemException(int status, string detail, string? field = null)
         : this(Problems.Create(status, detail) with { Field = field })
     {
     }

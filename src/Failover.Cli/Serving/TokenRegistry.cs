@@ -5,7 +5,7 @@ using Microsoft.Extensions.Configuration;
 namespace Failover.Cli.Serving;
 
 /// <summary>The operators and viewers, each with a unique token.</summary>
-internal sealed class OperatorBook
+internal sealed class TokenRegistry
 {
     /// <summary>What a valid token looks like.</summary>
     public const string TokenRule = "a token needs at least 16 ASCII characters, without spaces";
@@ -15,7 +15,7 @@ internal sealed class OperatorBook
 
     private const string OperatorsKey = "Operators";
     private const string ViewersKey = "Viewers";
-    private const int ShortestToken = 16;
+    private const int MinTokenLength = 16;
 
     private readonly List<(byte[] Digest, TokenHolder Holder)> _holders = [];
 
@@ -23,31 +23,30 @@ internal sealed class OperatorBook
     public bool IsEmpty => _holders.Count == 0;
 
     /// <summary>Reads the <c>Operators</c> and <c>Viewers</c> sections, which map names to tokens.</summary>
-    /// <param name="configuration">The host's configuration.</param>
-    /// <param name="operatorToken">The token of one more operator, or null. It is skipped if it is invalid or already configured.</param>
+    /// <remarks>The additional operator's token is skipped if it is invalid or already configured.</remarks>
     /// <exception cref="CliException">A name or token is invalid.</exception>
-    public static OperatorBook Read(IConfiguration configuration, string? operatorToken)
+    public static TokenRegistry Read(IConfiguration configuration, string? operatorToken)
     {
-        var book = new OperatorBook();
+        var registry = new TokenRegistry();
         foreach (var (section, operates) in new[] { (OperatorsKey, true), (ViewersKey, false) })
         {
             if (configuration[section] is { Length: > 0 })
             {
-                throw Refuse(section, "must be a section", $"Set one token per user, as {section}:anna or the variable {section}__anna.");
+                throw Invalid(section, "must be a section", $"Set one token per user, as {section}:anna or the variable {section}__anna.");
             }
 
-            foreach (var person in configuration.GetSection(section).GetChildren())
+            foreach (var user in configuration.GetSection(section).GetChildren())
             {
-                book.Add(person.Path, new TokenHolder(person.Key, operates), person.Value ?? "");
+                registry.Add(user.Path, new TokenHolder(user.Key, operates), user.Value ?? "");
             }
         }
 
-        if (operatorToken is not null && IsValid(operatorToken) && book.Find(operatorToken) is null)
+        if (operatorToken is not null && IsValid(operatorToken) && registry.Find(operatorToken) is null)
         {
-            book._holders.Add((DigestOf(operatorToken), new TokenHolder(DefaultOperator, true)));
+            registry._holders.Add((DigestOf(operatorToken), new TokenHolder(DefaultOperator, true)));
         }
 
-        return book;
+        return registry;
     }
 
     /// <summary>Returns the token's holder, or null if it is unknown.</summary>
@@ -61,25 +60,25 @@ internal sealed class OperatorBook
     {
         if (holder.Name.Length > CommandLimits.Actor || !PlainText.IsPlain(holder.Name))
         {
-            throw Refuse(SafeText.Of(key), "cannot be recorded in the audit trail", "Use a name of 1 to 200 printable characters.");
+            throw Invalid(SafeText.Of(key), "cannot be recorded in the audit trail", "Use a name of 1 to 200 printable characters.");
         }
 
         if (!IsValid(token))
         {
-            throw Refuse(key, $"is not valid: {TokenRule}", "To generate one, run: openssl rand -hex 16");
+            throw Invalid(key, $"is not valid: {TokenRule}", "To generate one, run: openssl rand -hex 16");
         }
 
         if (_holders.Exists(entry => entry.Holder.Name.Equals(holder.Name, StringComparison.OrdinalIgnoreCase)) || Find(token) is not null)
         {
-            throw Refuse(key, "has the same name or token as another user", "Give each user one entry with a unique token.");
+            throw Invalid(key, "has the same name or token as another user", "Give each user one entry with a unique token.");
         }
 
         _holders.Add((DigestOf(token), holder));
     }
 
-    private static bool IsValid(string token) => token.Length >= ShortestToken && PlainText.IsVisibleAscii(token);
+    private static bool IsValid(string token) => token.Length >= MinTokenLength && PlainText.IsVisibleAscii(token);
 
-    private static CliException Refuse(string key, string problem, string wayOut) => CliException.Usage($"{key} {problem}.", wayOut);
+    private static CliException Invalid(string key, string problem, string fix) => CliException.Usage($"{key} {problem}.", fix);
 
     private static byte[] DigestOf(string token) => SHA256.HashData(Encoding.UTF8.GetBytes(token));
 }

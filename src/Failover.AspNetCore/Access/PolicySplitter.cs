@@ -9,30 +9,30 @@ namespace Failover.AspNetCore.Access;
 /// Separates per-election requirements, which have a handler for <see cref="ElectionResource"/>, from the rest of a policy. The rest is
 /// evaluated against the request as usual.
 /// </summary>
-internal sealed class PolicyDivider
+internal sealed class PolicySplitter
 {
-    private Type[]? _ofElections;
+    private Type[]? _perElectionTypes;
 
     /// <summary>Splits a policy into its per-request and per-election parts.</summary>
-    public async ValueTask<DividedPolicy> DivideAsync(HttpContext context, AuthorizationPolicy policy)
+    public async ValueTask<SplitPolicy> SplitAsync(HttpContext context, AuthorizationPolicy policy)
     {
         // The set of handlers is fixed once the application is built, so it can be cached.
-        var types = _ofElections ??= await FindRequirementsAsync(context);
-        if (!policy.Requirements.Any(requirement => IsOfElection(requirement, types)))
+        var types = _perElectionTypes ??= await FindRequirementsAsync(context);
+        if (!policy.Requirements.Any(requirement => IsPerElection(requirement, types)))
         {
-            return new DividedPolicy(policy, null, false);
+            return new SplitPolicy(policy, null, false);
         }
 
-        var parts = policy.Requirements.ToLookup(requirement => IsOfElection(requirement, types));
+        var parts = policy.Requirements.ToLookup(requirement => IsPerElection(requirement, types));
         var hasOthers = parts[false].Any();
-        return new DividedPolicy(
+        return new SplitPolicy(
             new AuthorizationPolicy(hasOthers ? parts[false] : [new DenyAnonymousAuthorizationRequirement()], policy.AuthenticationSchemes),
             new AuthorizationPolicy(parts[true], policy.AuthenticationSchemes),
             !hasOthers);
     }
 
     // A requirement may be its own handler.
-    private static bool IsOfElection(IAuthorizationRequirement requirement, Type[] types) =>
+    private static bool IsPerElection(IAuthorizationRequirement requirement, Type[] types) =>
         types.Any(type => type.IsInstanceOfType(requirement)) || FindRequirement(requirement.GetType()) is not null;
 
     private static async Task<Type[]> FindRequirementsAsync(HttpContext context)

@@ -4,13 +4,13 @@ namespace Failover.Cli.Http;
 /// A hedged request: the next member is tried when the previous one fails or takes more than a second. Earlier attempts keep running, and
 /// the first final response wins. Use it only for reads.
 /// </summary>
-internal sealed class ReadRace(
+internal sealed class HedgedRead(
     IReadOnlyList<ServerAddress> servers,
-    Func<ServerAddress, CancellationToken, Task<Attempt>> ask,
+    Func<ServerAddress, CancellationToken, Task<Attempt>> send,
     TimeProvider clock)
 {
     /// <summary>The hedging delay: longer than a normal response takes, but short enough for an interactive user.</summary>
-    public static readonly TimeSpan HeadStart = TimeSpan.FromSeconds(1);
+    public static readonly TimeSpan HedgingDelay = TimeSpan.FromSeconds(1);
 
     /// <summary>Returns the successful attempt, or null if all failed.</summary>
     public async Task<Attempt?> RunAsync(Attempts attempts, CancellationToken cancellationToken)
@@ -23,13 +23,13 @@ internal sealed class ReadRace(
             {
                 if (next < servers.Count)
                 {
-                    running.Add(ask(servers[next++], ending.Token));
+                    running.Add(send(servers[next++], ending.Token));
                 }
 
                 var any = Task.WhenAny(running);
                 if (next < servers.Count)
                 {
-                    await Task.WhenAny(any, Task.Delay(HeadStart, clock, ending.Token));
+                    await Task.WhenAny(any, Task.Delay(HedgingDelay, clock, ending.Token));
                     if (!any.IsCompleted)
                     {
                         continue;

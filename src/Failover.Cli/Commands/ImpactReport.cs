@@ -1,38 +1,36 @@
 namespace Failover.Cli.Commands;
 
 /// <summary>Predicts the effect of removing a leader before a command, and reports the actual result afterwards.</summary>
-internal static class Outlook
+internal static class ImpactReport
 {
-    private const int Most = 10;
+    private const int MaxElections = 10;
 
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(5);
-    private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(200);
+    private static readonly TimeSpan SettleTimeout = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(200);
 
-    /// <summary>Describes whether each election will get a successor, and how to avoid a vacancy.</summary>
-    /// <param name="released">The elections that lose their leader.</param>
-    /// <param name="isDrain">Whether the cause is a drain, which a policy may exempt from approval.</param>
-    public static IReadOnlyList<Piece[]> Before(IReadOnlyList<ElectionStatus> released, bool isDrain) =>
+    /// <summary>Describes whether each election will get a successor, and how to avoid a vacancy. A drain may need no approval.</summary>
+    public static IReadOnlyList<Piece[]> Predict(IReadOnlyList<ElectionStatus> released, bool isDrain) =>
     [
-        .. released.Take(Most).SelectMany(election => Before(election, isDrain)),
-        .. released.Count > Most ? [[$"… and {Words.Number(released.Count - Most)} more."]] : Array.Empty<Piece[]>(),
+        .. released.Take(MaxElections).SelectMany(election => Predict(election, isDrain)),
+        .. released.Count > MaxElections ? [[$"… and {Words.Number(released.Count - MaxElections)} more."]] : Array.Empty<Piece[]>(),
     ];
 
     /// <summary>Waits briefly for each election to settle, and prints the result.</summary>
-    public static async Task TellAsync(Call call, IReadOnlyList<ElectionStatus> released, CancellationToken cancellationToken)
+    public static async Task ReportAsync(Call call, IReadOnlyList<ElectionStatus> released, CancellationToken cancellationToken)
     {
         var started = call.Clock.GetTimestamp();
-        foreach (var before in released.Take(Most))
+        foreach (var before in released.Take(MaxElections))
         {
             try
             {
                 var now = await call.GetElectionAsync(before.Name, cancellationToken);
-                while (!IsSettled(before, now) && call.Clock.GetElapsedTime(started) < Patience)
+                while (!IsSettled(before, now) && call.Clock.GetElapsedTime(started) < SettleTimeout)
                 {
-                    await Task.Delay(Pause, call.Clock, cancellationToken);
+                    await Task.Delay(PollInterval, call.Clock, cancellationToken);
                     now = await call.GetElectionAsync(before.Name, cancellationToken);
                 }
 
-                Tell(call.Printer, before, now);
+                Print(call.Printer, before, now);
             }
             catch (CliException error)
             {
@@ -43,7 +41,7 @@ internal static class Outlook
         }
     }
 
-    private static IEnumerable<Piece[]> Before(ElectionStatus election, bool isDrain)
+    private static IEnumerable<Piece[]> Predict(ElectionStatus election, bool isDrain)
     {
         var (name, leader) = (election.Name, election.Leader!.Member);
         var handOver = new Piece[] { "  To hand over first: ", Piece.Command($"failover hand-over {ShellWords.Quote(name)}") };
@@ -96,7 +94,7 @@ internal static class Outlook
     private static bool IsSettled(ElectionStatus before, ElectionStatus now) =>
         now.Leader is null ? now.Request is not null : now.Term > before.Term;
 
-    private static void Tell(Printer printer, ElectionStatus before, ElectionStatus now)
+    private static void Print(Printer printer, ElectionStatus before, ElectionStatus now)
     {
         var name = ShellWords.Quote(now.Name);
         if (now.Leader is { } leader)

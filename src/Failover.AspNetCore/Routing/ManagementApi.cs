@@ -8,17 +8,16 @@ using Microsoft.Extensions.Options;
 namespace Failover.AspNetCore.Routing;
 
 /// <summary>The dependencies that the endpoints share. Each call to <c>MapFailover</c> creates one instance.</summary>
-internal sealed class OperatorInterface
+internal sealed class ManagementApi
 {
     private readonly IServiceProvider _services;
 
-    /// <summary>Creates it from the application's services.</summary>
-    public OperatorInterface(IServiceProvider services)
+    public ManagementApi(IServiceProvider services)
     {
         _services = services;
         Options = services.GetRequiredService<IOptions<FailoverHttpOptions>>().Value;
         FailoverHttpOptionsRules.Check(Options);
-        Gate = new Gate(Options, () => Operations.Status.Elections.Select(election => election.Name));
+        Authorizer = new RequestAuthorizer(Options, () => Operations.Status.Elections.Select(election => election.Name));
         Limits = new RateLimits(Options);
         services.GetService<IHostApplicationLifetime>()?.ApplicationStopped.Register(Limits.Dispose);
         Clock = services.GetService<TimeProvider>() ?? TimeProvider.System;
@@ -26,11 +25,10 @@ internal sealed class OperatorInterface
         Logger = services.GetService<ILoggerFactory>()?.CreateLogger("Failover.AspNetCore") ?? NullLogger.Instance;
     }
 
-    /// <summary>The settings.</summary>
     public FailoverHttpOptions Options { get; }
 
     /// <summary>Authorizes requests.</summary>
-    public Gate Gate { get; }
+    public RequestAuthorizer Authorizer { get; }
 
     /// <summary>The per-caller rate limits.</summary>
     public RateLimits Limits { get; }
@@ -41,14 +39,13 @@ internal sealed class OperatorInterface
     /// <summary>Cancelled when the host stops.</summary>
     public CancellationToken Stopping { get; }
 
-    /// <summary>The log.</summary>
     public ILogger Logger { get; }
 
     /// <summary>The cluster's management operations.</summary>
     public IFailoverOperations Operations => _services.GetRequiredService<IFailoverOperations>();
 
     /// <summary>Returns a view of the cluster, filtered for a caller.</summary>
-    public Sight See(Caller caller) => new(Operations, caller.Elections);
+    public ClusterView ViewFor(Caller caller) => new(Operations, caller.Elections);
 
     /// <summary>The elections of this host.</summary>
     public ILeaderElectionFactory Elections => _services.GetRequiredService<ILeaderElectionFactory>();

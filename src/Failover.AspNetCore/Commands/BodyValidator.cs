@@ -7,7 +7,7 @@ using Microsoft.AspNetCore.Http;
 namespace Failover.AspNetCore.Commands;
 
 /// <summary>Validates JSON against its target type, and reports errors by field name.</summary>
-internal static class BodyShape
+internal static class BodyValidator
 {
     /// <summary>Rejects unknown, missing and misspelled fields.</summary>
     public static void Check(JsonElement element, JsonTypeInfo type, string path = "")
@@ -15,8 +15,8 @@ internal static class BodyShape
         if (element.ValueKind != JsonValueKind.Object)
         {
             throw path.Length == 0
-                ? new Refusal(StatusCodes.Status400BadRequest, "the body must be a JSON object")
-                : Refuse(path.TrimEnd('.'), $"'{path.TrimEnd('.')}' must be an object");
+                ? new ProblemException(StatusCodes.Status400BadRequest, "the body must be a JSON object")
+                : Reject(path.TrimEnd('.'), $"'{path.TrimEnd('.')}' must be an object");
         }
 
         foreach (var property in element.EnumerateObject())
@@ -28,18 +28,18 @@ internal static class BodyShape
         {
             if (!element.TryGetProperty(required.Name, out _))
             {
-                throw Refuse(path + required.Name, $"'{path}{required.Name}' is missing");
+                throw Reject(path + required.Name, $"'{path}{required.Name}' is missing");
             }
         }
     }
 
     /// <summary>Converts a serializer exception into an error that names the field.</summary>
-    public static Refusal Explain(JsonException error, JsonTypeInfo type)
+    public static ProblemException Explain(JsonException error, JsonTypeInfo type)
     {
         var path = error.Path is { } found && found.StartsWith("$.", StringComparison.Ordinal) ? found[2..] : "";
         if (path.Length == 0)
         {
-            return new Refusal(StatusCodes.Status400BadRequest, "the body is not what is expected here");
+            return new ProblemException(StatusCodes.Status400BadRequest, "the body is not what is expected here");
         }
 
         JsonPropertyInfo? property = null;
@@ -55,7 +55,7 @@ internal static class BodyShape
             at = type.Options.GetTypeInfo(property.PropertyType);
         }
 
-        return Refuse(path, $"'{path}' must be {(property is null ? "something else" : Describe(property.PropertyType))}");
+        return Reject(path, $"'{path}' must be {(property is null ? "something else" : Describe(property.PropertyType))}");
     }
 
     private static void CheckProperty(JsonProperty property, JsonTypeInfo type, string path)
@@ -65,7 +65,7 @@ internal static class BodyShape
         {
             var field = path + TextRule.Quote(name);
             var names = string.Join(", ", type.Properties.Select(candidate => path + candidate.Name));
-            throw Refuse(field, $"'{field}' is not known here; known are: {names}");
+            throw Reject(field, $"'{field}' is not known here; known are: {names}");
         }
 
         var inner = type.Options.GetTypeInfo(known.PropertyType);
@@ -75,7 +75,7 @@ internal static class BodyShape
         }
         else if (known.PropertyType.IsEnum && property.Value.ValueKind != JsonValueKind.String)
         {
-            throw Refuse(path + name, $"'{path}{name}' must be {Describe(known.PropertyType)}");
+            throw Reject(path + name, $"'{path}{name}' must be {Describe(known.PropertyType)}");
         }
     }
 
@@ -92,5 +92,5 @@ internal static class BodyShape
         };
     }
 
-    private static Refusal Refuse(string field, string message) => new(StatusCodes.Status400BadRequest, message, field);
+    private static ProblemException Reject(string field, string message) => new(StatusCodes.Status400BadRequest, message, field);
 }

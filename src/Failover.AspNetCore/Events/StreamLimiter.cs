@@ -7,40 +7,40 @@ namespace Failover.AspNetCore.Events;
 /// <summary>
 /// Limits the number of open event streams per member and, optionally, per caller, so that one caller cannot use them all.
 /// </summary>
-internal sealed class StreamPlaces(FailoverHttpOptions options)
+internal sealed class StreamLimiter(FailoverHttpOptions options)
 {
     private readonly Lock _lock = new();
     private readonly Dictionary<string, int> _callers = new(StringComparer.Ordinal);
     private int _open;
 
     /// <summary>Acquires a slot, which is released when the result is disposed.</summary>
-    /// <exception cref="Refusal">A limit has been reached.</exception>
-    public IDisposable Take(Caller caller)
+    /// <exception cref="ProblemException">A limit has been reached.</exception>
+    public IDisposable Acquire(Caller caller)
     {
         lock (_lock)
         {
             if (_open >= options.MaxEventStreams)
             {
-                throw new Refusal(
+                throw new ProblemException(
                     StatusCodes.Status503ServiceUnavailable,
                     $"this member has reached its limit of {options.MaxEventStreams} open event streams; retry, or use another member");
             }
 
-            var own = _callers.GetValueOrDefault(caller.Key);
-            if (own >= options.MaxEventStreamsPerCaller)
+            var count = _callers.GetValueOrDefault(caller.Key);
+            if (count >= options.MaxEventStreamsPerCaller)
             {
-                throw new Refusal(
+                throw new ProblemException(
                     StatusCodes.Status429TooManyRequests,
-                    $"you have reached your limit of {own} open event streams on this member; close one first");
+                    $"you have reached your limit of {count} open event streams on this member; close one first");
             }
 
             _open++;
-            _callers[caller.Key] = own + 1;
-            return new Place(this, caller.Key);
+            _callers[caller.Key] = count + 1;
+            return new Slot(this, caller.Key);
         }
     }
 
-    private void Free(string caller)
+    private void Release(string caller)
     {
         lock (_lock)
         {
@@ -52,8 +52,8 @@ internal sealed class StreamPlaces(FailoverHttpOptions options)
         }
     }
 
-    private sealed class Place(StreamPlaces places, string caller) : IDisposable
+    private sealed class Slot(StreamLimiter limiter, string caller) : IDisposable
     {
-        public void Dispose() => places.Free(caller);
+        public void Dispose() => limiter.Release(caller);
     }
 }
