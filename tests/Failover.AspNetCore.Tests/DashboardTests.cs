@@ -36,7 +36,7 @@ public sealed class DashboardTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task The_prefix_is_a_folder()
+    public async Task The_prefix_redirects_to_a_trailing_slash()
     {
         using var response = await _host.GetAsync("/pages?from=n1");
 
@@ -48,7 +48,7 @@ public sealed class DashboardTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task A_file_that_is_known_is_not_sent_again()
+    public async Task A_cached_file_is_revalidated()
     {
         var first = await _host.GetAsync("/pages/parts/page.css");
 
@@ -58,7 +58,7 @@ public sealed class DashboardTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task Pages_are_for_those_who_may_read()
+    public async Task Pages_require_the_view_policy()
     {
         using var unknown = await _host.GetAsync("/pages/", (TestScheme.Header, null));
         using var other = await _host.GetAsync("/pages/", (TestScheme.Header, "name=eve"));

@@ -29,7 +29,7 @@ public sealed class HealthTests
     }
 
     [Fact]
-    public async Task The_checks_say_what_they_found()
+    public async Task The_checks_describe_their_results()
     {
         await using var services = Services(hasSession: false, leads: false);
 
@@ -42,7 +42,7 @@ public sealed class HealthTests
 
     /// <summary>Fed back without a guard, "does not lead" keeps every member from ever leading.</summary>
     [Fact]
-    public async Task A_leader_check_does_not_make_the_others_unfit_to_lead()
+    public async Task A_leader_check_does_not_make_the_other_members_unhealthy()
     {
         await using var cluster = new TestCluster(
             2,

@@ -7,7 +7,7 @@ namespace Failover.AspNetCore.Tests;
 public sealed class LimitTests
 {
     [Fact]
-    public async Task Too_many_commands_are_refused_at_once_and_leave_no_trace()
+    public async Task Commands_over_the_limit_are_rejected_immediately_and_not_audited()
     {
         await using var host = await OperatorHost.StartAsync(http => http.MaxCommandsPerMinute = 2);
 
@@ -26,7 +26,7 @@ public sealed class LimitTests
     }
 
     [Fact]
-    public async Task A_script_that_sends_one_command_after_the_other_becomes_slower_and_loses_none()
+    public async Task Sequential_commands_are_throttled_instead_of_rejected()
     {
         const int commands = 62;
         await using var host = await OperatorHost.StartAsync(http => http.MaxCommandsPerMinute = commands - 2);
@@ -52,7 +52,7 @@ public sealed class LimitTests
     }
 
     [Fact]
-    public async Task What_was_pasted_into_a_reason_is_one_line()
+    public async Task A_pasted_reason_becomes_one_line()
     {
         await using var host = await OperatorHost.StartAsync();
 
@@ -64,7 +64,7 @@ public sealed class LimitTests
     [Theory]
     [InlineData("{\"reason\":\"\\ud800\"}")]
     [InlineData("{\"\\udfff\":1}")]
-    public async Task Half_of_a_letter_is_refused_as_any_other_slip(string body)
+    public async Task An_unpaired_surrogate_is_rejected(string body)
     {
         await using var host = await OperatorHost.StartAsync();
 
@@ -72,7 +72,7 @@ public sealed class LimitTests
     }
 
     [Fact]
-    public async Task Who_names_no_election_gets_the_names()
+    public async Task The_error_for_an_unknown_election_lists_the_elections()
     {
         await using var host = await OperatorHost.StartAsync();
 

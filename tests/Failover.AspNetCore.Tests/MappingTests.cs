@@ -10,7 +10,7 @@ namespace Failover.AspNetCore.Tests;
 public sealed class MappingTests
 {
     [Fact]
-    public void Without_a_member_it_says_what_is_missing()
+    public void Mapping_without_AddFailover_throws_with_the_fix()
     {
         var app = WebApplication.CreateSlimBuilder().Build();
 
@@ -38,7 +38,7 @@ public sealed class MappingTests
     }
 
     [Fact]
-    public async Task The_prefix_may_be_another_and_what_is_beside_it_is_the_applications()
+    public async Task A_custom_prefix_leaves_other_paths_to_the_application()
     {
         await using var host = await OperatorHost.StartAsync(routes: app =>
         {
@@ -58,7 +58,7 @@ public sealed class MappingTests
     }
 
     [Fact]
-    public async Task Conventions_of_the_application_count_for_all_routes()
+    public async Task Endpoint_conventions_apply_to_all_routes()
     {
         await using var host = await OperatorHost.StartAsync(routes: app => app.MapFailover("/guarded").RequireAuthorization(FailoverPolicies.Operate));
 

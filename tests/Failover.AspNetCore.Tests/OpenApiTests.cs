@@ -49,7 +49,7 @@ public sealed class OpenApiTests : IAsyncLifetime
         endpoint.RoutePattern.RawText is "/failover/" || Path.GetExtension(endpoint.RoutePattern.RawText) is ".html" or ".js" or ".css" or ".svg";
 
     [Fact]
-    public async Task Every_answer_has_only_fields_that_are_described_and_all_of_them()
+    public async Task Every_response_has_exactly_the_described_fields()
     {
         _host.Operations.Record("promoted");
         _host.Elections.Orders.See(7, "n2", "http://n2");
@@ -136,7 +136,7 @@ public sealed class OpenApiTests : IAsyncLifetime
     }
 
     [Fact]
-    public void Every_reference_leads_somewhere()
+    public void Every_reference_resolves()
     {
         var count = 0;
         Visit(JsonNode.Parse(_document.GetRawText())!);

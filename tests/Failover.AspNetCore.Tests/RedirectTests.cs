@@ -22,7 +22,7 @@ public sealed class RedirectTests : IAsyncLifetime
     public ValueTask DisposeAsync() => _host.DisposeAsync();
 
     [Fact]
-    public async Task The_leader_answers()
+    public async Task The_leader_handles_the_request()
     {
         _host.Elections.Orders.IsLeader = true;
 
@@ -34,7 +34,7 @@ public sealed class RedirectTests : IAsyncLifetime
     [InlineData("http://n2:8080", "http://n2:8080/echo/a%20b/%2Fc?d=%20e&failover-term=7")]
     [InlineData("http://n2:8080/", "http://n2:8080/echo/a%20b/%2Fc?d=%20e&failover-term=7")]
     [InlineData("https://n2/base/", "https://n2/base/echo/a%20b/%2Fc?d=%20e&failover-term=7")]
-    public async Task Others_send_to_the_leader_with_path_and_query(string address, string location)
+    public async Task Other_members_redirect_with_the_path_and_query(string address, string location)
     {
         _host.Elections.Orders.See(7, "n2", address);
 
@@ -46,7 +46,7 @@ public sealed class RedirectTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task Groups_and_posts_are_sent_before_the_body_is_read()
+    public async Task Groups_and_posts_are_redirected_before_the_body_is_read()
     {
         _host.Elections.Orders.See(7, "n2", "http://n2");
 
@@ -55,7 +55,7 @@ public sealed class RedirectTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task A_path_can_not_lead_to_another_host()
+    public async Task A_path_cannot_redirect_to_another_host()
     {
         _host.Elections.Orders.See(7, "n2", "http://n2");
 
@@ -63,7 +63,7 @@ public sealed class RedirectTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task An_election_that_a_test_puts_in_its_place_counts_everywhere()
+    public async Task A_substituted_election_is_used_everywhere()
     {
         var election = new Failover.Testing.FakeElection("jobs");
         election.ElectOther("n2", "http://n2.example");
@@ -89,7 +89,7 @@ public sealed class RedirectTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task While_nobody_leads_it_says_when_to_ask_again()
+    public async Task A_vacancy_returns_503_with_Retry_After()
     {
         var response = await _host.GetAsync("/echo/a");
 
@@ -98,7 +98,7 @@ public sealed class RedirectTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task A_member_that_is_named_but_may_not_act_does_not_send_to_itself()
+    public async Task A_recorded_leader_without_a_lease_does_not_redirect_to_itself()
     {
         _host.Elections.Orders.See(7, "n1", "http://n1", isSelf: true);
 

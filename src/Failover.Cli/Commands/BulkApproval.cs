@@ -84,7 +84,8 @@ internal sealed class BulkApproval(Call call, CommandBody shared, string key)
         else if (failed.Length == 0)
         {
             var verb = shared.DryRun ? "Would approve" : "Approved";
-            call.Printer.Line(_reports.Count == 0 ? "No pending promotion requests." : $"{verb} {CountText.Of(_reports.Count, "request")}.");
+            call.Printer.Line(
+                _reports.Count == 0 ? "No pending promotion requests." : $"{verb} {CountText.Of(_reports.Count, "request")}.");
         }
 
         if (failed.Length > 0)

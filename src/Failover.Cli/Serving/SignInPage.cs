@@ -49,7 +49,9 @@ internal static class SignInPage
             size.MaxRequestBodySize = MaxFormBytes;
         }
 
-        var token = context.Request.HasFormContentType ? (await context.Request.ReadFormAsync(context.RequestAborted))[Field].ToString().Trim() : "";
+        var token = context.Request.HasFormContentType
+            ? (await context.Request.ReadFormAsync(context.RequestAborted))[Field].ToString().Trim()
+            : "";
         if (users.Find(token) is null)
         {
             await ShowAsync(context, StatusCodes.Status401Unauthorized, "The token is not valid.");
@@ -72,7 +74,8 @@ internal static class SignInPage
         context.Response.StatusCode = status;
         context.Response.ContentType = "text/html; charset=utf-8";
         context.Response.Headers.CacheControl = "no-store";
-        context.Response.Headers.ContentSecurityPolicy = "default-src 'none'; style-src 'unsafe-inline'; form-action 'self'; base-uri 'none'; frame-ancestors 'none'";
+        context.Response.Headers.ContentSecurityPolicy =
+            "default-src 'none'; style-src 'unsafe-inline'; form-action 'self'; base-uri 'none'; frame-ancestors 'none'";
         return context.Response.WriteAsync(Form.Replace("MESSAGE", message, StringComparison.Ordinal), context.RequestAborted);
     }
 }

@@ -28,7 +28,9 @@ internal sealed class TokenAuthentication(TokenRegistry users) : IAuthentication
     public Task<AuthenticateResult> AuthenticateAsync()
     {
         var header = Context.Request.Headers.Authorization.ToString();
-        var token = header.StartsWith(Prefix, StringComparison.OrdinalIgnoreCase) ? header[Prefix.Length..].Trim() : Context.Request.Cookies[Cookie];
+        var token = header.StartsWith(Prefix, StringComparison.OrdinalIgnoreCase)
+            ? header[Prefix.Length..].Trim()
+            : Context.Request.Cookies[Cookie];
         return Task.FromResult(
             string.IsNullOrEmpty(token) ? AuthenticateResult.NoResult()
             : users.Find(token) is { } holder ? AuthenticateResult.Success(TicketOf(holder))

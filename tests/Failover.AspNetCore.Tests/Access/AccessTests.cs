@@ -23,7 +23,7 @@ public sealed class AccessTests
 
     [Theory]
     [MemberData(nameof(Views))]
-    public async Task To_see_needs_the_policy_for_reading(string path)
+    public async Task Reads_require_the_view_policy(string path)
     {
         await using var host = await OperatorHost.StartAsync();
 
@@ -34,7 +34,7 @@ public sealed class AccessTests
 
     [Theory]
     [MemberData(nameof(Acts))]
-    public async Task To_act_needs_the_policy_for_acting(string path)
+    public async Task Commands_require_the_operate_policy(string path)
     {
         await using var host = await OperatorHost.StartAsync();
 
@@ -51,7 +51,7 @@ public sealed class AccessTests
     [InlineData("/failover/elections/elsewhere/leader", 200)]
     [InlineData("/failover/elections/orders/is-leader", 503)]
     [InlineData("/failover/openapi.json", 200)]
-    public async Task What_load_balancers_and_tools_ask_is_open(string path, int status)
+    public async Task Probes_and_the_OpenAPI_document_allow_anonymous_access(string path, int status)
     {
         await using var host = await OperatorHost.StartAsync();
 
@@ -59,7 +59,7 @@ public sealed class AccessTests
     }
 
     [Fact]
-    public async Task Refusals_are_problems_that_name_the_policy()
+    public async Task Denials_are_problems_that_name_the_policy()
     {
         await using var host = await OperatorHost.StartAsync();
 
@@ -71,7 +71,7 @@ public sealed class AccessTests
     }
 
     [Fact]
-    public async Task Without_authentication_all_is_refused_with_what_to_configure()
+    public async Task Without_authentication_requests_are_denied_with_setup_instructions()
     {
         await using var host = await OperatorHost.StartBareAsync();
 
@@ -87,7 +87,7 @@ public sealed class AccessTests
     }
 
     [Fact]
-    public async Task Authentication_alone_admits_nobody()
+    public async Task Authentication_alone_grants_no_access()
     {
         await using var host = await OperatorHost.StartBareAsync(services =>
         {
@@ -100,7 +100,7 @@ public sealed class AccessTests
     }
 
     [Fact]
-    public async Task Where_there_is_no_policy_for_reading_who_may_act_may_read()
+    public async Task Without_a_view_policy_the_operate_policy_applies_to_reads()
     {
         await using var host = await OperatorHost.StartBareAsync(services =>
         {
@@ -113,7 +113,7 @@ public sealed class AccessTests
     }
 
     [Fact]
-    public async Task A_policy_without_authentication_is_refused_with_what_to_configure()
+    public async Task A_policy_without_authentication_denies_access_with_setup_instructions()
     {
         await using var host = await OperatorHost.StartBareAsync(services =>
             services.AddAuthorizationBuilder().AddPolicy(FailoverPolicies.Operate, policy => policy.RequireAuthenticatedUser()));
@@ -124,7 +124,7 @@ public sealed class AccessTests
     }
 
     [Fact]
-    public async Task A_policy_that_admits_anybody_lets_nobody_act_without_a_name()
+    public async Task An_anonymous_caller_cannot_send_commands_even_if_the_policy_allows_it()
     {
         await using var host = await OperatorHost.StartBareAsync(services =>
             services.AddAuthorizationBuilder().AddPolicy(FailoverPolicies.Operate, policy => policy.RequireAssertion(_ => true)));

@@ -28,7 +28,7 @@ public sealed class CookieTests : IAsyncLifetime
     public ValueTask DisposeAsync() => _host.DisposeAsync();
 
     [Fact]
-    public async Task Who_signed_in_may_act_and_is_written_down()
+    public async Task A_signed_in_user_can_send_commands_and_is_audited()
     {
         await OperatorHost.ReadAsync(await _host.PostAsync(Act, "{}", ("Cookie", await SignInAsync("alice", "operators"))));
 
@@ -36,7 +36,7 @@ public sealed class CookieTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task Others_get_401_and_403_and_no_page()
+    public async Task Other_users_get_401_or_403_instead_of_a_redirect()
     {
         await OperatorHost.ReadProblemAsync(await _host.PostAsync(Act, "{}"), HttpStatusCode.Unauthorized);
         await OperatorHost.ReadProblemAsync(await _host.GetAsync("/failover/status"), HttpStatusCode.Unauthorized);
@@ -47,7 +47,7 @@ public sealed class CookieTests : IAsyncLifetime
     [Theory]
     [InlineData("Origin", "https://attacker.example")]
     [InlineData("Sec-Fetch-Site", "cross-site")]
-    public async Task Another_site_can_not_use_the_cookie(string header, string value)
+    public async Task Another_site_cannot_use_the_cookie(string header, string value)
     {
         var cookie = await SignInAsync("alice", "operators");
 

@@ -16,7 +16,7 @@ public sealed class DevelopmentModeTests
         services => services.Configure<FailoverHttpOptions>(options => options.AllowAnonymousOnLoopback = true);
 
     [Fact]
-    public async Task On_loopback_everybody_may_see_and_act_as_anonymous()
+    public async Task Loopback_requests_have_full_access_as_anonymous()
     {
         await using var host = await OperatorHost.StartBareAsync(Development);
 
@@ -34,7 +34,7 @@ public sealed class DevelopmentModeTests
     [InlineData("127.0.0.1:5000")]
     [InlineData("[::1]")]
     [InlineData("[::1]:5000")]
-    public async Task Loopback_has_these_names(string name)
+    public async Task Loopback_host_names_are_accepted(string name)
     {
         await using var host = await OperatorHost.StartBareAsync(Development);
 
@@ -57,7 +57,7 @@ public sealed class DevelopmentModeTests
     [InlineData(OperatorHost.RemoteHeader, "::ffff:10.0.0.1")]
     [InlineData(OperatorHost.RemoteHeader, "")]
     [InlineData(OperatorHost.LocalHeader, "10.0.0.1")]
-    public async Task From_elsewhere_by_another_name_or_through_a_proxy_nobody_may(string header, string value)
+    public async Task Remote_requests_other_host_names_and_proxies_are_denied(string header, string value)
     {
         await using var host = await OperatorHost.StartBareAsync(Development);
 
@@ -71,7 +71,7 @@ public sealed class DevelopmentModeTests
     }
 
     [Fact]
-    public async Task Forwarded_headers_that_were_applied_are_still_seen()
+    public async Task Forwarded_headers_are_detected_after_the_middleware_has_applied_them()
     {
         await using var host = await OperatorHost.StartBareAsync(
             Development,
@@ -92,7 +92,7 @@ public sealed class DevelopmentModeTests
     }
 
     [Fact]
-    public async Task With_authentication_a_name_counts_and_without_one_this_machine_still_does()
+    public async Task An_authenticated_user_keeps_the_name_and_local_requests_stay_allowed()
     {
         await using var host = await OperatorHost.StartAsync(options => options.AllowAnonymousOnLoopback = true);
 
@@ -106,7 +106,7 @@ public sealed class DevelopmentModeTests
     }
 
     [Fact]
-    public async Task Another_site_can_not_use_it()
+    public async Task Another_site_cannot_use_development_mode()
     {
         await using var host = await OperatorHost.StartBareAsync(Development);
 

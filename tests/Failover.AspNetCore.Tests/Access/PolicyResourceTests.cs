@@ -16,7 +16,7 @@ public sealed class PolicyResourceTests
 
     /// <summary>As policies have always been written: they look at the user, the request, or whatever there is.</summary>
     [Fact]
-    public async Task A_policy_that_knows_nothing_of_elections_is_asked_once_about_the_request()
+    public async Task A_policy_without_election_requirements_is_evaluated_once_per_request()
     {
         var asked = new ConcurrentQueue<object?>();
         await using var host = await OperatorHost.StartAsync(services: services =>
@@ -63,7 +63,7 @@ public sealed class PolicyResourceTests
 
     /// <summary>An application's customers are authenticated, too: they must not see its members.</summary>
     [Fact]
-    public async Task A_policy_about_elections_alone_admits_who_may_see_one_of_them()
+    public async Task A_policy_with_only_election_requirements_needs_one_visible_election()
     {
         await using var host = await StartAsync(policy => policy.AddRequirements(new OwnTeam()));
 
@@ -81,7 +81,7 @@ public sealed class PolicyResourceTests
     }
 
     [Fact]
-    public async Task Nobody_operates_what_they_may_not_see()
+    public async Task A_hidden_election_cannot_be_operated()
     {
         await using var host = await OperatorHost.StartAsync(services: services => services.AddAuthorizationBuilder()
             .AddPolicy(FailoverPolicies.View, policy => policy.RequireRole("operators").AddRequirements(new OwnTeam()))
@@ -92,7 +92,7 @@ public sealed class PolicyResourceTests
     }
 
     [Fact]
-    public async Task In_development_mode_all_may_be_seen_and_operated()
+    public async Task Development_mode_grants_access_to_all_elections()
     {
         await using var host = await StartAsync(
             policy => policy.RequireRole("operators").AddRequirements(new OwnTeam()), options => options.AllowAnonymousOnLoopback = true);

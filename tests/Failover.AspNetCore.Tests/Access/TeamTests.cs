@@ -29,7 +29,7 @@ public sealed class TeamTests : IAsyncLifetime
 
     /// <summary>All routes of the table, so that the next one cannot be forgotten.</summary>
     [Fact]
-    public async Task No_route_says_anything_of_an_election_that_one_may_not_see()
+    public async Task No_endpoint_reveals_a_hidden_election()
     {
         var about = new List<string>();
         foreach (var (method, pattern) in Routes())
@@ -90,7 +90,7 @@ public sealed class TeamTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task What_one_may_see_but_not_operate_is_refused()
+    public async Task A_command_on_a_view_only_election_is_denied()
     {
         var (status, text) = await AskAsync("POST", "/failover/elections/orders/resume", Teams.Elsewhere);
 
@@ -105,7 +105,7 @@ public sealed class TeamTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task A_member_is_drained_by_who_may_operate_all_that_it_may_lead()
+    public async Task A_drain_needs_permission_for_every_election_that_the_member_may_lead()
     {
         // n2 leads one of the two, and is a candidate of the other; n1 is neither.
         Assert.Equal(HttpStatusCode.Forbidden, (await DrainAsync("n2", Teams.Elsewhere)).Status);
@@ -123,7 +123,7 @@ public sealed class TeamTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task Who_votes_is_changed_by_who_may_operate_every_election()
+    public async Task A_membership_change_needs_permission_for_every_election()
     {
         // n1 leads none, and is a candidate of none; but its vote counts for all.
         foreach (var who in new[] { Teams.Orders, Teams.Elsewhere })
@@ -138,7 +138,7 @@ public sealed class TeamTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task A_balance_moves_what_one_may_operate()
+    public async Task A_balance_moves_only_the_elections_that_the_caller_may_operate()
     {
         Assert.Equal(HttpStatusCode.OK, (await AskAsync("POST", "/failover/balance", Teams.Elsewhere)).Status);
 
@@ -146,7 +146,7 @@ public sealed class TeamTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task The_audit_trail_has_full_pages_of_what_one_may_see()
+    public async Task The_filtered_audit_trail_has_full_pages()
     {
         Assert.Equal([1, 3, 5], await NumbersAsync("", Teams.Orders));
         Assert.Equal([1, 3], await NumbersAsync("?limit=2", Teams.Orders));
@@ -157,7 +157,7 @@ public sealed class TeamTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task A_slip_of_the_pen_tells_a_team_nothing()
+    public async Task A_mistyped_name_reveals_no_hidden_election()
     {
         // Why such a command was refused has the names of all elections.
         _host.Operations.Change(status => status with { Elections = [status.Elections[0]] });
@@ -205,7 +205,7 @@ public sealed class TeamTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task An_event_stream_has_what_its_reader_may_see_and_goes_on_where_it_was()
+    public async Task An_event_stream_is_filtered_and_resumes_at_its_position()
     {
         using (var events = await EventReader.OpenAsync(_host, "?after=0", (TestScheme.Header, Teams.Orders)))
         {
@@ -225,7 +225,7 @@ public sealed class TeamTests : IAsyncLifetime
     [InlineData(Teams.Elsewhere, false, true, false, "orders", "n1 n2")]
     [InlineData(Teams.Platform, false, true, true, "", "")]
     [InlineData(Teams.Support, false, false, false, "", "")]
-    public async Task Everybody_may_know_what_they_may(
+    public async Task Every_caller_can_read_their_permissions(
         string who, bool seesAll, bool operates, bool changesVoters, string exceptElections, string exceptMembers)
     {
         var permissions = await ReadAsync("permissions", who);

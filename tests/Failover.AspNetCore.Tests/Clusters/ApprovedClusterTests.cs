@@ -25,7 +25,7 @@ public sealed class ApprovedClusterTests : IAsyncLifetime
     public ValueTask DisposeAsync() => _cluster.DisposeAsync();
 
     [Fact]
-    public async Task An_approval_of_what_the_operator_saw_promotes_and_one_of_an_old_revision_does_not()
+    public async Task An_approval_of_the_current_revision_promotes_and_a_stale_one_does_not()
     {
         await _cluster.Members.CrashAsync(_old);
         var number = (await OpenRequestAsync()).GetProperty("number").GetInt64();
@@ -39,7 +39,7 @@ public sealed class ApprovedClusterTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task A_rejected_candidate_is_passed_over_and_a_promotion_needs_no_request()
+    public async Task A_rejected_candidate_is_skipped_and_a_promotion_needs_no_request()
     {
         await _cluster.Members.CrashAsync(_old);
         var request = await DecideAsync("reject", "its disk is old");
@@ -54,7 +54,7 @@ public sealed class ApprovedClusterTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task The_events_of_a_failover_go_on_at_another_member()
+    public async Task The_event_stream_resumes_at_another_member_after_a_failover()
     {
         var seen = new SortedDictionary<long, string>();
         using (var request = new HttpRequestMessage(HttpMethod.Get, "/failover/events?after=0"))

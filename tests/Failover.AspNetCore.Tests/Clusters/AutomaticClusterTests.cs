@@ -30,7 +30,7 @@ public sealed class AutomaticClusterTests : IAsyncLifetime
     public ValueTask DisposeAsync() => _cluster.DisposeAsync();
 
     [Fact]
-    public async Task A_hand_over_through_any_member_happens_once_however_often_it_is_asked()
+    public async Task A_handover_through_any_member_is_idempotent()
     {
         string[] others = [.. _cluster.Members.Names.Where(name => name != _leader)];
 
@@ -50,7 +50,7 @@ public sealed class AutomaticClusterTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task All_members_have_the_same_audit_trail_with_who_did_it_and_what_was_refused()
+    public async Task All_members_have_the_same_audit_trail_with_actors_and_rejections()
     {
         await _cluster.PostAsync(_leader, HandOver, new { reason = "maintenance" });
         var (status, _) = await _cluster.PostAsync(_leader, HandOver, new { taget = "n2" });
@@ -72,7 +72,7 @@ public sealed class AutomaticClusterTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task What_the_cluster_refuses_has_its_status()
+    public async Task Rejections_map_to_status_codes()
     {
         var (unknown, _) = await _cluster.PostAsync(_leader, "elections/nothing/resign", new { reason = "x" });
         var (member, _) = await _cluster.PostAsync(_leader, "members/n9/drain", new { reason = "x" });
@@ -98,7 +98,7 @@ public sealed class AutomaticClusterTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task Policies_pauses_drains_and_drills_work_as_they_are_written()
+    public async Task Policies_pauses_drains_and_drills_work_end_to_end()
     {
         var other = _cluster.Members.Names.First(name => name != _leader);
         Assert.Equal(200, (await _cluster.PostAsync(other, "elections/orders/policy", new { reason = "x", policy = new { name = "automatic-within-limits", mostPromotions = 5 } })).Status);
@@ -122,7 +122,7 @@ public sealed class AutomaticClusterTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task Requests_find_the_leader_through_any_member_before_and_after_a_hand_over()
+    public async Task Requests_find_the_leader_through_any_member_before_and_after_a_handover()
     {
         var other = _cluster.Members.Names.First(name => name != _leader);
         foreach (var member in _cluster.Members.Names)

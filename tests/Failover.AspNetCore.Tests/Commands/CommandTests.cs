@@ -67,7 +67,7 @@ public sealed class CommandTests : IAsyncLifetime
 
     [Theory]
     [MemberData(nameof(Commands), DisableDiscoveryEnumeration = true)]
-    public async Task Each_route_asks_for_its_command_in_the_operators_name(string path, string body, OperatorCommand expected)
+    public async Task Each_endpoint_executes_its_command_as_the_operator(string path, string body, OperatorCommand expected)
     {
         var response = await _host.PostAsync($"/failover/{path}", body, ("Idempotency-Key", "k1"));
 
@@ -82,7 +82,7 @@ public sealed class CommandTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task A_drill_is_rehearsed_and_answered_with_both_gaps()
+    public async Task A_drill_returns_both_gaps()
     {
         var result = await OperatorHost.ReadAsync(
             await _host.PostAsync("/failover/elections/orders/drill", """{"target":"n2"}""", ("Idempotency-Key", "k2")));
@@ -127,7 +127,7 @@ public sealed class CommandTests : IAsyncLifetime
     [InlineData("replace", """{"reason":"gone","next":"no name"}""", "next")]
     [InlineData("move", """{"reason":"moved"}""", "address")]
     [InlineData("move", """{"reason":"moved","address":null}""", "address")]
-    public async Task Who_votes_is_changed_only_by_a_whole_command(string verb, string body, string field)
+    public async Task An_incomplete_membership_change_is_rejected(string verb, string body, string field)
     {
         var problem = await OperatorHost.ReadProblemAsync(await _host.PostAsync($"/failover/members/n2/{verb}", body), HttpStatusCode.BadRequest);
 
@@ -137,7 +137,7 @@ public sealed class CommandTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task Who_may_act_may_try_the_alerts_of_the_member_that_answers()
+    public async Task An_operator_can_test_the_alerts_of_the_responding_member()
     {
         var test = await OperatorHost.ReadAsync(await _host.PostAsync("/failover/alerts/test", ""));
 
@@ -149,7 +149,7 @@ public sealed class CommandTests : IAsyncLifetime
     [Theory]
     [InlineData("{}", null, false)]
     [InlineData("""{"reason":"n1 is back","dryRun":true}""", "n1 is back", true)]
-    public async Task Leaderships_are_balanced_in_the_name_of_who_asks(string body, string? reason, bool dryRun)
+    public async Task A_balance_is_attributed_to_its_caller(string body, string? reason, bool dryRun)
     {
         var response = await _host.PostAsync("/failover/balance", body, ("Idempotency-Key", "k4"));
 
@@ -162,7 +162,7 @@ public sealed class CommandTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task A_balance_that_is_not_well_formed_is_refused_and_recorded()
+    public async Task A_malformed_balance_is_rejected_and_audited()
     {
         await OperatorHost.ReadProblemAsync(await _host.PostAsync("/failover/balance", """{"dryrun":true}"""), HttpStatusCode.BadRequest);
         await OperatorHost.ReadProblemAsync(
@@ -173,7 +173,7 @@ public sealed class CommandTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task Without_a_key_one_is_made_up_and_returned()
+    public async Task A_missing_idempotency_key_is_generated_and_returned()
     {
         var first = await _host.PostAsync("/failover/elections/orders/hand-over", "{}");
         var second = await _host.PostAsync("/failover/elections/orders/hand-over", "");
@@ -184,7 +184,7 @@ public sealed class CommandTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task The_digest_tells_another_command_and_another_actor_but_not_another_way_to_the_cluster()
+    public async Task The_digest_depends_on_the_command_and_the_actor_but_not_on_the_connection()
     {
         string[] bodies = ["""{"target":"n2"}""", """{ "target" : "n2" }""", """{"target":"n3"}""", """{"target":"n2","dryRun":true}""", """{"target":"n2","reason":"x"}"""];
         foreach (var body in bodies)
@@ -223,7 +223,7 @@ public sealed class CommandTests : IAsyncLifetime
     [InlineData("role=operators")]
     [InlineData("name=;role=operators")]
     [InlineData("name=a%0Ab;role=operators")]
-    public async Task Who_has_no_usable_name_may_not_act(string claims)
+    public async Task A_caller_without_a_valid_name_cannot_send_commands(string claims)
     {
         await OperatorHost.ReadProblemAsync(
             await _host.PostAsync("/failover/elections/orders/resume", "{}", (TestScheme.Header, claims)), HttpStatusCode.Forbidden);

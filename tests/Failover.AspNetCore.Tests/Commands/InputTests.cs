@@ -71,7 +71,7 @@ public sealed class InputTests : IAsyncLifetime
 
     [Theory]
     [MemberData(nameof(Bodies))]
-    public async Task A_wrong_body_is_refused_and_recorded(string verb, string body, string? field)
+    public async Task An_invalid_body_is_rejected_and_audited(string verb, string body, string? field)
     {
         var response = await _host.PostAsync($"/failover/elections/orders/{verb}", body, ("Idempotency-Key", "k1"));
 
@@ -89,7 +89,7 @@ public sealed class InputTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task An_unknown_field_is_answered_with_the_known_ones()
+    public async Task The_error_for_an_unknown_field_lists_the_known_fields()
     {
         var problem = await OperatorHost.ReadProblemAsync(
             await _host.PostAsync("/failover/elections/orders/hand-over", """{"taget":"n2"}"""), HttpStatusCode.BadRequest);
@@ -115,7 +115,7 @@ public sealed class InputTests : IAsyncLifetime
     [InlineData("has space")]
     [InlineData("kéy")]
     [InlineData("101")]
-    public async Task A_wrong_key_is_refused(string key)
+    public async Task An_invalid_key_is_rejected(string key)
     {
         var problem = await OperatorHost.ReadProblemAsync(
             await _host.PostAsync("/failover/elections/orders/resume", "{}", ("Idempotency-Key", key == "101" ? new string('k', 101) : key)),
@@ -140,7 +140,7 @@ public sealed class InputTests : IAsyncLifetime
     [InlineData("multipart/form-data")]
     [InlineData("application/json; charset=utf-16")]
     [InlineData(null)]
-    public async Task A_wrong_content_type_is_refused(string? type)
+    public async Task An_unsupported_content_type_is_rejected(string? type)
     {
         var content = new ByteArrayContent(Encoding.UTF8.GetBytes("{}"));
         content.Headers.ContentType = type is null ? null : MediaTypeHeaderValue.Parse(type);
@@ -157,7 +157,7 @@ public sealed class InputTests : IAsyncLifetime
     [Theory]
     [InlineData(false)]
     [InlineData(true)]
-    public async Task A_body_larger_than_64_kB_is_refused(bool isChunked)
+    public async Task A_body_larger_than_64_kB_is_rejected(bool isChunked)
     {
         var content = new StringContent($$"""{"reason":"{{new string('x', 65_536)}}"}""", Encoding.UTF8, "application/json");
         var request = new HttpRequestMessage(HttpMethod.Post, "/failover/elections/orders/resume") { Content = content };
@@ -169,7 +169,7 @@ public sealed class InputTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task A_query_is_refused_so_that_nobody_takes_it_for_a_dry_run()
+    public async Task A_query_string_is_rejected_so_that_it_is_not_mistaken_for_a_dry_run()
     {
         var problem = await OperatorHost.ReadProblemAsync(
             await _host.PostAsync("/failover/elections/orders/resume?dryRun=true", "{}"), HttpStatusCode.BadRequest);
@@ -179,7 +179,7 @@ public sealed class InputTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task What_can_be_no_election_is_not_written_down_as_one()
+    public async Task An_invalid_name_is_not_audited_as_an_election()
     {
         await OperatorHost.ReadProblemAsync(await _host.PostAsync("/failover/elections/a%20b/resume", "{}"), HttpStatusCode.BadRequest);
 
@@ -188,7 +188,7 @@ public sealed class InputTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task The_refusal_is_answered_although_nobody_can_record_it()
+    public async Task The_rejection_is_returned_even_if_it_cannot_be_audited()
     {
         var clock = new FakeTimeProvider();
         await using var host = await OperatorHost.StartAsync(services: services => services.AddSingleton<TimeProvider>(clock));

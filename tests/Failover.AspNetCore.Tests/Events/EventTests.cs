@@ -10,7 +10,7 @@ namespace Failover.AspNetCore.Tests.Events;
 public sealed class EventTests
 {
     [Fact]
-    public async Task The_stream_begins_with_the_status_and_goes_on_with_what_is_new()
+    public async Task The_stream_sends_the_status_and_then_new_events()
     {
         await using var host = await OperatorHost.StartAsync();
         host.Operations.Record("old", "older");
@@ -30,7 +30,7 @@ public sealed class EventTests
     }
 
     [Fact]
-    public async Task A_reader_that_comes_back_misses_no_record_at_any_member()
+    public async Task A_client_that_reconnects_to_any_member_misses_no_record()
     {
         await using var one = await OperatorHost.StartAsync();
         await using var other = await OperatorHost.StartAsync();
@@ -47,7 +47,7 @@ public sealed class EventTests
     }
 
     [Fact]
-    public async Task A_member_that_is_behind_the_reader_repeats_nothing()
+    public async Task A_member_that_lags_behind_the_client_repeats_nothing()
     {
         await using var host = await OperatorHost.StartAsync();
         host.Operations.Record("a", "b");
@@ -61,7 +61,7 @@ public sealed class EventTests
     }
 
     [Fact]
-    public async Task The_first_position_may_be_in_the_query_and_the_header_counts_more()
+    public async Task The_resume_header_overrides_the_position_in_the_query()
     {
         await using var host = await OperatorHost.StartAsync();
         host.Operations.Record([.. Enumerable.Range(1, 250).Select(number => $"v{number}")]);
@@ -79,7 +79,7 @@ public sealed class EventTests
     [InlineData("?from=1", null, "from")]
     [InlineData("", "x", "Last-Event-ID")]
     [InlineData("", "-1", "Last-Event-ID")]
-    public async Task A_wrong_position_is_refused(string query, string? header, string field)
+    public async Task An_invalid_position_is_rejected(string query, string? header, string field)
     {
         await using var host = await OperatorHost.StartAsync();
 
@@ -90,7 +90,7 @@ public sealed class EventTests
     }
 
     [Fact]
-    public async Task In_silence_there_are_comments_and_at_last_an_end()
+    public async Task An_idle_stream_sends_comments_and_ends_at_its_maximum_duration()
     {
         var clock = new FakeTimeProvider();
         await using var host = await OperatorHost.StartAsync(
@@ -113,7 +113,7 @@ public sealed class EventTests
     }
 
     [Fact]
-    public async Task The_end_of_the_host_ends_the_streams_at_once()
+    public async Task Stopping_the_host_ends_the_streams_immediately()
     {
         await using var host = await OperatorHost.StartAsync();
         using var events = await EventReader.OpenAsync(host);
@@ -125,7 +125,7 @@ public sealed class EventTests
     }
 
     [Fact]
-    public async Task One_stream_more_than_allowed_is_refused_until_another_ends()
+    public async Task A_stream_over_the_limit_is_rejected_until_another_ends()
     {
         await using var host = await OperatorHost.StartAsync(options => options.MaxEventStreams = 2);
         using var first = await EventReader.OpenAsync(host);
@@ -174,7 +174,7 @@ public sealed class EventTests
     }
 
     [Fact]
-    public async Task Where_it_is_set_one_caller_does_not_take_the_streams_of_the_others()
+    public async Task The_per_caller_limit_leaves_streams_for_other_callers()
     {
         await using var host = await OperatorHost.StartAsync(options => options.MaxEventStreamsPerCaller = 1);
         using var first = await EventReader.OpenAsync(host);
@@ -189,7 +189,7 @@ public sealed class EventTests
     }
 
     [Fact]
-    public async Task A_reader_that_does_not_read_skips_states_and_no_records()
+    public async Task A_slow_client_skips_statuses_but_no_records()
     {
         await using var host = await OperatorHost.StartAsync();
         using var events = await EventReader.OpenAsync(host, "?after=0");

@@ -14,7 +14,7 @@ public sealed class LeaderRouteTests : IAsyncLifetime
     [Theory]
     [InlineData("GET")]
     [InlineData("HEAD")]
-    public async Task Is_leader_is_200_where_the_lease_runs_and_503_elsewhere(string method)
+    public async Task Is_leader_returns_200_only_on_the_leader_with_a_valid_lease(string method)
     {
         Assert.Equal(HttpStatusCode.ServiceUnavailable, await StatusAsync(method, "is-leader"));
 
@@ -43,7 +43,7 @@ public sealed class LeaderRouteTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task An_election_of_other_members_is_known_here_too()
+    public async Task An_election_of_other_members_is_also_found()
     {
         var leader = await OperatorHost.ReadAsync(await _host.GetAsync("/failover/elections/elsewhere/leader"));
         Assert.Equal("n2", leader.GetProperty("member").GetString());

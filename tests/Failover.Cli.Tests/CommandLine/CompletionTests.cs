@@ -13,7 +13,7 @@ public sealed class CompletionTests
     [InlineData("failover policy set dispatcher --name ", "operator-approved,automatic,automatic-within-limits")]
     [InlineData("failover pause dispatcher --", "--for,--reason,--server")]
     [InlineData("failover completion ", "bash,zsh,fish,pwsh")]
-    public async Task The_tool_knows_how_a_line_may_go_on(string line, string expected)
+    public async Task The_CLI_suggests_completions(string line, string expected)
     {
         var tool = new Tool();
 

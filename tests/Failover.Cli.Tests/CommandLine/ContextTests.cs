@@ -10,7 +10,7 @@ public sealed class ContextTests : IDisposable
     public void Dispose() => _directory.Dispose();
 
     [Fact]
-    public async Task The_first_saved_context_is_in_use_and_others_are_by_name()
+    public async Task The_first_saved_context_becomes_current_and_others_are_selected_by_name()
     {
         await using var prod = await FakeMember.StartAsync();
         await using var lab = await FakeMember.StartAsync();
@@ -34,7 +34,7 @@ public sealed class ContextTests : IDisposable
     }
 
     [Fact]
-    public async Task The_command_line_and_the_variable_win_and_get_none_of_its_secrets()
+    public async Task The_command_line_and_the_variable_override_the_context_without_its_secrets()
     {
         await using var saved = await FakeMember.StartAsync();
         await using var named = await FakeMember.StartAsync();
@@ -65,7 +65,7 @@ public sealed class ContextTests : IDisposable
     }
 
     [Fact]
-    public async Task Slips_are_explained_and_nothing_is_lost()
+    public async Task Mistakes_are_explained_and_lose_no_context()
     {
         await New().RunAsync("context", "add", "prod", "--server", "localhost:8080");
 

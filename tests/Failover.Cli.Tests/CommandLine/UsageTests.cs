@@ -30,7 +30,7 @@ public sealed class UsageTests
     [InlineData("resume dispatcher --idempotency-key é", "--idempotency-key: use only printable ASCII characters, without spaces.")]
     [InlineData("status --token é", "The token contains invalid characters.")]
     [InlineData("completion tcsh", "use bash, zsh, fish, pwsh")]
-    public async Task Wrong_lines_end_with_2_and_say_what_is_allowed(string line, string message)
+    public async Task Invalid_arguments_exit_with_2_and_list_the_valid_values(string line, string message)
     {
         await using var member = await FakeMember.StartAsync();
         var tool = new Tool(member);

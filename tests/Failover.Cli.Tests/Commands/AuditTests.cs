@@ -13,7 +13,7 @@ public sealed class AuditTests : IDisposable
     public void Dispose() => _directory.Dispose();
 
     [Fact]
-    public async Task Lists_the_latest()
+    public async Task Lists_the_latest_records()
     {
         await using var member = await FakeMember.StartAsync(new FakeCluster(records: 60));
         var tool = new Tool(member);
@@ -26,7 +26,7 @@ public sealed class AuditTests : IDisposable
     }
 
     [Fact]
-    public async Task Lists_page_by_page_with_the_line_for_the_next()
+    public async Task Lists_a_page_with_the_command_for_the_next()
     {
         await using var member = await FakeMember.StartAsync(new FakeCluster(records: 30));
         var tool = new Tool(member);
@@ -69,7 +69,7 @@ public sealed class AuditTests : IDisposable
     }
 
     [Fact]
-    public async Task Exports_to_standard_output_what_is_new()
+    public async Task Exports_new_records_to_standard_output()
     {
         await using var member = await FakeMember.StartAsync(new FakeCluster(records: 5));
         var tool = new Tool(member);
@@ -94,7 +94,7 @@ public sealed class AuditTests : IDisposable
     }
 
     [Fact]
-    public async Task Records_that_the_cluster_keeps_no_more_are_missed()
+    public async Task Records_that_are_no_longer_retained_are_reported_as_missing()
     {
         var cluster = new FakeCluster(records: 9);
         await using var member = await FakeMember.StartAsync(cluster);
@@ -110,7 +110,7 @@ public sealed class AuditTests : IDisposable
 
     /// <summary>Gaps are no alarm for a team that sees its own elections only.</summary>
     [Fact]
-    public async Task A_part_of_the_trail_is_taken_for_what_it_is()
+    public async Task A_filtered_trail_is_not_reported_as_broken()
     {
         var cluster = new FakeCluster(records: 9);
         await using var member = await FakeMember.StartAsync(cluster);
@@ -177,7 +177,7 @@ public sealed class AuditTests : IDisposable
     }
 
     [Fact]
-    public async Task A_record_that_was_left_out_is_found()
+    public async Task A_missing_record_is_found()
     {
         await WriteAsync(new FakeCluster(records: 5), lines => lines.RemoveAt(2));
         var tool = new Tool();
@@ -188,7 +188,7 @@ public sealed class AuditTests : IDisposable
     }
 
     [Fact]
-    public async Task A_cut_end_is_found_by_the_hash_that_was_noted()
+    public async Task A_truncated_trail_is_detected_by_the_stored_hash()
     {
         var cluster = new FakeCluster(records: 5);
         await WriteAsync(cluster, lines => lines.RemoveAt(4));
@@ -198,7 +198,7 @@ public sealed class AuditTests : IDisposable
     }
 
     [Fact]
-    public async Task What_is_no_record_is_named_by_its_line()
+    public async Task An_invalid_record_is_reported_with_its_line_number()
     {
         await WriteAsync(new FakeCluster(records: 2), lines => lines.Add("{}"));
         var tool = new Tool();

@@ -7,7 +7,7 @@ public sealed class BalanceTests
     private const string Route = "POST balance";
 
     [Fact]
-    public async Task Goes_on_until_nothing_is_left_under_one_key()
+    public async Task Repeats_with_one_key_until_no_moves_remain()
     {
         await using var member = await FakeMember.StartAsync();
         member.Once(Route, Answer(remaining: 1, Move("a"))).Once(Route, Answer(remaining: 0, Move("b")));
@@ -38,7 +38,7 @@ public sealed class BalanceTests
     [Theory]
     [InlineData("y", 0, 2)]
     [InlineData("n", 1, 1)]
-    public async Task A_person_sees_the_moves_and_is_asked(string answer, int code, int acts)
+    public async Task A_terminal_user_sees_the_moves_and_is_prompted(string answer, int code, int acts)
     {
         await using var member = await FakeMember.StartAsync();
         member.Once(Route, DryRun(Move("a", outcome: null))).Once(Route, Answer(remaining: 0, Move("a")));
@@ -51,7 +51,7 @@ public sealed class BalanceTests
     }
 
     [Fact]
-    public async Task Nobody_is_asked_about_nothing()
+    public async Task There_is_no_prompt_without_moves()
     {
         await using var member = await FakeMember.StartAsync();
         member.Once(Route, DryRun()).Once(Route, Answer(remaining: 0));
@@ -63,7 +63,7 @@ public sealed class BalanceTests
     }
 
     [Fact]
-    public async Task What_could_not_be_done_is_named_and_ends_it()
+    public async Task A_failed_move_is_reported_and_ends_the_command()
     {
         await using var member = await FakeMember.StartAsync();
         member.Always(Route, Answer(remaining: 5, Move("a", OperatorOutcome.Conflict)));

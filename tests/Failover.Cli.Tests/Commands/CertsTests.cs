@@ -11,7 +11,7 @@ public sealed class CertsTests : IDisposable
     public void Dispose() => _folder.Dispose();
 
     [Fact]
-    public async Task Each_member_gets_a_certificate_that_names_it_and_a_key_that_is_its_own()
+    public async Task Each_member_gets_a_certificate_with_its_name_and_a_unique_key()
     {
         var tool = new Tool { Clock = TimeProvider.System };
         Assert.Equal(0, await tool.RunAsync("certs", "n1=shop1.example:7101", "n2=10.0.0.2:7101", "n3", "--out", _folder.FullName, "--cluster-id", "shop"));
@@ -32,7 +32,7 @@ public sealed class CertsTests : IDisposable
     }
 
     [Fact]
-    public async Task Members_without_a_vote_share_one_that_names_no_member()
+    public async Task Non_voting_members_share_one_certificate()
     {
         var tool = new Tool { Clock = TimeProvider.System };
         Assert.Equal(0, await tool.RunAsync("certs", "--joined", "--out", _folder.FullName, "--cluster-id", "shop"));
@@ -46,7 +46,7 @@ public sealed class CertsTests : IDisposable
     [Theory]
     [InlineData("specify the members")]
     [InlineData("would overwrite", "joined", "--joined")]
-    public async Task Certificates_for_nobody_or_for_two_under_one_name_are_refused(string problem, params string[] members)
+    public async Task Missing_or_conflicting_subjects_are_rejected(string problem, params string[] members)
     {
         var tool = new Tool { Clock = TimeProvider.System };
 
@@ -57,7 +57,7 @@ public sealed class CertsTests : IDisposable
     }
 
     [Fact]
-    public async Task A_later_run_renews_with_the_same_authority()
+    public async Task A_later_run_renews_with_the_same_CA()
     {
         Assert.Equal(0, await new Tool { Clock = TimeProvider.System }.RunAsync("certs", "n1", "--out", _folder.FullName));
         var authority = await File.ReadAllTextAsync(_folder.PathOf("ca.crt"), TestContext.Current.CancellationToken);
@@ -75,7 +75,7 @@ public sealed class CertsTests : IDisposable
     [InlineData("n 1")]
     [InlineData("n1=")]
     [InlineData("../n1")]
-    public async Task What_is_not_a_member_is_refused_before_anything_is_written(string member)
+    public async Task An_invalid_member_is_rejected_before_anything_is_written(string member)
     {
         var tool = new Tool { Clock = TimeProvider.System };
 
@@ -86,7 +86,7 @@ public sealed class CertsTests : IDisposable
     }
 
     [Fact]
-    public async Task An_authority_without_its_key_is_not_replaced()
+    public async Task A_CA_without_its_key_is_not_replaced()
     {
         Assert.Equal(0, await new Tool { Clock = TimeProvider.System }.RunAsync("certs", "n1", "--out", _folder.FullName));
         File.Delete(_folder.PathOf("ca.key"));
@@ -102,7 +102,7 @@ public sealed class CertsTests : IDisposable
     [InlineData("rsa-pkcs8")]
     [InlineData("ec-sec1")]
     [InlineData("ec-p384")]
-    public async Task An_authority_that_another_tool_made_a_minute_ago_issues_certificates(string kind)
+    public async Task A_CA_that_another_tool_just_created_issues_certificates(string kind)
     {
         using var key = WriteAuthority(kind, TimeSpan.FromMinutes(-1));
 
@@ -114,7 +114,7 @@ public sealed class CertsTests : IDisposable
     }
 
     [Fact]
-    public async Task Two_authorities_differ_in_their_names_and_say_which_key_has_signed()
+    public async Task CAs_have_distinct_names_and_certificates_identify_the_signing_key()
     {
         Assert.Equal(0, await Run("n1", "--out", _folder.PathOf("old")));
         Assert.Equal(0, await Run("n1", "--out", _folder.PathOf("new")));
@@ -132,7 +132,7 @@ public sealed class CertsTests : IDisposable
     [InlineData("expired", "has expired")]
     [InlineData("other-key", "this key does not match the certificate")]
     [InlineData("text", "contains no certificate in PEM format")]
-    public async Task An_authority_that_cannot_issue_certificates_is_told_in_a_sentence(string kind, string message)
+    public async Task An_unusable_CA_is_reported_in_one_sentence(string kind, string message)
     {
         using var key = WriteAuthority(kind, kind == "expired" ? TimeSpan.FromDays(-3) : TimeSpan.FromMinutes(-1));
         var tool = new Tool { Clock = TimeProvider.System };
@@ -146,7 +146,7 @@ public sealed class CertsTests : IDisposable
     [Theory]
     [InlineData("<members>: the files of a member 'ca'", "CA=host")]
     [InlineData("--cluster-id: 'a b' is not valid", "n1", "--cluster-id", "a b")]
-    public async Task What_would_make_useless_files_is_refused(string message, params string[] arguments)
+    public async Task Invalid_options_are_rejected(string message, params string[] arguments)
     {
         var tool = new Tool { Clock = TimeProvider.System };
 

@@ -6,7 +6,7 @@ namespace Failover.Cli.Tests.Commands;
 public sealed class DecisionTests
 {
     [Fact]
-    public async Task Approval_shows_the_evidence_asks_and_names_what_it_showed()
+    public async Task Approval_shows_the_evidence_prompts_and_sends_the_revision_shown()
     {
         await using var member = await FakeMember.StartAsync(new FakeCluster { Election = FakeCluster.Vacant(revision: 3) });
         var tool = new Tool(member) { Answer = "yes" };
@@ -19,7 +19,7 @@ public sealed class DecisionTests
     }
 
     [Fact]
-    public async Task What_changes_while_a_person_thinks_is_refused_by_the_revision()
+    public async Task A_request_that_is_revised_during_the_prompt_is_rejected()
     {
         var cluster = new FakeCluster { Election = FakeCluster.Vacant(revision: 3) };
         await using var member = await FakeMember.StartAsync(cluster);
@@ -39,7 +39,7 @@ public sealed class DecisionTests
     }
 
     [Fact]
-    public async Task A_program_gets_the_line_to_repeat_as_well()
+    public async Task JSON_output_also_contains_the_command_to_repeat()
     {
         await using var member = await FakeMember.StartAsync(new FakeCluster { Election = FakeCluster.Vacant(revision: 4) });
         member.Always("POST elections/dispatcher/reject", Reply.Problem(412, OperatorOutcome.Stale, "revision 3 has moved on"));
@@ -56,7 +56,7 @@ public sealed class DecisionTests
     [Theory]
     [InlineData("approve")]
     [InlineData("reject")]
-    public async Task What_may_have_been_done_is_repeated_as_the_same_decision(string verb)
+    public async Task An_unconfirmed_decision_is_retried_with_the_same_revision_and_key(string verb)
     {
         await using var member = await FakeMember.StartAsync(new FakeCluster { Election = FakeCluster.Vacant(revision: 3) });
         member.Always($"POST elections/dispatcher/{verb}", Reply.Problem(504, OperatorOutcome.Unknown, "no answer within 10 s"));
@@ -68,7 +68,7 @@ public sealed class DecisionTests
     }
 
     [Fact]
-    public async Task What_speaks_against_a_candidate_stands_in_its_row()
+    public async Task An_objection_is_shown_in_the_row_of_its_candidate()
     {
         var vacant = FakeCluster.Vacant(candidate: "n3");
         var evidence = vacant.Request!.Evidence with
@@ -92,7 +92,7 @@ public sealed class DecisionTests
     }
 
     [Fact]
-    public async Task Without_an_open_request_it_says_who_leads()
+    public async Task Without_an_open_request_the_leader_is_reported()
     {
         await using var member = await FakeMember.StartAsync();
         var tool = new Tool(member);
@@ -105,7 +105,7 @@ public sealed class DecisionTests
     }
 
     [Fact]
-    public async Task Nobody_is_approved_where_nobody_is_eligible()
+    public async Task Approval_fails_without_an_eligible_candidate()
     {
         await using var member = await FakeMember.StartAsync(new FakeCluster { Election = FakeCluster.Vacant(candidate: null) });
         var tool = new Tool(member);
@@ -117,7 +117,7 @@ public sealed class DecisionTests
     }
 
     [Fact]
-    public async Task The_loser_of_a_race_is_told_who_won()
+    public async Task The_loser_of_a_race_sees_the_winner()
     {
         var cluster = new FakeCluster { Election = FakeCluster.Vacant() };
         await using var member = await FakeMember.StartAsync(cluster);

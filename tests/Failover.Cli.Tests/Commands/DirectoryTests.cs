@@ -17,7 +17,7 @@ public sealed class DirectoryTests : IDisposable
     public void Dispose() => _root.Dispose();
 
     [Fact]
-    public async Task A_directory_is_described_with_the_line_to_type()
+    public async Task A_directory_is_described_with_the_next_command()
     {
         var tool = new Tool();
 
@@ -30,7 +30,7 @@ public sealed class DirectoryTests : IDisposable
     }
 
     [Fact]
-    public async Task Of_several_the_one_that_goes_furthest_is_named()
+    public async Task The_most_up_to_date_directory_is_named()
     {
         var tool = new Tool();
         Assert.Equal(0, await tool.RunAsync("doctor", First, _root.PathOf("n2"), _root.PathOf("n3"), "-o", "json"));
@@ -44,7 +44,7 @@ public sealed class DirectoryTests : IDisposable
     }
 
     [Fact]
-    public async Task What_no_member_can_use_sets_the_exit_code()
+    public async Task An_unusable_directory_sets_the_exit_code()
     {
         File.Delete(Path.Combine(First, "progress"));
         var tool = new Tool();
@@ -62,7 +62,7 @@ public sealed class DirectoryTests : IDisposable
     [Theory]
     [InlineData("TMPDIR", "missing", "Set TMPDIR to a writable local directory")]
     [InlineData("DOTNET_SYSTEM_IO_DISABLEFILELOCKING", "1", "DOTNET_SYSTEM_IO_DISABLEFILELOCKING turns locks off")]
-    public async Task A_problem_in_the_environment_is_named_and_does_not_condemn_the_directory(string variable, string value, string fix)
+    public async Task An_environment_error_is_reported_without_declaring_the_directory_unusable(string variable, string value, string fix)
     {
         var (exitCode, output) = await ToolProcess.RunAsync(
             $"cd '{_root.FullName}'; failover doctor n1; failover recover n1 --reason fire --yes", (variable, value));
@@ -95,7 +95,7 @@ public sealed class DirectoryTests : IDisposable
     }
 
     [Fact]
-    public async Task A_text_in_the_directory_stays_a_text()
+    public async Task Text_from_the_directory_is_sanitized()
     {
         await File.WriteAllTextAsync(Order, "fire\u001b[2J", TestContext.Current.CancellationToken);
         var tool = new Tool();
@@ -109,7 +109,7 @@ public sealed class DirectoryTests : IDisposable
     [Theory]
     [InlineData("y", 0, true)]
     [InlineData("n", 1, false)]
-    public async Task A_recovery_is_ordered_once_a_person_has_read_what_it_costs(string answer, int exitCode, bool isOrdered)
+    public async Task A_recovery_is_scheduled_after_its_consequences_are_confirmed(string answer, int exitCode, bool isOrdered)
     {
         var tool = new Tool { Answer = answer };
 
@@ -134,7 +134,7 @@ public sealed class DirectoryTests : IDisposable
     }
 
     [Fact]
-    public async Task A_recovery_is_refused_where_nobody_decided_or_a_process_runs()
+    public async Task A_recovery_is_rejected_without_confirmation_or_while_a_process_runs()
     {
         Assert.Equal(2, await new Tool().RunAsync("recover", First, "--yes"));
         Assert.Equal(2, await new Tool().RunAsync("recover", First, "--reason", "fire"));

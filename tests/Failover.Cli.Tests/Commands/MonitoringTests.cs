@@ -6,7 +6,7 @@ namespace Failover.Cli.Tests.Commands;
 public sealed class MonitoringTests
 {
     [Fact]
-    public async Task A_check_fails_while_nobody_leads_and_the_status_alone_does_not()
+    public async Task A_vacancy_fails_the_check_but_not_the_plain_status()
     {
         var cluster = new FakeCluster();
         await using var member = await FakeMember.StartAsync(cluster);
@@ -21,7 +21,7 @@ public sealed class MonitoringTests
     }
 
     [Fact]
-    public async Task A_member_that_is_cut_off_is_not_believed_where_another_knows()
+    public async Task A_connected_member_is_preferred_to_a_partitioned_one()
     {
         await using var lost = await FakeMember.StartAsync(new FakeCluster { HasSession = false });
         await using var connected = await FakeMember.StartAsync(new FakeCluster { Election = FakeCluster.Vacant() });
@@ -31,7 +31,7 @@ public sealed class MonitoringTests
     }
 
     [Fact]
-    public async Task Waits_until_somebody_leads()
+    public async Task Waits_until_there_is_a_leader()
     {
         var cluster = new FakeCluster { Election = FakeCluster.Vacant() };
         await using var member = await FakeMember.StartAsync(cluster);
@@ -49,7 +49,7 @@ public sealed class MonitoringTests
     }
 
     [Fact]
-    public async Task Waits_for_a_cluster_that_only_starts()
+    public async Task Waits_for_a_cluster_that_is_still_starting()
     {
         await using var member = await FakeMember.StartAsync();
         member.Once("GET elections/dispatcher", Reply.Problem(503, OperatorOutcome.Unavailable, "it starts"));
@@ -65,7 +65,7 @@ public sealed class MonitoringTests
     [InlineData("--for request")]
     [InlineData("--member n3")]
     [InlineData("--for vacancy")]
-    public async Task What_does_not_come_about_is_exit_code_5_with_what_is_so(string condition)
+    public async Task A_timeout_exits_with_5_and_reports_the_current_state(string condition)
     {
         await using var member = await FakeMember.StartAsync();
         var tool = new Tool(member);
@@ -76,7 +76,7 @@ public sealed class MonitoringTests
     }
 
     [Fact]
-    public async Task Health_tells_each_address()
+    public async Task Health_reports_each_address()
     {
         await using var well = await FakeMember.StartAsync();
         await using var lost = await FakeMember.StartAsync(new FakeCluster { HasSession = false });

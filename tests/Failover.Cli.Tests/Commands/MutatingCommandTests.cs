@@ -53,7 +53,7 @@ public sealed class MutatingCommandTests
     [InlineData("policy set dispatcher --approvals 2 --yes")]
     [InlineData("policy reset dispatcher --yes")]
     [InlineData("approve dispatcher --force --yes")]
-    public async Task Asks_for_a_reason_before_anything_is_sent(string line)
+    public async Task Requires_a_reason_before_anything_is_sent(string line)
     {
         await using var member = await FakeMember.StartAsync();
         var tool = new Tool(member);
@@ -79,7 +79,7 @@ public sealed class MutatingCommandTests
     [InlineData("drill dispatcher")]
     [InlineData("policy set dispatcher --approvals 2 --reason x")]
     [InlineData("policy reset dispatcher --reason x")]
-    public async Task Does_nothing_that_can_not_be_undone_unasked(string line)
+    public async Task An_irreversible_change_requires_confirmation(string line)
     {
         await using var member = await FakeMember.StartAsync();
         var tool = new Tool(member);
@@ -95,7 +95,7 @@ public sealed class MutatingCommandTests
     [InlineData("Yes", 0, 1)]
     [InlineData("", 1, 0)]
     [InlineData("no", 1, 0)]
-    public async Task A_person_is_asked(string answer, int code, int acts)
+    public async Task A_terminal_user_is_prompted(string answer, int code, int acts)
     {
         await using var member = await FakeMember.StartAsync();
         var tool = new Tool(member) { Answer = answer };
@@ -107,7 +107,7 @@ public sealed class MutatingCommandTests
     }
 
     [Fact]
-    public void Nobody_is_asked_who_does_not_see_what_is_decided_on()
+    public void There_is_no_prompt_if_the_details_are_redirected()
     {
         var host = new Tool { Answer = "y" }.Host();
 
@@ -117,7 +117,7 @@ public sealed class MutatingCommandTests
     }
 
     [Fact]
-    public async Task Programs_are_not_asked()
+    public async Task JSON_output_disables_the_prompt()
     {
         await using var member = await FakeMember.StartAsync();
         var tool = new Tool(member) { Answer = "y" };
@@ -155,7 +155,7 @@ public sealed class MutatingCommandTests
     }
 
     [Fact]
-    public async Task A_stale_promotion_is_answered_with_the_line_to_repeat()
+    public async Task A_stale_promotion_prints_the_command_to_repeat()
     {
         var cluster = new FakeCluster { Election = FakeCluster.Led("n3", 6) };
         await using var member = await FakeMember.StartAsync(cluster);
@@ -170,7 +170,7 @@ public sealed class MutatingCommandTests
     }
 
     [Fact]
-    public async Task A_live_leader_is_replaced_by_a_hand_over()
+    public async Task A_handover_is_suggested_for_a_live_leader()
     {
         await using var member = await FakeMember.StartAsync();
         member.Always("POST elections/dispatcher/promote", Reply.Problem(409, OperatorOutcome.Conflict, "n1 leads"));
@@ -195,7 +195,7 @@ public sealed class MutatingCommandTests
     }
 
     [Fact]
-    public async Task What_would_happen_is_not_said_to_have_happened()
+    public async Task A_dry_run_is_not_reported_as_done()
     {
         await using var member = await FakeMember.StartAsync();
         var result = new OperatorResult("k", OperatorOutcome.Done, "n2 would lead", "dispatcher") { IsDryRun = true };
@@ -214,7 +214,7 @@ public sealed class MutatingCommandTests
     [InlineData(409, OperatorOutcome.Conflict, 4)]
     [InlineData(409, OperatorOutcome.NotEligible, 4)]
     [InlineData(412, OperatorOutcome.Stale, 4)]
-    public async Task Refusals_have_their_exit_codes_and_are_json_for_programs(int status, OperatorOutcome outcome, int code)
+    public async Task Rejections_have_exit_codes_and_JSON_output(int status, OperatorOutcome outcome, int code)
     {
         await using var member = await FakeMember.StartAsync();
         member.Always("POST elections/dispatcher/resign", Reply.Problem(status, outcome, "it can not be", "reason"));
@@ -233,7 +233,7 @@ public sealed class MutatingCommandTests
     [Theory]
     [InlineData(401, "--token")]
     [InlineData(403, "authentication")]
-    public async Task Who_may_not_is_told_what_is_missing(int status, string advice)
+    public async Task A_denial_names_the_missing_permission(int status, string advice)
     {
         await using var member = await FakeMember.StartAsync();
         member.Always("POST elections/dispatcher/resume", Reply.Text("", "text/plain", status));
@@ -245,7 +245,7 @@ public sealed class MutatingCommandTests
     }
 
     [Fact]
-    public async Task What_the_server_says_of_a_refusal_is_enough()
+    public async Task A_rejection_with_a_detail_gets_no_generic_advice()
     {
         await using var member = await FakeMember.StartAsync();
         member.Always("POST elections/dispatcher/resume", Reply.Text(

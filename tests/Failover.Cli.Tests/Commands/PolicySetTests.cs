@@ -3,7 +3,7 @@ namespace Failover.Cli.Tests.Commands;
 public sealed class PolicySetTests
 {
     [Fact]
-    public async Task Changes_what_is_named_and_sends_the_whole_policy()
+    public async Task Changes_the_specified_settings_and_sends_the_whole_policy()
     {
         await using var member = await FakeMember.StartAsync();
         var tool = new Tool(member);
@@ -32,7 +32,7 @@ public sealed class PolicySetTests
     }
 
     [Fact]
-    public async Task Gives_a_policy_back_to_the_settings()
+    public async Task Resets_a_policy_to_the_configured_one()
     {
         var configured = new PromotionPolicy { Name = PromotionPolicy.OperatorApprovedName, Approvals = 2 };
         var election = FakeCluster.Led("n1", 5) with { PolicyRevision = 3, IsPolicySetByOperator = true, ConfiguredPolicy = configured };
@@ -70,7 +70,7 @@ public sealed class PolicySetTests
     }
 
     [Fact]
-    public async Task Takes_limits_away()
+    public async Task Removes_limits()
     {
         var election = FakeCluster.Led("n1", 5) with { Policy = new PromotionPolicy { MostPromotions = 3, WithinLabel = "zone", RequestTimeoutMs = 5_000 } };
         await using var member = await FakeMember.StartAsync(new FakeCluster { Election = election });

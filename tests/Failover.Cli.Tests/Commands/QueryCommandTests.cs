@@ -58,7 +58,7 @@ public sealed class QueryCommandTests
     }
 
     [Fact]
-    public async Task Says_what_waits_and_the_line_to_type()
+    public async Task Shows_pending_requests_and_the_next_command()
     {
         await using var member = await FakeMember.StartAsync(new FakeCluster { Election = FakeCluster.Vacant() });
         var tool = new Tool(member);
@@ -95,7 +95,7 @@ public sealed class QueryCommandTests
     }
 
     [Fact]
-    public async Task What_a_server_does_not_write_has_the_contracts_default()
+    public async Task A_field_that_the_server_omits_gets_its_default()
     {
         await using var member = await FakeMember.StartAsync();
         const string Sparse = """
@@ -116,7 +116,7 @@ public sealed class QueryCommandTests
     [InlineData("<html>")]
     [InlineData("""{"name":null,"term":5,"cause":"Resigned","since":"2026-03-01T11:00:00Z","policy":{},"candidates":[],"history":[]}""")]
     [InlineData("""{"name":"x","term":5,"cause":"LaterWord","since":"2026-03-01T11:00:00Z","policy":{},"candidates":[],"history":[]}""")]
-    public async Task What_is_not_understood_is_said_to_be_so(string body)
+    public async Task An_unexpected_response_is_reported(string body)
     {
         await using var member = await FakeMember.StartAsync();
         member.Always("GET elections/dispatcher", Reply.Text(body, "application/json"));
@@ -128,7 +128,7 @@ public sealed class QueryCommandTests
     }
 
     [Fact]
-    public async Task Tells_what_does_not_exist_from_what_is_no_interface()
+    public async Task Distinguishes_a_missing_resource_from_a_missing_API()
     {
         await using var member = await FakeMember.StartAsync();
         var tool = new Tool(member);

@@ -6,7 +6,7 @@ public sealed class ReleaseTests
     [Theory]
     [InlineData("drain n1 --reason kernel", "members/n1/drain")]
     [InlineData("resign dispatcher --reason kernel", "elections/dispatcher/resign")]
-    public async Task Where_approval_is_needed_nobody_leads_and_that_is_said(string line, string route)
+    public async Task A_vacancy_that_needs_approval_is_announced(string line, string route)
     {
         var cluster = new FakeCluster();
         await using var member = await FakeMember.StartAsync(cluster);
@@ -26,7 +26,7 @@ public sealed class ReleaseTests
     }
 
     [Fact]
-    public async Task Where_another_follows_it_is_named()
+    public async Task The_successor_is_named()
     {
         var cluster = new FakeCluster();
         cluster.Election = cluster.Election with { Policy = PromotionPolicy.Automatic };
@@ -45,7 +45,7 @@ public sealed class ReleaseTests
     }
 
     [Fact]
-    public async Task A_pause_and_a_lonely_leader_are_warned_of()
+    public async Task A_paused_election_and_a_leader_without_a_standby_cause_warnings()
     {
         var cluster = new FakeCluster();
         cluster.Election = cluster.Election with { Pause = new Pause(new OperatorNote("bob", "release", "k"), null) };
@@ -61,7 +61,7 @@ public sealed class ReleaseTests
     }
 
     [Fact]
-    public async Task Who_may_act_but_not_look_can_drain_all_the_same()
+    public async Task An_operator_without_view_access_can_drain()
     {
         await using var member = await FakeMember.StartAsync();
         member.Always("GET status", Reply.Text("", "text/plain", 403));

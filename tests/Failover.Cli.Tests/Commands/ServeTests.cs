@@ -50,7 +50,7 @@ public sealed class ServeTests : IDisposable
     [InlineData("serve --Operators=me", "Unknown option --Operators=me.")]
     [InlineData("serve --Operators:alice=secret", "Operators:alice is not valid: a token needs at least 16 ASCII characters")]
     [InlineData("serve --Operators:alice=0123456789abcdef --Viewers:bob=0123456789abcdef", "Viewers:bob has the same name or token as another user")]
-    public async Task Wrong_settings_end_with_2_and_are_named(string line, string message)
+    public async Task Invalid_settings_exit_with_2_and_are_named(string line, string message)
     {
         var tool = new Tool();
 
@@ -62,7 +62,7 @@ public sealed class ServeTests : IDisposable
 
     /// <summary>As the manual has it: certificates of the tool's own making serve the members, and HTTPS.</summary>
     [Fact]
-    public async Task Who_has_a_token_sees_the_cluster_and_operators_operate_it()
+    public async Task Viewers_can_read_and_operators_can_send_commands()
     {
         Assert.Equal(0, await new Tool().RunAsync("certs", "n1=127.0.0.1", "--out", _folder.FullName));
         var settings = _folder.PathOf("settings.json");
@@ -124,7 +124,7 @@ public sealed class ServeTests : IDisposable
     }
 
     [Fact]
-    public async Task Nobody_is_admitted_who_was_not_named()
+    public async Task Only_configured_users_have_access()
     {
         using var stop = new CancellationTokenSource();
         var voter = new Tool();

@@ -18,7 +18,7 @@ public sealed class VacancyTests
     [InlineData("requests")]
     [InlineData("requests dispatcher")]
     [InlineData("elections dispatcher")]
-    public async Task A_seat_for_which_nothing_is_proposed_has_a_reason_and_a_way_out(string line)
+    public async Task A_vacancy_without_a_request_has_a_cause_and_a_next_step(string line)
     {
         await using var member = await FakeMember.StartAsync(Paused);
         var tool = new Tool(member);
@@ -48,7 +48,7 @@ public sealed class VacancyTests
     }
 
     [Fact]
-    public async Task Without_a_majority_nobody_is_shown_as_leader()
+    public async Task Without_a_majority_no_leader_is_shown()
     {
         const string Outage = "No majority: n1 and n3 are not responding. No member can lead or be promoted. Start one of them.";
         await using var member = await FakeMember.StartAsync(new FakeCluster { HasSession = false, Outage = Outage });

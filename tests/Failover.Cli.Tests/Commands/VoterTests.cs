@@ -8,7 +8,7 @@ public sealed class VoterTests
     [Theory]
     [InlineData("y", 0, 2)]
     [InlineData("n", 1, 1)]
-    public async Task Who_would_vote_stands_before_the_question(string answer, int code, int acts)
+    public async Task The_resulting_voters_precede_the_prompt(string answer, int code, int acts)
     {
         await using var member = await FakeMember.StartAsync();
         member.Always("POST members/n4/add", context => Reply.Done($"would be done: {Outlook}")(context));
@@ -24,7 +24,7 @@ public sealed class VoterTests
     }
 
     [Fact]
-    public async Task What_would_be_refused_is_refused_before_anybody_is_asked()
+    public async Task An_invalid_change_is_rejected_before_the_prompt()
     {
         await using var member = await FakeMember.StartAsync();
         member.Always("POST members/n2/replace", Reply.Problem(409, OperatorOutcome.Conflict, "n2 is alive: add n4 first, then remove n2"));
@@ -38,7 +38,7 @@ public sealed class VoterTests
     }
 
     [Fact]
-    public async Task The_list_says_who_has_no_vote_and_who_can_get_one()
+    public async Task The_list_shows_non_voting_members_and_whether_they_can_become_voters()
     {
         var cluster = new FakeCluster();
         cluster.Members =

@@ -9,7 +9,7 @@ public sealed class WatchTests
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(60);
 
     [Fact]
-    public async Task Shows_the_state_and_then_what_happens()
+    public async Task Shows_the_state_and_then_the_changes()
     {
         var cluster = new FakeCluster(records: 3);
         await using var member = await FakeMember.StartAsync(cluster);
@@ -32,7 +32,7 @@ public sealed class WatchTests
     }
 
     [Fact]
-    public async Task Goes_on_at_another_member_after_the_last_record_and_repeats_nothing()
+    public async Task Resumes_at_another_member_without_repeating_a_record()
     {
         var cluster = new FakeCluster(records: 3);
         await using var first = await FakeMember.StartAsync(cluster);
@@ -59,7 +59,7 @@ public sealed class WatchTests
     }
 
     [Fact]
-    public async Task A_member_that_is_cut_off_and_behind_is_left()
+    public async Task Switches_away_from_a_partitioned_member()
     {
         var cluster = new FakeCluster(records: 3);
         await using var first = await FakeMember.StartAsync(cluster);
@@ -83,7 +83,7 @@ public sealed class WatchTests
     }
 
     [Fact]
-    public async Task A_member_that_has_fallen_silent_is_left()
+    public async Task Switches_away_from_an_unresponsive_member()
     {
         var cluster = new FakeCluster(records: 3);
         await using var silent = await FakeMember.StartAsync(cluster);
@@ -111,7 +111,7 @@ public sealed class WatchTests
     }
 
     [Fact]
-    public async Task Only_one_election_is_shown_where_one_is_named()
+    public async Task Shows_only_the_named_election()
     {
         var cluster = new FakeCluster(records: 3);
         await using var member = await FakeMember.StartAsync(cluster);
@@ -130,7 +130,7 @@ public sealed class WatchTests
     }
 
     [Fact]
-    public async Task Who_may_not_watch_is_refused_at_once()
+    public async Task A_caller_without_access_fails_immediately()
     {
         await using var member = await FakeMember.StartAsync();
         member.Always("GET events", Reply.Text("", "text/plain", 401));
@@ -142,7 +142,7 @@ public sealed class WatchTests
     }
 
     [Fact]
-    public async Task Following_the_audit_trail_begins_with_the_latest_and_goes_on_elsewhere()
+    public async Task Following_the_audit_trail_starts_with_the_latest_records_and_survives_a_failover()
     {
         var cluster = new FakeCluster(records: 3);
         await using var first = await FakeMember.StartAsync(cluster);
@@ -166,7 +166,7 @@ public sealed class WatchTests
     }
 
     [Fact]
-    public async Task It_ends_when_whoever_reads_the_pipe_has_read_enough()
+    public async Task It_ends_when_the_pipe_is_closed()
     {
         Assert.SkipUnless(File.Exists("/bin/bash"), "there is no bash here");
         var cluster = new FakeCluster(records: 3);

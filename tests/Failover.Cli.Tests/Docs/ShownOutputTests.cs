@@ -21,7 +21,7 @@ public sealed partial class ShownOutputTests
     }
 
     [Fact]
-    public async Task The_evidence_and_the_question()
+    public async Task The_evidence_and_the_prompt()
     {
         await using var member = await FakeMember.StartAsync(WithoutLeader());
         var tool = new Tool(member) { Answer = "n", Width = 80 }.With("NO_COLOR", "1");
@@ -33,7 +33,7 @@ public sealed partial class ShownOutputTests
     }
 
     [Fact]
-    public async Task What_a_drain_leads_to()
+    public async Task The_effect_of_a_drain()
     {
         var cluster = new FakeCluster();
         await using var member = await FakeMember.StartAsync(cluster);
@@ -50,7 +50,7 @@ public sealed partial class ShownOutputTests
     }
 
     [Fact]
-    public async Task Which_addresses_answer()
+    public async Task The_health_of_each_address()
     {
         await using var first = await FakeMember.StartAsync(new FakeCluster { Self = "n1" });
         await using var second = await FakeMember.StartAsync(new FakeCluster { Self = "n2" });
@@ -63,7 +63,7 @@ public sealed partial class ShownOutputTests
     }
 
     [Fact]
-    public async Task A_failure_for_programs()
+    public async Task An_error_as_JSON()
     {
         await using var member = await FakeMember.StartAsync(new FakeCluster { Election = FakeCluster.Vacant(revision: 4) });
         member.Always(

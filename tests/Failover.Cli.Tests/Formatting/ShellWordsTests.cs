@@ -15,5 +15,5 @@ public sealed class ShellWordsTests
     [InlineData("$(id)", "'$(id)'")]
     [InlineData("it's", "'it'\\''s'")]
     [InlineData("-x", "'-x'")]
-    public void Quotes_what_a_shell_would_not_take_as_it_is(string word, string quoted) => Assert.Equal(quoted, ShellWords.Quote(word));
+    public void Quotes_shell_metacharacters(string word, string quoted) => Assert.Equal(quoted, ShellWords.Quote(word));
 }

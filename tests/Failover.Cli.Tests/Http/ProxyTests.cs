@@ -7,7 +7,7 @@ public sealed class ProxyTests
     private const string Denied = "<html><body>Proxy: access to this host is denied by policy</body></html>";
 
     [Fact]
-    public async Task A_member_on_this_machine_is_asked_without_the_proxy()
+    public async Task A_local_member_bypasses_the_proxy()
     {
         await using var proxy = await FakeMember.StartAsync();
         await using var member = await FakeMember.StartAsync();
@@ -22,7 +22,7 @@ public sealed class ProxyTests
     [Theory]
     [InlineData(403, 1)]
     [InlineData(503, 3)]
-    public async Task A_proxy_that_answers_instead_of_the_member_is_named(int status, int expected)
+    public async Task A_proxy_that_responds_instead_of_the_member_is_named(int status, int expected)
     {
         await using var proxy = await FakeMember.StartAsync();
         proxy.Always("GET status", Reply.Text(Denied, "text/html", status));

@@ -8,7 +8,7 @@ namespace Failover.Cli.Tests.Http;
 public sealed class ServerChoiceTests
 {
     [Fact]
-    public async Task A_dead_member_is_passed_over()
+    public async Task A_dead_member_is_skipped()
     {
         await using var dead = await FakeMember.StartAsync();
         await using var alive = await FakeMember.StartAsync();
@@ -25,7 +25,7 @@ public sealed class ServerChoiceTests
     [InlineData(502)]
     [InlineData(503)]
     [InlineData(504)]
-    public async Task One_that_can_not_decide_is_passed_over_under_the_same_key(int status)
+    public async Task An_unavailable_member_is_skipped_with_the_same_key(int status)
     {
         await using var first = await FakeMember.StartAsync();
         await using var second = await FakeMember.StartAsync();
@@ -38,7 +38,7 @@ public sealed class ServerChoiceTests
     }
 
     [Fact]
-    public async Task A_cut_connection_is_repeated_under_the_same_key()
+    public async Task A_broken_connection_is_retried_with_the_same_key()
     {
         await using var first = await FakeMember.StartAsync();
         await using var second = await FakeMember.StartAsync();
@@ -51,7 +51,7 @@ public sealed class ServerChoiceTests
     }
 
     [Fact]
-    public async Task Goes_around_until_somebody_decides()
+    public async Task Retries_round_robin_until_a_member_decides()
     {
         await using var first = await FakeMember.StartAsync();
         await using var second = await FakeMember.StartAsync();
@@ -103,7 +103,7 @@ public sealed class ServerChoiceTests
     }
 
     [Fact]
-    public async Task Who_was_passed_over_is_named()
+    public async Task Skipped_members_are_reported()
     {
         await using var hung = await FakeMember.StartAsync();
         await using var alive = await FakeMember.StartAsync();
@@ -116,7 +116,7 @@ public sealed class ServerChoiceTests
     }
 
     [Fact]
-    public async Task No_member_at_all_is_exit_code_3_and_names_each()
+    public async Task No_reachable_member_exits_with_3_and_names_each()
     {
         using var firstPort = Refusing(out var first);
         using var secondPort = Refusing(out var second);
@@ -130,7 +130,7 @@ public sealed class ServerChoiceTests
     }
 
     [Fact]
-    public async Task What_may_have_been_done_is_said_with_the_key_to_know()
+    public async Task An_unknown_outcome_is_reported_with_its_key()
     {
         await using var member = await FakeMember.StartAsync();
         member.Always("POST elections/dispatcher/resume", Reply.Problem(504, OperatorOutcome.Unknown, "no answer in time"));
@@ -144,7 +144,7 @@ public sealed class ServerChoiceTests
     }
 
     [Fact]
-    public async Task Nobody_who_decides_in_time_is_exit_code_3()
+    public async Task A_timeout_without_a_decision_exits_with_3()
     {
         await using var member = await FakeMember.StartAsync();
         member.Always("POST elections/dispatcher/resume", Reply.Problem(503, OperatorOutcome.Unavailable, "no coordinator; n1 and n2 are missing"));
@@ -168,7 +168,7 @@ public sealed class ServerChoiceTests
     }
 
     [Fact]
-    public async Task The_token_goes_along_and_redirections_are_not_followed()
+    public async Task The_token_is_sent_and_redirects_are_not_followed()
     {
         await using var other = await FakeMember.StartAsync();
         await using var member = await FakeMember.StartAsync();

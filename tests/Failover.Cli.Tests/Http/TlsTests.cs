@@ -9,7 +9,7 @@ public sealed class TlsTests : IDisposable
     public void Dispose() => _certificates.Dispose();
 
     [Fact]
-    public async Task The_client_certificate_says_who_asks()
+    public async Task The_client_certificate_identifies_the_caller()
     {
         await using var member = await FakeMember.StartAsync(certificate: _certificates.Server, clientCertificates: ClientCertificateMode.RequireCertificate);
         var tool = new Tool(member).With("FAILOVER_CACERT", _certificates.AuthorityFile);
@@ -20,7 +20,7 @@ public sealed class TlsTests : IDisposable
     }
 
     [Fact]
-    public async Task An_unknown_authority_is_not_trusted()
+    public async Task An_unknown_CA_is_not_trusted()
     {
         await using var member = await FakeMember.StartAsync(certificate: _certificates.Server);
         var tool = new Tool(member);
@@ -33,7 +33,7 @@ public sealed class TlsTests : IDisposable
 
     /// <summary>cert-manager's <c>ca.crt</c> may hold an authority that another has certified.</summary>
     [Fact]
-    public async Task What_the_file_holds_is_trusted_whoever_has_certified_it()
+    public async Task Every_certificate_in_the_CA_file_is_a_trust_anchor()
     {
         await using var member = await FakeMember.StartAsync(certificate: _certificates.Server);
         await File.WriteAllTextAsync(_certificates.KeyFile, _certificates.Server.ExportCertificatePem(), TestContext.Current.CancellationToken);
@@ -42,7 +42,7 @@ public sealed class TlsTests : IDisposable
     }
 
     [Fact]
-    public async Task A_server_of_another_authority_is_named()
+    public async Task A_server_certificate_from_another_CA_is_reported()
     {
         await using var member = await FakeMember.StartAsync(certificate: _certificates.Server);
         var tool = new Tool(member);
@@ -55,7 +55,7 @@ public sealed class TlsTests : IDisposable
     [Theory]
     [InlineData("--cert", "The client certificate cannot be read")]
     [InlineData("--cacert", "The certificate authority cannot be read")]
-    public async Task A_file_that_is_not_there_is_a_usage_error(string option, string message)
+    public async Task A_missing_file_is_a_usage_error(string option, string message)
     {
         var tool = new Tool();
 

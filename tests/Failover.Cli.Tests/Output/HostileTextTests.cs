@@ -21,7 +21,7 @@ public sealed class HostileTextTests
     [InlineData("audit list")]
     [InlineData("status -o json")]
     [InlineData("audit export")]
-    public async Task Nothing_reaches_the_terminal_that_it_would_obey(string line)
+    public async Task No_control_sequence_reaches_the_terminal(string line)
     {
         await using var member = await FakeMember.StartAsync(HostileCluster());
         member.Always("POST elections/dispatcher/hand-over", Reply.Problem(409, OperatorOutcome.Conflict, Hostile));
@@ -47,18 +47,18 @@ public sealed class HostileTextTests
     }
 
     [Fact]
-    public void What_is_not_visible_is_shown_as_its_code() =>
+    public void Invisible_characters_are_shown_as_code_points() =>
         Assert.Equal(@"a\u{1b}[2J\u{0a}é✓\u{202e}", SafeText.Of("a\u001b[2J\né✓\u202e"));
 
     [Fact]
-    public void What_is_too_long_is_cut() => Assert.Equal(2_001, SafeText.Of(new string('x', 10_000)).Length);
+    public void Long_text_is_truncated() => Assert.Equal(2_001, SafeText.Of(new string('x', 10_000)).Length);
 
     [Theory]
     [InlineData(true, null, null, true)]
     [InlineData(true, "1", null, false)]
     [InlineData(true, null, "dumb", false)]
     [InlineData(false, null, null, false)]
-    public async Task Colours_are_for_terminals_that_want_them(bool isTerminal, string? noColor, string? term, bool coloured)
+    public async Task Colors_are_used_only_on_terminals_that_support_them(bool isTerminal, string? noColor, string? term, bool coloured)
     {
         await using var member = await FakeMember.StartAsync();
         var tool = new Tool(member) { IsTerminal = isTerminal };

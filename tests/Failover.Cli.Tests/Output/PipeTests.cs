@@ -9,7 +9,7 @@ public sealed class PipeTests
     [InlineData("status", 0)]
     [InlineData("status --check", 5)]
     [InlineData("--help", 0)]
-    public async Task A_reader_that_has_gone_changes_no_exit_code(string arguments, int expected)
+    public async Task A_closed_pipe_does_not_change_the_exit_code(string arguments, int expected)
     {
         await using var member = await FakeMember.StartAsync(new FakeCluster { Election = FakeCluster.Vacant() });
 
@@ -22,7 +22,7 @@ public sealed class PipeTests
     }
 
     [Fact]
-    public void What_a_verb_prints_is_written_at_once()
+    public void Output_is_written_in_one_piece()
     {
         using var pipe = new CountingStream();
         using var output = new PipedOutput(pipe);

@@ -46,7 +46,7 @@ public sealed class ScreenTests
     }
 
     [Fact]
-    public async Task What_is_piped_is_a_row_a_line_whatever_the_width()
+    public async Task Piped_output_has_one_line_per_row_at_any_width()
     {
         var shown = await ShowAsync("members", 40, isTerminal: false);
 

@@ -13,7 +13,7 @@ public sealed class ClassroomTests
     private readonly Classroom _classroom = new();
 
     [Fact]
-    public void More_than_half_of_those_who_are_there_decide_and_each_has_one_vote()
+    public void A_majority_of_the_connected_phones_decides_with_one_vote_each()
     {
         var phones = Enumerable.Range(0, 4).Select(_ => Join()).ToArray();
         var visits = phones.Select(phone => _classroom.Enter(phone)!).ToArray();
@@ -64,7 +64,7 @@ public sealed class ClassroomTests
     }
 
     [Fact]
-    public void Who_is_asked_again_on_a_request_has_one_verdict()
+    public void A_phone_that_votes_on_two_revisions_counts_once()
     {
         var (steady, doubtful) = (Join(), Join());
         Assert.True(Vote(steady, true));

@@ -13,7 +13,7 @@ public sealed class ClusterStandingTests
         Assert.Equal(new ClusterStanding("n1", 3, "n2"), Of(Whole, Whole, Whole));
 
     [Fact]
-    public void A_member_that_does_not_answer() => Assert.Null(Of(Whole, Whole));
+    public void A_member_that_does_not_respond() => Assert.Null(Of(Whole, Whole));
 
     [Theory]
     [InlineData("""{ "hasSession": false, "coordinator": "n2", "elections": [{ "term": 3, "leader": { "member": "n1" } }] }""")]
@@ -22,10 +22,10 @@ public sealed class ClusterStandingTests
     [InlineData("""{ "hasSession": true, "coordinator": "n2", "elections": [{ "term": 2, "leader": { "member": "n1" } }] }""")]
     [InlineData("""{ "hasSession": true, "coordinator": "n2", "elections": [{ "term": 3 }] }""")]
     [InlineData("""{ "hasSession": true, "coordinator": "n2", "elections": [] }""")]
-    public void A_member_without_a_session_or_of_another_opinion(string answer) => Assert.Null(Of(Whole, Whole, answer));
+    public void A_member_without_a_session_or_with_another_view(string answer) => Assert.Null(Of(Whole, Whole, answer));
 
     [Fact]
-    public void A_leader_that_coordinates_is_as_good()
+    public void A_leader_that_is_also_the_coordinator_is_healthy()
     {
         var answer = Whole.Replace("n2", "n1", StringComparison.Ordinal);
 
@@ -38,7 +38,7 @@ public sealed class ClusterStandingTests
     [InlineData("2 of 3 members have joined", Whole, Whole, """{ "hasSession": false, "elections": [] }""")]
     [InlineData("no leader has been elected yet", Whole, Whole, """{ "hasSession": true, "coordinator": "n2", "elections": [{ "term": 3 }] }""")]
     [InlineData("the members do not agree on the leader and the coordinator yet", Whole, Whole, """{ "hasSession": true, "coordinator": "n3", "elections": [{ "term": 3, "leader": { "member": "n1" } }] }""")]
-    public void What_is_missing_is_said(string lacks, params string[] answers) =>
+    public void The_problem_is_described(string lacks, params string[] answers) =>
         Assert.Equal(lacks, ClusterStanding.Lacks(Parse(answers), members: 3));
 
     private static ClusterStanding? Of(params string[] answers) => ClusterStanding.Of(Parse(answers), members: 3);

@@ -9,7 +9,7 @@ namespace Samples.Tests.Comparison;
 public sealed class ColumnTests
 {
     [Fact]
-    public async Task Members_that_refuse_to_start_are_not_waited_for_and_their_reason_is_told()
+    public async Task A_member_that_fails_to_start_ends_the_wait_with_its_error()
     {
         Assert.SkipWhen(OperatingSystem.IsWindows(), "The columns are made of processes that get POSIX signals.");
         await using var column = new Column(

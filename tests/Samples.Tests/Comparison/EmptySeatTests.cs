@@ -9,18 +9,18 @@ public sealed class EmptySeatTests
     private const string Rejected = """{ "session": { "member": "n3", "incarnation": 1 } }, { "session": { "member": "n2", "incarnation": 4 } }""";
 
     [Fact]
-    public void Those_who_were_rejected_may_be_promoted_all_the_same() =>
+    public void Rejected_candidates_can_be_promoted_manually() =>
         Assert.Equal(["n2", "n3"], EmptySeat.Of(Status("promote dispatcher n2 --reason TEXT", Rejected)));
 
     [Fact]
-    public void Nobody_else_since_who_has_just_come_back_cannot_lead_yet() =>
+    public void A_member_that_has_just_returned_is_excluded() =>
         Assert.Equal(["n2"], EmptySeat.Of(Status("promote dispatcher n2 --reason TEXT", Rejected.Replace("1 }", "0 }", StringComparison.Ordinal))));
 
     [Theory]
     [InlineData("approve dispatcher")]
     [InlineData("explain dispatcher")]
     [InlineData(null)]
-    public void While_the_cluster_advises_anything_else_there_is_none(string? nextStep) => Assert.Null(EmptySeat.Of(Status(nextStep, Rejected)));
+    public void There_are_no_choices_if_the_next_step_is_not_a_promotion(string? nextStep) => Assert.Null(EmptySeat.Of(Status(nextStep, Rejected)));
 
     private static JsonElement Status(string? nextStep, string passedOver) => JsonSerializer.Deserialize<JsonElement>($$"""
         {

@@ -14,7 +14,7 @@ public sealed class FenceSwitchTests
     private readonly CancellationToken _cancellation = TestContext.Current.CancellationToken;
 
     [MoreFact]
-    public async Task A_replaced_leader_is_refused_with_the_fence_and_records_without_it()
+    public async Task A_replaced_leader_is_rejected_with_the_fence_and_writes_without_it()
     {
         Assert.SkipWhen(OperatingSystem.IsWindows(), "Freezing is a POSIX signal.");
         await using var column = new Column(PromotionMode.Automatic, new Workload(TasksPerSecond: 20, HashRounds: 2_000));

@@ -24,7 +24,7 @@ public sealed class LedgerTests
     }
 
     [Fact]
-    public void A_frozen_leader_that_was_replaced_and_came_back_was_replaced_falsely()
+    public void Replacing_a_frozen_leader_that_returns_is_a_false_promotion()
     {
         _ledger.Add([Began("n1", 1, 10)]);
         _ledger.Frozen(One, Second(20));
@@ -40,7 +40,7 @@ public sealed class LedgerTests
     }
 
     [Fact]
-    public void A_leader_that_was_frozen_shortly_goes_on_in_its_term_from_its_first_act()
+    public void A_briefly_frozen_leader_continues_its_term_from_its_next_write()
     {
         _ledger.Add([Began("n1", 1, 10)]);
         _ledger.Frozen(One, Second(20));
@@ -55,7 +55,7 @@ public sealed class LedgerTests
     }
 
     [Fact]
-    public void A_planned_stop_is_no_mistake_though_the_old_leader_lives_on_for_a_while()
+    public void A_planned_stop_is_not_a_false_promotion()
     {
         _ledger.Add([Began("n1", 1, 10)]);
         _ledger.AskedToStop(One);
@@ -67,7 +67,7 @@ public sealed class LedgerTests
     }
 
     [Fact]
-    public void A_vacancy_that_lasts_counts_until_now()
+    public void An_ongoing_vacancy_counts_until_now()
     {
         _ledger.Add([Began("n1", 1, 10), Line(RecordKind.LeadershipEnded, "n1", 1, 20)]);
 
@@ -75,7 +75,7 @@ public sealed class LedgerTests
     }
 
     [Fact]
-    public void What_was_over_before_the_counters_began_does_not_count()
+    public void A_vacancy_before_the_counters_started_is_ignored()
     {
         _ledger.Add([Began("n1", 1, 10), Line(RecordKind.LeadershipEnded, "n1", 1, 20), Began("n2", 2, 22)]);
         _ledger.Add([Line(RecordKind.LeadershipEnded, "n2", 2, 40), Began("n1", 3, 41)]);

@@ -42,7 +42,7 @@ public sealed partial class ReportTests
     }
 
     [Fact]
-    public void The_reader_says_how_long_freezes_last()
+    public void The_reader_selects_the_freeze_duration()
     {
         var freeze = Report.Outcomes[1] with { Fault = "hang-leader", PerYear = 30 };
         var longFreeze = Outcomes.Of("Long", 10, new VacancyFigure(VacancyEnd.Automatic, 2), new VacancyFigure(VacancyEnd.Approved, 9) { AskedAfterSeconds = 2, OperatorSeconds = 6 })
@@ -79,7 +79,7 @@ public sealed partial class ReportTests
     }
 
     [Fact]
-    public void Lines_leave_the_picture_at_its_top_and_its_axis_has_round_numbers()
+    public void Lines_are_clipped_at_the_top_and_the_axis_has_round_numbers()
     {
         var plot = HtmlReport.Write(Report).Split("<svg")[1];
         var heights = Points().Matches(plot).SelectMany(match => match.Groups[1].Value.Split(' ')).Select(point => double.Parse(point.Split(',')[1], CultureInfo.InvariantCulture)).ToArray();

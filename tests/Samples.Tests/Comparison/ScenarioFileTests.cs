@@ -44,16 +44,16 @@ public sealed class ScenarioFileTests
         Assert.StartsWith(message, Assert.Throws<ScenarioException>(() => Parse(scenarios)).Message, StringComparison.Ordinal);
 
     [Fact]
-    public void No_json() =>
+    public void Invalid_JSON() =>
         Assert.StartsWith("f.json: line 2: invalid JSON: ", Assert.Throws<ScenarioException>(() => ScenarioReader.Parse("f.json", "{\n oops }")).Message, StringComparison.Ordinal);
 
     [Fact]
-    public void A_mistake_in_a_section() => Assert.Equal(
+    public void An_invalid_section() => Assert.Equal(
         "f.json: operator: spread: 9 must be a number from 0 to 3.",
         Assert.Throws<ScenarioException>(() => ScenarioReader.Parse("f.json", $"{{ {Head.Replace("0.2", "9", StringComparison.Ordinal)}, \"scenarios\": [1] }}")).Message);
 
     [Fact]
-    public void A_file_that_is_not_there() =>
+    public void A_missing_file() =>
         Assert.Contains("nowhere.json", Assert.Throws<ScenarioException>(() => ScenarioReader.Read("nowhere.json")).Message, StringComparison.Ordinal);
 
     private static ScenarioFile Parse(string scenarios) => ScenarioReader.Parse("f.json", $"{{ {Head}, \"scenarios\": [{scenarios}] }}");

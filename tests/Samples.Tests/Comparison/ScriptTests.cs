@@ -46,7 +46,7 @@ public sealed class ScriptTests : IDisposable
     }
 
     [Fact]
-    public async Task What_was_measured_is_kept_when_a_scenario_fails()
+    public async Task Earlier_results_are_kept_when_a_scenario_fails()
     {
         var output = _directory.PathOf("kept");
         await using var said = new StringWriter();

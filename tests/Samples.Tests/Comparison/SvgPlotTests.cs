@@ -8,7 +8,7 @@ namespace Samples.Tests.Comparison;
 public sealed partial class SvgPlotTests
 {
     [Fact]
-    public void The_words_of_marks_stand_beside_them_and_clear_of_lines_and_of_each_other()
+    public void Marker_labels_avoid_lines_and_each_other()
     {
         var plot = new SvgPlot("title", "x", "y") { XMin = 0, XMax = 100, YMax = 100 };
         plot.Line("low", [(0, 2), (100, 2)]);
@@ -35,7 +35,7 @@ public sealed partial class SvgPlotTests
     }
 
     [Fact]
-    public void Words_near_the_right_edge_stand_left_of_their_mark()
+    public void A_label_near_the_right_edge_is_left_of_its_marker()
     {
         var plot = new SvgPlot("title", "x", "y") { XMin = 0, XMax = 100, YMax = 100 };
         plot.Mark(95, "near the edge");

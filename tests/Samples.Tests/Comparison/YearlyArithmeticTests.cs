@@ -38,7 +38,7 @@ public sealed class YearlyArithmeticTests
     }
 
     [Fact]
-    public void A_persons_share_is_replaced_and_the_machines_is_kept()
+    public void The_operator_time_is_replaced_and_the_system_time_is_kept()
     {
         var year = new YearlyArithmetic([Crash], Year).Of("approval", 60);
 
@@ -63,7 +63,7 @@ public sealed class YearlyArithmeticTests
     }
 
     [Fact]
-    public void Nobody_at_night_means_no_page_and_a_wait_for_the_morning()
+    public void Without_on_call_staff_a_fault_at_night_waits_until_the_morning()
     {
         var year = new YearlyArithmetic([Crash], Year).WithoutNightShift("approval", 60);
 

@@ -54,7 +54,7 @@ public sealed class OptionsTests
     }
 
     [Fact]
-    public void A_value_that_can_not_be_read_is_reported_with_its_setting()
+    public void An_unreadable_value_is_reported_with_its_setting()
     {
         var error = Assert.Throws<InvalidOperationException>(() => Read(("Member", "n1"), ("Address", "http://127.0.0.1:5001"), ("Store:Provider", "Oracle")));
         var problem = StartError.Describe(error)!;

@@ -38,7 +38,7 @@ public sealed class DispatchDeskTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task A_new_leader_goes_on_with_what_its_predecessor_left_oldest_first()
+    public async Task A_new_leader_continues_the_unfinished_tasks_oldest_first()
     {
         var ids = await EnqueueAsync(3);
         await Store.AssignAsync(new Fence("dispatcher", 1, "n0"), ids[0], "w0", _time.GetUtcNow() + TimeSpan.FromSeconds(5), Cancel);
@@ -54,7 +54,7 @@ public sealed class DispatchDeskTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task A_task_is_given_to_another_worker_after_its_time_and_not_before()
+    public async Task A_task_is_reassigned_only_after_its_deadline()
     {
         var id = Assert.Single(await EnqueueAsync(1));
         await using var desk = CreateDesk();
@@ -91,7 +91,7 @@ public sealed class DispatchDeskTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task A_task_that_was_finished_meanwhile_is_passed_over()
+    public async Task A_task_that_was_finished_meanwhile_is_skipped()
     {
         var ids = await EnqueueAsync(2);
         await using var desk = CreateDesk();
@@ -132,7 +132,7 @@ public sealed class DispatchDeskTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task A_closed_desk_turns_everybody_away()
+    public async Task A_closed_queue_rejects_all_calls()
     {
         var desk = CreateDesk();
         await desk.OpenAsync(Cancel);
@@ -144,7 +144,7 @@ public sealed class DispatchDeskTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task Acts_and_refusals_are_on_the_record()
+    public async Task Writes_and_rejections_are_recorded()
     {
         await using var desk = CreateDesk();
         await desk.OpenAsync(Cancel);

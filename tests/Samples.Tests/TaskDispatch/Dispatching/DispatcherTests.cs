@@ -37,7 +37,7 @@ public sealed class DispatcherTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task The_desk_is_open_from_beginning_to_end_and_both_are_on_the_record()
+    public async Task The_queue_is_open_for_the_whole_leadership_and_both_ends_are_recorded()
     {
         var dispatching = DispatchAsync();
         await OpenAsync();

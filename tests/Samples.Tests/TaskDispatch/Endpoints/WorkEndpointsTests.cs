@@ -33,7 +33,7 @@ public sealed class WorkEndpointsTests : IAsyncLifetime
     [Theory]
     [InlineData("work/next")]
     [InlineData("work/1/result")]
-    public async Task A_member_that_does_not_lead_says_who_does(string path)
+    public async Task A_standby_returns_the_leader(string path)
     {
         Member.Election.See(4, "n2", "http://n2:5001");
 
@@ -44,7 +44,7 @@ public sealed class WorkEndpointsTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task A_member_that_does_not_lead_says_that_nobody_does()
+    public async Task A_standby_reports_a_vacancy()
     {
         var (status, body) = await PostAsync("work/next");
 
@@ -84,7 +84,7 @@ public sealed class WorkEndpointsTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task A_leader_whose_lease_has_run_out_does_nothing()
+    public async Task A_leader_whose_lease_has_expired_does_nothing()
     {
         var id = await Member.Store.EnqueueAsync(new NewTask("a", "payload", 7), Cancel);
         var leadership = await LeadAsync();
@@ -98,7 +98,7 @@ public sealed class WorkEndpointsTests : IAsyncLifetime
     [InlineData("{\"worker\":\"\",\"result\":\"r\"}")]
     [InlineData("{}")]
     [InlineData("{\"worker\":")]
-    public async Task A_request_that_makes_no_sense_is_refused(string body)
+    public async Task An_invalid_request_is_rejected(string body)
     {
         using var content = new StringContent(body, mediaType: new("application/json"));
         using var next = await _http.PostAsync("work/next", content, Cancel);
@@ -123,7 +123,7 @@ public sealed class WorkEndpointsTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task The_status_tells_who_leads_and_how_much_is_done()
+    public async Task The_status_reports_the_leader_and_the_progress()
     {
         await Member.Store.EnqueueAsync(new NewTask("a", "payload", 7), Cancel);
         Member.Election.See(3, "n1", Member.Address);

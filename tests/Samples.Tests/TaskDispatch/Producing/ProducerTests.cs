@@ -18,7 +18,7 @@ public sealed class ProducerTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task What_was_acknowledged_is_on_the_record_and_in_the_store_also_after_failures()
+    public async Task Acknowledged_tasks_are_recorded_and_stored_despite_failures()
     {
         await using var member = await TestMember.StartAsync("n1", _database, _records.FullName, ("TasksPerSecond", "200"));
         await ProducedAsync(member, 10);

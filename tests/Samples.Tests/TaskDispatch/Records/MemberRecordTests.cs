@@ -79,7 +79,7 @@ public sealed class MemberRecordTests : IDisposable
     }
 
     [Fact]
-    public void A_broken_line_elsewhere_is_an_error_that_says_where()
+    public void A_corrupt_line_is_reported_with_its_position()
     {
         var path = Write("{\"atNano\n{\"atNanoseconds\":1,\"kind\":\"Started\",\"member\":\"a\",\"process\":\"a-1\"}\n");
 

@@ -82,7 +82,7 @@ public sealed class RecordCheckerTests
             Check(Act("b", 10, 20, 2), Act("a", 30, 40, 1, heldAtEnd: false)).Violations);
 
     [Fact]
-    public void A_refused_write_is_counted_and_no_violation()
+    public void A_rejected_write_is_counted_and_is_no_violation()
     {
         var report = Check(Act("b", 10, 20, 2), Line("a", RecordKind.Refused, 30) with { Term = 1, HighestTerm = 2 });
 

@@ -7,7 +7,7 @@ public sealed class PostgresTaskStoreTests : TaskStoreTests
 {
     /// <summary>Rule 9, terms, for leaders that are paused in the middle of a write, and go on when another leads.</summary>
     [Fact]
-    public async Task Paused_writers_do_not_hold_up_their_successor_and_are_refused_when_they_go_on()
+    public async Task Paused_writers_do_not_block_their_successor_and_are_rejected_when_they_resume()
     {
         Assert.SkipUnless(OperatingSystem.IsLinux(), "Pauses processes by a signal.");
         var cancel = TestContext.Current.CancellationToken;

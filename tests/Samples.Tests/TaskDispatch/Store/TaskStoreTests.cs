@@ -144,7 +144,7 @@ public abstract class TaskStoreTests : IAsyncLifetime
 
     /// <summary>Rule 9, terms: a resource that remembers the highest term is safe from a leader that was replaced.</summary>
     [Fact]
-    public async Task Every_write_in_a_lower_term_is_refused_changes_nothing_and_is_counted()
+    public async Task Every_write_in_a_lower_term_is_rejected_changes_nothing_and_is_counted()
     {
         var id = await Store.EnqueueAsync(new NewTask("a", "payload", 1), Cancel);
         await Store.RaiseFenceAsync(Second, Cancel);
@@ -224,7 +224,7 @@ public abstract class TaskStoreTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task What_a_killed_process_was_acknowledged_is_there()
+    public async Task Acknowledged_tasks_survive_a_killed_process()
     {
         var told = new List<string>();
         for (var term = 1; term <= 3; term++)

@@ -78,7 +78,7 @@ public sealed class WorkerTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task Workers_leave_a_leader_that_does_not_answer_when_there_is_another()
+    public async Task Workers_switch_from_an_unresponsive_leader_to_its_successor()
     {
         // Connections are taken by the host, and nobody ever reads from them: a stopped process.
         using var stopped = new TcpListener(IPAddress.Loopback, 0);
@@ -103,7 +103,7 @@ public sealed class WorkerTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task A_leader_that_lost_unawares_is_refused_and_its_workers_go_on_with_the_next()
+    public async Task A_stale_leader_is_rejected_and_its_workers_continue_with_the_next()
     {
         Promote(_members[0], 1);
         await EnqueueAsync(0, 10);
@@ -122,7 +122,7 @@ public sealed class WorkerTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task A_leader_that_never_lets_anybody_wait_is_not_asked_without_a_pause()
+    public async Task A_leader_that_does_not_long_poll_is_polled_with_a_delay()
     {
         var asked = 0;
         var builder = WebApplication.CreateSlimBuilder();

@@ -4,7 +4,7 @@ using Failover.AspNetCore.Tests.Support;
 namespace Failover.AspNetCore.Tests.Access;
 
 /// <summary>What a page of another site makes an operator's browser send, with whatever the browser adds by itself.</summary>
-public sealed class CrossSiteTests : IAsyncLifetime
+public sealed class CsrfTests : IAsyncLifetime
 {
     private const string Act = "/failover/elections/orders/resume";
 
@@ -25,7 +25,7 @@ public sealed class CrossSiteTests : IAsyncLifetime
     [InlineData("Origin", "null")]
     [InlineData("Origin", "file://ops.example:8080")]
     [InlineData("Origin", "")]
-    public async Task A_command_of_another_site_is_refused(string header, string value)
+    public async Task A_cross_site_command_is_rejected(string header, string value)
     {
         var problem = await OperatorHost.ReadProblemAsync(
             await _host.PostAsync(Act, "{}", ("Host", "ops.example:8080"), (header, value)), HttpStatusCode.Forbidden);
@@ -40,13 +40,13 @@ public sealed class CrossSiteTests : IAsyncLifetime
     [InlineData("OPS.example", "https://ops.example:443", "none")]
     [InlineData("ops.example:80", "http://ops.example", "same-origin")]
     [InlineData("[::1]:8080", "http://[::1]:8080", "same-origin")]
-    public async Task A_command_of_the_own_site_is_taken(string host, string origin, string site)
+    public async Task A_same_origin_command_is_accepted(string host, string origin, string site)
     {
         await OperatorHost.ReadAsync(await _host.PostAsync(Act, "{}", ("Host", host), ("Origin", origin), ("Sec-Fetch-Site", site)));
     }
 
     [Fact]
-    public async Task A_form_can_send_no_command()
+    public async Task A_form_cannot_send_a_command()
     {
         // All that a form can send without being asked: three content types.
         foreach (var content in new HttpContent[] { new FormUrlEncodedContent([]), new MultipartFormDataContent(), new StringContent("{}") })
@@ -59,7 +59,7 @@ public sealed class CrossSiteTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task A_preflight_is_not_answered_with_leave()
+    public async Task A_CORS_preflight_is_not_granted()
     {
         var response = await _host.SendAsync(
             new HttpRequestMessage(HttpMethod.Options, Act), ("Origin", "https://attacker.example"), ("Access-Control-Request-Method", "POST"));

@@ -1,7 +1,7 @@
 namespace Failover.Cli.Tests.CommandLine;
 
 /// <summary>What people type at three in the morning.</summary>
-public sealed class SlipTests
+public sealed class TypoTests
 {
     [Theory]
     [InlineData("stauts", "Unknown command 'stauts'. Did you mean status?")]
@@ -14,7 +14,7 @@ public sealed class SlipTests
     [InlineData("members add n4 --address :7101 --reason x", "--address: ':7101' is not an address")]
     [InlineData("status --chekc", "Unknown option --chekc. Did you mean --check?")]
     [InlineData("drain n1 --reason new kernel", "Unexpected argument: kernel. Quote values that contain spaces")]
-    public async Task A_wrong_line_is_answered_with_what_was_meant(string line, string message)
+    public async Task A_mistyped_command_gets_a_suggestion(string line, string message)
     {
         var tool = new Tool();
 
@@ -28,7 +28,7 @@ public sealed class SlipTests
     [InlineData("explain DISPATCHER")]
     [InlineData("policy show Dispatcher")]
     [InlineData("status --output JSON")]
-    public async Task Letter_case_is_forgiven(string line)
+    public async Task Names_are_case_insensitive(string line)
     {
         await using var member = await FakeMember.StartAsync();
 
@@ -36,7 +36,7 @@ public sealed class SlipTests
     }
 
     [Fact]
-    public async Task Names_of_what_is_acted_on_are_sent_as_the_cluster_writes_them()
+    public async Task Names_are_sent_in_the_spelling_of_the_cluster()
     {
         await using var member = await FakeMember.StartAsync();
 
@@ -48,7 +48,7 @@ public sealed class SlipTests
     }
 
     [Fact]
-    public async Task Who_names_nobody_known_gets_the_names()
+    public async Task The_error_for_an_unknown_name_lists_the_known_names()
     {
         await using var member = await FakeMember.StartAsync();
         member.Always("POST elections/dispatcher/hand-over", Reply.Problem(409, OperatorOutcome.NotEligible, "n9 cannot lead"));
@@ -67,7 +67,7 @@ public sealed class SlipTests
     }
 
     [Fact]
-    public async Task Who_promotes_the_leader_is_told_that_it_leads()
+    public async Task Promoting_the_leader_reports_that_it_already_leads()
     {
         await using var member = await FakeMember.StartAsync();
         var tool = new Tool(member);
@@ -90,7 +90,7 @@ public sealed class SlipTests
     }
 
     [Fact]
-    public async Task A_token_goes_to_no_other_host_by_a_guessed_scheme()
+    public async Task A_token_is_not_sent_to_a_remote_host_without_an_explicit_scheme()
     {
         var tool = new Tool();
 
@@ -111,7 +111,7 @@ public sealed class SlipTests
     }
 
     [Fact]
-    public async Task What_was_pasted_into_a_reason_is_one_line()
+    public async Task A_pasted_reason_becomes_one_line()
     {
         await using var member = await FakeMember.StartAsync();
 

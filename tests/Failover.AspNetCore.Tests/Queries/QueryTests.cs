@@ -5,7 +5,7 @@ using Failover.Serialization;
 
 namespace Failover.AspNetCore.Tests.Queries;
 
-public sealed class ReadTests : IAsyncLifetime
+public sealed class QueryTests : IAsyncLifetime
 {
     private OperatorHost _host = null!;
 
@@ -51,7 +51,7 @@ public sealed class ReadTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task Without_a_coordinator_there_is_no_explanation_now()
+    public async Task Without_a_coordinator_the_explanation_is_unavailable()
     {
         _host.Operations.NotExplained = new FailoverException("no coordinator: n2 and n3 are missing");
 
@@ -64,7 +64,7 @@ public sealed class ReadTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task A_fault_is_a_problem_without_its_inside()
+    public async Task An_internal_error_reveals_no_details()
     {
         _host.Operations.NotExplained = new InvalidCastException("inside");
 
@@ -81,7 +81,7 @@ public sealed class ReadTests : IAsyncLifetime
     [InlineData("/failover/elections/nothing/is-leader")]
     [InlineData("/failover/statuss")]
     [InlineData("/failover/elections/orders/resignn")]
-    public async Task What_there_is_not_is_not_found(string path)
+    public async Task An_unknown_resource_returns_404(string path)
     {
         var problem = await OperatorHost.ReadProblemAsync(await _host.GetAsync(path), HttpStatusCode.NotFound);
 
@@ -94,7 +94,7 @@ public sealed class ReadTests : IAsyncLifetime
     [InlineData("/failover/elections/a%0Ab/explain")]
     [InlineData("/failover/elections/%3Cscript%3E/leader")]
     [InlineData("/failover/elections/ä/is-leader")]
-    public async Task What_can_be_no_name_is_refused(string path)
+    public async Task An_invalid_name_is_rejected(string path)
     {
         var problem = await OperatorHost.ReadProblemAsync(await _host.GetAsync(path), HttpStatusCode.BadRequest);
 
@@ -102,7 +102,7 @@ public sealed class ReadTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task Another_method_is_refused_with_those_there_are()
+    public async Task An_unsupported_method_is_rejected_with_the_allowed_ones()
     {
         var response = await _host.SendAsync(new HttpRequestMessage(HttpMethod.Delete, "/failover/status"));
 
@@ -141,7 +141,7 @@ public sealed class ReadTests : IAsyncLifetime
     [InlineData("?after=9223372036854775808", "after")]
     [InlineData("?election=a%20b", "election")]
     [InlineData("?elections=orders", "elections")]
-    public async Task A_wrong_parameter_is_refused_by_its_name(string query, string field)
+    public async Task An_invalid_parameter_is_rejected_by_name(string query, string field)
     {
         var problem = await OperatorHost.ReadProblemAsync(await _host.GetAsync("/failover/audit" + query), HttpStatusCode.BadRequest);
 
