@@ -98,8 +98,8 @@ internal sealed record CommandLine
         return parsed;
     }
 
-    private static double Number(string option, string text, double least, double most) =>
-        double.TryParse(text, NumberStyles.Float, CultureInfo.InvariantCulture, out var number) && number >= least && number <= most
+    private static double Number(string option, string text, double min, double max) =>
+        double.TryParse(text, NumberStyles.Float, CultureInfo.InvariantCulture, out var number) && number >= min && number <= max
             ? number
-            : throw new FormatException(FormattableString.Invariant($"{option}: '{text}' must be a number from {least} to {most}."));
+            : throw new FormatException(FormattableString.Invariant($"{option}: '{text}' must be a number from {min} to {max}."));
 }

@@ -17,9 +17,9 @@ internal sealed class Script(DispatchCluster cluster, Narrator narrator)
     private const double IdleShare = 0.4;
 
     /// <summary>The sampling interval, which is longer than any pause within a warm-up.</summary>
-    private static readonly TimeSpan Glance = TimeSpan.FromSeconds(1.5);
+    private static readonly TimeSpan SampleInterval = TimeSpan.FromSeconds(1.5);
 
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan WaitTimeout = TimeSpan.FromSeconds(30);
 
     /// <summary>Runs the demo and returns true if every invariant held.</summary>
     public async Task<bool> RunAsync()
@@ -46,7 +46,7 @@ internal sealed class Script(DispatchCluster cluster, Narrator narrator)
         }
 
         narrator.Chapter("Results");
-        var verdict = await feed.FinishAsync(Patience);
+        var verdict = await feed.FinishAsync(WaitTimeout);
         narrator.Results(outcomes);
         narrator.Tasks(verdict);
         var violations = Violations(verdict);
@@ -75,11 +75,11 @@ internal sealed class Script(DispatchCluster cluster, Narrator narrator)
     {
         narrator.Say("Waiting a few seconds for the members to warm up.");
         await SettleAsync();
-        for (var waited = TimeSpan.Zero; waited < Patience; waited += Glance)
+        for (var waited = TimeSpan.Zero; waited < WaitTimeout; waited += SampleInterval)
         {
             var before = ProcessorTime();
-            await Task.Delay(Glance, TimeProvider.System);
-            if (ProcessorTime() - before < Glance * IdleShare)
+            await Task.Delay(SampleInterval, TimeProvider.System);
+            if (ProcessorTime() - before < SampleInterval * IdleShare)
             {
                 return;
             }

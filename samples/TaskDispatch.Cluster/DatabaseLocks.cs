@@ -17,9 +17,9 @@ internal sealed class DatabaseLocks : IDisposable
     private const int LastByte = 127;
 
     /// <summary>Longer than a running process ever holds a lock continuously.</summary>
-    private static readonly TimeSpan LongestWrite = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan MaxWriteTime = TimeSpan.FromSeconds(1);
 
-    private static readonly TimeSpan Glance = TimeSpan.FromMilliseconds(5);
+    private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(5);
 
     private readonly SqliteConnection _connection;
 
@@ -52,8 +52,8 @@ internal sealed class DatabaseLocks : IDisposable
     private async Task<bool> CanWriteAsync(CancellationToken cancellationToken)
     {
         for (var waiting = Stopwatch.StartNew();
-            waiting.Elapsed < LongestWrite;
-            await Task.Delay(Glance, TimeProvider.System, cancellationToken))
+            waiting.Elapsed < MaxWriteTime;
+            await Task.Delay(PollInterval, TimeProvider.System, cancellationToken))
         {
             if (sqlite3_exec(_connection.Handle, "BEGIN IMMEDIATE") == SQLITE_OK)
             {

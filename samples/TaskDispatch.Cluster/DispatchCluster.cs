@@ -124,7 +124,7 @@ public sealed class DispatchCluster : IAsyncDisposable
     public MemberProcess Start(string name, string output, IEnumerable<string> arguments, string? program = null)
     {
         var proxy = _proxies.GetValueOrDefault(name);
-        var opening = proxy?.Open() ?? 0;
+        var generation = proxy?.Open() ?? 0;
 
         var writer = new StreamWriter(Path.Combine(Directory, output), append: true) { AutoFlush = true };
         var process = MemberProcess.Start(
@@ -139,7 +139,7 @@ public sealed class DispatchCluster : IAsyncDisposable
                 }
             },
             _places[name].Surroundings);
-        _ = CloseAsync(process, writer, () => proxy?.Close(opening));
+        _ = CloseAsync(process, writer, () => proxy?.Close(generation));
         return process;
     }
 
@@ -155,7 +155,7 @@ public sealed class DispatchCluster : IAsyncDisposable
         $"--TaskDispatch:LogFile={Path.Combine(Directory, $"{name}-.clef")}",
         "--TaskDispatch:TasksPerSecond=0",
         $"--Failover:DataDirectory={DataDirectory(name)}",
-        .. _places.Keys.Select(member => $"--Failover:Members:{member}={Dialled(member)}"),
+        .. _places.Keys.Select(member => $"--Failover:Members:{member}={PeerAddress(member)}"),
         .. _proxies.ContainsKey(name) ? [$"--Failover:ListenAddress={_places[name].ClusterAddress}"] : Array.Empty<string>(),
         .. _proxies.Count > 0 ? ["--Failover:CrashDetection=ConnectionRefusedByProxy"] : Array.Empty<string>(),
         .. _settings,
@@ -171,12 +171,12 @@ public sealed class DispatchCluster : IAsyncDisposable
     /// <summary>Queries the members for the coordinator. Returns null if they have none or disagree.</summary>
     public async Task<string?> FindCoordinatorAsync()
     {
-        HashSet<string> answers = [];
+        HashSet<string> coordinators = [];
         foreach (var name in Running)
         {
             try
             {
-                answers.Add((await Http(name).GetStringAsync(new Uri("coordinator", UriKind.Relative))).Trim('"'));
+                coordinators.Add((await Http(name).GetStringAsync(new Uri("coordinator", UriKind.Relative))).Trim('"'));
             }
             catch (Exception error) when (error is HttpRequestException or TaskCanceledException)
             {
@@ -184,12 +184,12 @@ public sealed class DispatchCluster : IAsyncDisposable
             }
         }
 
-        return answers.Count == 1 && answers.Single() is { Length: > 0 } coordinator ? coordinator : null;
+        return coordinators.Count == 1 && coordinators.Single() is { Length: > 0 } coordinator ? coordinator : null;
     }
 
     /// <summary>Throws if a member has exited, so that callers do not wait for one that failed to start.</summary>
     /// <exception cref="DispatchClusterException">A member has exited.</exception>
-    public void EnsureNobodyEnded()
+    public void ThrowIfAnyExited()
     {
         if (Names.FirstOrDefault(name => _members[name].HasExited) is { } ended)
         {
@@ -204,9 +204,9 @@ public sealed class DispatchCluster : IAsyncDisposable
         const int Count = 15;
         const int LinesOfAnError = 4;
         return string.Concat(Names.Select(name => $"{Environment.NewLine}{name}:{Environment.NewLine}  "
-            + string.Join($"{Environment.NewLine}  ", Telling([.. ReadLines(Path.Combine(Directory, $"{name}.out"))]))));
+            + string.Join($"{Environment.NewLine}  ", Relevant([.. ReadLines(Path.Combine(Directory, $"{name}.out"))]))));
 
-        static IEnumerable<string> Telling(string[] lines) =>
+        static IEnumerable<string> Relevant(string[] lines) =>
             lines.Where(
                 (_, index) => index >= lines.Length - Count || lines[Math.Max(0, index - LinesOfAnError + 1)..(index + 1)].Any(IsError));
 
@@ -275,6 +275,6 @@ public sealed class DispatchCluster : IAsyncDisposable
         return port.Number;
     }
 
-    private string Dialled(string name) =>
+    private string PeerAddress(string name) =>
         _proxies.TryGetValue(name, out var proxy) ? $"127.0.0.1:{proxy.Port}" : _places[name].ClusterAddress;
 }

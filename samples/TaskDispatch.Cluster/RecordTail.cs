@@ -18,13 +18,13 @@ public sealed class RecordTail(string directory) : IDisposable
     public RecordLine? Leadership => _lines.Where(line => line.Kind == RecordKind.LeadershipBegan).MaxBy(line => line.Term);
 
     /// <summary>Waits for a matching line at index <paramref name="from"/> or later. Returns null on timeout.</summary>
-    public async Task<RecordLine?> WaitForAsync(Func<RecordLine, bool> fits, int from, TimeSpan patience)
+    public async Task<RecordLine?> WaitForAsync(Func<RecordLine, bool> predicate, int from, TimeSpan timeout)
     {
-        var deadline = BootClock.NowNanoseconds + (patience.TotalMilliseconds * 1e6);
+        var deadline = BootClock.NowNanoseconds + (timeout.TotalMilliseconds * 1e6);
         do
         {
             Read();
-            if (_lines.Skip(from).FirstOrDefault(fits) is { } found)
+            if (_lines.Skip(from).FirstOrDefault(predicate) is { } found)
             {
                 return found;
             }

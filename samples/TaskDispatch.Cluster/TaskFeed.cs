@@ -21,7 +21,7 @@ public sealed class TaskFeed(ITaskStore store, double tasksPerSecond, int rounds
     public int Acknowledged => _acknowledged.Count;
 
     /// <summary>The number of tasks generated so far, whether or not they were acknowledged.</summary>
-    public int Brought => Math.Max(_acknowledged.Count, (int)(_sinceStart.Elapsed.TotalSeconds * tasksPerSecond));
+    public int Generated => Math.Max(_acknowledged.Count, (int)(_sinceStart.Elapsed.TotalSeconds * tasksPerSecond));
 
     /// <summary>Starts the feed, or restarts it after <see cref="FinishAsync"/>.</summary>
     public void Start()
@@ -33,13 +33,13 @@ public sealed class TaskFeed(ITaskStore store, double tasksPerSecond, int rounds
     }
 
     /// <summary>Stops generating tasks and waits until every acknowledged task has a result or progress stalls.</summary>
-    public async Task<TaskVerdict> FinishAsync(TimeSpan patience)
+    public async Task<TaskVerdict> FinishAsync(TimeSpan timeout)
     {
         _sinceStart.Stop();
-        await WaitAsync(() => Task.FromResult(_acknowledged.Count), Brought, patience);
+        await WaitAsync(() => Task.FromResult(_acknowledged.Count), Generated, timeout);
         await StopAsync();
         HashSet<long> done = [];
-        await WaitAsync(async () => (done = await FindDoneAsync()).Count, _acknowledged.Count, patience);
+        await WaitAsync(async () => (done = await FindDoneAsync()).Count, _acknowledged.Count, timeout);
         var counts = await store.CountAsync(CancellationToken.None);
         return new TaskVerdict(_acknowledged.Count, done.Count, _acknowledged.Count - done.Count, counts);
     }
@@ -53,11 +53,11 @@ public sealed class TaskFeed(ITaskStore store, double tasksPerSecond, int rounds
     /// <summary>
     /// Waits until the count is reached. The timeout restarts on any progress, so a slow machine does not cause a failure.
     /// </summary>
-    private static async Task WaitAsync(Func<Task<int>> count, int enough, TimeSpan patience)
+    private static async Task WaitAsync(Func<Task<int>> count, int target, TimeSpan timeout)
     {
         using var timer = new PeriodicTimer(TimeSpan.FromMilliseconds(50));
         var sinceProgress = Stopwatch.StartNew();
-        for (var (last, now) = (-1, await count()); now < enough && sinceProgress.Elapsed < patience; now = await count())
+        for (var (last, now) = (-1, await count()); now < target && sinceProgress.Elapsed < timeout; now = await count())
         {
             if (now > last)
             {
@@ -83,7 +83,7 @@ public sealed class TaskFeed(ITaskStore store, double tasksPerSecond, int rounds
             while (await timer.WaitForNextTickAsync(stop))
             {
                 // Catch up on the backlog, because a client's load does not disappear while the database is locked.
-                while (_acknowledged.Count < Brought)
+                while (_acknowledged.Count < Generated)
                 {
                     await EnqueueNextAsync(stop);
                 }

@@ -9,26 +9,28 @@ namespace TaskDispatch.Cluster;
 /// </summary>
 internal sealed class WriteGate : IDisposable
 {
-    private const string UnderWay =
+    private const string InProgress =
         """
         SELECT (SELECT count(*) FROM task WHERE state = 'queued') = 0
            AND coalesce((SELECT state FROM task ORDER BY id DESC LIMIT 1), '') = 'assigned'
         """;
 
-    private static readonly TimeSpan Glance = TimeSpan.FromMilliseconds(3);
+    private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(3);
 
     /// <summary>Longer than a worker needs for a small task.</summary>
-    private static readonly TimeSpan OnItsWay = TimeSpan.FromMilliseconds(200);
+    private static readonly TimeSpan TaskTime = TimeSpan.FromMilliseconds(200);
 
     private readonly SqliteConnection _connection;
     private readonly SqliteTransaction _transaction;
 
-    private WriteGate(SqliteConnection connection, SqliteTransaction transaction) => (_connection, _transaction) = (connection, transaction);
+    private WriteGate(SqliteConnection connection, SqliteTransaction transaction) =>
+        (_connection, _transaction) = (connection, transaction);
 
     /// <summary>Completes when a result is waiting for the lock. Returns null on timeout.</summary>
-    public static async Task<WriteGate?> CloseAsync(string connectionString, TimeSpan patience, CancellationToken cancellationToken)
+    public static async Task<WriteGate?> CloseAsync(string connectionString, TimeSpan timeout, CancellationToken cancellationToken)
     {
-        for (var waiting = Stopwatch.StartNew(); waiting.Elapsed < patience; await Task.Delay(Glance, TimeProvider.System, cancellationToken))
+        for (var waiting = Stopwatch.StartNew(); waiting.Elapsed < timeout;
+            await Task.Delay(PollInterval, TimeProvider.System, cancellationToken))
         {
             if (TryClose(connectionString) is not { } gate)
             {
@@ -37,9 +39,9 @@ internal sealed class WriteGate : IDisposable
 
             try
             {
-                if (gate.IsResultUnderWay())
+                if (gate.IsTaskInProgress())
                 {
-                    await Task.Delay(OnItsWay, TimeProvider.System, cancellationToken);
+                    await Task.Delay(TaskTime, TimeProvider.System, cancellationToken);
                     return gate;
                 }
             }
@@ -77,10 +79,10 @@ internal sealed class WriteGate : IDisposable
         }
     }
 
-    private bool IsResultUnderWay()
+    private bool IsTaskInProgress()
     {
         using var command = _connection.CreateCommand();
-        command.CommandText = UnderWay;
+        command.CommandText = InProgress;
         return command.ExecuteScalar() is 1L;
     }
 

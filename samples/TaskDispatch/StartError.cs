@@ -10,7 +10,6 @@ public static class StartError
     private const string Binder = "Microsoft.Extensions.Configuration.Binder";
 
     /// <summary>Returns one problem per line, or null for an unexpected error that needs its stack trace.</summary>
-    /// <param name="error">The exception that aborted startup.</param>
     public static string? Describe(Exception error) => error switch
     {
         OptionsValidationException wrong => string.Join(Environment.NewLine, wrong.Failures),

@@ -27,7 +27,7 @@ public static class TaskDispatchSetup
 
         services.AddSingleton(provider => Options(provider).Store.CreateStore());
         services.AddSingleton(provider => new MemberRecord(Options(provider).RecordDirectory, Options(provider).Member));
-        services.AddSingleton<ActiveDesk>();
+        services.AddSingleton<ActiveQueue>();
 
         // A live leader responds within the long poll. The extra time allows for the network.
         services.AddHttpClient(TaskDispatchOptions.Election)

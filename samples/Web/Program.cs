@@ -34,7 +34,8 @@ await app.RunAsync();
 /// <summary>Drops lease renewal spans. Every member produces several per second, which would bury all other traces.</summary>
 internal sealed class AllButRenewals : Sampler
 {
-    public override SamplingResult ShouldSample(in SamplingParameters samplingParameters) => new(samplingParameters.Name != "failover.renewal");
+    public override SamplingResult ShouldSample(in SamplingParameters samplingParameters) =>
+        new(samplingParameters.Name != "failover.renewal");
 }
 
 /// <summary>Runs only on the leader.</summary>

@@ -81,7 +81,7 @@ public sealed class LessonPageTests(Chromium chromium) : IAsyncLifetime
     {
         await RecordedLesson.OpenAsync(_view.Page);
         await ShowAsync(RecordedLesson.WithThirdCluster(Last));
-        foreach (var fault in FaultCatalogue.All.Append(Surprise.Info))
+        foreach (var fault in FaultCatalog.All.Append(Surprise.Info))
         {
             await (fault.Label is { } label ? _page.Button(label).ClickAsync() : _view.Page.Locator("#more").SelectOptionAsync(fault.Key));
 

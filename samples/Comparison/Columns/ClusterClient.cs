@@ -5,75 +5,64 @@ using TaskDispatch.Cluster;
 namespace Comparison.Columns;
 
 /// <summary>Calls a cluster's management API through any member that responds, as the CLI does.</summary>
-internal sealed class ClusterClient(DispatchCluster cluster, Func<string, bool> mayAnswer) : IDisposable
+internal sealed class ClusterClient(DispatchCluster cluster, Func<string, bool> isReachable) : IDisposable
 {
-    private static readonly TimeSpan StatusPatience = TimeSpan.FromMilliseconds(500);
+    private static readonly TimeSpan StatusTimeout = TimeSpan.FromMilliseconds(500);
 
     private readonly HttpClient _http = new(MemberConnection.CreateHandler()) { Timeout = TimeSpan.FromSeconds(12) };
 
     /// <summary>Returns the status of each member that responds, the most up-to-date first.</summary>
     public async Task<IReadOnlyList<JsonElement>> StatusAsync(CancellationToken cancellationToken)
     {
-        var answers = await Task.WhenAll(
-            cluster.Running.Where(mayAnswer).Select(name => ReadStatusAsync(_http, cluster.HttpAddress(name), cancellationToken)));
+        var responses = await Task.WhenAll(
+            cluster.Running.Where(isReachable).Select(name => ReadStatusAsync(_http, cluster.HttpAddress(name), cancellationToken)));
         return
         [
-            .. answers
+            .. responses
                 .OfType<JsonElement>()
-                .OrderByDescending(answer => answer.GetProperty("hasSession").GetBoolean())
-                .ThenByDescending(answer => answer.GetProperty("index").GetInt64()),
+                .OrderByDescending(response => response.GetProperty("hasSession").GetBoolean())
+                .ThenByDescending(response => response.GetProperty("index").GetInt64()),
         ];
     }
 
     /// <summary>Approves or rejects a promotion request.</summary>
-    /// <param name="verb"><c>approve</c> or <c>reject</c>.</param>
-    /// <param name="request">The request's number.</param>
-    /// <param name="revision">The revision on which the operator decided.</param>
-    /// <param name="reason">The operator's reason.</param>
-    /// <param name="cancellationToken">Cancels the wait.</param>
-    public Task<Decision> DecideAsync(string verb, long request, int revision, string reason, CancellationToken cancellationToken) =>
-        ActAsync(verb, new { request, revision, reason }, cancellationToken);
+    public Task<Decision> DecideAsync(string action, long request, int revision, string reason, CancellationToken cancellationToken) =>
+        ExecuteAsync(action, new { request, revision, reason }, cancellationToken);
 
     /// <summary>Promotes a member without a request.</summary>
     public Task<Decision> PromoteAsync(string member, long term, string reason, CancellationToken cancellationToken) =>
-        ActAsync("promote", new { candidate = member, expectedTerm = term, reason }, cancellationToken);
+        ExecuteAsync("promote", new { candidate = member, expectedTerm = term, reason }, cancellationToken);
 
     /// <summary>Hands the leadership over to another member.</summary>
-    /// <param name="term">The leader's term.</param>
-    /// <param name="reason">The operator's reason.</param>
-    /// <param name="cancellationToken">Cancels the wait.</param>
     public Task<Decision> HandOverAsync(long term, string reason, CancellationToken cancellationToken) =>
-        ActAsync("hand-over", new { expectedTerm = term, reason }, cancellationToken);
+        ExecuteAsync("hand-over", new { expectedTerm = term, reason }, cancellationToken);
 
     /// <summary>Sets an election's policy. Even an unchanged policy resets the count of recent promotions.</summary>
-    /// <param name="policy">The policy, in the format of a member's status.</param>
-    /// <param name="reason">The operator's reason.</param>
-    /// <param name="cancellationToken">Cancels the wait.</param>
     public Task<Decision> SetPolicyAsync(JsonElement policy, string reason, CancellationToken cancellationToken) =>
-        ActAsync("policy", new { policy, reason }, cancellationToken);
+        ExecuteAsync("policy", new { policy, reason }, cancellationToken);
 
-    private async Task<Decision> ActAsync<T>(string verb, T command, CancellationToken cancellationToken)
+    private async Task<Decision> ExecuteAsync<T>(string action, T command, CancellationToken cancellationToken)
     {
         // Send the same idempotency key to every member, so that the command takes effect once.
         var key = Guid.NewGuid().ToString("N");
         var last = new Decision(false, "no member responds");
-        foreach (var name in cluster.Running.Where(mayAnswer))
+        foreach (var name in cluster.Running.Where(isReachable))
         {
             try
             {
                 using var message = new HttpRequestMessage(
                     HttpMethod.Post,
-                    new Uri(cluster.HttpAddress(name), $"/failover/elections/{TaskDispatch.TaskDispatchOptions.Election}/{verb}"))
+                    new Uri(cluster.HttpAddress(name), $"/failover/elections/{TaskDispatch.TaskDispatchOptions.Election}/{action}"))
                 {
                     Content = JsonContent.Create(command, MediaTypeHeaderValue.Parse("application/json")),
                 };
                 message.Headers.Add("Idempotency-Key", key);
-                using var answer = await _http.SendAsync(message, cancellationToken);
-                var body = await answer.Content.ReadFromJsonAsync<JsonElement>(cancellationToken);
+                using var response = await _http.SendAsync(message, cancellationToken);
+                var body = await response.Content.ReadFromJsonAsync<JsonElement>(cancellationToken);
                 last = new Decision(
-                    answer.IsSuccessStatusCode,
-                    Text(body, answer.IsSuccessStatusCode ? "message" : "detail") ?? answer.StatusCode.ToString());
-                if (answer.IsSuccessStatusCode || (int)answer.StatusCode < 500)
+                    response.IsSuccessStatusCode,
+                    Text(body, response.IsSuccessStatusCode ? "message" : "detail") ?? response.StatusCode.ToString());
+                if (response.IsSuccessStatusCode || (int)response.StatusCode < 500)
                 {
                     return last;
                 }
@@ -91,7 +80,7 @@ internal sealed class ClusterClient(DispatchCluster cluster, Func<string, bool> 
     public static async Task<JsonElement?> ReadStatusAsync(HttpClient http, Uri member, CancellationToken cancellationToken)
     {
         using var patience = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
-        patience.CancelAfter(StatusPatience);
+        patience.CancelAfter(StatusTimeout);
         try
         {
             return await http.GetFromJsonAsync<JsonElement>(new Uri(member, "/failover/status"), patience.Token);

@@ -32,7 +32,7 @@ internal sealed class Column : IAsyncDisposable
 
     private readonly CancellationTokenSource _stop = new();
     private readonly ConcurrentDictionary<string, string> _notes = new();
-    private readonly ConcurrentDictionary<string, ProcessLife> _lives = new();
+    private readonly ConcurrentDictionary<string, ProcessInstance> _processes = new();
     private readonly RecordFollower _records;
     private readonly ClusterClient _client;
     private readonly FenceSwitch _fence;
@@ -40,7 +40,7 @@ internal sealed class Column : IAsyncDisposable
     private TaskFeed? _feed;
     private TaskVerdict? _finished;
     private Task _watching = Task.CompletedTask;
-    private LedSpan? _lastLogged;
+    private LeaderSpan? _lastLogged;
     private long _doneBefore;
     private LateWrites _lateWritesBefore;
 
@@ -86,7 +86,7 @@ internal sealed class Column : IAsyncDisposable
     public LateWrites LateWrites => TotalLateWrites.Since(_lateWritesBefore);
 
     /// <summary>Measures how overloaded the machine is.</summary>
-    public Lateness Lateness { get; } = new(WatchInterval);
+    public TimerDelay TimerDelay { get; } = new(WatchInterval);
 
     /// <summary>The total CPU time of the running members.</summary>
     public TimeSpan ProcessorTime => TimeSpan.FromTicks(Cluster.Running.Sum(name => ProcessorTimeOf(Cluster.Member(name).Id).Ticks));
@@ -95,7 +95,7 @@ internal sealed class Column : IAsyncDisposable
     public long CountedFrom { get; private set; }
 
     /// <summary>The current leadership, or null.</summary>
-    public LedSpan? Leader => Ledger.Spans() is [.., { Ended: null } last] ? last : null;
+    public LeaderSpan? Leader => Ledger.Spans() is [.., { Ended: null } last] ? last : null;
 
     /// <summary>Starts the processes and waits until the cluster is healthy.</summary>
     /// <exception cref="DispatchClusterException">A member exited, or the wait timed out.</exception>
@@ -113,23 +113,23 @@ internal sealed class Column : IAsyncDisposable
             RepeatAsync(WatchInterval, WatchAsync),
             RepeatAsync(SampleInterval, SampleAsync),
             RepeatAsync(SampleInterval, PollAsync));
-        await WaitForOrderAsync(patience, cancellationToken);
+        await WaitUntilHealthyAsync(patience, cancellationToken);
     }
 
     /// <summary>Waits until the cluster is healthy.</summary>
     /// <exception cref="DispatchClusterException">A member exited, or the wait timed out.</exception>
-    public async Task WaitForOrderAsync(TimeSpan patience, CancellationToken cancellationToken)
+    public async Task WaitUntilHealthyAsync(TimeSpan patience, CancellationToken cancellationToken)
     {
         using var timer = new PeriodicTimer(WatchInterval);
         var deadline = BootClock.NowNanoseconds + patience.TotalNanoseconds;
         while (!State.IsHealthy)
         {
             await timer.WaitForNextTickAsync(cancellationToken);
-            Cluster.EnsureNobodyEnded();
+            Cluster.ThrowIfAnyExited();
             if (BootClock.NowNanoseconds > deadline)
             {
                 throw new DispatchClusterException(
-                    $"The cluster '{Mode.Title}' is not ready after {patience.TotalSeconds} s: {State.Lacks}." +
+                    $"The cluster '{Mode.Title}' is not ready after {patience.TotalSeconds} s: {State.Problem}." +
                     Cluster.DescribeLastLines());
             }
         }
@@ -181,19 +181,19 @@ internal sealed class Column : IAsyncDisposable
     {
         Cluster.Start(name);
         var process = Cluster.Member(name);
-        var life = new ProcessLife(name, process.Id);
-        _lives[name] = life;
+        var instance = new ProcessInstance(name, process.Id);
+        _processes[name] = instance;
         _ = NoteEndAsync();
 
         async Task NoteEndAsync()
         {
             await process.Exited;
-            Ledger.Gone(life, BootClock.NowNanoseconds);
+            Ledger.Exited(instance, BootClock.NowNanoseconds);
         }
     }
 
     /// <summary>Returns a member's current or last process.</summary>
-    public ProcessLife Life(string name) => _lives[name];
+    public ProcessInstance Instance(string name) => _processes[name];
 
     /// <summary>Returns the label of the fault that is applied to a member, or null.</summary>
     public string? Note(string name) => _notes.GetValueOrDefault(name);
@@ -211,10 +211,11 @@ internal sealed class Column : IAsyncDisposable
     }
 
     /// <summary>Sends an operator's decision to the cluster.</summary>
-    public async Task<Decision> DecideAsync(string verb, long request, int revision, string reason, CancellationToken cancellationToken)
+    public async Task<Decision> DecideAsync(string action, long request, int revision, string reason, CancellationToken cancellationToken)
     {
-        var decision = await _client.DecideAsync(verb, request, revision, reason, cancellationToken);
-        return Logged(decision, $"Request {request} was {(verb == "approve" ? "approved" : "rejected")}", $"Could not {verb} the request");
+        var decision = await _client.DecideAsync(action, request, revision, reason, cancellationToken);
+        return Logged(
+            decision, $"Request {request} was {(action == "approve" ? "approved" : "rejected")}", $"Could not {action} the request");
     }
 
     /// <summary>Turns the database's fencing on or off.</summary>
@@ -285,12 +286,12 @@ internal sealed class Column : IAsyncDisposable
 
     private Task WatchAsync(CancellationToken cancellationToken)
     {
-        Lateness.Woke(BootClock.NowNanoseconds);
+        TimerDelay.RecordWakeUp(BootClock.NowNanoseconds);
         Ledger.Add(_records.ReadNew());
         var leader = Leader;
-        if (leader?.Term != _lastLogged?.Term || leader?.Life != _lastLogged?.Life)
+        if (leader?.Term != _lastLogged?.Term || leader?.Instance != _lastLogged?.Instance)
         {
-            Log.Add(leader is null ? "No leader" : $"{leader.Life.Member} is the leader in term {leader.Term}");
+            Log.Add(leader is null ? "No leader" : $"{leader.Instance.Member} is the leader in term {leader.Term}");
             _lastLogged = leader;
         }
 
@@ -307,7 +308,7 @@ internal sealed class Column : IAsyncDisposable
             Counted = new WorkCount(counts, acknowledged);
             await _fence.CountAsync(cancellationToken);
             TotalLateWrites = new LateWrites(_fence.RecordedByReplaced, counts.RefusedWrites);
-            Work.Add(new WorkSample(BootClock.NowNanoseconds, _feed?.Brought ?? 0, counts.Done));
+            Work.Add(new WorkSample(BootClock.NowNanoseconds, _feed?.Generated ?? 0, counts.Done));
         }
         catch (System.Data.Common.DbException)
         {

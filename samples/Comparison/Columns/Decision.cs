@@ -1,6 +1,4 @@
 namespace Comparison.Columns;
 
-/// <summary>The result of an operator command.</summary>
-/// <param name="Done">Whether it took effect.</param>
-/// <param name="Message">The cluster's response.</param>
+/// <summary>Whether an operator command took effect, with the cluster's message.</summary>
 internal sealed record Decision(bool Done, string Message);

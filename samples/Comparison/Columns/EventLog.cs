@@ -21,8 +21,8 @@ internal sealed class EventLog
     }
 
     /// <summary>Returns the events before a time in nanoseconds, oldest first.</summary>
-    public IEnumerable<Happening> Before(long until) =>
-        _entries.Where(entry => entry.At < until).Select(entry => new Happening((entry.At - _began) / 1e9, entry.Text));
+    public IEnumerable<LogEntry> Before(long until) =>
+        _entries.Where(entry => entry.At < until).Select(entry => new LogEntry((entry.At - _began) / 1e9, entry.Text));
 
     public void Clear() => _entries.Clear();
 }

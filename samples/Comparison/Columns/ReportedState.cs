@@ -18,21 +18,21 @@ internal sealed class ReportedState(int members, EventLog log)
     public OpenRequest? LastRequest { get; private set; }
 
     /// <summary>The members that can be promoted manually after all candidates were rejected, or null in any other state.</summary>
-    public IReadOnlyList<string>? Seat { get; private set; }
+    public IReadOnlyList<string>? ManualCandidates { get; private set; }
 
     /// <summary>Describes why the cluster is not healthy, or is empty if it is.</summary>
-    public string Lacks { get; private set; } = "the members are starting";
+    public string Problem { get; private set; } = "the members are starting";
 
     public bool IsHealthy => _healthy is not null;
 
     /// <summary>How long the cluster has been healthy and unchanged, or zero if it is not healthy.</summary>
-    public TimeSpan CalmFor =>
+    public TimeSpan StableFor =>
         _healthy is { } healthy ? TimeSpan.FromMicroseconds((BootClock.NowNanoseconds - healthy.Since) / 1e3) : TimeSpan.Zero;
 
     /// <summary>
     /// Whether the leader is also the coordinator. One crash would affect both roles, so the coordinator steps down after ten seconds.
     /// </summary>
-    public bool IsLedByCoordinator => _healthy is { Standing: var standing } && standing.Leader == standing.Coordinator;
+    public bool IsLedByCoordinator => _healthy is { State: var state } && state.Leader == state.Coordinator;
 
     public string? Coordinator => Property(_latest?.Status, "coordinator")?.GetString();
 
@@ -49,9 +49,9 @@ internal sealed class ReportedState(int members, EventLog log)
     /// <param name="now">The current time, in nanoseconds.</param>
     public void Update(IReadOnlyList<JsonElement> responses, long now)
     {
-        var standing = ClusterStanding.Of(responses, members);
-        Lacks = ClusterStanding.Lacks(responses, members);
-        _healthy = standing is null ? null : standing == _healthy?.Standing ? _healthy : new Healthy(standing, now);
+        var state = HealthyState.Of(responses, members);
+        Problem = HealthyState.DescribeProblem(responses, members);
+        _healthy = state is null ? null : state == _healthy?.State ? _healthy : new Healthy(state, now);
         if (responses is not [var status, ..])
         {
             return;
@@ -59,7 +59,7 @@ internal sealed class ReportedState(int members, EventLog log)
 
         var election = ElectionOf(status);
         _latest = new Latest(status, Property(election, "leader") is null ? VacantSince ?? now : null);
-        Seat = EmptySeat.Of(status);
+        ManualCandidates = ManualPromotion.FindCandidates(status);
         var before = Request;
         Request = Property(election, "request") is { } body ? ToRequest(body, before, now) : null;
         if (before is not null && Request?.Number != before.Number)
@@ -92,7 +92,7 @@ internal sealed class ReportedState(int members, EventLog log)
     private static JsonElement? Property(JsonElement? parent, string name) =>
         parent is { } found && found.TryGetProperty(name, out var value) && value.ValueKind != JsonValueKind.Null ? value : null;
 
-    private sealed record Healthy(ClusterStanding Standing, long Since);
+    private sealed record Healthy(HealthyState State, long Since);
 
     /// <summary>A reference type, so that another thread never reads a partly written value.</summary>
     private sealed record Latest(JsonElement Status, long? VacantSince);

@@ -71,7 +71,7 @@ internal sealed record ExperimentFigures(string Mode, double? Predicted)
     /// <summary>Whether the machine was overloaded: this process woke up late, or tasks were already delayed before the fault.</summary>
     [UnsupportedOSPlatform("windows")]
     private static bool IsBusy(Experiment experiment, Column column) =>
-        column.Lateness.WasTooLate(experiment.Began, experiment.Next)
+        column.TimerDelay.WasTooLate(experiment.Began, experiment.Next)
         || CountWaited(column.Work.Since(experiment.Began - Before), experiment.Began - (long)WaitLimit.TotalNanoseconds) > 0;
 
     /// <summary>Counts the delayed tasks among those submitted before the next experiment, whenever they completed.</summary>

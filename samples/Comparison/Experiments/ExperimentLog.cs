@@ -111,7 +111,7 @@ internal sealed class ExperimentLog(IReadOnlyList<Column> columns)
     }
 
     /// <summary>Counts the vacancies that no fault explains, which indicate an overloaded machine.</summary>
-    public int CountUnasked(long now)
+    public int CountUnexplained(long now)
     {
         var experiments = All;
         return columns.Sum(column => column.Ledger.Vacancies(column.CountedFrom, now).Count(vacancy =>

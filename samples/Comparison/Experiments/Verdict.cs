@@ -5,8 +5,6 @@ namespace Comparison.Experiments;
 /// <summary>Whether a cluster made the right decision in a surprise.</summary>
 internal sealed record Verdict(bool IsRight, string Text)
 {
-    /// <param name="fault">The fault that the surprise injected.</param>
-    /// <param name="wasReplaced">Whether another member was promoted.</param>
     public static Verdict Of(FaultKind fault, bool wasReplaced) => (fault == FaultKind.KillLeader, wasReplaced) switch
     {
         (true, true) => new(IsRight: true, "Right: it had crashed"),

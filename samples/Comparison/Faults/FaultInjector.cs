@@ -16,28 +16,24 @@ internal sealed class FaultInjector(Column column)
     private static readonly TimeSpan Delay = TimeSpan.FromMilliseconds(15);
     private static readonly TimeSpan FlapDown = TimeSpan.FromSeconds(4);
     private static readonly TimeSpan Slice = TimeSpan.FromMilliseconds(200);
-    private static readonly TimeSpan Share = TimeSpan.FromMilliseconds(20);
-    private static readonly TimeSpan StopPatience = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan RunTime = TimeSpan.FromMilliseconds(20);
+    private static readonly TimeSpan StopTimeout = TimeSpan.FromSeconds(30);
 
     private readonly MemberFreezer _freezer = new(column.Cluster);
 
     /// <summary>Completes when the current fault should end early.</summary>
-    private Task _enough = Task.CompletedTask;
+    private Task _endEarly = Task.CompletedTask;
 
     private DispatchCluster Cluster => column.Cluster;
 
     /// <summary>Applies a fault for the given duration. Completes once all processes are running and all links are restored.</summary>
     public Task ApplyAsync(FaultKind kind, TimeSpan duration, CancellationToken cancellationToken) =>
-        ApplyAsync(kind, duration, enough: new TaskCompletionSource().Task, cancellationToken);
+        ApplyAsync(kind, duration, endEarly: new TaskCompletionSource().Task, cancellationToken);
 
-    /// <summary>Applies a fault that can be ended early.</summary>
-    /// <param name="kind">The fault to apply.</param>
-    /// <param name="duration">How long it lasts.</param>
-    /// <param name="enough">Ends the fault early when it completes.</param>
-    /// <param name="cancellationToken">Aborts the fault.</param>
-    public async Task ApplyAsync(FaultKind kind, TimeSpan duration, Task enough, CancellationToken cancellationToken)
+    /// <summary>Applies a fault that ends early when <paramref name="endEarly"/> completes.</summary>
+    public async Task ApplyAsync(FaultKind kind, TimeSpan duration, Task endEarly, CancellationToken cancellationToken)
     {
-        _enough = enough;
+        _endEarly = endEarly;
         var target = kind == FaultKind.KillCoordinator ? await CoordinatorAsync() : Target();
         try
         {
@@ -85,7 +81,7 @@ internal sealed class FaultInjector(Column column)
         var freeze = isWriting
             ? await _freezer.FreezeWritingAsync(target, cancellationToken)
             : await _freezer.FreezeBeforeWriteAsync(target, cancellationToken);
-        column.Ledger.Frozen(column.Life(target), freeze.AtNanoseconds);
+        column.Ledger.Frozen(column.Instance(target), freeze.AtNanoseconds);
         column.Note(target, "frozen");
         column.Log.Add($"{target} was frozen (SIGSTOP){(freeze.HasLock ? " while holding the database lock" : "")}");
         try
@@ -94,7 +90,7 @@ internal sealed class FaultInjector(Column column)
         }
         finally
         {
-            column.Ledger.Thawed(column.Life(target), BootClock.NowNanoseconds);
+            column.Ledger.Resumed(column.Instance(target), BootClock.NowNanoseconds);
             Cluster.Member(target).Send(ProcessSignal.Continue);
             column.Log.Add($"{target} resumed (SIGCONT)");
         }
@@ -130,9 +126,9 @@ internal sealed class FaultInjector(Column column)
     private async Task FlapAsync(string target, TimeSpan duration, CancellationToken cancellationToken)
     {
         var up = TimeSpan.FromTicks(Math.Max(TimeSpan.TicksPerMillisecond, (duration - (FlapCount * FlapDown)).Ticks / FlapCount));
-        for (var i = 0; i < FlapCount && !_enough.IsCompleted; i++)
+        for (var i = 0; i < FlapCount && !_endEarly.IsCompleted; i++)
         {
-            target = column.Leader?.Life.Member ?? target;
+            target = column.Leader?.Instance.Member ?? target;
             await CutAsync(target, FlapDown, cancellationToken);
             await DelayAsync(up, cancellationToken);
         }
@@ -140,16 +136,16 @@ internal sealed class FaultInjector(Column column)
 
     private async Task OverloadAsync(string target, TimeSpan duration, CancellationToken cancellationToken)
     {
-        column.Log.Add($"{target} is limited to {Share / Slice:P0} of its CPU time");
+        column.Log.Add($"{target} is limited to {RunTime / Slice:P0} of its CPU time");
         column.Note(target, "overloaded");
         var member = Cluster.Member(target);
         var end = BootClock.NowNanoseconds + duration.TotalNanoseconds;
-        while (BootClock.NowNanoseconds < end && !_enough.IsCompleted)
+        while (BootClock.NowNanoseconds < end && !_endEarly.IsCompleted)
         {
             member.Send(ProcessSignal.Stop);
-            await DelayAsync(Slice - Share, cancellationToken);
+            await DelayAsync(Slice - RunTime, cancellationToken);
             member.Send(ProcessSignal.Continue);
-            await DelayAsync(Share, cancellationToken);
+            await DelayAsync(RunTime, cancellationToken);
         }
 
         column.Log.Add($"{target} has its full CPU time again");
@@ -158,10 +154,10 @@ internal sealed class FaultInjector(Column column)
     private async Task StopAsync(string target, TimeSpan duration, CancellationToken cancellationToken)
     {
         column.Log.Add($"{target} is shutting down (SIGTERM)");
-        column.Ledger.AskedToStop(column.Life(target));
+        column.Ledger.Terminated(column.Instance(target));
         Cluster.Member(target).Send(ProcessSignal.Terminate);
         column.Note(target, "stopping");
-        await Cluster.Member(target).Exited.WaitAsync(StopPatience, TimeProvider.System, cancellationToken);
+        await Cluster.Member(target).Exited.WaitAsync(StopTimeout, TimeProvider.System, cancellationToken);
         await DelayAsync(duration, cancellationToken);
     }
 
@@ -196,8 +192,8 @@ internal sealed class FaultInjector(Column column)
         {
             foreach (var link in LinksOf(name))
             {
-                link.Shape = LinkShape.Sound;
-                link.Mend();
+                link.Shape = LinkShape.Unimpaired;
+                link.Heal();
             }
 
             Cluster.Member(name).Send(ProcessSignal.Continue);
@@ -215,9 +211,9 @@ internal sealed class FaultInjector(Column column)
 
     /// <summary>Returns the current leader, or else the last leader, or else any running member.</summary>
     private string Target() =>
-        column.Leader?.Life.Member
-        ?? (column.Ledger.Spans() is [.., var last] && Cluster.Running.Contains(last.Life.Member)
-                ? last.Life.Member
+        column.Leader?.Instance.Member
+        ?? (column.Ledger.Spans() is [.., var last] && Cluster.Running.Contains(last.Instance.Member)
+                ? last.Instance.Member
                 : Cluster.Running.First());
 
     /// <summary>Returns the coordinator. If it is also the leader, waits for it to step down, which it does after ten seconds.</summary>
@@ -225,7 +221,7 @@ internal sealed class FaultInjector(Column column)
     {
         const int Tries = 150;
         string? coordinator = null;
-        for (var attempt = 0; attempt < Tries && (coordinator is null || coordinator == column.Leader?.Life.Member); attempt++)
+        for (var attempt = 0; attempt < Tries && (coordinator is null || coordinator == column.Leader?.Instance.Member); attempt++)
         {
             coordinator = await Cluster.FindCoordinatorAsync();
             await Task.Delay(TimeSpan.FromMilliseconds(100), TimeProvider.System);
@@ -236,7 +232,7 @@ internal sealed class FaultInjector(Column column)
 
     private async Task DelayAsync(TimeSpan duration, CancellationToken cancellationToken)
     {
-        await Task.WhenAny(Task.Delay(duration, TimeProvider.System, cancellationToken), _enough);
+        await Task.WhenAny(Task.Delay(duration, TimeProvider.System, cancellationToken), _endEarly);
         cancellationToken.ThrowIfCancellationRequested();
     }
 }

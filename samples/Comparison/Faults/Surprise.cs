@@ -19,5 +19,5 @@ internal static class Surprise
     public static bool CanBe(FaultInfo fault) => fault == Info || Kinds.Contains(fault.Kind);
 
     /// <summary>Picks the actual fault.</summary>
-    public static FaultInfo Draw(Random random) => FaultCatalogue.Of(Kinds[random.Next(Kinds.Length)]);
+    public static FaultInfo Draw(Random random) => FaultCatalog.Of(Kinds[random.Next(Kinds.Length)]);
 }

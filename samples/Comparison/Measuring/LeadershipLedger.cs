@@ -9,11 +9,11 @@ namespace Comparison.Measuring;
 internal sealed class LeadershipLedger
 {
     private readonly Lock _lock = new();
-    private readonly SortedDictionary<long, Reign> _reigns = [];
-    private readonly Dictionary<ProcessLife, long> _gone = [];
-    private readonly Dictionary<ProcessLife, (long From, long? To)> _stopped = [];
-    private readonly HashSet<ProcessLife> _asked = [];
-    private readonly List<(ProcessLife Life, long At, long Term)> _sightings = [];
+    private readonly SortedDictionary<long, Leadership> _leaderships = [];
+    private readonly Dictionary<ProcessInstance, long> _exits = [];
+    private readonly Dictionary<ProcessInstance, (long From, long? To)> _freezes = [];
+    private readonly HashSet<ProcessInstance> _terminated = [];
+    private readonly List<(ProcessInstance Instance, long At, long Term)> _observations = [];
 
     /// <summary>Adds record lines, in any order.</summary>
     public void Add(IEnumerable<RecordLine> lines)
@@ -28,55 +28,55 @@ internal sealed class LeadershipLedger
     }
 
     /// <summary>Records that a process exited.</summary>
-    public void Gone(ProcessLife life, long at)
+    public void Exited(ProcessInstance instance, long at)
     {
         lock (_lock)
         {
-            _gone.TryAdd(life, at);
+            _exits.TryAdd(instance, at);
         }
     }
 
     /// <summary>Records that a process was sent SIGTERM.</summary>
-    public void AskedToStop(ProcessLife life)
+    public void Terminated(ProcessInstance instance)
     {
         lock (_lock)
         {
-            _asked.Add(life);
+            _terminated.Add(instance);
         }
     }
 
     /// <summary>Records that a process was frozen.</summary>
-    public void Frozen(ProcessLife life, long at)
+    public void Frozen(ProcessInstance instance, long at)
     {
         lock (_lock)
         {
-            _stopped[life] = (at, null);
-            foreach (var reign in _reigns.Values.Where(reign => reign.Life == life && reign.Ended is null))
+            _freezes[instance] = (at, null);
+            foreach (var leadership in _leaderships.Values.Where(leadership => leadership.Instance == instance && leadership.Ended is null))
             {
-                reign.Freezes.Add((at, null));
+                leadership.Freezes.Add((at, null));
             }
         }
     }
 
     /// <summary>Records that a process was resumed.</summary>
-    public void Thawed(ProcessLife life, long at)
+    public void Resumed(ProcessInstance instance, long at)
     {
         lock (_lock)
         {
-            _stopped[life] = (_stopped[life].From, at);
+            _freezes[instance] = (_freezes[instance].From, at);
         }
     }
 
     /// <summary>Returns the spans that had a leader, in order. The current span has no end.</summary>
-    public IReadOnlyList<LedSpan> Spans()
+    public IReadOnlyList<LeaderSpan> Spans()
     {
         lock (_lock)
         {
-            List<LedSpan> spans = [];
-            var reigns = _reigns.Values.ToArray();
-            for (var i = 0; i < reigns.Length; i++)
+            List<LeaderSpan> spans = [];
+            var leaderships = _leaderships.Values.ToArray();
+            for (var i = 0; i < leaderships.Length; i++)
             {
-                AddSpans(reigns[i], i + 1 < reigns.Length ? reigns[i + 1].Began : null, spans);
+                AddSpans(leaderships[i], i + 1 < leaderships.Length ? leaderships[i + 1].Began : null, spans);
             }
 
             return spans;
@@ -104,66 +104,67 @@ internal sealed class LeadershipLedger
         }
     }
 
-    private Vacancy ToVacancy(LedSpan before, long ended, LedSpan? after, long now) => new()
+    private Vacancy ToVacancy(LeaderSpan before, long ended, LeaderSpan? after, long now) => new()
     {
         Before = before,
         After = after,
         Began = ended,
         Until = after?.Began ?? now,
-        WasPlanned = _asked.Contains(before.Life),
-        OldLeaderBack = after is null ? null : Back(before.Life, after),
+        WasPlanned = _terminated.Contains(before.Instance),
+        OldLeaderBack = after is null ? null : FindReturn(before.Instance, after),
     };
 
     /// <summary>Returns when a former leader first saw its successor, which proves that it was alive and back in the cluster.</summary>
-    private long? Back(ProcessLife life, LedSpan after)
+    private long? FindReturn(ProcessInstance instance, LeaderSpan after)
     {
-        var seen = _sightings.Where(sighting => sighting.Life == life && sighting.Term >= after.Term)
-            .Select(sighting => (long?)sighting.At)
+        var seen = _observations.Where(observation => observation.Instance == instance && observation.Term >= after.Term)
+            .Select(observation => (long?)observation.At)
             .Min();
-        return seen is { } at && _gone.GetValueOrDefault(life, long.MaxValue) > at ? at : null;
+        return seen is { } at && _exits.GetValueOrDefault(instance, long.MaxValue) > at ? at : null;
     }
 
     private void Add(RecordLine line)
     {
-        var life = ProcessLife.Of(line);
+        var instance = ProcessInstance.Of(line);
         switch (line.Kind)
         {
             case RecordKind.LeadershipBegan:
-                _reigns[line.Term!.Value] = new Reign(line.Term.Value, life, line.AtNanoseconds);
+                _leaderships[line.Term!.Value] = new Leadership(line.Term.Value, instance, line.AtNanoseconds);
                 break;
-            case RecordKind.LeadershipEnded when _reigns.TryGetValue(line.Term!.Value, out var reign):
-                reign.Ended ??= line.AtNanoseconds;
+            case RecordKind.LeadershipEnded when _leaderships.TryGetValue(line.Term!.Value, out var leadership):
+                leadership.Ended ??= line.AtNanoseconds;
                 break;
-            case RecordKind.Act when _reigns.TryGetValue(line.Term!.Value, out var reign):
-                EndFreeze(reign, line.AtNanoseconds);
+            case RecordKind.Act when _leaderships.TryGetValue(line.Term!.Value, out var leadership):
+                EndFreeze(leadership, line.AtNanoseconds);
                 break;
             case RecordKind.LeaderSeen when line.Leader is not null:
-                _sightings.Add((life, line.AtNanoseconds, line.Term!.Value));
+                _observations.Add((instance, line.AtNanoseconds, line.Term!.Value));
                 break;
         }
     }
 
     /// <summary>A resumed process counts as the leader again only from its next act, because it may have been replaced.</summary>
-    private void EndFreeze(Reign reign, long at)
+    private void EndFreeze(Leadership leadership, long at)
     {
-        if (reign.Freezes is [.., (var from, null)] && _stopped.GetValueOrDefault(reign.Life).To is { } thawed && at >= thawed)
+        if (leadership.Freezes is [.., (var from, null)]
+            && _freezes.GetValueOrDefault(leadership.Instance).To is { } resumedAt && at >= resumedAt)
         {
-            reign.Freezes[^1] = (from, at);
+            leadership.Freezes[^1] = (from, at);
         }
     }
 
-    private void AddSpans(Reign reign, long? next, List<LedSpan> spans)
+    private void AddSpans(Leadership leadership, long? next, List<LeaderSpan> spans)
     {
         long? end = null;
-        foreach (var limit in new[] { reign.Ended, next, _gone.TryGetValue(reign.Life, out var gone) ? gone : null })
+        foreach (var limit in new[] { leadership.Ended, next, _exits.TryGetValue(leadership.Instance, out var exitedAt) ? exitedAt : null })
         {
             end = end is null || limit < end ? limit ?? end : end;
         }
 
-        var began = reign.Began;
-        foreach (var (from, to) in reign.Freezes.Where(freeze => end is null || freeze.From < end))
+        var began = leadership.Began;
+        foreach (var (from, to) in leadership.Freezes.Where(freeze => end is null || freeze.From < end))
         {
-            spans.Add(new LedSpan(reign.Term, reign.Life, began, from));
+            spans.Add(new LeaderSpan(leadership.Term, leadership.Instance, began, from));
             if (to is null || to >= end)
             {
                 return;
@@ -172,14 +173,14 @@ internal sealed class LeadershipLedger
             began = to.Value;
         }
 
-        spans.Add(new LedSpan(reign.Term, reign.Life, began, end));
+        spans.Add(new LeaderSpan(leadership.Term, leadership.Instance, began, end));
     }
 
-    private sealed class Reign(long term, ProcessLife life, long began)
+    private sealed class Leadership(long term, ProcessInstance instance, long began)
     {
         public long Term { get; } = term;
 
-        public ProcessLife Life { get; } = life;
+        public ProcessInstance Instance { get; } = instance;
 
         public long Began { get; } = began;
 

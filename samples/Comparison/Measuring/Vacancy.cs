@@ -3,10 +3,10 @@ namespace Comparison.Measuring;
 /// <summary>A period without a leader, derived from the members' records and the state of their processes.</summary>
 internal sealed record Vacancy
 {
-    public required LedSpan Before { get; init; }
+    public required LeaderSpan Before { get; init; }
 
     /// <summary>The next leadership, or null while the vacancy is ongoing.</summary>
-    public LedSpan? After { get; init; }
+    public LeaderSpan? After { get; init; }
 
     public required long Began { get; init; }
 
@@ -25,7 +25,7 @@ internal sealed record Vacancy
     public bool IsPromotion => After is not null && After.Term != Before.Term;
 
     /// <summary>Whether another member took over.</summary>
-    public bool ByAnother => After is not null && After.Life.Member != Before.Life.Member;
+    public bool ByAnother => After is not null && After.Instance.Member != Before.Instance.Member;
 
     /// <summary>The seconds until the old leader was back in the cluster, or null if it never returned.</summary>
     public double? BackAfterSeconds => OldLeaderBack is { } back ? (back - Began) / 1e9 : null;

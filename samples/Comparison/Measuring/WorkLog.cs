@@ -60,15 +60,15 @@ internal sealed class WorkLog
     /// </summary>
     /// <param name="samples">The samples, oldest first.</param>
     /// <param name="limit">The maximum latency that does not count as a delay.</param>
-    /// <param name="broughtUntil">Tasks submitted after this time are ignored.</param>
-    public static int CountDelayed(IReadOnlyList<WorkSample> samples, TimeSpan limit, long broughtUntil = long.MaxValue)
+    /// <param name="submittedUntil">Tasks submitted after this time are ignored.</param>
+    public static int CountDelayed(IReadOnlyList<WorkSample> samples, TimeSpan limit, long submittedUntil = long.MaxValue)
     {
         var delayed = 0;
         var done = 0;
-        for (var i = 1; i < samples.Count && samples[i].At <= broughtUntil; i++)
+        for (var i = 1; i < samples.Count && samples[i].At <= submittedUntil; i++)
         {
             // Find when the last task submitted by this sample was completed.
-            while (done < samples.Count && samples[done].Done < samples[i].Brought)
+            while (done < samples.Count && samples[done].Done < samples[i].Generated)
             {
                 done++;
             }
@@ -76,7 +76,7 @@ internal sealed class WorkLog
             var at = done < samples.Count ? samples[done].At : samples[^1].At;
             if (at - samples[i].At > limit.TotalNanoseconds)
             {
-                delayed += samples[i].Brought - samples[i - 1].Brought;
+                delayed += samples[i].Generated - samples[i - 1].Generated;
             }
         }
 

@@ -1,16 +1,12 @@
 namespace Comparison.Modes;
 
 /// <summary>A promotion policy, shown as one column of the comparison.</summary>
-/// <param name="Key">Its short name.</param>
-/// <param name="Title">Its display name.</param>
-/// <param name="Says">What it does, in one sentence.</param>
-/// <param name="Settings">The members' settings.</param>
 internal sealed record PromotionMode(string Key, string Title, string Says, params string[] Settings)
 {
     private const string Prefix = $"--Failover:Elections:{TaskDispatch.TaskDispatchOptions.Election}:Promotion";
 
     /// <summary>The number of automatic promotions that the third mode allows.</summary>
-    public const int MostPromotions = 2;
+    public const int MaxPromotions = 2;
 
     public static PromotionMode Automatic { get; } = new(
         "automatic", "Automatic", "The best candidate is promoted immediately.", $"{Prefix}:Policy=automatic");
@@ -21,9 +17,9 @@ internal sealed record PromotionMode(string Key, string Title, string Says, para
     public static PromotionMode Limits { get; } = new(
         "limits",
         "Automatic within limits",
-        $"Automatic for up to {MostPromotions} promotions in 5 minutes. Further promotions need approval.",
+        $"Automatic for up to {MaxPromotions} promotions in 5 minutes. Further promotions need approval.",
         $"{Prefix}:Policy=automatic-within-limits",
-        $"{Prefix}:MostPromotions={MostPromotions}",
+        $"{Prefix}:MostPromotions={MaxPromotions}",
         $"{Prefix}:Window=00:05:00");
 
     public static IReadOnlyList<PromotionMode> All { get; } = [Automatic, Approval, Limits];

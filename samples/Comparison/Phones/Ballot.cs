@@ -4,9 +4,6 @@ using Comparison.Columns;
 namespace Comparison.Phones;
 
 /// <summary>One revision of a promotion request to vote on. A new revision needs a new vote.</summary>
-/// <param name="Mode">The key of the cluster that opened the request.</param>
-/// <param name="Request">The request's number.</param>
-/// <param name="Revision">Its revision.</param>
 internal sealed record Ballot(string Mode, long Request, int Revision)
 {
     /// <summary>Returns the ballot for a cluster's open request, or null if there is none.</summary>

@@ -11,18 +11,18 @@ namespace Comparison.Phones;
 internal sealed class Classroom
 {
     /// <summary>Larger than any class. The limit exists because each phone holds a connection.</summary>
-    public const int MostPhones = 300;
+    public const int MaxPhones = 300;
 
     /// <summary>The limit per address and minute. It allows for typos but is too low to guess the code during a lesson.</summary>
-    private const int MostWrongCodes = 10;
+    private const int MaxWrongCodes = 10;
 
     private static readonly long Window = (long)TimeSpan.FromMinutes(1).TotalNanoseconds;
 
     private readonly Lock _lock = new();
     private readonly HashSet<string> _phones = [];
-    private readonly Dictionary<string, int> _present = [];
+    private readonly Dictionary<string, int> _connections = [];
     private readonly Dictionary<Ballot, Dictionary<string, Vote>> _votes = [];
-    private readonly HashSet<Ballot> _carriedOut = [];
+    private readonly HashSet<Ballot> _executed = [];
     private readonly Dictionary<IPAddress, int> _wrongCodes = [];
     private readonly List<double> _reactions = [];
     private long _windowBegan;
@@ -37,7 +37,7 @@ internal sealed class Classroom
         {
             lock (_lock)
             {
-                return _present.Count;
+                return _connections.Count;
             }
         }
     }
@@ -55,7 +55,7 @@ internal sealed class Classroom
     }
 
     /// <summary>Admits a phone. Returns the secret that identifies it from now on, or the reason for the rejection.</summary>
-    public (string? Phone, string? Refusal) Join(string code, IPAddress from)
+    public (string? Phone, string? Error) Join(string code, IPAddress from)
     {
         lock (_lock)
         {
@@ -67,7 +67,7 @@ internal sealed class Classroom
             }
 
             var wrong = _wrongCodes.GetValueOrDefault(from);
-            if (wrong >= MostWrongCodes)
+            if (wrong >= MaxWrongCodes)
             {
                 return (null, "Too many wrong codes. Wait a minute.");
             }
@@ -78,9 +78,9 @@ internal sealed class Classroom
                 return (null, "That is not the code on the projector.");
             }
 
-            if (_phones.Count >= MostPhones)
+            if (_phones.Count >= MaxPhones)
             {
-                return (null, $"{MostPhones} phones have joined, which is the limit.");
+                return (null, $"{MaxPhones} phones have joined, which is the limit.");
             }
 
             var phone = Convert.ToHexString(RandomNumberGenerator.GetBytes(16));
@@ -96,22 +96,19 @@ internal sealed class Classroom
     {
         lock (_lock)
         {
-            if (!_phones.Contains(phone) || _present.GetValueOrDefault(phone) > 2)
+            if (!_phones.Contains(phone) || _connections.GetValueOrDefault(phone) > 2)
             {
                 return null;
             }
 
-            _present[phone] = _present.GetValueOrDefault(phone) + 1;
-            return new Visit(() => Leave(phone));
+            _connections[phone] = _connections.GetValueOrDefault(phone) + 1;
+            return new Connection(() => Leave(phone));
         }
     }
 
     /// <summary>Records a vote. Returns false if the phone has not joined or has already voted on this ballot.</summary>
-    /// <param name="phone">The phone's secret.</param>
-    /// <param name="ballot">The ballot to vote on.</param>
-    /// <param name="approves">Whether to promote.</param>
-    /// <param name="askedAt">The time at which the request was opened, in nanoseconds.</param>
-    public bool TryVote(string phone, Ballot ballot, bool approves, long askedAt)
+    /// <remarks><c>openedAt</c> is the time at which the request was opened, in nanoseconds.</remarks>
+    public bool TryVote(string phone, Ballot ballot, bool approves, long openedAt)
     {
         lock (_lock)
         {
@@ -126,7 +123,7 @@ internal sealed class Classroom
             }
 
             var now = BootClock.NowNanoseconds;
-            var vote = new Vote(approves, now, (now - askedAt) / 1e9);
+            var vote = new Vote(approves, now, (now - openedAt) / 1e9);
             if (!votes.TryAdd(phone, vote))
             {
                 return false;
@@ -180,16 +177,17 @@ internal sealed class Classroom
     /// <summary>
     /// Returns each phone's latest vote per request since the last reset, so that a new revision does not count it twice.
     /// </summary>
-    public IReadOnlyList<Vote> Verdicts()
+    public IReadOnlyList<Vote> LatestVotes()
     {
         lock (_lock)
         {
             return
             [
                 .. _votes.OrderByDescending(entry => entry.Key.Revision)
-                    .SelectMany(entry => entry.Value, (entry, word) => (entry.Key.Mode, entry.Key.Request, Phone: word.Key, Vote: word.Value))
-                    .DistinctBy(word => (word.Mode, word.Request, word.Phone))
-                    .Select(word => word.Vote),
+                    .SelectMany(entry => entry.Value,
+                        (entry, cast) => (entry.Key.Mode, entry.Key.Request, Phone: cast.Key, Vote: cast.Value))
+                    .DistinctBy(cast => (cast.Mode, cast.Request, cast.Phone))
+                    .Select(cast => cast.Vote),
             ];
         }
     }
@@ -201,25 +199,25 @@ internal sealed class Classroom
         {
             var votes = _votes.GetValueOrDefault(ballot) ?? [];
             var approve = votes.Values.Count(vote => vote.Approves);
-            return new Tally(approve, votes.Count - approve, _present.Keys.Union(votes.Keys).Count());
+            return new Tally(approve, votes.Count - approve, _connections.Keys.Union(votes.Keys).Count());
         }
     }
 
     /// <summary>Returns true for only one caller, which must execute the decision and report a failure.</summary>
-    public bool TryBeginToCarryOut(Ballot ballot)
+    public bool TryBeginExecution(Ballot ballot)
     {
         lock (_lock)
         {
-            return _carriedOut.Add(ballot);
+            return _executed.Add(ballot);
         }
     }
 
     /// <summary>Reports that the decision did not take effect, so that the next vote can retry it.</summary>
-    public void CarryingOutFailed(Ballot ballot)
+    public void ExecutionFailed(Ballot ballot)
     {
         lock (_lock)
         {
-            _carriedOut.Remove(ballot);
+            _executed.Remove(ballot);
         }
     }
 
@@ -229,7 +227,7 @@ internal sealed class Classroom
         lock (_lock)
         {
             _votes.Clear();
-            _carriedOut.Clear();
+            _executed.Clear();
         }
     }
 
@@ -237,14 +235,14 @@ internal sealed class Classroom
     {
         lock (_lock)
         {
-            if (--_present[phone] == 0)
+            if (--_connections[phone] == 0)
             {
-                _present.Remove(phone);
+                _connections.Remove(phone);
             }
         }
     }
 
-    private sealed class Visit(Action leave) : IDisposable
+    private sealed class Connection(Action leave) : IDisposable
     {
         private Action? _leave = leave;
 

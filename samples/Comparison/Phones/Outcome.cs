@@ -19,15 +19,16 @@ internal sealed record Outcome(string? Member, double AfterSeconds, string OldLe
     public static Outcome? Of(Column column, Classroom classroom, string phone)
     {
         if (column.State.LastRequest is not { } last
-            || column.Ledger.Vacancies(0, BootClock.NowNanoseconds).LastOrDefault(vacancy => vacancy.Began <= last.SeenAt) is not { } vacancy)
+            || column.Ledger.Vacancies(0, BootClock.NowNanoseconds)
+                .LastOrDefault(vacancy => vacancy.Began <= last.SeenAt) is not { } vacancy)
         {
             return null;
         }
 
         return new Outcome(
-            vacancy.After?.Life.Member,
+            vacancy.After?.Instance.Member,
             Math.Max(0, (vacancy.Until - last.SeenAt) / 1e9),
-            vacancy.Before.Life.Member,
+            vacancy.Before.Instance.Member,
             vacancy is { After: not null, ByAnother: false },
             vacancy.IsFalse(ExperimentFigures.FalseWithinSeconds),
             classroom.Own(column.Mode.Key, last.Number, phone));

@@ -16,12 +16,12 @@ namespace Comparison.Phones;
 [UnsupportedOSPlatform("windows")]
 internal static class PhoneServer
 {
-    private const int MostBytes = 1_024;
+    private const int MaxBodyBytes = 1_024;
 
-    private static readonly TimeSpan Glance = TimeSpan.FromMilliseconds(250);
+    private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(250);
 
     /// <summary>The number of unchanged polls after which the state is resent, so that a disconnected phone is detected.</summary>
-    private const int GlancesInSilence = 20;
+    private const int PollsPerKeepAlive = 20;
 
     public static WebApplication Build(Stage stage, Classroom classroom, int port)
     {
@@ -30,20 +30,20 @@ internal static class PhoneServer
         builder.WebHost.ConfigureKestrel(kestrel =>
         {
             kestrel.ListenAnyIP(port);
-            kestrel.Limits.MaxRequestBodySize = MostBytes;
-            kestrel.Limits.MaxConcurrentConnections = Classroom.MostPhones * 4;
+            kestrel.Limits.MaxRequestBodySize = MaxBodyBytes;
+            kestrel.Limits.MaxConcurrentConnections = Classroom.MaxPhones * 4;
         });
         var app = builder.Build();
         app.Use(PageFiles.GuardAsync);
         app.MapPageFile("/", "phone.html", "text/html; charset=utf-8");
         app.MapPageFile("/phone.css", "phone.css", "text/css; charset=utf-8");
         app.MapScripts("phone", "words", "evidence");
-        app.MapPost("/join", (JoinCall call, HttpContext context) =>
+        app.MapPost("/join", (JoinRequest call, HttpContext context) =>
         {
-            var (phone, refusal) = classroom.Join(call.Code ?? "", context.Connection.RemoteIpAddress ?? IPAddress.None);
-            return phone is null ? Results.Problem(refusal, statusCode: StatusCodes.Status403Forbidden) : Results.Ok(new { phone });
+            var (phone, error) = classroom.Join(call.Code ?? "", context.Connection.RemoteIpAddress ?? IPAddress.None);
+            return phone is null ? Results.Problem(error, statusCode: StatusCodes.Status403Forbidden) : Results.Ok(new { phone });
         });
-        app.MapPost("/vote", async (VoteCall call) => Results.StatusCode(await VoteAsync(stage, classroom, call)));
+        app.MapPost("/vote", async (VoteRequest call) => Results.StatusCode(await VoteAsync(stage, classroom, call)));
         app.MapGet("/events", async (HttpContext context, string phone) =>
         {
             var stopping = app.Lifetime.ApplicationStopping;
@@ -74,7 +74,7 @@ internal static class PhoneServer
         return own is null ? null : $"http://{own.Address}:{port}";
     }
 
-    private static async Task<int> VoteAsync(Stage stage, Classroom classroom, VoteCall call)
+    private static async Task<int> VoteAsync(Stage stage, Classroom classroom, VoteRequest call)
     {
         var column = stage.Columns.FirstOrDefault(column => column.Mode.Key == call.Mode);
         if (column?.State.Request is not { } request || request.Number != call.Request || request.Revision != call.Revision)
@@ -102,21 +102,21 @@ internal static class PhoneServer
         }
 
         var ballot = new Ballot(column.Mode.Key, request.Number, request.Revision);
-        if (classroom.Count(ballot).Decision is { } approves && (request.HasCandidate || !approves) && classroom.TryBeginToCarryOut(ballot))
+        if (classroom.Count(ballot).Decision is { } approves && (request.HasCandidate || !approves) && classroom.TryBeginExecution(ballot))
         {
             var decision = await column.DecideAsync(
                 approves ? "approve" : "reject", request.Number, request.Revision, "the class decided", CancellationToken.None);
             if (!decision.Done)
             {
-                classroom.CarryingOutFailed(ballot);
+                classroom.ExecutionFailed(ballot);
             }
         }
     }
 
     private static async Task StreamAsync(HttpContext context, Stage stage, Classroom classroom, string phone, CancellationToken stopping)
     {
-        using var visit = classroom.Enter(phone);
-        if (visit is null)
+        using var connection = classroom.Enter(phone);
+        if (connection is null)
         {
             // Status 204 stops the browser's EventSource from reconnecting.
             context.Response.StatusCode = StatusCodes.Status204NoContent;
@@ -126,16 +126,16 @@ internal static class PhoneServer
         using var end = CancellationTokenSource.CreateLinkedTokenSource(context.RequestAborted, stopping);
         context.Response.ContentType = "text/event-stream";
         context.Response.Headers.CacheControl = "no-store";
-        using var timer = new PeriodicTimer(Glance);
+        using var timer = new PeriodicTimer(PollInterval);
         try
         {
-            var (last, silent) = ("", 0);
+            var (last, unchanged) = ("", 0);
             do
             {
                 var state = JsonSerializer.Serialize(Describe(stage, classroom, phone), JsonSerializerOptions.Web);
-                if (state != last || ++silent > GlancesInSilence)
+                if (state != last || ++unchanged > PollsPerKeepAlive)
                 {
-                    (last, silent) = (state, 0);
+                    (last, unchanged) = (state, 0);
                     await context.Response.WriteAsync($"data: {state}\n\n", end.Token);
                     await context.Response.Body.FlushAsync(end.Token);
                 }

@@ -3,9 +3,7 @@ using Comparison.Scripting;
 namespace Comparison.Reporting;
 
 /// <summary>A yearly projection for one freeze duration that the reader can select.</summary>
-/// <param name="Length">The label of the duration.</param>
-/// <param name="Year">The resulting projection.</param>
-internal sealed record FreezeChoice(string Length, YearlyArithmetic Year)
+internal sealed record FreezeChoice(string Length, YearlyProjection Year)
 {
     private const string Fault = "hang-leader";
 
@@ -15,13 +13,14 @@ internal sealed record FreezeChoice(string Length, YearlyArithmetic Year)
     /// </summary>
     public static IReadOnlyList<FreezeChoice> Of(IReadOnlyList<ScenarioOutcome> outcomes, YearSettings year)
     {
-        var freezes = outcomes.Where(outcome => outcome is { Fault: Fault, PerYear: > 0 }).OrderBy(outcome => outcome.FaultSeconds).ToArray();
-        var assumed = new FreezeChoice("mixed", new YearlyArithmetic(outcomes, year));
+        var freezes = outcomes.Where(outcome => outcome is { Fault: Fault, PerYear: > 0 })
+            .OrderBy(outcome => outcome.FaultSeconds).ToArray();
+        var assumed = new FreezeChoice("mixed", new YearlyProjection(outcomes, year));
         return freezes.Length < 2
             ? [assumed]
             : [assumed, .. freezes.Select(freeze => new FreezeChoice(Words.Time(freeze.FaultSeconds), OnlyWith(freeze)))];
 
-        YearlyArithmetic OnlyWith(ScenarioOutcome freeze) => new(
+        YearlyProjection OnlyWith(ScenarioOutcome freeze) => new(
             [.. outcomes.Except(freezes), freeze with { PerYear = freezes.Sum(other => other.PerYear) }], year);
     }
 }

@@ -6,7 +6,7 @@ namespace Comparison.Reporting;
 /// <summary>Writes the report as a self-contained HTML file.</summary>
 internal static class HtmlReport
 {
-    private const double MostYears = 1.25;
+    private const double Headroom = 1.25;
 
     public static string Write(Report report)
     {
@@ -81,7 +81,7 @@ internal static class HtmlReport
         {
             XMin = Report.FromSeconds,
             XMax = Report.ToSeconds,
-            YMax = Math.Max(1, Math.Min(lines.Max(line => line.Points.Max(point => point.Y)), Math.Max(automatic, 1) * 2 * MostYears)),
+            YMax = Math.Max(1, Math.Min(lines.Max(line => line.Points.Max(point => point.Y)), Math.Max(automatic, 1) * 2 * Headroom)),
             IsLogarithmic = true,
         };
         foreach (var tick in new double[] { 1, 10, 60, 600, 3600, 14400 })
@@ -96,7 +96,7 @@ internal static class HtmlReport
 
         foreach (var crossover in report.Crossovers)
         {
-            plot.Mark(
+            plot.AddMarker(
                 crossover.ReactionSeconds,
                 $"above {Words.Time(crossover.ReactionSeconds)} {report.Title(crossover.BetterAbove).ToLowerInvariant()} loses less");
         }

@@ -19,7 +19,7 @@ internal sealed record Report(
 
     public const double ToSeconds = 4 * 3600;
 
-    public YearlyArithmetic Year => new(Outcomes, Script.Year);
+    public YearlyProjection Year => new(Outcomes, Script.Year);
 
     /// <summary>One yearly projection per freeze duration. The first uses the script's assumptions.</summary>
     public IReadOnlyList<FreezeChoice> FreezeChoices => FreezeChoice.Of(Outcomes, Script.Year);
@@ -94,7 +94,7 @@ internal sealed record Report(
         $"{Words.Time(Script.Year.MinutesPerFalsePromotion * 60)} is an assumption.";
 
     private static bool IsDisturbed(ScenarioOutcome outcome) =>
-        FaultCatalogue.All.FirstOrDefault(fault => fault.Key == outcome.Fault) is { } fault
+        FaultCatalog.All.FirstOrDefault(fault => fault.Key == outcome.Fault) is { } fault
         && outcome.Modes.Any(mode => fault.IsDisturbed(mode.Mode, mode.WithoutLeaderSeconds));
 
     private static IEnumerable<string> Problems(ScenarioOutcome outcome, ModeOutcome mode)

@@ -16,8 +16,8 @@ internal sealed class SvgPlot(string title, string xTitle, string yTitle)
     private const double LetterWidth = 9, LetterHeight = 18;
 
     private readonly StringBuilder _body = new();
-    private readonly List<(double X, string Text)> _marks = [];
-    private readonly List<Box> _words = [];
+    private readonly List<(double X, string Text)> _markers = [];
+    private readonly List<Box> _labels = [];
     private readonly List<((double X, double Y) From, (double X, double Y) To)> _drawn = [];
 
     public required double XMin { get; init; }
@@ -70,7 +70,7 @@ internal sealed class SvgPlot(string title, string xTitle, string yTitle)
     }
 
     /// <summary>Marks a position on the horizontal axis. The label is placed next to it, clear of any line.</summary>
-    public void Mark(double x, string text) => _marks.Add((X(x), text));
+    public void AddMarker(double x, string text) => _markers.Add((X(x), text));
 
     public void Band(double from, double to, string style) =>
         _body.Append(
@@ -93,10 +93,10 @@ internal sealed class SvgPlot(string title, string xTitle, string yTitle)
         _body.Clear();
         DrawGrid();
         _body.Append(lines);
-        _drawn.AddRange(_marks.Select(mark => ((mark.X, Top), (mark.X, Height - Bottom))));
-        foreach (var (x, text) in _marks)
+        _drawn.AddRange(_markers.Select(marker => ((marker.X, Top), (marker.X, Height - Bottom))));
+        foreach (var (x, text) in _markers)
         {
-            DrawMark(x, text);
+            DrawMarker(x, text);
         }
 
         Text("label", (Left + Width - Right) / 2, Height - 8, "middle", xTitle);
@@ -110,10 +110,10 @@ internal sealed class SvgPlot(string title, string xTitle, string yTitle)
             $"<title>{WebUtility.HtmlEncode(title)}</title>{_body}</svg>");
     }
 
-    private static double RoundStep(double least)
+    private static double RoundStep(double min)
     {
-        var power = Math.Pow(10, Math.Floor(Math.Log10(least)));
-        return new[] { 1, 2, 2.5, 5, 10 }.Select(factor => factor * power).First(step => step >= least * (1 - 1e-9));
+        var power = Math.Pow(10, Math.Floor(Math.Log10(min)));
+        return new[] { 1, 2, 2.5, 5, 10 }.Select(factor => factor * power).First(step => step >= min * (1 - 1e-9));
     }
 
     private void Draw(string style, List<(double X, double Y)> run)
@@ -141,7 +141,7 @@ internal sealed class SvgPlot(string title, string xTitle, string yTitle)
         }
     }
 
-    private void DrawMark(double x, string text)
+    private void DrawMarker(double x, string text)
     {
         const double Gap = 5, Descent = 5;
         var picture = new Box(Left, Top, Width - Right, Height - Bottom);
@@ -154,14 +154,14 @@ internal sealed class SvgPlot(string title, string xTitle, string yTitle)
         var inside = places.Where(picture.Contains).ToArray();
         var place = inside.Where(IsFree).Concat(inside).DefaultIfEmpty(places.First()).First();
         var isRight = place.Left > x;
-        _words.Add(place);
+        _labels.Add(place);
         _body.Append(
             CultureInfo.InvariantCulture,
             $"<line class=\"mark\" x1=\"{x:F1}\" x2=\"{x:F1}\" y1=\"{Top}\" y2=\"{Height - Bottom}\"/>");
         Text("marktext", isRight ? place.Left : place.Right, place.Bottom - Descent, isRight ? "start" : "end", text);
     }
 
-    private bool IsFree(Box place) => !_words.Exists(place.Overlaps) && !_drawn.Exists(line => place.IsCrossedBy(line.From, line.To));
+    private bool IsFree(Box place) => !_labels.Exists(place.Overlaps) && !_drawn.Exists(line => place.IsCrossedBy(line.From, line.To));
 
     private string Point(double x, double y) => string.Create(CultureInfo.InvariantCulture, $"{X(x):F1},{Y(y):F1}");
 

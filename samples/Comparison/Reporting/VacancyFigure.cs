@@ -1,8 +1,6 @@
 namespace Comparison.Reporting;
 
 /// <summary>A measured vacancy.</summary>
-/// <param name="End">How it ended.</param>
-/// <param name="Seconds">Its total duration.</param>
 internal sealed record VacancyFigure(VacancyEnd End, double Seconds)
 {
     /// <summary>The time until a promotion request was opened, or null if there was none.</summary>

@@ -5,29 +5,29 @@ namespace Comparison.Scripting;
 /// <summary>A JSON object in a scenario file. Any key that is not read is an error.</summary>
 internal sealed class JsonSection
 {
-    private readonly string _place;
+    private readonly string _location;
     private readonly JsonElement _element;
     private readonly HashSet<string> _known = ["//"];
 
-    /// <param name="place">The file and the location in it, for error messages.</param>
+    /// <param name="location">The file and the location in it, for error messages.</param>
     /// <param name="element">The JSON value at that location.</param>
-    public JsonSection(string place, JsonElement element)
+    public JsonSection(string location, JsonElement element)
     {
-        _place = place;
+        _location = location;
         _element =
-            element.ValueKind == JsonValueKind.Object ? element : throw new ScenarioException($"{place}: must be an object.");
+            element.ValueKind == JsonValueKind.Object ? element : throw new ScenarioException($"{location}: must be an object.");
     }
 
-    public double Number(string key, double least, double most, double? otherwise = null)
+    public double Number(string key, double min, double max, double? defaultValue = null)
     {
         if (Find(key) is not { } value)
         {
-            return otherwise ?? throw Missing(key);
+            return defaultValue ?? throw Missing(key);
         }
 
-        return value.ValueKind == JsonValueKind.Number && value.TryGetDouble(out var number) && number >= least && number <= most
+        return value.ValueKind == JsonValueKind.Number && value.TryGetDouble(out var number) && number >= min && number <= max
             ? number
-            : throw Wrong(key, value, FormattableString.Invariant($"must be a number from {least} to {most}."));
+            : throw Wrong(key, value, FormattableString.Invariant($"must be a number from {min} to {max}."));
     }
 
     public bool Flag(string key) => Find(key) is { } value && value.ValueKind switch
@@ -37,11 +37,11 @@ internal sealed class JsonSection
         _ => throw Wrong(key, value, "must be true or false."),
     };
 
-    public string Text(string key, string? otherwise = null)
+    public string Text(string key, string? defaultValue = null)
     {
         if (Find(key) is not { } value)
         {
-            return otherwise ?? throw Missing(key);
+            return defaultValue ?? throw Missing(key);
         }
 
         return value.ValueKind == JsonValueKind.String && value.GetString() is { Length: > 0 } text
@@ -54,10 +54,10 @@ internal sealed class JsonSection
         var text = Text(key);
         return known.TryGetValue(text, out var found)
             ? found
-            : throw new ScenarioException($"{_place}: {key}: unknown value '{text}'; expected one of {string.Join(", ", known.Keys)}.");
+            : throw new ScenarioException($"{_location}: {key}: unknown value '{text}'; expected one of {string.Join(", ", known.Keys)}.");
     }
 
-    public JsonSection Section(string key) => new($"{_place}: {key}", Find(key) ?? throw Missing(key));
+    public JsonSection Section(string key) => new($"{_location}: {key}", Find(key) ?? throw Missing(key));
 
     public IReadOnlyList<JsonElement> List(string key)
     {
@@ -67,13 +67,13 @@ internal sealed class JsonSection
             : throw Wrong(key, value, "must be a non-empty array.");
     }
 
-    public IReadOnlyList<double> Numbers(string key, double least, double most) =>
+    public IReadOnlyList<double> Numbers(string key, double min, double max) =>
     [
         .. List(key)
             .Select(item =>
-                item.ValueKind == JsonValueKind.Number && item.TryGetDouble(out var number) && number >= least && number <= most
+                item.ValueKind == JsonValueKind.Number && item.TryGetDouble(out var number) && number >= min && number <= max
             ? number
-            : throw Wrong(key, item, FormattableString.Invariant($"must be numbers from {least} to {most}."))),
+            : throw Wrong(key, item, FormattableString.Invariant($"must be numbers from {min} to {max}."))),
     ];
 
     /// <summary>Rejects keys that were never read, which are probably misspelled.</summary>
@@ -82,7 +82,7 @@ internal sealed class JsonSection
         foreach (var property in _element.EnumerateObject().Where(property => !_known.Contains(property.Name)))
         {
             throw new ScenarioException(
-                $"{_place}: {property.Name}: unknown key; " +
+                $"{_location}: {property.Name}: unknown key; " +
                 $"expected one of {string.Join(", ", _known.Where(key => key != "//").Order(StringComparer.Ordinal))}.");
         }
     }
@@ -93,7 +93,7 @@ internal sealed class JsonSection
         return _element.TryGetProperty(key, out var value) ? value : null;
     }
 
-    private ScenarioException Missing(string key) => new($"{_place}: {key}: is missing.");
+    private ScenarioException Missing(string key) => new($"{_location}: {key}: is missing.");
 
-    private ScenarioException Wrong(string key, JsonElement value, string rule) => new($"{_place}: {key}: {value.GetRawText()} {rule}");
+    private ScenarioException Wrong(string key, JsonElement value, string rule) => new($"{_location}: {key}: {value.GetRawText()} {rule}");
 }

@@ -7,7 +7,7 @@ namespace Comparison.Scripting;
 /// <summary>Reads scenario files. Comments, trailing commas, and a key <c>//</c> for remarks are allowed.</summary>
 internal static class ScenarioReader
 {
-    private const double MostSeconds = 600;
+    private const double MaxSeconds = 600;
 
     private static readonly JsonDocumentOptions Options = new() { CommentHandling = JsonCommentHandling.Skip, AllowTrailingCommas = true };
 
@@ -49,8 +49,8 @@ internal static class ScenarioReader
             ReadYear(root.Section("year")),
             [.. root.List("scenarios").Select((element, index) => ReadScenario(file, element, index))]);
         root.Finish();
-        var twins = script.Scenarios.GroupBy(scenario => scenario.Name).FirstOrDefault(group => group.Count() > 1);
-        return twins is null ? script : throw new ScenarioException($"{file}: scenario '{twins.Key}': name: must be unique.");
+        var duplicate = script.Scenarios.GroupBy(scenario => scenario.Name).FirstOrDefault(group => group.Count() > 1);
+        return duplicate is null ? script : throw new ScenarioException($"{file}: scenario '{duplicate.Key}': name: must be unique.");
     }
 
     private static Workload ReadWorkload(JsonSection section)
@@ -62,7 +62,7 @@ internal static class ScenarioReader
 
     private static OperatorSettings ReadOperator(JsonSection section)
     {
-        var settings = new OperatorSettings(section.Number("medianSeconds", 0, MostSeconds), section.Number("spread", 0, 3));
+        var settings = new OperatorSettings(section.Number("medianSeconds", 0, MaxSeconds), section.Number("spread", 0, 3));
         section.Finish();
         return settings;
     }
@@ -88,14 +88,14 @@ internal static class ScenarioReader
             ? $"'{text.GetString()}'"
             : $"number {index + 1}";
         var section = new JsonSection($"{file}: scenario {name}", element);
-        var fault = section.OneOf("fault", FaultCatalogue.All.ToDictionary(fault => fault.Key));
-        var duration = section.Number("seconds", 0, MostSeconds, fault.Seconds);
+        var fault = section.OneOf("fault", FaultCatalog.All.ToDictionary(fault => fault.Key));
+        var duration = section.Number("seconds", 0, MaxSeconds, fault.Seconds);
         var scenario = new Scenario
         {
             Name = section.Text("name"),
             Fault = fault.Kind,
             Duration = TimeSpan.FromSeconds(duration),
-            Observe = TimeSpan.FromSeconds(section.Number("observeSeconds", 1, MostSeconds, duration + 10)),
+            Observe = TimeSpan.FromSeconds(section.Number("observeSeconds", 1, MaxSeconds, duration + 10)),
             Night = section.Flag("night"),
             PerYear = section.Number("perYear", 0, 1_000_000),
             Says = section.Text("says", fault.Watch),

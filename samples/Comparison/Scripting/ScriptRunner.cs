@@ -15,9 +15,10 @@ namespace Comparison.Scripting;
 /// starts once all clusters are healthy and stable again.
 /// </summary>
 [UnsupportedOSPlatform("windows")]
-internal sealed class ScriptRunner(ScenarioFile script, IReadOnlyList<PromotionMode> modes, int seed, Action<string> say) : IAsyncDisposable
+internal sealed class ScriptRunner(ScenarioFile script, IReadOnlyList<PromotionMode> modes, int seed, Action<string> report)
+    : IAsyncDisposable
 {
-    private static readonly TimeSpan WorkPatience = TimeSpan.FromSeconds(120);
+    private static readonly TimeSpan WorkTimeout = TimeSpan.FromSeconds(120);
 
     /// <summary>The time that the plots show before the fault.</summary>
     private static readonly TimeSpan Prelude = TimeSpan.FromSeconds(2.5);
@@ -25,7 +26,7 @@ internal sealed class ScriptRunner(ScenarioFile script, IReadOnlyList<PromotionM
     private static readonly TimeSpan DelayLimit = TimeSpan.FromSeconds(1);
 
     /// <summary>Violations already reported. The complete records are rechecked after each scenario.</summary>
-    private readonly HashSet<string> _told = [];
+    private readonly HashSet<string> _reported = [];
 
     private IReadOnlyList<Column> _columns = [];
 
@@ -34,8 +35,8 @@ internal sealed class ScriptRunner(ScenarioFile script, IReadOnlyList<PromotionM
     /// <exception cref="TimeoutException">A member did not respond in time.</exception>
     public async Task<ScenarioOutcome> RunAsync(Scenario scenario, CancellationToken cancellationToken)
     {
-        say(
-            $"{scenario.Name}: {FaultCatalogue.Of(scenario.Fault).Key} for {scenario.Duration.TotalSeconds} s" +
+        report(
+            $"{scenario.Name}: {FaultCatalog.Of(scenario.Fault).Key} for {scenario.Duration.TotalSeconds} s" +
             $"{(scenario.Night ? ", at night" : "")}");
         try
         {
@@ -44,7 +45,7 @@ internal sealed class ScriptRunner(ScenarioFile script, IReadOnlyList<PromotionM
             var modeOutcomes = await Task.WhenAll(_columns.Select(column => ObserveAsync(column, scenario, cancellationToken)));
             foreach (var outcome in modeOutcomes)
             {
-                say(
+                report(
                     $"  {outcome.Mode,-10} {outcome.WithoutLeaderSeconds,6:F2} s without a leader, " +
                     $"{outcome.LeaderChanges} leader changes, {outcome.FalsePromotions} false promotions, " +
                     $"{outcome.OperatorActions} approvals, {outcome.TasksLost} tasks lost");
@@ -52,7 +53,7 @@ internal sealed class ScriptRunner(ScenarioFile script, IReadOnlyList<PromotionM
 
             return new ScenarioOutcome(
                 scenario.Name,
-                FaultCatalogue.Of(scenario.Fault).Key,
+                FaultCatalog.Of(scenario.Fault).Key,
                 scenario.Says,
                 scenario.Duration.TotalSeconds,
                 scenario.Observe.TotalSeconds,
@@ -85,20 +86,20 @@ internal sealed class ScriptRunner(ScenarioFile script, IReadOnlyList<PromotionM
         {
             try
             {
-                await new CalmStart(_columns, Say) { IsForMeasuring = true }.RunAgainAsync(cancellationToken);
+                await new StartupGate(_columns, Indented) { IsForMeasuring = true }.RunAgainAsync(cancellationToken);
                 return;
             }
             catch (DispatchClusterException error)
             {
-                Say($"Restarting the clusters: {error.Message.Split('\n')[0].Trim()}");
+                Indented($"Restarting the clusters: {error.Message.Split('\n')[0].Trim()}");
                 await DisposeAsync();
             }
         }
 
         _columns = [.. modes.Select(mode => new Column(mode, script.Workload))];
-        await new CalmStart(_columns, Say) { IsForMeasuring = true }.RunAsync(cancellationToken);
+        await new StartupGate(_columns, Indented) { IsForMeasuring = true }.RunAsync(cancellationToken);
 
-        void Say(string text) => say($"  {text}");
+        void Indented(string text) => report($"  {text}");
     }
 
     private async Task<ModeOutcome> ObserveAsync(Column column, Scenario scenario, CancellationToken cancellationToken)
@@ -106,15 +107,15 @@ internal sealed class ScriptRunner(ScenarioFile script, IReadOnlyList<PromotionM
         using var stopOperator = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
 
         // Seed by scenario, so that every mode gets the same reaction times.
-        var person = new SimulatedOperator(column, script.Operator, scenario.Night, new Random(HashCode(scenario.Name)));
-        var operating = person.RunAsync(stopOperator.Token);
-        column.Lateness.TakeMost();
+        var simulated = new SimulatedOperator(column, script.Operator, scenario.Night, new Random(HashCode(scenario.Name)));
+        var operating = simulated.RunAsync(stopOperator.Token);
+        column.TimerDelay.TakeMax();
         var from = BootClock.NowNanoseconds;
         await Task.WhenAll(
             column.Faults.ApplyAsync(scenario.Fault, scenario.Duration, cancellationToken),
             Task.Delay(scenario.Observe, TimeProvider.System, cancellationToken));
         var until = BootClock.NowNanoseconds;
-        var mostLate = column.Lateness.TakeMost();
+        var maxDelay = column.TimerDelay.TakeMax();
         await stopOperator.CancelAsync();
         await operating;
 
@@ -122,18 +123,18 @@ internal sealed class ScriptRunner(ScenarioFile script, IReadOnlyList<PromotionM
         await Task.Delay(TimeSpan.FromMilliseconds(200), TimeProvider.System, cancellationToken);
         var vacancies = column.Ledger.Vacancies(from, until).Where(vacancy => vacancy.Began < until).ToArray();
         var verdict = await FinishAsync(column, cancellationToken);
-        return ToOutcome(column, vacancies, person, verdict, from, until) with { MostLateSeconds = mostLate.TotalSeconds };
+        return ToOutcome(column, vacancies, simulated, verdict, from, until) with { MostLateSeconds = maxDelay.TotalSeconds };
     }
 
     private ModeOutcome ToOutcome(
-        Column column, IReadOnlyList<Vacancy> vacancies, SimulatedOperator person, TaskVerdict verdict, long from, long until)
+        Column column, IReadOnlyList<Vacancy> vacancies, SimulatedOperator simulated, TaskVerdict verdict, long from, long until)
     {
         var samples = column.Work.Since(0);
         var watched = samples.Where(sample => sample.At >= from && sample.At <= until).ToArray();
         return new ModeOutcome
         {
             Mode = column.Mode.Key,
-            Vacancies = [.. vacancies.Select(vacancy => ToFigure(vacancy, person.Actions))],
+            Vacancies = [.. vacancies.Select(vacancy => ToFigure(vacancy, simulated.Actions))],
             TasksDone = watched.Length > 0 ? watched[^1].Done - watched[0].Done : 0,
             TasksDelayed = WorkLog.CountDelayed(samples, DelayLimit),
             TasksAcknowledged = verdict.Acknowledged,
@@ -141,10 +142,10 @@ internal sealed class ScriptRunner(ScenarioFile script, IReadOnlyList<PromotionM
             RecordedTwice = verdict.Counts.RecordedTwice,
             RefusedWrites = verdict.Counts.RefusedWrites,
             LeaderChanges = vacancies.Count(vacancy => vacancy.ByAnother),
-            Requests = person.Actions.Count,
-            OperatorActions = person.Actions.Count(action => action.ApprovedAt is not null),
+            Requests = simulated.Actions.Count,
+            OperatorActions = simulated.Actions.Count(action => action.ApprovedAt is not null),
             ReactionSeconds =
-                [.. person.Actions.Where(action => action.ApprovedAt is not null).Select(action => action.ReactionSeconds!.Value)],
+                [.. simulated.Actions.Where(action => action.ApprovedAt is not null).Select(action => action.ReactionSeconds!.Value)],
             DonePerSecond = column.Work.PerSecond(until, (int)Math.Round((until - from) / 1e9) + 2),
             Violations = NewViolations(column),
         };
@@ -154,16 +155,16 @@ internal sealed class ScriptRunner(ScenarioFile script, IReadOnlyList<PromotionM
     {
         var found = RecordChecker.Check(TaskDispatchOptions.Election, MemberRecordReader.ReadDirectory(column.Cluster.RecordDirectory))
             .Violations;
-        lock (_told)
+        lock (_reported)
         {
-            return [.. found.Where(violation => _told.Add($"{column.Mode.Key}: {violation}"))];
+            return [.. found.Where(violation => _reported.Add($"{column.Mode.Key}: {violation}"))];
         }
     }
 
     private VacancyFigure ToFigure(Vacancy vacancy, IReadOnlyList<OperatorAction> actions)
     {
-        var asked = actions.FirstOrDefault(action => action.SeenAt >= vacancy.Began && action.SeenAt <= vacancy.Until);
-        var approved = asked?.ApprovedAt is { } at && at <= vacancy.Until ? at : (long?)null;
+        var request = actions.FirstOrDefault(action => action.SeenAt >= vacancy.Began && action.SeenAt <= vacancy.Until);
+        var approved = request?.ApprovedAt is { } at && at <= vacancy.Until ? at : (long?)null;
         var end = vacancy switch
         {
             { After: null } => VacancyEnd.Open,
@@ -173,8 +174,8 @@ internal sealed class ScriptRunner(ScenarioFile script, IReadOnlyList<PromotionM
         };
         return new VacancyFigure(end, vacancy.Seconds)
         {
-            AskedAfterSeconds = (asked?.SeenAt - vacancy.Began) / 1e9,
-            OperatorSeconds = approved is null ? 0 : (approved.Value - asked!.SeenAt) / 1e9,
+            AskedAfterSeconds = (request?.SeenAt - vacancy.Began) / 1e9,
+            OperatorSeconds = approved is null ? 0 : (approved.Value - request!.SeenAt) / 1e9,
             OldLeaderBackAfterSeconds = vacancy.ByAnother && !vacancy.WasPlanned ? vacancy.BackAfterSeconds : null,
             IsFalse = vacancy.IsFalse(script.Year.FalseWithinSeconds),
         };
@@ -183,17 +184,17 @@ internal sealed class ScriptRunner(ScenarioFile script, IReadOnlyList<PromotionM
     /// <summary>Waits for the remaining tasks. The measurement is over, so pending promotion requests are approved immediately.</summary>
     private static async Task<TaskVerdict> FinishAsync(Column column, CancellationToken cancellationToken)
     {
-        using var morning = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
-        var operating = new SimulatedOperator(column, new OperatorSettings(0, 0), night: false, new Random(0)).RunAsync(morning.Token);
-        var verdict = await column.FinishWorkAsync(WorkPatience);
+        using var stop = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken);
+        var operating = new SimulatedOperator(column, new OperatorSettings(0, 0), night: false, new Random(0)).RunAsync(stop.Token);
+        var verdict = await column.FinishWorkAsync(WorkTimeout);
 
         // Wait for one more sample, so that the last tasks are not counted as delayed.
         await Task.Delay(TimeSpan.FromMilliseconds(500), TimeProvider.System, cancellationToken);
-        await morning.CancelAsync();
+        await stop.CancelAsync();
         await operating;
         return verdict;
     }
 
     /// <summary>A stable hash. <see cref="string.GetHashCode()"/> differs between runs.</summary>
-    private int HashCode(string text) => text.Aggregate(seed, (hash, letter) => unchecked((hash * 31) + letter));
+    private int HashCode(string text) => text.Aggregate(seed, (hash, character) => unchecked((hash * 31) + character));
 }

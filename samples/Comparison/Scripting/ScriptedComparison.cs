@@ -32,7 +32,7 @@ internal sealed class ScriptedComparison(
             $"[bold]{script.Scenarios.Count} scenarios, {PromotionMode.All.Count} modes, seed {command.Seed}[/]");
         await using var runner = new ScriptRunner(script, PromotionMode.All, command.Seed, text => console.WriteLine(text));
         var run = measure ?? runner.RunAsync;
-        var report = new Report(script, PromotionMode.All, command.Seed, MachineWords.Describe(), []) { Command = command.ToString() };
+        var report = new Report(script, PromotionMode.All, command.Seed, MachineInfo.Describe(), []) { Command = command.ToString() };
         IReadOnlyList<string> files = [];
         foreach (var scenario in script.Scenarios)
         {

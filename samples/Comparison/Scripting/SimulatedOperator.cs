@@ -8,7 +8,7 @@ namespace Comparison.Scripting;
 [UnsupportedOSPlatform("windows")]
 internal sealed class SimulatedOperator(Column column, OperatorSettings settings, bool night, Random random)
 {
-    private static readonly TimeSpan Glance = TimeSpan.FromMilliseconds(20);
+    private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(20);
 
     private readonly List<OperatorAction> _actions = [];
 
@@ -18,12 +18,12 @@ internal sealed class SimulatedOperator(Column column, OperatorSettings settings
     /// <summary>Runs until cancelled.</summary>
     public async Task RunAsync(CancellationToken cancellationToken)
     {
-        using var timer = new PeriodicTimer(Glance);
+        using var timer = new PeriodicTimer(PollInterval);
         try
         {
             while (await timer.WaitForNextTickAsync(cancellationToken))
             {
-                await LookAsync(cancellationToken);
+                await PollAsync(cancellationToken);
             }
         }
         catch (OperationCanceledException) when (cancellationToken.IsCancellationRequested)
@@ -31,7 +31,7 @@ internal sealed class SimulatedOperator(Column column, OperatorSettings settings
         }
     }
 
-    private async Task LookAsync(CancellationToken cancellationToken)
+    private async Task PollAsync(CancellationToken cancellationToken)
     {
         if (column.State.Request is not { } request)
         {

@@ -59,7 +59,7 @@ internal sealed record ColumnSnapshot
     public required IReadOnlyList<IReadOnlyList<double>> Vacancies { get; init; }
 
     /// <summary>The leaderships in the plot.</summary>
-    public required IReadOnlyList<Leading> Led { get; init; }
+    public required IReadOnlyList<LeadershipSnapshot> Led { get; init; }
 
     /// <summary>The votes within the plot's time span.</summary>
     public required IReadOnlyList<VoteSnapshot> Votes { get; init; }
@@ -79,7 +79,7 @@ internal sealed record ColumnSnapshot
     /// <summary>The members that can be promoted manually after all candidates were rejected, or null.</summary>
     public required IReadOnlyList<string>? Seat { get; init; }
 
-    public required IReadOnlyList<Happening> Story { get; init; }
+    public required IReadOnlyList<LogEntry> Story { get; init; }
 
     /// <param name="column">The cluster.</param>
     /// <param name="classroom">The class with its phones, or null.</param>
@@ -98,7 +98,7 @@ internal sealed record ColumnSnapshot
         var last = column.Ledger.Spans().LastOrDefault(span => span.Began < shownUntil);
         var vacantSince = secret is null ? last?.Ended : isCovered ? null : column.State.VacantSince;
         var vacantSeconds = Math.Max(0, now - (vacantSince ?? now)) / 1e9;
-        var leader = vacantSince is null && !isCovered ? last?.Life.Member : null;
+        var leader = vacantSince is null && !isCovered ? last?.Instance.Member : null;
         var live = Plot(now, PlotSeconds);
         var counted = column.Counted;
         return new ColumnSnapshot
@@ -128,7 +128,7 @@ internal sealed record ColumnSnapshot
             IsCovered = isCovered,
             Tally = Ballot.Of(column) is { } ballot ? classroom?.Count(ballot) : null,
             Request = column.State.Request?.Body,
-            Seat = column.State.Seat,
+            Seat = column.State.ManualCandidates,
             Story = [.. column.Log.Before(shownUntil).TakeLast(StoryLines)],
         };
 
@@ -136,7 +136,7 @@ internal sealed record ColumnSnapshot
 
         string StateOf(string member) =>
             secret is null ? column.Note(member) ?? "running"
-            : leader is null && member == last?.Life.Member ? "unresponsive"
+            : leader is null && member == last?.Instance.Member ? "unresponsive"
             : "running";
 
         Timeline Plot(long end, int seconds) =>

@@ -26,7 +26,7 @@ internal sealed class LiveComparison(CommandLine command, IAnsiConsole console)
             console.MarkupLine("[bold]Failover: automatic and operator-approved, side by side[/]");
             await using var stage = new Stage(columns) { Classroom = command.Phones is null ? null : new Classroom() };
             await using var app = Build(stage);
-            var start = new CalmStart(columns, text => console.WriteLine($"  {text}"));
+            var start = new StartupGate(columns, text => console.WriteLine($"  {text}"));
             stage.WaitsFor = () => start.IsOver ? null : start.WaitsFor;
             await ServeAsync(app, "--port", command.Port, cancellationToken);
             console.MarkupLineInterpolated($"The page is at [bold]{app.Urls.First()}[/]");

@@ -19,7 +19,7 @@ internal static class PageRoutes
         app.MapPageFile("/", "index.html", "text/html; charset=utf-8");
         app.MapPageFile("/page.css", "page.css", "text/css; charset=utf-8");
         app.MapScripts("page", "plot", "words", "controls", "request", "results", "seat", "lesson", "lanes", "views", "evidence");
-        app.MapGet("/faults", () => FaultCatalogue.All.Append(Surprise.Info).Select(fault => new
+        app.MapGet("/faults", () => FaultCatalog.All.Append(Surprise.Info).Select(fault => new
         {
             fault.Key,
             fault.Title,
@@ -36,32 +36,33 @@ internal static class PageRoutes
             ? Results.Text(QrCode.Draw(address, classroom.Code), "image/svg+xml")
             : Results.NotFound());
         app.MapGet("/events", context => StreamAsync(context, stage, app.Lifetime.ApplicationStopping));
-        app.MapPost("/faults/{key}", (string key, FaultCall call) =>
-            FaultCatalogue.All.Append(Surprise.Info).FirstOrDefault(fault => fault.Key == key) is not { } fault ? Results.NotFound()
+        app.MapPost("/faults/{key}", (string key, FaultRequest call) =>
+            FaultCatalog.All.Append(Surprise.Info).FirstOrDefault(fault => fault.Key == key) is not { } fault ? Results.NotFound()
             : call.Problem(fault, stage.Columns.Select(column => column.Mode.Key)) is { } problem
                 ? Results.Problem(problem, statusCode: StatusCodes.Status400BadRequest)
-            : stage.Play(
+            : stage.Inject(
                 fault == Surprise.Info ? Surprise.Draw(Random.Shared) : fault,
                 fault == Surprise.Info || call.IsSecret,
                 TimeSpan.FromSeconds(call.Seconds ?? fault.Seconds),
                 call.Predictions ?? new Dictionary<string, double>())
-                is { } refusal
-                ? Results.Problem(refusal, statusCode: StatusCodes.Status409Conflict)
+                is { } error
+                ? Results.Problem(error, statusCode: StatusCodes.Status409Conflict)
             : Results.Accepted());
         app.MapPost("/end-fault", () => stage.TryEnd() ? Results.NoContent() : Results.Conflict());
-        app.MapPost("/fence", async (FenceCall call, CancellationToken cancellationToken) =>
+        app.MapPost("/fence", async (FenceRequest call, CancellationToken cancellationToken) =>
         {
             await stage.SetFenceAsync(call.IsOn, cancellationToken);
             return Results.NoContent();
         });
         app.MapPost("/start-over", async (CancellationToken cancellationToken) =>
             await stage.TryStartOverAsync(cancellationToken) ? Results.NoContent() : Results.Conflict());
-        foreach (var verb in new[] { "approve", "reject" })
+        foreach (var action in new[] { "approve", "reject" })
         {
-            app.MapPost($"/columns/{{mode}}/{verb}", async (string mode, Word word, CancellationToken cancellationToken) =>
+            app.MapPost($"/columns/{{mode}}/{action}", async (string mode, DecisionRequest body, CancellationToken cancellationToken) =>
                 stage.Columns.FirstOrDefault(column => column.Mode.Key == mode) is { } column
                     ? Results.Json(
-                        await column.DecideAsync(verb, word.Request, word.Revision, "clicked on the comparison's page", cancellationToken),
+                        await column.DecideAsync(
+                            action, body.Request, body.Revision, "clicked on the comparison's page", cancellationToken),
                         Json)
                     : Results.NotFound());
         }

@@ -43,9 +43,9 @@ internal sealed record Snapshot(
             stage.WaitsFor(),
             stage.Playing?.Key,
             stage.Undecided,
-            stage.Columns.Any(column => column.Lateness.WasTooLate(now - BusyFor, until: null)),
+            stage.Columns.Any(column => column.TimerDelay.WasTooLate(now - BusyFor, until: null)),
             stage.HasFence,
-            stage.Experiments.CountUnasked(now),
+            stage.Experiments.CountUnexplained(now),
             [
                 .. experiments.Select(experiment =>
                         (IReadOnlyList<double>)[(now - experiment.Began) / 1e9, (now - (experiment.Ended ?? now)) / 1e9])

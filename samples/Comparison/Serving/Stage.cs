@@ -14,8 +14,8 @@ internal sealed class Stage(IReadOnlyList<Column> columns) : IAsyncDisposable
     private readonly Lock _lock = new();
     private readonly CancellationTokenSource _stop = new();
     private readonly List<ClassResult> _before = [];
-    private Task _playing = Task.CompletedTask;
-    private TaskCompletionSource _enough = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private Task _injection = Task.CompletedTask;
+    private TaskCompletionSource _endEarly = new(TaskCreationOptions.RunContinuationsAsynchronously);
 
     public IReadOnlyList<Column> Columns { get; } = columns;
 
@@ -39,11 +39,7 @@ internal sealed class Stage(IReadOnlyList<Column> columns) : IAsyncDisposable
         : null;
 
     /// <summary>Applies a fault to all columns at the same time. Returns null, or the reason why it cannot start now.</summary>
-    /// <param name="fault">The fault.</param>
-    /// <param name="isSurprise">Whether the class has to find out which fault it is.</param>
-    /// <param name="duration">How long it lasts.</param>
-    /// <param name="predictions">The predicted seconds without a leader, by mode key.</param>
-    public string? Play(FaultInfo fault, bool isSurprise, TimeSpan duration, IReadOnlyDictionary<string, double> predictions)
+    public string? Inject(FaultInfo fault, bool isSurprise, TimeSpan duration, IReadOnlyDictionary<string, double> predictions)
     {
         lock (_lock)
         {
@@ -60,8 +56,8 @@ internal sealed class Stage(IReadOnlyList<Column> columns) : IAsyncDisposable
 
             Playing = isSurprise ? Surprise.Info : fault;
             Experiments.Begin(fault, isSurprise, duration.TotalSeconds, predictions, BootClock.NowNanoseconds);
-            _enough = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
-            _playing = Task.Run(() => PlayAsync(fault, duration, _enough.Task));
+            _endEarly = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+            _injection = Task.Run(() => InjectAsync(fault, duration, _endEarly.Task));
             return null;
         }
     }
@@ -71,7 +67,7 @@ internal sealed class Stage(IReadOnlyList<Column> columns) : IAsyncDisposable
     {
         lock (_lock)
         {
-            return Playing is not null && _enough.TrySetResult();
+            return Playing is not null && _endEarly.TrySetResult();
         }
     }
 
@@ -117,18 +113,18 @@ internal sealed class Stage(IReadOnlyList<Column> columns) : IAsyncDisposable
     public async ValueTask DisposeAsync()
     {
         await _stop.CancelAsync();
-        await _playing;
+        await _injection;
         _stop.Dispose();
     }
 
     private IReadOnlyList<ClassResult> Current() =>
-        Experiments.Results([.. (Classroom?.Verdicts() ?? []).Select(vote => (vote.At, vote.Approves))], BootClock.NowNanoseconds);
+        Experiments.Results([.. (Classroom?.LatestVotes() ?? []).Select(vote => (vote.At, vote.Approves))], BootClock.NowNanoseconds);
 
-    private async Task PlayAsync(FaultInfo fault, TimeSpan duration, Task enough)
+    private async Task InjectAsync(FaultInfo fault, TimeSpan duration, Task endEarly)
     {
         try
         {
-            await Task.WhenAll(Columns.Select(column => column.Faults.ApplyAsync(fault.Kind, duration, enough, _stop.Token)));
+            await Task.WhenAll(Columns.Select(column => column.Faults.ApplyAsync(fault.Kind, duration, endEarly, _stop.Token)));
         }
         catch (Exception error) when (error is OperationCanceledException or TimeoutException)
         {
@@ -141,7 +137,7 @@ internal sealed class Stage(IReadOnlyList<Column> columns) : IAsyncDisposable
         {
             lock (_lock)
             {
-                Experiments.End(isEarly: enough.IsCompleted, BootClock.NowNanoseconds);
+                Experiments.End(isEarly: endEarly.IsCompleted, BootClock.NowNanoseconds);
                 Playing = null;
             }
         }

@@ -16,7 +16,7 @@ internal sealed record Timeline(
     IReadOnlyList<double> PerSecond,
     double PerSecondAgo,
     IReadOnlyList<IReadOnlyList<double>> Vacancies,
-    IReadOnlyList<Leading> Led,
+    IReadOnlyList<LeadershipSnapshot> Led,
     IReadOnlyList<VoteSnapshot> Votes)
 {
     public static Timeline Empty { get; } = new([], 0, [], [], []);
@@ -40,7 +40,7 @@ internal sealed record Timeline(
             [
                 .. column.Ledger.Spans()
                     .Where(span => span.Began < end && (span.Ended ?? end) > start)
-                    .Select(span => new Leading(span.Life.Member, span.Term, Ago(span.Began), Ago(span.Ended ?? end))),
+                    .Select(span => new LeadershipSnapshot(span.Instance.Member, span.Term, Ago(span.Began), Ago(span.Ended ?? end))),
             ],
             [
                 .. (classroom?.Votes(column.Mode.Key) ?? [])

@@ -10,7 +10,7 @@ namespace Demo.Faults;
 internal sealed class FaultInjector(DispatchCluster cluster, Narrator narrator)
 {
     // On a busy machine, just starting a process can take many seconds.
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(60);
+    private static readonly TimeSpan WaitTimeout = TimeSpan.FromSeconds(60);
 
     private readonly MemberFreezer _freezer = new(cluster);
 
@@ -82,15 +82,15 @@ internal sealed class FaultInjector(DispatchCluster cluster, Narrator narrator)
         var from = cluster.Records.Lines.Count;
         cluster.Start(member);
         _ = await cluster.Records.WaitForAsync(
-            line => line.Member == member && line is { Kind: RecordKind.LeaderSeen, Leader: not null }, from, Patience)
+            line => line.Member == member && line is { Kind: RecordKind.LeaderSeen, Leader: not null }, from, WaitTimeout)
             ?? throw new DispatchClusterException(
-                $"{member} did not join within {Patience.TotalSeconds} s of its restart.{cluster.DescribeLastLines()}");
+                $"{member} did not join within {WaitTimeout.TotalSeconds} s of its restart.{cluster.DescribeLastLines()}");
         narrator.Say($"{member} has restarted.");
     }
 
     /// <summary>Waits for the first leader after all members were started.</summary>
     /// <exception cref="DispatchClusterException">A member exited, or there was no leader for a minute.</exception>
-    public Task<RecordLine> FirstLeaderAsync() => LeaderAsync(cluster.EnsureNobodyEnded);
+    public Task<RecordLine> FirstLeaderAsync() => LeaderAsync(cluster.ThrowIfAnyExited);
 
     /// <summary>Returns the current leadership, waiting for one if necessary.</summary>
     /// <exception cref="DispatchClusterException">There was no leader for a minute.</exception>
@@ -99,7 +99,7 @@ internal sealed class FaultInjector(DispatchCluster cluster, Narrator narrator)
     private async Task<RecordLine> LeaderAsync(Action check)
     {
         var began = BootClock.NowNanoseconds;
-        while (BootClock.NowNanoseconds - began < Patience.TotalNanoseconds)
+        while (BootClock.NowNanoseconds - began < WaitTimeout.TotalNanoseconds)
         {
             check();
             cluster.Records.Read();
@@ -114,19 +114,19 @@ internal sealed class FaultInjector(DispatchCluster cluster, Narrator narrator)
                 line => line.Kind == RecordKind.LeadershipBegan, cluster.Records.Lines.Count, TimeSpan.FromSeconds(1));
         }
 
-        throw new DispatchClusterException($"No leader was elected within {Patience.TotalSeconds} s.{cluster.DescribeLastLines()}");
+        throw new DispatchClusterException($"No leader was elected within {WaitTimeout.TotalSeconds} s.{cluster.DescribeLastLines()}");
     }
 
-    private async Task<FaultOutcome> ReplaceAsync(string fault, RecordLine leader, Func<Task> harm, string what)
+    private async Task<FaultOutcome> ReplaceAsync(string fault, RecordLine leader, Func<Task> inject, string what)
     {
         var from = cluster.Records.Lines.Count;
         var at = BootClock.NowNanoseconds;
-        await harm();
+        await inject();
         narrator.Begin($"Leader {leader.Member} (term {leader.Term}) {what}");
         var next = await cluster.Records.WaitForAsync(
-            line => line.Kind == RecordKind.LeadershipBegan && line.Term > leader.Term, from, Patience)
+            line => line.Kind == RecordKind.LeadershipBegan && line.Term > leader.Term, from, WaitTimeout)
             ?? throw new DispatchClusterException(
-                $"No leader was elected within {Patience.TotalSeconds} s of the fault: {fault}. " +
+                $"No leader was elected within {WaitTimeout.TotalSeconds} s of the fault: {fault}. " +
                 $"The records are in {cluster.RecordDirectory}.{cluster.DescribeLastLines()}");
         var seen = cluster.Records.Lines.Skip(from).ToArray();
         narrator.Tell(at, seen);
@@ -140,7 +140,7 @@ internal sealed class FaultInjector(DispatchCluster cluster, Narrator narrator)
     {
         using var timer = new PeriodicTimer(TimeSpan.FromMilliseconds(100));
         var began = BootClock.NowNanoseconds;
-        while (BootClock.NowNanoseconds - began < Patience.TotalNanoseconds)
+        while (BootClock.NowNanoseconds - began < WaitTimeout.TotalNanoseconds)
         {
             // A coordinator that is also the leader transfers the coordinator role after ten seconds.
             if (await cluster.FindCoordinatorAsync() is { } coordinator && coordinator != leader)
@@ -152,7 +152,7 @@ internal sealed class FaultInjector(DispatchCluster cluster, Narrator narrator)
         }
 
         throw new DispatchClusterException(
-            $"No member other than leader {leader} became coordinator within {Patience.TotalSeconds} s.{cluster.DescribeLastLines()}");
+            $"No member other than leader {leader} became coordinator within {WaitTimeout.TotalSeconds} s.{cluster.DescribeLastLines()}");
     }
 
     private Func<Task> Signalling(RecordLine leader, ProcessSignal signal) => () =>

@@ -8,7 +8,7 @@ public sealed class Link
 
     private readonly Lock _lock = new();
     private TaskCompletionSource? _cut;
-    private LinkShape _shape = LinkShape.Sound;
+    private LinkShape _shape = LinkShape.Unimpaired;
 
     /// <summary>The link's delay and loss.</summary>
     public LinkShape Shape
@@ -50,7 +50,7 @@ public sealed class Link
         }
     }
 
-    public void Mend()
+    public void Heal()
     {
         lock (_lock)
         {
@@ -60,7 +60,7 @@ public sealed class Link
     }
 
     /// <summary>Completes when the link is not cut.</summary>
-    public Task WhenWholeAsync(CancellationToken cancellationToken)
+    public Task WhenHealedAsync(CancellationToken cancellationToken)
     {
         lock (_lock)
         {

@@ -21,7 +21,7 @@ public sealed class LinkProxy : IDisposable
     private readonly IPEndPoint _target;
     private readonly LinkTable _links;
     private Socket? _listener;
-    private int _openings;
+    private int _generation;
 
     /// <param name="member">The member behind the proxy.</param>
     /// <param name="target">The loopback port on which that member listens.</param>
@@ -47,18 +47,18 @@ public sealed class LinkProxy : IDisposable
             _listener.Bind(new IPEndPoint(IPAddress.Loopback, Port));
             _listener.Listen(Backlog);
             _ = AcceptAsync(_listener);
-            return ++_openings;
+            return ++_generation;
         }
     }
 
     /// <summary>
     /// Stops listening and drops all connections. Called when the process has exited. Does nothing if the proxy was reopened since.
     /// </summary>
-    public void Close(int opening)
+    public void Close(int generation)
     {
         lock (_lock)
         {
-            if (opening != _openings)
+            if (generation != _generation)
             {
                 return;
             }
@@ -75,7 +75,7 @@ public sealed class LinkProxy : IDisposable
 
     public void Dispose()
     {
-        Close(_openings);
+        Close(_generation);
         _port.Dispose();
     }
 

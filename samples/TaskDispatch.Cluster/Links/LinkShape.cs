@@ -6,5 +6,5 @@ namespace TaskDispatch.Cluster;
 public sealed record LinkShape(TimeSpan Delay, double Loss)
 {
     /// <summary>A link without delay or loss.</summary>
-    public static LinkShape Sound { get; } = new(TimeSpan.Zero, 0);
+    public static LinkShape Unimpaired { get; } = new(TimeSpan.Zero, 0);
 }

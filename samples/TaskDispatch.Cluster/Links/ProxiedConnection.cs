@@ -17,15 +17,15 @@ internal sealed class ProxiedConnection(Socket downstream, string member, IPEndP
         {
             downstream.NoDelay = true;
             _upstream.NoDelay = true;
-            var opening = await Opening.ReadAsync(downstream, _ended.Token);
-            var (there, back) = (links.Between(opening.Sender, member), links.Between(member, opening.Sender));
+            var handshake = await HandshakePrefix.ReadAsync(downstream, _ended.Token);
+            var (there, back) = (links.Between(handshake.Sender, member), links.Between(member, handshake.Sender));
 
             // A cut link would drop the TCP handshake, so wait for both directions.
-            await there.WhenWholeAsync(_ended.Token);
-            await back.WhenWholeAsync(_ended.Token);
+            await there.WhenHealedAsync(_ended.Token);
+            await back.WhenHealedAsync(_ended.Token);
             await _upstream.ConnectAsync(target, _ended.Token);
             await Task.WhenAll(
-                EndingAsync(new Pump(downstream, _upstream, there).RunAsync(opening.Bytes, _ended.Token)),
+                EndingAsync(new Pump(downstream, _upstream, there).RunAsync(handshake.Bytes, _ended.Token)),
                 EndingAsync(new Pump(_upstream, downstream, back).RunAsync([], _ended.Token)));
         }
         catch (Exception ended)

@@ -7,9 +7,9 @@ namespace TaskDispatch.Cluster;
 internal sealed class Pump(Socket from, Socket to, Link link)
 {
     private const int BufferBytes = 16 * 1024;
-    private const int MaxPieces = 64;
+    private const int MaxChunks = 64;
 
-    private readonly Channel<(byte[] Bytes, long Due)> _pieces = Channel.CreateBounded<(byte[], long)>(MaxPieces);
+    private readonly Channel<(byte[] Bytes, long Due)> _chunks = Channel.CreateBounded<(byte[], long)>(MaxChunks);
 
     /// <summary>Runs until the source has closed and all data has been delivered.</summary>
     public async Task RunAsync(byte[] first, CancellationToken cancellationToken)
@@ -28,34 +28,34 @@ internal sealed class Pump(Socket from, Socket to, Link link)
                 await PostAsync(buffer[..count], cancellationToken);
             }
 
-            _pieces.Writer.TryComplete();
+            _chunks.Writer.TryComplete();
         }
         catch (Exception error)
             when (error is SocketException or ObjectDisposedException or OperationCanceledException or ChannelClosedException)
         {
             // Queue the error behind the data that the source has already sent.
-            _pieces.Writer.TryComplete(error);
+            _chunks.Writer.TryComplete(error);
         }
 
         await sending;
     }
 
     private ValueTask PostAsync(byte[] bytes, CancellationToken cancellationToken) =>
-        _pieces.Writer.WriteAsync(
+        _chunks.Writer.WriteAsync(
             (bytes, Environment.TickCount64 + (long)link.NextTransit(Random.Shared).TotalMilliseconds), cancellationToken);
 
     private async Task SendAsync(CancellationToken cancellationToken)
     {
         try
         {
-            await foreach (var (bytes, due) in _pieces.Reader.ReadAllAsync(cancellationToken))
+            await foreach (var (bytes, due) in _chunks.Reader.ReadAllAsync(cancellationToken))
             {
                 if (due - Environment.TickCount64 is > 0 and var wait)
                 {
                     await Task.Delay(TimeSpan.FromMilliseconds(wait), TimeProvider.System, cancellationToken);
                 }
 
-                await link.WhenWholeAsync(cancellationToken);
+                await link.WhenHealedAsync(cancellationToken);
                 for (var rest = bytes.AsMemory(); rest.Length > 0;)
                 {
                     rest = rest[await to.SendAsync(rest, SocketFlags.None, cancellationToken)..];
@@ -65,10 +65,10 @@ internal sealed class Pump(Socket from, Socket to, Link link)
         finally
         {
             // Unblock the reader, which may be waiting for space in the channel.
-            _pieces.Writer.TryComplete();
+            _chunks.Writer.TryComplete();
         }
 
-        await link.WhenWholeAsync(cancellationToken);
+        await link.WhenHealedAsync(cancellationToken);
         to.Shutdown(SocketShutdown.Send);
     }
 }

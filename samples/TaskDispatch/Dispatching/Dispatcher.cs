@@ -8,7 +8,7 @@ namespace TaskDispatch.Dispatching;
 /// <summary>Assigns tasks to workers. Runs only on the leader, with a new instance for each term.</summary>
 public sealed partial class Dispatcher(
     ITaskStore store,
-    ActiveDesk activeDesk,
+    ActiveQueue activeQueue,
     MemberRecord record,
     IOptions<TaskDispatchOptions> options,
     TimeProvider time,
@@ -19,15 +19,15 @@ public sealed partial class Dispatcher(
     {
         LogBegan(leadership.Term);
         record.LeadershipBegan(leadership);
-        var desk = new DispatchDesk(store, record, options.Value, time, leadership);
+        var queue = new DispatchQueue(store, record, options.Value, time, leadership);
         try
         {
-            await desk.OpenAsync(lost);
-            activeDesk.Current = desk;
+            await queue.OpenAsync(lost);
+            activeQueue.Current = queue;
             using var timer = new PeriodicTimer(options.Value.DispatchInterval, time);
             while (await timer.WaitForNextTickAsync(lost))
             {
-                await desk.RefreshAsync(lost);
+                await queue.RefreshAsync(lost);
             }
         }
         catch (OperationCanceledException) when (lost.IsCancellationRequested)
@@ -43,8 +43,8 @@ public sealed partial class Dispatcher(
         finally
         {
             // Any other exception propagates to Failover, which gives up the leadership so that another member can take over.
-            activeDesk.Current = null;
-            await desk.DisposeAsync();
+            activeQueue.Current = null;
+            await queue.DisposeAsync();
             record.LeadershipEnded(leadership);
             LogEnded(leadership.Term);
         }

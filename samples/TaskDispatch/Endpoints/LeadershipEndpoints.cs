@@ -23,7 +23,7 @@ public static class LeadershipEndpoints
         try
         {
             var leadership = await election.ConfirmAsync(cancellationToken);
-            return TypedResults.Ok(new LeadershipAnswer(cluster.Member, leadership.Term));
+            return TypedResults.Ok(new LeadershipResponse(cluster.Member, leadership.Term));
         }
         catch (LeadershipLostException)
         {
@@ -46,11 +46,11 @@ public static class LeadershipEndpoints
         try
         {
             var after = await election.HandOverAsync(to, cancellationToken);
-            return TypedResults.Ok(new LeadershipAnswer(after.Leader?.Member, after.Term));
+            return TypedResults.Ok(new LeadershipResponse(after.Leader?.Member, after.Term));
         }
-        catch (FailoverException refused)
+        catch (FailoverException error)
         {
-            return TypedResults.Text(refused.Message, statusCode: StatusCodes.Status503ServiceUnavailable);
+            return TypedResults.Text(error.Message, statusCode: StatusCodes.Status503ServiceUnavailable);
         }
     }
 }

@@ -24,7 +24,7 @@ public static class WorkEndpoints
     /// </summary>
     private static async Task<IResult> NextAsync(
         WorkRequest request,
-        ActiveDesk activeDesk,
+        ActiveQueue activeQueue,
         [FromKeyedServices(TaskDispatchOptions.Election)] ILeaderElection election,
         IOptions<TaskDispatchOptions> options,
         TimeProvider time,
@@ -35,14 +35,14 @@ public static class WorkEndpoints
             return TypedResults.BadRequest();
         }
 
-        using var patience = new CancellationTokenSource(options.Value.LongPoll, time);
-        using var end = CancellationTokenSource.CreateLinkedTokenSource(patience.Token, cancellationToken);
+        using var timeout = new CancellationTokenSource(options.Value.LongPoll, time);
+        using var end = CancellationTokenSource.CreateLinkedTokenSource(timeout.Token, cancellationToken);
         try
         {
-            return await AtDeskAsync(activeDesk, election, async desk =>
-                TypedResults.Ok(await desk.AssignNextAsync(request.Worker, end.Token)));
+            return await WithQueueAsync(activeQueue, election, async queue =>
+                TypedResults.Ok(await queue.AssignNextAsync(request.Worker, end.Token)));
         }
-        catch (OperationCanceledException) when (patience.IsCancellationRequested)
+        catch (OperationCanceledException) when (timeout.IsCancellationRequested)
         {
             return TypedResults.NoContent();
         }
@@ -54,7 +54,7 @@ public static class WorkEndpoints
     private static async Task<IResult> RecordAsync(
         long id,
         ResultSubmission submission,
-        ActiveDesk activeDesk,
+        ActiveQueue activeQueue,
         [FromKeyedServices(TaskDispatchOptions.Election)] ILeaderElection election)
     {
         if (!IsName(submission.Worker) || !IsName(submission.Result))
@@ -62,10 +62,10 @@ public static class WorkEndpoints
             return TypedResults.BadRequest();
         }
 
-        return await AtDeskAsync(activeDesk, election, async desk =>
+        return await WithQueueAsync(activeQueue, election, async queue =>
         {
             // The work is already done, so record it even if the worker has disconnected.
-            var outcome = await desk.RecordResultAsync(id, submission.Worker, submission.Result, CancellationToken.None);
+            var outcome = await queue.RecordResultAsync(id, submission.Worker, submission.Result, CancellationToken.None);
             return outcome == ResultOutcome.UnknownTask ? TypedResults.NotFound() : TypedResults.Ok(new ResultReceipt(outcome));
         });
     }
@@ -90,11 +90,12 @@ public static class WorkEndpoints
         }
     }
 
-    private static async Task<IResult> AtDeskAsync(ActiveDesk activeDesk, ILeaderElection election, Func<DispatchDesk, Task<IResult>> act)
+    private static async Task<IResult> WithQueueAsync(
+        ActiveQueue activeQueue, ILeaderElection election, Func<DispatchQueue, Task<IResult>> handle)
     {
         try
         {
-            return activeDesk.Current is { } desk ? await act(desk) : Misdirected(election.Current);
+            return activeQueue.Current is { } queue ? await handle(queue) : Misdirected(election.Current);
         }
         catch (Exception lost) when (lost is LeadershipLostException or StaleTermException)
         {

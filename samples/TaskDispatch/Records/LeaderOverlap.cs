@@ -1,8 +1,6 @@
 namespace TaskDispatch.Records;
 
 /// <summary>A proven overlap of two leaders.</summary>
-/// <param name="First">The first leader's interval.</param>
-/// <param name="Second">The second leader's interval.</param>
 public sealed record LeaderOverlap(ActingInterval First, ActingInterval Second)
 {
     /// <summary>The first instant at which both acted.</summary>

@@ -92,12 +92,12 @@ public sealed class MemberRecord : IDisposable
         });
     }
 
-    public void Refused(StaleTermException refusal) => Write(Line(RecordKind.Refused, BootClock.NowNanoseconds) with
+    public void Refused(StaleTermException stale) => Write(Line(RecordKind.Refused, BootClock.NowNanoseconds) with
     {
-        Election = refusal.Fence.Election,
-        Term = refusal.Fence.Term,
-        HighestTerm = refusal.HighestTerm,
-        Operation = refusal.Operation,
+        Election = stale.Fence.Election,
+        Term = stale.Fence.Term,
+        HighestTerm = stale.HighestTerm,
+        Operation = stale.Operation,
     });
 
     public void Enqueued(string clientKey) =>

@@ -10,9 +10,7 @@ namespace TaskDispatch.Records;
 /// </remarks>
 public static class RecordChecker
 {
-    /// <summary>Checks one election.</summary>
-    /// <param name="election">The name of the election.</param>
-    /// <param name="lines">The lines of all records, in any order.</param>
+    /// <summary>Checks one election. The lines may be in any order.</summary>
     public static RecordReport Check(string election, IEnumerable<RecordLine> lines)
     {
         var ordered = lines.Where(line => line.Election == election).OrderBy(line => line.AtNanoseconds).ToList();

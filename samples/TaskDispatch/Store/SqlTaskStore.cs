@@ -157,7 +157,7 @@ public abstract class SqlTaskStore : ITaskStore
         {
             await SqlFence.EnterAsync(transaction, fence.Election, fence.Term, cancellationToken);
         }
-        catch (Failover.Fencing.StaleTermException refusal)
+        catch (Failover.Fencing.StaleTermException stale)
         {
             await connection.ExecuteAsync(
                 """
@@ -165,15 +165,15 @@ public abstract class SqlTaskStore : ITaskStore
                     VALUES (@election, @member, @term, @highest, @operation)
                 """,
                 cancellationToken,
-                ("election", fence.Election), ("member", fence.Member), ("term", fence.Term), ("highest", refusal.HighestTerm),
+                ("election", fence.Election), ("member", fence.Member), ("term", fence.Term), ("highest", stale.HighestTerm),
                 ("operation", operation));
             await transaction.CommitAsync(CancellationToken.None);
-            throw new StaleTermException(fence, refusal.HighestTerm, operation);
+            throw new StaleTermException(fence, stale.HighestTerm, operation);
         }
 
-        var answer = await write(connection, cancellationToken);
+        var value = await write(connection, cancellationToken);
         // Not cancellable, because the outcome of a cancelled commit is unknown.
         await transaction.CommitAsync(CancellationToken.None);
-        return answer;
+        return value;
     }
 }

@@ -65,7 +65,7 @@ internal static class RecordedLesson
 
     private static RouteFulfillOptions Respond(string name) => name switch
     {
-        "faults" => new() { Body = JsonSerializer.Serialize(FaultCatalogue.All.Append(Surprise.Info), JsonSerializerOptions.Web) },
+        "faults" => new() { Body = JsonSerializer.Serialize(FaultCatalog.All.Append(Surprise.Info), JsonSerializerOptions.Web) },
         "phones.svg" => new() { ContentType = "image/svg+xml", Body = Comparison.Phones.QrCode.Draw(Address, "1234") },
         _ => new()
         {

@@ -84,7 +84,7 @@ internal sealed class OperationLoad : IAsyncDisposable
                 return;
             }
 
-            var done = await answer.Content.ReadFromJsonAsync<LeadershipAnswer>();
+            var done = await answer.Content.ReadFromJsonAsync<LeadershipResponse>();
             _answers.Enqueue(new SeatOperation(isPromotion, new Seat(done!.Term, done.Leader), invoked, BootClock.NowNanoseconds));
             Count($"{operation}: done");
         }

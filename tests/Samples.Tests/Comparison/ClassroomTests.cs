@@ -26,8 +26,8 @@ public sealed class ClassroomTests
         Assert.True(Vote(phones[2], true));
         Assert.True(_classroom.Count(Question).Decision);
         Assert.Null(_classroom.Count(Question with { Revision = 2 }).Decision);
-        Assert.True(_classroom.TryBeginToCarryOut(Question));
-        Assert.False(_classroom.TryBeginToCarryOut(Question));
+        Assert.True(_classroom.TryBeginExecution(Question));
+        Assert.False(_classroom.TryBeginExecution(Question));
         Assert.Equal(3, _classroom.Reactions.Count);
 
         Array.ForEach(visits, visit => visit.Dispose());
@@ -71,10 +71,10 @@ public sealed class ClassroomTests
         Assert.True(Vote(doubtful, true));
         Assert.True(_classroom.TryVote(steady, Question with { Revision = 2 }, approves: true, BootClock.NowNanoseconds));
         Assert.True(_classroom.TryVote(doubtful, Question with { Revision = 2 }, approves: false, BootClock.NowNanoseconds));
-        Assert.Equal([false, true], _classroom.Verdicts().Select(vote => vote.Approves).Order());
+        Assert.Equal([false, true], _classroom.LatestVotes().Select(vote => vote.Approves).Order());
 
         Assert.True(_classroom.TryVote(steady, Question with { Request = 2 }, approves: true, BootClock.NowNanoseconds));
-        Assert.Equal([false, true, true], _classroom.Verdicts().Select(vote => vote.Approves).Order());
+        Assert.Equal([false, true, true], _classroom.LatestVotes().Select(vote => vote.Approves).Order());
     }
 
     [Fact]

@@ -63,7 +63,7 @@ public sealed class ExperimentTests : IAsyncDisposable
     [InlineData("restart-all", "automatic", 24, false)]
     public void A_vacancy_that_the_fault_does_not_explain_marks_the_result(string fault, string mode, double seconds, bool isDisturbed)
     {
-        Run(FaultCatalogue.All.Single(info => info.Key == fault).Kind, from: 10, until: 16);
+        Run(FaultCatalog.All.Single(info => info.Key == fault).Kind, from: 10, until: 16);
         if (seconds > 0)
         {
             Replace(mode == "automatic" ? _automatic : _approval, from: 11, until: 11 + seconds);
@@ -146,7 +146,7 @@ public sealed class ExperimentTests : IAsyncDisposable
 
     private static long Time(double seconds) => (long)(seconds * 1e9);
 
-    private static ProcessLife LifeOf(string member, long term) => new(member, (int)term);
+    private static ProcessInstance LifeOf(string member, long term) => new(member, (int)term);
 
     private static void Lead(Column column, string member, long term, double at) => column.Ledger.Add(
     [
@@ -164,8 +164,8 @@ public sealed class ExperimentTests : IAsyncDisposable
     private static void Replace(Column column, double from, double until)
     {
         var leader = column.Leader!;
-        column.Ledger.Gone(leader.Life, Time(from));
-        Lead(column, leader.Life.Member == "n1" ? "n2" : "n1", leader.Term + 1, until);
+        column.Ledger.Exited(leader.Instance, Time(from));
+        Lead(column, leader.Instance.Member == "n1" ? "n2" : "n1", leader.Term + 1, until);
     }
 
     /// <summary>Runs a surprise until the class is asked, and returns the snapshot that the page receives.</summary>
@@ -176,7 +176,7 @@ public sealed class ExperimentTests : IAsyncDisposable
         {
             column.Note("n1", note);
             column.Log.Add($"n1 was {note}");
-            column.Ledger.Gone(LifeOf("n1", 1), Time(stopsAt));
+            column.Ledger.Exited(LifeOf("n1", 1), Time(stopsAt));
             foreach (var second in Enumerable.Range(5, 11))
             {
                 column.Work.Add(new WorkSample(Time(second), 20 * second, (long)(20 * Math.Min(second, stopsAt))));
@@ -189,7 +189,7 @@ public sealed class ExperimentTests : IAsyncDisposable
     }
 
     private void Begin(FaultKind fault, double at, bool isSurprise = false) =>
-        _stage.Experiments.Begin(FaultCatalogue.Of(fault), isSurprise, seconds: 15, new Dictionary<string, double>(), Time(at));
+        _stage.Experiments.Begin(FaultCatalog.Of(fault), isSurprise, seconds: 15, new Dictionary<string, double>(), Time(at));
 
     private void Run(FaultKind fault, double from, double until)
     {

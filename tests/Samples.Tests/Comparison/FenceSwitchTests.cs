@@ -34,7 +34,7 @@ public sealed class FenceSwitchTests
     {
         while (!isSeen())
         {
-            await column.WaitForOrderAsync(Patience, _cancellation);
+            await column.WaitUntilHealthyAsync(Patience, _cancellation);
             await column.Faults.ApplyAsync(FaultKind.HangLeader, TimeSpan.FromSeconds(6), _cancellation);
             await Task.Delay(TimeSpan.FromSeconds(1), TimeProvider.System, _cancellation);
         }

@@ -6,7 +6,7 @@ namespace Samples.Tests.Comparison;
 /// <summary>Who led when, from records and from what was done to the processes.</summary>
 public sealed class LedgerTests
 {
-    private static readonly ProcessLife One = new("n1", 11);
+    private static readonly ProcessInstance One = new("n1", 11);
 
     private readonly LeadershipLedger _ledger = new();
 
@@ -14,7 +14,7 @@ public sealed class LedgerTests
     public void A_killed_leader_leads_until_its_process_is_gone()
     {
         _ledger.Add([Began("n1", 1, 10)]);
-        _ledger.Gone(One, Second(20));
+        _ledger.Exited(One, Second(20));
         _ledger.Add([Began("n2", 2, 21)]);
 
         var vacancy = Assert.Single(_ledger.Vacancies(0, Second(30)));
@@ -29,7 +29,7 @@ public sealed class LedgerTests
         _ledger.Add([Began("n1", 1, 10)]);
         _ledger.Frozen(One, Second(20));
         _ledger.Add([Began("n2", 2, 22)]);
-        _ledger.Thawed(One, Second(25));
+        _ledger.Resumed(One, Second(25));
         _ledger.Add([Line(RecordKind.LeadershipEnded, "n1", 1, 25.1), Line(RecordKind.LeaderSeen, "n1", 2, 25.5) with { Leader = "n2" }]);
 
         var vacancy = Assert.Single(_ledger.Vacancies(0, Second(30)));
@@ -46,7 +46,7 @@ public sealed class LedgerTests
         _ledger.Frozen(One, Second(20));
         Assert.Null(Assert.Single(_ledger.Vacancies(0, Second(20.5))).After);
 
-        _ledger.Thawed(One, Second(21));
+        _ledger.Resumed(One, Second(21));
         _ledger.Add([Line(RecordKind.Act, "n1", 1, 21.25)]);
 
         var vacancy = Assert.Single(_ledger.Vacancies(0, Second(30)));
@@ -58,7 +58,7 @@ public sealed class LedgerTests
     public void A_planned_stop_is_not_a_false_promotion()
     {
         _ledger.Add([Began("n1", 1, 10)]);
-        _ledger.AskedToStop(One);
+        _ledger.Terminated(One);
         _ledger.Add([Line(RecordKind.LeadershipEnded, "n1", 1, 20), Began("n2", 2, 20.125), Line(RecordKind.LeaderSeen, "n1", 2, 20.25) with { Leader = "n2" }]);
 
         var vacancy = Assert.Single(_ledger.Vacancies(0, Second(30)));

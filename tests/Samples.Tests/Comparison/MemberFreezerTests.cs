@@ -46,7 +46,7 @@ public sealed class MemberFreezerTests : IAsyncLifetime
         Assert.False(locked.IsCompleted);
 
         // The clients make up for what they could not bring, and nothing is lost.
-        var brought = feed.Brought;
+        var brought = feed.Generated;
         Continue();
         await locked;
         while (feed.Acknowledged < brought)

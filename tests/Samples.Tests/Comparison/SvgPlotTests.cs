@@ -13,8 +13,8 @@ public sealed partial class SvgPlotTests
         var plot = new SvgPlot("title", "x", "y") { XMin = 0, XMax = 100, YMax = 100 };
         plot.Line("low", [(0, 2), (100, 2)]);
         plot.Line("steep", [(0, 0), (30, 20), (60, 90), (100, 100)]);
-        plot.Mark(20, "the first");
-        plot.Mark(25, "the second");
+        plot.AddMarker(20, "the first");
+        plot.AddMarker(25, "the second");
 
         var svg = plot.Draw();
 
@@ -38,7 +38,7 @@ public sealed partial class SvgPlotTests
     public void A_label_near_the_right_edge_is_left_of_its_marker()
     {
         var plot = new SvgPlot("title", "x", "y") { XMin = 0, XMax = 100, YMax = 100 };
-        plot.Mark(95, "near the edge");
+        plot.AddMarker(95, "near the edge");
 
         Assert.Equal("end", Assert.Single(Words().Matches(plot.Draw())).Groups["anchor"].Value);
     }

@@ -11,7 +11,7 @@ public sealed class DispatcherTests : IAsyncLifetime
 {
     private readonly ITestDatabase _database = new SqliteTestDatabase();
     private readonly TempDirectory _records = new();
-    private readonly ActiveDesk _active = new();
+    private readonly ActiveQueue _active = new();
     private readonly FakeLeadership _leadership = new(1);
     private ITaskStore? _store;
     private MemberRecord? _record;
@@ -79,5 +79,5 @@ public sealed class DispatcherTests : IAsyncLifetime
         TimeProvider.System,
         NullLogger<Dispatcher>.Instance).DispatchAsync(_leadership, _leadership.Token).WaitAsync(Eventually.Limit, Cancel);
 
-    private Task OpenAsync() => Eventually.TrueAsync("the desk is open", () => Task.FromResult(_active.Current is not null));
+    private Task OpenAsync() => Eventually.TrueAsync("the queue is open", () => Task.FromResult(_active.Current is not null));
 }

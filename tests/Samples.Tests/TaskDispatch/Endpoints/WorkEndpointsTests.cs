@@ -140,7 +140,7 @@ public sealed class WorkEndpointsTests : IAsyncLifetime
         Assert.Equal(0, status.GetProperty("counts").GetProperty("recordedTwice").GetInt64());
     }
 
-    /// <summary>Lets the member lead, and waits until its desk is open.</summary>
+    /// <summary>Lets the member lead, and waits until its queue is open.</summary>
     private async Task<FakeLeadership> LeadAsync()
     {
         var leadership = Member.Lead(1);

@@ -6,18 +6,19 @@ namespace Comparison.Serving;
 /// <param name="Seconds">The duration of the fault.</param>
 /// <param name="Predictions">The predicted seconds without a leader, by mode key.</param>
 /// <param name="IsSecret">Whether the page hides the fault, as for a surprise.</param>
-internal sealed record FaultCall(double? Seconds = null, IReadOnlyDictionary<string, double>? Predictions = null, bool IsSecret = false)
+internal sealed record FaultRequest(double? Seconds = null, IReadOnlyDictionary<string, double>? Predictions = null, bool IsSecret = false)
 {
-    private const double Most = 600;
+    private const double MaxSeconds = 600;
 
     /// <summary>Returns a validation error, or null.</summary>
     /// <param name="fault">The fault that was clicked on.</param>
     /// <param name="modes">The clusters' keys.</param>
     public string? Problem(FaultInfo fault, IEnumerable<string> modes) =>
-        Seconds is { } seconds && !(seconds is >= 1 and <= Most) ? $"seconds: must be from 1 to {Most}."
+        Seconds is { } seconds && !(seconds is >= 1 and <= MaxSeconds) ? $"seconds: must be from 1 to {MaxSeconds}."
         : Predictions?.Keys.FirstOrDefault(key => !modes.Contains(key)) is { } unknown
             ? $"predictions: unknown cluster '{unknown}'; expected one of {string.Join(", ", modes)}."
-        : Predictions?.Values.Any(value => !(value is >= 0 and <= Most)) == true ? $"predictions: must be from 0 to {Most} seconds."
+        : Predictions?.Values.Any(value => !(value is >= 0 and <= MaxSeconds)) == true
+            ? $"predictions: must be from 0 to {MaxSeconds} seconds."
         : IsSecret && !Surprise.CanBe(fault) ? $"isSecret: {fault.Key} cannot be a surprise."
         : null;
 }

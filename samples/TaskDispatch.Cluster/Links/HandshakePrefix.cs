@@ -10,20 +10,20 @@ namespace TaskDispatch.Cluster;
 /// </summary>
 /// <param name="Bytes">The raw message.</param>
 /// <param name="Sender">The member that opened the connection.</param>
-internal sealed record Opening(byte[] Bytes, string Sender)
+internal sealed record HandshakePrefix(byte[] Bytes, string Sender)
 {
     private const int HeaderBytes = 8;
     private const int ClusterAt = HeaderBytes + 1 + 16;
 
     /// <exception cref="IOException">The connection closed early, or the message is not a handshake.</exception>
-    public static async Task<Opening> ReadAsync(Socket socket, CancellationToken cancellationToken)
+    public static async Task<HandshakePrefix> ReadAsync(Socket socket, CancellationToken cancellationToken)
     {
         var header = new byte[HeaderBytes];
         await ReadExactlyAsync(socket, header, cancellationToken);
         var bytes = new byte[HeaderBytes + BinaryPrimitives.ReadUInt16LittleEndian(header.AsSpan(6))];
         header.CopyTo(bytes, 0);
         await ReadExactlyAsync(socket, bytes.AsMemory(HeaderBytes), cancellationToken);
-        return new Opening(bytes, ReadSender(bytes));
+        return new HandshakePrefix(bytes, ReadSender(bytes));
     }
 
     private static string ReadSender(ReadOnlySpan<byte> bytes)

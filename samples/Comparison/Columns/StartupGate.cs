@@ -8,20 +8,20 @@ namespace Comparison.Columns;
 /// overload a small machine enough to disconnect members before any fault is injected.
 /// </summary>
 [UnsupportedOSPlatform("windows")]
-internal sealed class CalmStart(IReadOnlyList<Column> columns, Action<string> say)
+internal sealed class StartupGate(IReadOnlyList<Column> columns, Action<string> report)
 {
-    private static readonly TimeSpan StartPatience = TimeSpan.FromSeconds(120);
+    private static readonly TimeSpan StartTimeout = TimeSpan.FromSeconds(120);
 
     /// <summary>How long a cluster must stay unchanged under load to count as stable.</summary>
-    private static readonly TimeSpan Calm = TimeSpan.FromSeconds(4);
+    private static readonly TimeSpan StablePeriod = TimeSpan.FromSeconds(4);
 
     /// <summary>The fraction of all CPUs below which the members are assumed to have JIT-compiled their hot paths.</summary>
-    private const double CalmShare = 0.6;
+    private const double MaxCpuShare = 0.6;
 
-    private static readonly TimeSpan CalmPatience = TimeSpan.FromSeconds(30);
-    private static readonly TimeSpan StepDownPatience = TimeSpan.FromSeconds(15);
-    private static readonly TimeSpan ShareInterval = TimeSpan.FromSeconds(1);
-    private static readonly TimeSpan Glance = TimeSpan.FromMilliseconds(100);
+    private static readonly TimeSpan StabilizationTimeout = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan StepDownTimeout = TimeSpan.FromSeconds(15);
+    private static readonly TimeSpan CpuSampleInterval = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(100);
 
     private readonly Stopwatch _sinceStart = new();
 
@@ -31,14 +31,14 @@ internal sealed class CalmStart(IReadOnlyList<Column> columns, Action<string> sa
     public bool IsForMeasuring { get; init; }
 
     /// <summary>Whether the clusters became stable before the counters started.</summary>
-    public bool IsCalm { get; private set; }
+    public bool IsStable { get; private set; }
 
     /// <summary>Whether the counters have started.</summary>
     public bool IsOver { get; private set; }
 
     /// <summary>Describes what startup is still waiting for.</summary>
-    public string WaitsFor => columns.FirstOrDefault(column => column.State.Lacks.Length > 0) is { } column
-        ? $"{column.Mode.Title}: {column.State.Lacks}"
+    public string WaitsFor => columns.FirstOrDefault(column => column.State.Problem.Length > 0) is { } column
+        ? $"{column.Mode.Title}: {column.State.Problem}"
         : "All clusters have a leader and are warming up";
 
     /// <summary>Completes when the counters have started.</summary>
@@ -48,13 +48,13 @@ internal sealed class CalmStart(IReadOnlyList<Column> columns, Action<string> sa
     public async Task RunAsync(CancellationToken cancellationToken)
     {
         _sinceStart.Start();
-        var led = 0;
+        var ready = 0;
         await Task.WhenAll(columns.Select(async column =>
         {
-            await column.StartAsync(StartPatience, cancellationToken);
+            await column.StartAsync(StartTimeout, cancellationToken);
             column.StartWork();
-            say(
-                $"{Interlocked.Increment(ref led)} of {columns.Count} clusters ready after {_sinceStart.Elapsed.TotalSeconds:F0} s: " +
+            report(
+                $"{Interlocked.Increment(ref ready)} of {columns.Count} clusters ready after {_sinceStart.Elapsed.TotalSeconds:F0} s: " +
                 $"{column.Mode.Title.ToLowerInvariant()}");
         }));
 
@@ -70,7 +70,7 @@ internal sealed class CalmStart(IReadOnlyList<Column> columns, Action<string> sa
         _sinceStart.Start();
         await Task.WhenAll(columns.Select(async column =>
         {
-            await column.WaitForOrderAsync(StartPatience, cancellationToken);
+            await column.WaitUntilHealthyAsync(StartTimeout, cancellationToken);
             column.StartWork();
             await column.StartOverAsync(cancellationToken);
         }));
@@ -79,8 +79,8 @@ internal sealed class CalmStart(IReadOnlyList<Column> columns, Action<string> sa
 
     private async Task BeginAsync(CancellationToken cancellationToken)
     {
-        IsCalm = await WaitForProcessorsAsync(cancellationToken) && await WaitForCalmAsync(cancellationToken);
-        say(IsCalm
+        IsStable = await WaitForIdleCpuAsync(cancellationToken) && await WaitUntilStableAsync(cancellationToken);
+        report(IsStable
             ? $"All clusters are stable after {_sinceStart.Elapsed.TotalSeconds:F0} s; measurement starts"
             : "The clusters did not stabilize because this machine is busy, so the measurements may be inaccurate");
         foreach (var column in columns)
@@ -92,14 +92,15 @@ internal sealed class CalmStart(IReadOnlyList<Column> columns, Action<string> sa
     }
 
     /// <summary>Waits until the clusters are stable. Returns false on timeout.</summary>
-    private async Task<bool> WaitForCalmAsync(CancellationToken cancellationToken)
+    private async Task<bool> WaitUntilStableAsync(CancellationToken cancellationToken)
     {
         var waiting = Stopwatch.StartNew();
-        using var timer = new PeriodicTimer(Glance);
+        using var timer = new PeriodicTimer(PollInterval);
         while (columns.Any(column =>
-            column.State.CalmFor < Calm || (IsForMeasuring && column.State.IsLedByCoordinator && waiting.Elapsed < StepDownPatience)))
+            column.State.StableFor < StablePeriod
+                || (IsForMeasuring && column.State.IsLedByCoordinator && waiting.Elapsed < StepDownTimeout)))
         {
-            if (waiting.Elapsed > CalmPatience)
+            if (waiting.Elapsed > StabilizationTimeout)
             {
                 return false;
             }
@@ -111,14 +112,14 @@ internal sealed class CalmStart(IReadOnlyList<Column> columns, Action<string> sa
     }
 
     /// <summary>Waits until the members' CPU usage has dropped. Returns false on timeout.</summary>
-    private async Task<bool> WaitForProcessorsAsync(CancellationToken cancellationToken)
+    private async Task<bool> WaitForIdleCpuAsync(CancellationToken cancellationToken)
     {
         var waiting = Stopwatch.StartNew();
-        using var timer = new PeriodicTimer(ShareInterval);
-        for (var before = Used(); await timer.WaitForNextTickAsync(cancellationToken) && waiting.Elapsed <= CalmPatience;)
+        using var timer = new PeriodicTimer(CpuSampleInterval);
+        for (var before = Used(); await timer.WaitForNextTickAsync(cancellationToken) && waiting.Elapsed <= StabilizationTimeout;)
         {
             var now = Used();
-            if ((now.Processors - before.Processors) / (now.At - before.At) < CalmShare * Environment.ProcessorCount)
+            if ((now.Cpu - before.Cpu) / (now.At - before.At) < MaxCpuShare * Environment.ProcessorCount)
             {
                 return true;
             }
@@ -128,7 +129,7 @@ internal sealed class CalmStart(IReadOnlyList<Column> columns, Action<string> sa
 
         return false;
 
-        (TimeSpan Processors, TimeSpan At) Used() =>
+        (TimeSpan Cpu, TimeSpan At) Used() =>
             (TimeSpan.FromTicks(columns.Sum(column => column.ProcessorTime.Ticks)), waiting.Elapsed);
     }
 }

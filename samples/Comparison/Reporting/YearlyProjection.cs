@@ -10,7 +10,7 @@ namespace Comparison.Reporting;
 /// A vacancy that waited for an operator lasts for the request, the reaction and the promotion. It ends earlier if the old leader was
 /// measured to return first. A promotion is false if the old leader would have returned within the configured window.
 /// </remarks>
-internal sealed class YearlyArithmetic(IReadOnlyList<ScenarioOutcome> outcomes, YearSettings year)
+internal sealed class YearlyProjection(IReadOnlyList<ScenarioOutcome> outcomes, YearSettings year)
 {
     /// <summary>Projects a mode whose operator has the given reaction time, day and night.</summary>
     public YearFigures Of(string mode, double reactionSeconds) => Of(mode, reactionSeconds, year.NightShare, reactionSeconds);
@@ -47,15 +47,15 @@ internal sealed class YearlyArithmetic(IReadOnlyList<ScenarioOutcome> outcomes, 
     /// </summary>
     public double? BreakEvenSeconds(string quicker, string slower, double reactionSeconds)
     {
-        const double Least = 1e-9;
+        const double Epsilon = 1e-9;
         var (one, other) = (Of(quicker, reactionSeconds), Of(slower, reactionSeconds));
         var avoided = one.FalsePromotions - other.FalsePromotions;
-        return avoided < Least ? null : (other.DowntimeMinutes - one.DowntimeMinutes) * 60 / avoided;
+        return avoided < Epsilon ? null : (other.DowntimeMinutes - one.DowntimeMinutes) * 60 / avoided;
     }
 
     private YearFigures Of(string mode, double reactionSeconds, double pagedShare, double nightReactionSeconds)
     {
-        double downtime = 0, mistakes = 0, pages = 0;
+        double downtime = 0, falsePromotions = 0, pages = 0;
         var deciding = DecidingSeconds(mode);
         foreach (var outcome in outcomes.Where(outcome => outcome.PerYear > 0))
         {
@@ -64,25 +64,26 @@ internal sealed class YearlyArithmetic(IReadOnlyList<ScenarioOutcome> outcomes, 
                 var byDay = Expect(vacancy, deciding, reactionSeconds);
                 var byNight = Expect(vacancy, deciding, nightReactionSeconds);
                 downtime += outcome.PerYear * (((1 - year.NightShare) * byDay.Seconds) + (year.NightShare * byNight.Seconds));
-                mistakes += outcome.PerYear * (((1 - year.NightShare) * byDay.False) + (year.NightShare * byNight.False));
+                falsePromotions += outcome.PerYear * (((1 - year.NightShare) * byDay.False) + (year.NightShare * byNight.False));
                 pages += vacancy.AskedAfterSeconds is null ? 0 : outcome.PerYear * pagedShare;
             }
         }
 
         var minutes = downtime / 60;
-        return new YearFigures(minutes, mistakes, pages, minutes + (mistakes * year.MinutesPerFalsePromotion));
+        return new YearFigures(minutes, falsePromotions, pages, minutes + (falsePromotions * year.MinutesPerFalsePromotion));
     }
 
     /// <summary>Estimates a measured vacancy's duration and false promotions for a different reaction time.</summary>
     private (double Seconds, double False) Expect(VacancyFigure vacancy, double decidingSeconds, double reactionSeconds)
     {
-        if (vacancy.AskedAfterSeconds is not { } asked)
+        if (vacancy.AskedAfterSeconds is not { } requestedAfter)
         {
             return (vacancy.Seconds, vacancy.IsFalse ? 1 : 0);
         }
 
         var approved =
-            (vacancy.End == VacancyEnd.Approved ? vacancy.Seconds - vacancy.OperatorSeconds : asked + decidingSeconds) + reactionSeconds;
+            (vacancy.End == VacancyEnd.Approved ? vacancy.Seconds - vacancy.OperatorSeconds : requestedAfter + decidingSeconds)
+                + reactionSeconds;
         var back = vacancy.End == VacancyEnd.Returned ? vacancy.Seconds : vacancy.OldLeaderBackAfterSeconds;
         return back switch
         {

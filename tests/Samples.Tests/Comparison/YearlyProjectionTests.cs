@@ -4,7 +4,7 @@ using Comparison.Scripting;
 namespace Samples.Tests.Comparison;
 
 /// <summary>What measured vacancies mean in a year, on figures that can be checked by hand.</summary>
-public sealed class YearlyArithmeticTests
+public sealed class YearlyProjectionTests
 {
     private static readonly YearSettings Year = new(NightShare: 0.25, MorningMinutes: 120, FalseWithinSeconds: 30, MinutesPerFalsePromotion: 10, ReactionMinutes: [1]);
 
@@ -25,7 +25,7 @@ public sealed class YearlyArithmeticTests
     [Fact]
     public void Automatic_does_not_depend_on_the_operator()
     {
-        var arithmetic = new YearlyArithmetic([Crash, Freeze], Year);
+        var arithmetic = new YearlyProjection([Crash, Freeze], Year);
 
         // 60 x 0.5 s + 120 x 2 s = 270 s, and 120 mistakes of 10 min.
         var year = arithmetic.Of("automatic", 1);
@@ -40,7 +40,7 @@ public sealed class YearlyArithmeticTests
     [Fact]
     public void The_operator_time_is_replaced_and_the_system_time_is_kept()
     {
-        var year = new YearlyArithmetic([Crash], Year).Of("approval", 60);
+        var year = new YearlyProjection([Crash], Year).Of("approval", 60);
 
         Assert.Equal(60 * (0.5 + 60) / 60, year.DowntimeMinutes, 9);
         Assert.Equal(0, year.FalsePromotions);
@@ -50,7 +50,7 @@ public sealed class YearlyArithmeticTests
     [Fact]
     public void A_slow_operator_lets_the_old_leader_come_back_and_a_quick_one_is_as_wrong_as_a_machine()
     {
-        var arithmetic = new YearlyArithmetic([Crash, Freeze], Year);
+        var arithmetic = new YearlyProjection([Crash, Freeze], Year);
 
         // Deciding takes 6.5 - 6 - 0.2 = 0.3 s. After 1 s: asked 2 + 0.3 + 1 = 3.3 s, before the 5 s.
         var quick = arithmetic.Of("approval", 1);
@@ -65,7 +65,7 @@ public sealed class YearlyArithmeticTests
     [Fact]
     public void Without_on_call_staff_a_fault_at_night_waits_until_the_morning()
     {
-        var year = new YearlyArithmetic([Crash], Year).WithoutNightShift("approval", 60);
+        var year = new YearlyProjection([Crash], Year).WithoutNightShift("approval", 60);
 
         Assert.Equal(0, year.PagesAtNight);
         Assert.Equal(60 * ((0.75 * 60.5) + (0.25 * 7200.5)) / 60, year.DowntimeMinutes, 9);
@@ -74,7 +74,7 @@ public sealed class YearlyArithmeticTests
     [Fact]
     public void The_crossovers_are_where_the_lines_meet()
     {
-        var arithmetic = new YearlyArithmetic([Crash, Freeze], Year);
+        var arithmetic = new YearlyProjection([Crash, Freeze], Year);
         var crossovers = arithmetic.Crossovers("automatic", "approval", 1, 14_400);
 
         // Below 2.7 s approval is as wrong as automatic, and slower; above, it loses 10 min + R until 60 (0.5 + R) + 600 s = 1204.5 min.
@@ -85,7 +85,8 @@ public sealed class YearlyArithmeticTests
 
     [Fact]
     public void Without_a_price_for_mistakes_automatic_is_never_worse() =>
-        Assert.Empty(new YearlyArithmetic([Crash, Freeze], Year with { MinutesPerFalsePromotion = 0 }).Crossovers("automatic", "approval", 1, 14_400));
+        Assert.Empty(new YearlyProjection([Crash, Freeze], Year with { MinutesPerFalsePromotion = 0 })
+            .Crossovers("automatic", "approval", 1, 14_400));
 
     [Theory]
     [InlineData(525.96, 3)]

@@ -6,11 +6,11 @@ using TaskDispatch.Store;
 namespace TaskDispatch.Dispatching;
 
 /// <summary>The dispatcher's state for one term: the in-memory queue and the fenced writes. Thread-safe. Writes are serialized.</summary>
-public sealed class DispatchDesk : IAsyncDisposable
+public sealed class DispatchQueue : IAsyncDisposable
 {
     private const int QueueLimit = 256;
 
-    private readonly SemaphoreSlim _turn = new(1, 1);
+    private readonly SemaphoreSlim _writeLock = new(1, 1);
     private readonly Channel<WorkItem> _queue = Channel.CreateUnbounded<WorkItem>();
     private readonly HashSet<long> _known = [];
     private readonly ITaskStore _store;
@@ -21,7 +21,7 @@ public sealed class DispatchDesk : IAsyncDisposable
     private readonly Fence _fence;
     private bool _closed;
 
-    public DispatchDesk(ITaskStore store, MemberRecord record, TaskDispatchOptions options, TimeProvider time, Leadership leadership)
+    public DispatchQueue(ITaskStore store, MemberRecord record, TaskDispatchOptions options, TimeProvider time, Leadership leadership)
     {
         _store = store;
         _record = record;
@@ -35,7 +35,7 @@ public sealed class DispatchDesk : IAsyncDisposable
     /// <exception cref="StaleTermException">A leader with a higher term has already written.</exception>
     public async Task OpenAsync(CancellationToken cancellationToken)
     {
-        await ActAsync("raise fence", async () =>
+        await WriteAsync("raise fence", async () =>
         {
             await _store.RaiseFenceAsync(_fence, cancellationToken);
             return true;
@@ -48,7 +48,7 @@ public sealed class DispatchDesk : IAsyncDisposable
     /// <exception cref="StaleTermException">A leader with a higher term has already written.</exception>
     public async Task RefreshAsync(CancellationToken cancellationToken)
     {
-        await ActAsync(
+        await WriteAsync(
             "requeue expired",
             () => _store.RequeueExpiredAsync(_fence, _time.GetUtcNow(), cancellationToken),
             cancellationToken);
@@ -74,7 +74,7 @@ public sealed class DispatchDesk : IAsyncDisposable
             try
             {
                 var deadline = _time.GetUtcNow() + _options.AssignmentTime;
-                if (await ActAsync(
+                if (await WriteAsync(
                     "assign",
                     () => _store.AssignAsync(_fence, item.Id, worker, deadline, cancellationToken),
                     cancellationToken))
@@ -97,7 +97,7 @@ public sealed class DispatchDesk : IAsyncDisposable
     /// <exception cref="LeadershipLostException">The leadership has ended.</exception>
     /// <exception cref="StaleTermException">A leader with a higher term has already written.</exception>
     public Task<ResultOutcome> RecordResultAsync(long taskId, string worker, string result, CancellationToken cancellationToken) =>
-        ActAsync(
+        WriteAsync(
             "record result",
             () => _store.RecordResultAsync(_fence, taskId, worker, result, cancellationToken),
             cancellationToken);
@@ -105,9 +105,9 @@ public sealed class DispatchDesk : IAsyncDisposable
     /// <summary>Waits for the write in progress and rejects all later ones.</summary>
     public async ValueTask DisposeAsync()
     {
-        await _turn.WaitAsync();
+        await _writeLock.WaitAsync();
         _closed = true;
-        _turn.Release();
+        _writeLock.Release();
         _queue.Writer.TryComplete();
     }
 
@@ -124,9 +124,9 @@ public sealed class DispatchDesk : IAsyncDisposable
     }
 
     /// <summary>Every write goes through this method, which checks the leadership first and records the write.</summary>
-    private async Task<T> ActAsync<T>(string operation, Func<Task<T>> write, CancellationToken cancellationToken)
+    private async Task<T> WriteAsync<T>(string operation, Func<Task<T>> write, CancellationToken cancellationToken)
     {
-        await _turn.WaitAsync(cancellationToken);
+        await _writeLock.WaitAsync(cancellationToken);
         try
         {
             var began = BootClock.NowNanoseconds;
@@ -136,18 +136,18 @@ public sealed class DispatchDesk : IAsyncDisposable
             }
 
             // The leadership can end between the check and the write. The fence protects against that.
-            var answer = await write();
+            var result = await write();
             _record.Act(_leadership, operation, began);
-            return answer;
+            return result;
         }
-        catch (StaleTermException refusal)
+        catch (StaleTermException stale)
         {
-            _record.Refused(refusal);
+            _record.Refused(stale);
             throw;
         }
         finally
         {
-            _turn.Release();
+            _writeLock.Release();
         }
     }
 }

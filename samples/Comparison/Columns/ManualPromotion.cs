@@ -3,14 +3,13 @@ using System.Text.Json;
 namespace Comparison.Columns;
 
 /// <summary>Detects a vacancy in which all candidates were rejected and the cluster recommends a manual promotion.</summary>
-internal static class EmptySeat
+internal static class ManualPromotion
 {
     /// <summary>
     /// Returns the members that can be promoted, or null if there is no such vacancy. A member that has just returned is excluded, because
     /// it cannot lead until it reaches the coordinator, which then proposes it automatically.
     /// </summary>
-    /// <param name="status">A member's response to <c>/failover/status</c>.</param>
-    public static IReadOnlyList<string>? Of(JsonElement status)
+    public static IReadOnlyList<string>? FindCandidates(JsonElement status)
     {
         if (status.GetProperty("elections").EnumerateArray().FirstOrDefault() is not { ValueKind: JsonValueKind.Object } election
             || !election.TryGetProperty("nextStep", out var step)
@@ -19,13 +18,13 @@ internal static class EmptySeat
             return null;
         }
 
-        var present = status.GetProperty("members").EnumerateArray().Select(SessionOf).OfType<(string, long)>().ToHashSet();
+        var connected = status.GetProperty("members").EnumerateArray().Select(SessionOf).OfType<(string, long)>().ToHashSet();
         return
         [
             .. election.GetProperty("passedOver").EnumerateArray()
                 .Select(SessionOf)
                 .OfType<(string Member, long)>()
-                .Where(session => present.Contains(session))
+                .Where(session => connected.Contains(session))
                 .Select(session => session.Member)
                 .Order(StringComparer.Ordinal),
         ];

@@ -1,7 +1,7 @@
 namespace Comparison.Faults;
 
 /// <summary>The descriptions of the faults. The lesson's faults come first, in lesson order.</summary>
-internal static class FaultCatalogue
+internal static class FaultCatalog
 {
     public static IReadOnlyList<FaultInfo> All { get; } =
     [

@@ -4,13 +4,13 @@ using Comparison.Columns;
 namespace Samples.Tests.Comparison;
 
 /// <summary>When a cluster is in good order, by what its members answer.</summary>
-public sealed class ClusterStandingTests
+public sealed class HealthyStateTests
 {
     private const string Whole = """{ "hasSession": true, "coordinator": "n2", "elections": [{ "term": 3, "leader": { "member": "n1" } }] }""";
 
     [Fact]
     public void All_members_have_a_session_and_agree() =>
-        Assert.Equal(new ClusterStanding("n1", 3, "n2"), Of(Whole, Whole, Whole));
+        Assert.Equal(new HealthyState("n1", 3, "n2"), Of(Whole, Whole, Whole));
 
     [Fact]
     public void A_member_that_does_not_respond() => Assert.Null(Of(Whole, Whole));
@@ -29,7 +29,7 @@ public sealed class ClusterStandingTests
     {
         var answer = Whole.Replace("n2", "n1", StringComparison.Ordinal);
 
-        Assert.Equal(new ClusterStanding("n1", 3, "n1"), Of(answer, answer, answer));
+        Assert.Equal(new HealthyState("n1", 3, "n1"), Of(answer, answer, answer));
     }
 
     [Theory]
@@ -39,9 +39,9 @@ public sealed class ClusterStandingTests
     [InlineData("no leader has been elected yet", Whole, Whole, """{ "hasSession": true, "coordinator": "n2", "elections": [{ "term": 3 }] }""")]
     [InlineData("the members do not agree on the leader and the coordinator yet", Whole, Whole, """{ "hasSession": true, "coordinator": "n3", "elections": [{ "term": 3, "leader": { "member": "n1" } }] }""")]
     public void The_problem_is_described(string lacks, params string[] answers) =>
-        Assert.Equal(lacks, ClusterStanding.Lacks(Parse(answers), members: 3));
+        Assert.Equal(lacks, HealthyState.DescribeProblem(Parse(answers), members: 3));
 
-    private static ClusterStanding? Of(params string[] answers) => ClusterStanding.Of(Parse(answers), members: 3);
+    private static HealthyState? Of(params string[] answers) => HealthyState.Of(Parse(answers), members: 3);
 
     private static JsonElement[] Parse(string[] answers) => [.. answers.Select(answer => JsonSerializer.Deserialize<JsonElement>(answer))];
 }

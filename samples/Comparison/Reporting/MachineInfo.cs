@@ -4,7 +4,7 @@ using System.Runtime.InteropServices;
 namespace Comparison.Reporting;
 
 /// <summary>Describes the machine that ran the measurements in one sentence.</summary>
-internal static class MachineWords
+internal static class MachineInfo
 {
     private const string ProcessorFile = "/proc/cpuinfo";
 

@@ -5,4 +5,4 @@ namespace Comparison.Serving;
 /// <param name="Term">The term.</param>
 /// <param name="From">The start, in seconds before now.</param>
 /// <param name="To">The end, in seconds before now, or 0 while it is ongoing.</param>
-internal sealed record Leading(string Member, long Term, double From, double To);
+internal sealed record LeadershipSnapshot(string Member, long Term, double From, double To);
