@@ -6,7 +6,7 @@ using Microsoft.AspNetCore.Builder;
 
 namespace Failover.AspNetCore.Tests;
 
-/// <summary>Embedded files below the prefix: here those of this assembly, in the place of the dashboard's.</summary>
+/// <summary>Serving embedded files. This assembly's files replace those of the dashboard.</summary>
 public sealed class DashboardTests : IAsyncLifetime
 {
     private OperatorHost _host = null!;
@@ -43,7 +43,7 @@ public sealed class DashboardTests : IAsyncLifetime
         Assert.Equal(HttpStatusCode.TemporaryRedirect, response.StatusCode);
         var location = Assert.Single(response.Headers.GetValues("Location"));
 
-        // A proxy may publish the application under a path of its own, which it takes away.
+        // A proxy may publish the application under a path prefix, which it strips.
         Assert.Equal("https://shop.example/orders/pages/?from=n1", new Uri(new Uri("https://shop.example/orders/pages?from=n1"), location).ToString());
     }
 

@@ -40,7 +40,7 @@ public sealed class HealthTests
         Assert.Contains("not connected to a majority", report.Entries["failover-leader-orders"].Description, StringComparison.Ordinal);
     }
 
-    /// <summary>Fed back without a guard, "does not lead" keeps every member from ever leading.</summary>
+    /// <summary>Without a guard, the failing leader check would keep every member from ever leading.</summary>
     [Fact]
     public async Task A_leader_check_does_not_make_the_other_members_unhealthy()
     {

@@ -3,7 +3,7 @@ using Failover.AspNetCore.Tests.Support;
 
 namespace Failover.AspNetCore.Tests;
 
-/// <summary>What one caller may ask of a member in a minute (docs/operations/security.md).</summary>
+/// <summary>The per-caller rate limits (docs/operations/security.md).</summary>
 public sealed class LimitTests
 {
     [Fact]
@@ -21,7 +21,7 @@ public sealed class LimitTests
         Assert.Equal(2, host.Operations.Commands.Count());
         Assert.Empty(host.Operations.Refusals);
 
-        // Who may no longer act can still look.
+        // A caller who has exceeded the command limit can still read.
         await OperatorHost.ReadAsync(await host.GetAsync("/failover/status"));
     }
 

@@ -6,7 +6,7 @@ using Microsoft.Extensions.Options;
 
 namespace Failover.AspNetCore.Tests;
 
-/// <summary>How the interface is put into an application.</summary>
+/// <summary>Mapping the management API in an application.</summary>
 public sealed class MappingTests
 {
     [Fact]
@@ -53,7 +53,7 @@ public sealed class MappingTests
         Assert.Equal("own", await TextAsync(host, "/failover/own"));
         Assert.Equal("page", await TextAsync(host, "/elsewhere"));
 
-        // What is misspelt below the prefix is not answered with the application's page.
+        // A misspelled path below the prefix does not return the application's page.
         await OperatorHost.ReadProblemAsync(await host.GetAsync("/failover/statuss"), HttpStatusCode.NotFound);
     }
 

@@ -7,7 +7,7 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace Failover.AspNetCore.Tests;
 
-/// <summary>The document says all that the routes do: compared with the endpoints, the answers and the reference page.</summary>
+/// <summary>Compares the OpenAPI document with the endpoints, their responses and the reference page.</summary>
 public sealed class OpenApiTests : IAsyncLifetime
 {
     private OperatorHost _host = null!;

@@ -1,2 +1,2 @@
-// The tool mostly waits: for answers, and between one question and the next.
+// The CLI mostly waits, for responses and between retries.
 [assembly: Xunit.v3.Parallelization(Mode = Xunit.Sdk.ParallelMode.All, MaxThreads = 8)]

@@ -6,7 +6,7 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace Failover.AspNetCore.Tests.Access;
 
-/// <summary>Who may see and do what.</summary>
+/// <summary>Authorization of reads and commands.</summary>
 public sealed class AccessTests
 {
     private const string View = "/failover/status";
@@ -42,7 +42,7 @@ public sealed class AccessTests
         Assert.Equal(HttpStatusCode.Forbidden, await StatusAsync(host.PostAsync("/failover/" + path, "{", (TestScheme.Header, "name=eve"))));
         Assert.Equal(HttpStatusCode.Forbidden, await StatusAsync(host.PostAsync("/failover/" + path, "{", (TestScheme.Header, OperatorHost.Viewer))));
 
-        // Who is not admitted leaves nothing in the audit trail, and learns nothing of what is wrong with the body.
+        // A denied caller leaves no audit record, and gets no validation errors for the body.
         Assert.Empty(host.Operations.Asked);
         Assert.Equal(HttpStatusCode.BadRequest, await StatusAsync(host.PostAsync("/failover/" + path, "{")));
     }
@@ -147,7 +147,7 @@ public sealed class AccessTests
             services.Configure<FailoverHttpOptions>(options => options.OperatePolicy = "Ops");
         });
 
-        // The fallback policy, which asks for something else, is not asked here.
+        // The fallback policy has other requirements, and is not evaluated here.
         Assert.Equal(HttpStatusCode.OK, await StatusAsync(host.PostAsync(Act, "{}")));
         Assert.Equal(HttpStatusCode.Unauthorized, await StatusAsync(host.PostAsync(Act, "{}", (TestScheme.Header, null))));
         Assert.Equal(HttpStatusCode.OK, await StatusAsync(host.GetAsync("/failover/elections/elsewhere/leader", (TestScheme.Header, null))));

@@ -9,7 +9,7 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace Failover.AspNetCore.Tests.Access;
 
-/// <summary>With the framework's own cookies, which a browser sends by itself.</summary>
+/// <summary>ASP.NET Core cookie authentication, whose cookies a browser sends automatically.</summary>
 public sealed class CookieTests : IAsyncLifetime
 {
     private const string Act = "/failover/elections/orders/resume";

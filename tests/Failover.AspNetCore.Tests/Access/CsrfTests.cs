@@ -3,7 +3,7 @@ using Failover.AspNetCore.Tests.Support;
 
 namespace Failover.AspNetCore.Tests.Access;
 
-/// <summary>What a page of another site makes an operator's browser send, with whatever the browser adds by itself.</summary>
+/// <summary>Cross-site request forgery: requests that another site's page makes an operator's browser send.</summary>
 public sealed class CsrfTests : IAsyncLifetime
 {
     private const string Act = "/failover/elections/orders/resume";
@@ -48,7 +48,7 @@ public sealed class CsrfTests : IAsyncLifetime
     [Fact]
     public async Task A_form_cannot_send_a_command()
     {
-        // All that a form can send without being asked: three content types.
+        // The three content types that a form can send without a preflight.
         foreach (var content in new HttpContent[] { new FormUrlEncodedContent([]), new MultipartFormDataContent(), new StringContent("{}") })
         {
             await OperatorHost.ReadProblemAsync(

@@ -6,7 +6,7 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace Failover.AspNetCore.Tests.Access;
 
-/// <summary>Nobody is asked for a name: only on this machine, and only where that was asked for by name.</summary>
+/// <summary>Anonymous access applies only to local requests, and only if it is explicitly enabled.</summary>
 public sealed class DevelopmentModeTests
 {
     private const string View = "/failover/status";

@@ -9,12 +9,12 @@ using static Failover.AspNetCore.Tests.Guides.OperatorsHttpSnippets;
 
 namespace Failover.AspNetCore.Tests.Access;
 
-/// <summary>What the application's policies are asked about: the request, and elections only where a handler is made for them.</summary>
+/// <summary>Policies get the request as their resource, and an election only if they have a handler for it.</summary>
 public sealed class PolicyResourceTests
 {
     private const string Act = "/failover/elections/orders/resume";
 
-    /// <summary>As policies have always been written: they look at the user, the request, or whatever there is.</summary>
+    /// <summary>A conventional policy, which inspects the user, the request or any other resource.</summary>
     [Fact]
     public async Task A_policy_without_election_requirements_is_evaluated_once_per_request()
     {
@@ -61,7 +61,7 @@ public sealed class PolicyResourceTests
         Assert.Equal(HttpStatusCode.Forbidden, await StatusAsync(host.GetAsync("/failover/elections", (TestScheme.Header, "name=olga;team=orders"))));
     }
 
-    /// <summary>An application's customers are authenticated, too: they must not see its members.</summary>
+    /// <summary>An application's customers are also authenticated, but must not see its members.</summary>
     [Fact]
     public async Task A_policy_with_only_election_requirements_needs_one_visible_election()
     {

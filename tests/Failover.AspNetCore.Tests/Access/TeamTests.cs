@@ -12,7 +12,7 @@ public sealed class TeamTests : IAsyncLifetime
 {
     private const string Hidden = "elsewhere";
 
-    // What load balancers ask says who leads an election whose name they know.
+    // The load balancer probes reveal the leader of an election to any caller who knows its name.
     private static readonly string[] Open = ["/failover/elections/{name}/leader", "/failover/elections/{name}/is-leader"];
 
     private OperatorHost _host = null!;
@@ -44,7 +44,7 @@ public sealed class TeamTests : IAsyncLifetime
                 var (_, text) = await AskAsync(method, pattern, Teams.Orders);
                 Assert.DoesNotContain($"\"{Hidden}\"", text, StringComparison.Ordinal);
 
-                // Somebody who may see it does, so the test would notice.
+                // An authorized caller does see it, so the test would detect a leak.
                 if (Path.GetFileName(pattern) is "status" or "elections" or "members" or "audit" or "events")
                 {
                     Assert.Contains($"\"{Hidden}\"", (await AskAsync(method, pattern, Teams.Platform)).Text, StringComparison.Ordinal);
@@ -159,7 +159,7 @@ public sealed class TeamTests : IAsyncLifetime
     [Fact]
     public async Task A_mistyped_name_reveals_no_hidden_election()
     {
-        // Why such a command was refused has the names of all elections.
+        // The error for such a command lists all elections.
         _host.Operations.Change(status => status with { Elections = [status.Elections[0]] });
 
         Assert.Equal([1, 3, 5], await NumbersAsync("", Teams.Elsewhere));

@@ -2,7 +2,7 @@ using System.Text.Json;
 
 namespace Failover.AspNetCore.Tests.Clusters;
 
-/// <summary>Operators at a real cluster that waits for them.</summary>
+/// <summary>Operator commands on a real cluster that requires approval.</summary>
 public sealed class ApprovedClusterTests : IAsyncLifetime
 {
     private readonly OperatedCluster _cluster = new(PromotionPolicy.OperatorApprovedName);
@@ -100,7 +100,7 @@ public sealed class ApprovedClusterTests : IAsyncLifetime
         Assert.Fail("the stream ended");
     }
 
-    /// <summary>Decides on the open request, and looks again, as a person would, when its evidence has changed meanwhile.</summary>
+    /// <summary>Decides on the open request, and retries if it has been revised meanwhile.</summary>
     private async Task<JsonElement> DecideAsync(string verb, string? reason)
     {
         while (true)

@@ -5,7 +5,7 @@ using Failover.Serialization;
 
 namespace Failover.AspNetCore.Tests.Clusters;
 
-/// <summary>Operators at a real cluster that promotes by itself.</summary>
+/// <summary>Operator commands on a real cluster that promotes automatically.</summary>
 public sealed class AutomaticClusterTests : IAsyncLifetime
 {
     private const string HandOver = "elections/orders/hand-over";

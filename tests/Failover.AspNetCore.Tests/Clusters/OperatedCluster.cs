@@ -11,7 +11,7 @@ using Microsoft.Extensions.Logging;
 
 namespace Failover.AspNetCore.Tests.Clusters;
 
-/// <summary>A real cluster of three in this process, each member with the operator interface on a port of its own.</summary>
+/// <summary>A real in-process cluster of three members, each with the management API on a dedicated port.</summary>
 internal sealed class OperatedCluster : IAsyncDisposable
 {
     public const string Election = "orders";
@@ -49,14 +49,14 @@ internal sealed class OperatedCluster : IAsyncDisposable
         await Members.StartAsync();
     }
 
-    /// <summary>The client of a member's interface. It follows redirects.</summary>
+    /// <summary>The client of a member's management API. It follows redirects.</summary>
     public HttpClient this[string member] => _clients[member];
 
     /// <summary>Gets JSON from a member.</summary>
     public async Task<JsonElement> GetAsync(string member, string path) =>
         await _clients[member].GetFromJsonAsync<JsonElement>($"/failover/{path}", Cancelled);
 
-    /// <summary>Posts a command, as alice unless claims say otherwise, through a member.</summary>
+    /// <summary>Posts a command through a member, as alice unless other claims are specified.</summary>
     public async Task<(int Status, JsonElement Body)> PostAsync(string member, string path, object body, string? key = null, string? claims = null)
     {
         using var request = new HttpRequestMessage(HttpMethod.Post, $"/failover/{path}") { Content = JsonContent.Create(body) };
@@ -74,7 +74,7 @@ internal sealed class OperatedCluster : IAsyncDisposable
         return ((int)response.StatusCode, await response.Content.ReadFromJsonAsync<JsonElement>(Cancelled));
     }
 
-    /// <summary>Waits until what a member answers is as it should be, and returns it.</summary>
+    /// <summary>Waits until a member's response meets a condition, and returns it.</summary>
     public async Task<JsonElement> WaitForAsync(string member, string path, Func<JsonElement, bool> condition)
     {
         using var limit = CancellationTokenSource.CreateLinkedTokenSource(Cancelled);

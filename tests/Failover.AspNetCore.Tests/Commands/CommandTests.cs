@@ -3,7 +3,7 @@ using Failover.AspNetCore.Tests.Support;
 
 namespace Failover.AspNetCore.Tests.Commands;
 
-/// <summary>What commands become, and how they are answered.</summary>
+/// <summary>The operator commands that requests create, and their responses.</summary>
 public sealed class CommandTests : IAsyncLifetime
 {
     private static readonly OperatorNote By = new("alice", "tired of it", "k1", "Test", "127.0.0.1");

@@ -7,7 +7,7 @@ using Microsoft.Extensions.Time.Testing;
 
 namespace Failover.AspNetCore.Tests.Commands;
 
-/// <summary>Malformed input of well-authenticated operators: refused by the field's name, and recorded.</summary>
+/// <summary>Malformed input from authenticated operators is rejected by field name, and audited.</summary>
 public sealed class InputTests : IAsyncLifetime
 {
     private OperatorHost _host = null!;

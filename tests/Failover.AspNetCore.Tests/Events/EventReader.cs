@@ -2,10 +2,10 @@ using Failover.AspNetCore.Tests.Support;
 
 namespace Failover.AspNetCore.Tests.Events;
 
-/// <summary>Reads server-sent events as a browser does, except that it shows comments too.</summary>
+/// <summary>Reads server-sent events as a browser does, but also returns comments.</summary>
 internal sealed class EventReader(HttpResponseMessage response, StreamReader reader) : IDisposable
 {
-    /// <summary>What has come until an empty line: field names and values, and comments under the name "".</summary>
+    /// <summary>The fields up to an empty line, by name. Comments have the name "".</summary>
     public async Task<Dictionary<string, string>?> NextAsync()
     {
         var block = new Dictionary<string, string>();
@@ -23,7 +23,7 @@ internal sealed class EventReader(HttpResponseMessage response, StreamReader rea
         return null;
     }
 
-    /// <summary>The next events, as <c>name id</c>; comments and the like are passed over.</summary>
+    /// <summary>The next events, as <c>name id</c>. Comments are skipped.</summary>
     public async Task<List<string>> NextNamesAsync(int count)
     {
         var names = new List<string>();

@@ -141,7 +141,7 @@ public sealed class EventTests
         using var limit = new CancellationTokenSource(TimeSpan.FromSeconds(60));
         while (true)
         {
-            // The server learns of it when it learns of it.
+            // The server detects the disconnect asynchronously.
             using var third = await host.GetAsync("/failover/events");
             if (third.IsSuccessStatusCode)
             {

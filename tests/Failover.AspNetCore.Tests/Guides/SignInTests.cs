@@ -9,7 +9,7 @@ using Microsoft.IdentityModel.Tokens;
 
 namespace Failover.AspNetCore.Tests.Guides;
 
-/// <summary>The two short ways to open the dashboard that the guide shows do open it, and nothing else does.</summary>
+/// <summary>The guide's two quick sign-in methods open the dashboard, and nothing else does.</summary>
 public sealed class SignInTests
 {
     private static CancellationToken Cancelled => TestContext.Current.CancellationToken;

@@ -45,7 +45,7 @@ public sealed class CompletionTests
         var tool = new Tool();
         await tool.RunAsync("completion", "bash");
 
-        // The shell's function is called as the shell would call it, with the real tool behind it.
+        // Calls the completion function as the shell would, with the real CLI.
         var command = Path.Combine(AppContext.BaseDirectory, "Failover.Cli.dll");
         var dotnet = Environment.GetEnvironmentVariable("DOTNET_HOST_PATH") ?? "dotnet";
         var script = $$"""

@@ -1,6 +1,6 @@
 namespace Failover.Cli.Tests.CommandLine;
 
-/// <summary>Saved contexts: addresses that no line has to name.</summary>
+/// <summary>Saved contexts, which replace addresses on the command line.</summary>
 public sealed class ContextTests : IDisposable
 {
     private readonly TempDirectory _directory = new();

@@ -31,7 +31,7 @@ public sealed class HelpTests
         Assert.NotEmpty(examples);
         foreach (var line in examples.Select(example => example.Line).Where(line => !line.Contains('<', StringComparison.Ordinal)))
         {
-            // What follows is the shell's, as are its single quotes.
+            // The shell handles the rest of the line, and the single quotes.
             var parse = root.Parse(line.Split(" >", 2)[0].Replace('\'', '"'));
             Assert.True(parse.Errors.Count == 0, $"{line}: {string.Join(' ', parse.Errors.Select(error => error.Message))}");
         }

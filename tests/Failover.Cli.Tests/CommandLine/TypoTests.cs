@@ -1,6 +1,6 @@
 namespace Failover.Cli.Tests.CommandLine;
 
-/// <summary>What people type at three in the morning.</summary>
+/// <summary>Common typing mistakes.</summary>
 public sealed class TypoTests
 {
     [Theory]

@@ -108,7 +108,7 @@ public sealed class AuditTests : IDisposable
         Assert.Contains("failover audit export --after 5", tool.Error.Text, StringComparison.Ordinal);
     }
 
-    /// <summary>Gaps are no alarm for a team that sees its own elections only.</summary>
+    /// <summary>Gaps are expected for a team that sees only its own elections.</summary>
     [Fact]
     public async Task A_filtered_trail_is_not_reported_as_broken()
     {
@@ -156,7 +156,7 @@ public sealed class AuditTests : IDisposable
         Assert.True(json.RootElement.GetProperty("intact").GetBoolean());
         Assert.Equal(cluster.Records[^1].Hash, json.RootElement.GetProperty("head").GetString());
 
-        // A trail that was written anew as a whole follows from itself, and yet not to that head.
+        // A completely rewritten trail has a valid chain, but a different head.
         member.Always("GET status", Reply.Json(cluster.Status with { AuditHead = "00" }, FailoverJson.Default.ClusterStatus));
         Assert.Equal(1, await tool.RunAsync("audit", "verify"));
     }

@@ -159,7 +159,7 @@ public sealed class CertsTests : IDisposable
     private static Task<int> Run(params string[] arguments) =>
         new Tool { Clock = TimeProvider.System }.RunAsync(["certs", .. arguments]);
 
-    /// <summary>Writes an authority as other tools do: with no more than the least extensions.</summary>
+    /// <summary>Writes a CA as other tools do, with only the minimal extensions.</summary>
     private AsymmetricAlgorithm WriteAuthority(string kind, TimeSpan since)
     {
         var begin = TimeProvider.System.GetUtcNow() + since;

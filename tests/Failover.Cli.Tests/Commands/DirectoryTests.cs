@@ -3,7 +3,7 @@ using System.Text.Json;
 
 namespace Failover.Cli.Tests.Commands;
 
-/// <summary>Data directories, looked at and marked without their members: those that a release wrote.</summary>
+/// <summary>Offline inspection and recovery of data directories that a release wrote.</summary>
 public sealed class DirectoryTests : IDisposable
 {
     private readonly TempDirectory _root = new();

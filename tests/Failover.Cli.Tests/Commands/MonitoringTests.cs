@@ -2,7 +2,7 @@ using System.Text.Json;
 
 namespace Failover.Cli.Tests.Commands;
 
-/// <summary>What scripts and monitoring ask: <c>status --check</c>, <c>wait</c> and <c>health</c>.</summary>
+/// <summary>The commands for scripts and monitoring: <c>status --check</c>, <c>wait</c> and <c>health</c>.</summary>
 public sealed class MonitoringTests
 {
     [Fact]

@@ -1,6 +1,6 @@
 namespace Failover.Cli.Tests.Commands;
 
-/// <summary>Who takes a leader away is told what comes of it: before, and afterwards.</summary>
+/// <summary>A command that removes a leader reports the effect beforehand, and the result afterwards.</summary>
 public sealed class ReleaseTests
 {
     [Theory]

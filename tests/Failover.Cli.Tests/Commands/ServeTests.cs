@@ -5,7 +5,7 @@ using Failover.Testing;
 
 namespace Failover.Cli.Tests.Commands;
 
-/// <summary>A member that only votes: who may see and operate the cluster through it, and what is said of wrong settings.</summary>
+/// <summary>A standalone voter: access control, and the errors for invalid settings.</summary>
 public sealed class ServeTests : IDisposable
 {
     private const string AliceToken = "alices-own-token";
@@ -60,7 +60,7 @@ public sealed class ServeTests : IDisposable
         Assert.Contains(message, Assert.Single(tool.ServiceErrors), StringComparison.Ordinal);
     }
 
-    /// <summary>As the manual has it: certificates of the tool's own making serve the members, and HTTPS.</summary>
+    /// <summary>As in the manual, certificates from the CLI serve both the cluster port and HTTPS.</summary>
     [Fact]
     public async Task Viewers_can_read_and_operators_can_send_commands()
     {

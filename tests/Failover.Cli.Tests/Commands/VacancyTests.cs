@@ -1,6 +1,6 @@
 namespace Failover.Cli.Tests.Commands;
 
-/// <summary>An empty seat is told wherever somebody looks, with the reason and the line to type.</summary>
+/// <summary>Every view reports a vacancy with its cause and the next command.</summary>
 public sealed class VacancyTests
 {
     private static readonly FakeCluster Paused = new()

@@ -1,6 +1,6 @@
 namespace Failover.Cli.Tests.Commands;
 
-/// <summary>Before somebody decides who votes, the tool says what would come of it.</summary>
+/// <summary>The CLI previews a membership change before the prompt.</summary>
 public sealed class VoterTests
 {
     private const string Outlook = "n1, n2, n3, n4 vote, and 1 of 4 may fail; now n1, n2, n3 vote, and 1 of 3 may fail";

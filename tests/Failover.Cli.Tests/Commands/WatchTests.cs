@@ -181,7 +181,7 @@ public sealed class WatchTests
         var printed = pipeline.StandardOutput.ReadToEndAsync(TestContext.Current.CancellationToken);
         await NextAsync(member);
 
-        // The second event is the first that nobody reads.
+        // The second event is the first without a reader.
         var ended = pipeline.WaitForExitAsync(TestContext.Current.CancellationToken);
         try
         {

@@ -4,7 +4,7 @@ using Failover.Sessions;
 
 namespace Failover.Cli.Tests.Docs;
 
-/// <summary>What the manual shows of the tool's output is what the tool prints, on a terminal of 80 columns.</summary>
+/// <summary>The manual's examples match the CLI's output on a terminal of 80 columns.</summary>
 public sealed partial class ShownOutputTests
 {
     private const string Guide = "docs/operations/approving-promotions.md";
@@ -111,7 +111,7 @@ public sealed partial class ShownOutputTests
         };
     }
 
-    /// <summary>The block of a page that begins so.</summary>
+    /// <summary>The code block of a page that starts with the given text.</summary>
     private static string Shown(string page, string beginning)
     {
         var text = Read(page);
@@ -119,7 +119,7 @@ public sealed partial class ShownOutputTests
         return text[start..text.IndexOf("```", start, StringComparison.Ordinal)];
     }
 
-    /// <summary>Tables fill their last column, too.</summary>
+    /// <summary>Tables also pad their last column.</summary>
     private static string Trimmed(string output) => string.Join('\n', output.Split('\n').Select(line => line.TrimEnd()));
 
     private static string Read(string page) => File.ReadAllText(Path.Combine(Repository.Root, page));

@@ -2,7 +2,7 @@ using Failover.Cli.Formatting;
 
 namespace Failover.Cli.Tests.Formatting;
 
-/// <summary>Lines that people copy into a shell hold only what they show.</summary>
+/// <summary>Printed command lines are safe to paste into a shell.</summary>
 public sealed class ShellWordsTests
 {
     [Theory]

@@ -10,7 +10,7 @@ public sealed class HandlerFactoryTests
         await using var port = new ResettingPort();
         using var http = new HttpClient(HandlerFactory.Create(new HandlerSettings(null, null, null)));
 
-        // Whether the reset comes in the one bad moment is chance: with a plain handler it does at every fourth request.
+        // The reset must hit a narrow window. With a plain handler, about every fourth request does.
         for (var request = 0; request < 200; request++)
         {
             await Assert.ThrowsAsync<HttpRequestException>(() => http.GetStringAsync(port.Address, TestContext.Current.CancellationToken));

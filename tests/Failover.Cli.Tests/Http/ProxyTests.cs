@@ -1,7 +1,7 @@
 
 namespace Failover.Cli.Tests.Http;
 
-/// <summary>The tool where <c>http_proxy</c> names a proxy for the internet.</summary>
+/// <summary>The CLI's behavior if <c>http_proxy</c> names an internet proxy.</summary>
 public sealed class ProxyTests
 {
     private const string Denied = "<html><body>Proxy: access to this host is denied by policy</body></html>";
@@ -27,7 +27,7 @@ public sealed class ProxyTests
         await using var proxy = await FakeMember.StartAsync();
         proxy.Always("GET status", Reply.Text(Denied, "text/html", status));
 
-        // Nothing is looked up or dialled but the proxy, which is this test's.
+        // The only connection goes to this test's proxy, and no name is resolved.
         var (exitCode, output) = await ToolProcess.RunAsync(
             "failover status --timeout 8s", ("http_proxy", proxy.Url), ("FAILOVER_SERVERS", "http://n1.example:8080"));
 

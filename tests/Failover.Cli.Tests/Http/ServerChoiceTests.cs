@@ -90,7 +90,7 @@ public sealed class ServerChoiceTests
         });
         slow.Always("GET status", async context =>
         {
-            // It answers after the other one was asked, and is heard all the same.
+            // It responds after the second request was sent, and its response is still used.
             await asked.Task;
             await Reply.Json(new FakeCluster().Status, FailoverJson.Default.ClusterStatus)(context);
         });
@@ -187,7 +187,7 @@ public sealed class ServerChoiceTests
         Assert.Contains("redirects to", tool.Error.Text, StringComparison.Ordinal);
     }
 
-    /// <summary>A port that is taken, so that nobody else listens there, and yet refuses connections.</summary>
+    /// <summary>A reserved port that refuses connections.</summary>
     private static Socket Refusing(out string url)
     {
         var socket = new Socket(AddressFamily.InterNetwork, SocketType.Stream, ProtocolType.Tcp);

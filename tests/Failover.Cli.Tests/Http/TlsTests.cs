@@ -31,7 +31,7 @@ public sealed class TlsTests : IDisposable
         Assert.Contains("does not trust. Pass the CA certificate with --cacert", tool.Error.Text, StringComparison.Ordinal);
     }
 
-    /// <summary>cert-manager's <c>ca.crt</c> may hold an authority that another has certified.</summary>
+    /// <summary>cert-manager's <c>ca.crt</c> may contain an intermediate CA.</summary>
     [Fact]
     public async Task Every_certificate_in_the_CA_file_is_a_trust_anchor()
     {

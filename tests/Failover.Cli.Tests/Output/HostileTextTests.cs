@@ -2,7 +2,7 @@ using Failover.Shared;
 
 namespace Failover.Cli.Tests.Output;
 
-/// <summary>A terminal obeys what it is sent; names and reasons are others' words.</summary>
+/// <summary>Names and reasons are untrusted, and a terminal executes control sequences.</summary>
 public sealed class HostileTextTests
 {
     private const string Hostile = "\u001b]0;owned\u0007\u001b[2J\r\n\u202eevil\u009b31m[red]x[/]\u2028\0";

@@ -2,7 +2,7 @@ using Failover.Cli.Output;
 
 namespace Failover.Cli.Tests.Output;
 
-/// <summary>The tool in front of programs that end once they have read enough, as <c>grep -q</c> and <c>head</c> do.</summary>
+/// <summary>Piping the output to programs that exit early, such as <c>grep -q</c> and <c>head</c>.</summary>
 public sealed class PipeTests
 {
     [Theory]

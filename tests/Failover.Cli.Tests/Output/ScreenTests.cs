@@ -74,7 +74,7 @@ public sealed class ScreenTests
         return tool.Out.Text;
     }
 
-    /// <summary>What the cluster said; the words of a block's labels are those of the table's head, in other letters.</summary>
+    /// <summary>The cluster's texts. A block's labels are the column headings in lower case.</summary>
     private static bool IsValue(string word) => word.Any(letter => char.IsDigit(letter) || letter is ':' or '/' or '=');
 
     private static string Bare(string word) => word.Trim('#', '.', ',', ';', ':', '(', ')');

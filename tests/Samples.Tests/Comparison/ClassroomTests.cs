@@ -4,7 +4,7 @@ using TaskDispatch.Records;
 
 namespace Samples.Tests.Comparison;
 
-/// <summary>Who may do what with a phone.</summary>
+/// <summary>Joining and voting with a phone.</summary>
 public sealed class ClassroomTests
 {
     private static readonly IPAddress Here = IPAddress.Parse("192.0.2.1");
@@ -87,7 +87,7 @@ public sealed class ClassroomTests
             Assert.Equal((null, "That is not the code on the projector."), _classroom.Join("no code", Here));
         }
 
-        // Who guesses has to wait, and the others do not.
+        // Only the address that guesses codes is blocked.
         Assert.Equal((null, "Too many wrong codes. Wait a minute."), _classroom.Join(_classroom.Code, Here));
         Assert.NotNull(_classroom.Join($" {_classroom.Code} ", IPAddress.Loopback).Phone);
     }

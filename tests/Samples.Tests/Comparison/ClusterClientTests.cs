@@ -5,7 +5,7 @@ using Comparison.Columns;
 
 namespace Samples.Tests.Comparison;
 
-/// <summary>What is watched may die at any moment, also in the middle of an answer.</summary>
+/// <summary>A member may exit at any moment, including during a response.</summary>
 public sealed class ClusterClientTests
 {
     [Theory]
@@ -24,7 +24,7 @@ public sealed class ClusterClientTests
         await serving;
     }
 
-    /// <summary>Reads the request, sends that much of an answer, and closes.</summary>
+    /// <summary>Reads the request, sends part of a response, and closes the connection.</summary>
     private static async Task ServeAsync(TcpListener listener, byte[] answer)
     {
         using var client = await listener.AcceptTcpClientAsync(TestContext.Current.CancellationToken);

@@ -168,7 +168,7 @@ public sealed class ExperimentTests : IAsyncDisposable
         Lead(column, leader.Instance.Member == "n1" ? "n2" : "n1", leader.Term + 1, until);
     }
 
-    /// <summary>Runs a surprise until the class is asked, and returns the snapshot that the page receives.</summary>
+    /// <summary>Runs a surprise until the class must decide, and returns the snapshot that the page receives.</summary>
     private string Surprise(FaultKind fault, string note, double stopsAt)
     {
         Begin(fault, at: 10, isSurprise: true);

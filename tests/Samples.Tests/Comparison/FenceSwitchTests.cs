@@ -5,7 +5,7 @@ using Comparison.Modes;
 
 namespace Samples.Tests.Comparison;
 
-/// <summary>The same freeze with the fence and without it: the frozen leader still has a result to write when it goes on.</summary>
+/// <summary>The same freeze with and without the fence. The frozen leader still has a result to write when it resumes.</summary>
 [UnsupportedOSPlatform("windows")]
 public sealed class FenceSwitchTests
 {

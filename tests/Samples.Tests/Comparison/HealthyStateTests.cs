@@ -3,7 +3,7 @@ using Comparison.Columns;
 
 namespace Samples.Tests.Comparison;
 
-/// <summary>When a cluster is in good order, by what its members answer.</summary>
+/// <summary>Deriving a cluster's health from its members' responses.</summary>
 public sealed class HealthyStateTests
 {
     private const string Whole = """{ "hasSession": true, "coordinator": "n2", "elections": [{ "term": 3, "leader": { "member": "n1" } }] }""";

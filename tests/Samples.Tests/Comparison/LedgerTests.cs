@@ -3,7 +3,7 @@ using TaskDispatch.Records;
 
 namespace Samples.Tests.Comparison;
 
-/// <summary>Who led when, from records and from what was done to the processes.</summary>
+/// <summary>Deriving the leaderships from the records and the injected faults.</summary>
 public sealed class LedgerTests
 {
     private static readonly ProcessInstance One = new("n1", 11);

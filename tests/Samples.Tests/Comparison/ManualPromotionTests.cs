@@ -3,7 +3,7 @@ using Comparison.Columns;
 
 namespace Samples.Tests.Comparison;
 
-/// <summary>Whom the page offers when a class has rejected everybody.</summary>
+/// <summary>The members that the page offers after a class has rejected all candidates.</summary>
 public sealed class ManualPromotionTests
 {
     private const string Rejected = """{ "session": { "member": "n3", "incarnation": 1 } }, { "session": { "member": "n2", "incarnation": 4 } }""";
@@ -15,7 +15,8 @@ public sealed class ManualPromotionTests
     [Fact]
     public void A_member_that_has_just_returned_is_excluded() =>
         Assert.Equal(["n2"],
-            ManualPromotion.FindCandidates(Status("promote dispatcher n2 --reason TEXT", Rejected.Replace("1 }", "0 }", StringComparison.Ordinal))));
+            ManualPromotion.FindCandidates(
+                Status("promote dispatcher n2 --reason TEXT", Rejected.Replace("1 }", "0 }", StringComparison.Ordinal))));
 
     [Theory]
     [InlineData("approve dispatcher")]

@@ -5,7 +5,7 @@ using TaskDispatch.Store;
 
 namespace Samples.Tests.Comparison;
 
-/// <summary>Whether a frozen leader stops everybody who shares its database is decided by who freezes it, not by chance.</summary>
+/// <summary>The freezer controls whether a frozen leader blocks the other writers of its database.</summary>
 [UnsupportedOSPlatform("windows")]
 public sealed class MemberFreezerTests : IAsyncLifetime
 {
@@ -45,7 +45,7 @@ public sealed class MemberFreezerTests : IAsyncLifetime
         await Task.Delay(TimeSpan.FromSeconds(1), TimeProvider.System, _cancellation);
         Assert.False(locked.IsCompleted);
 
-        // The clients make up for what they could not bring, and nothing is lost.
+        // The clients catch up on their backlog, and no task is lost.
         var brought = feed.Generated;
         Continue();
         await locked;

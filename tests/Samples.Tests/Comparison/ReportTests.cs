@@ -53,7 +53,7 @@ public sealed partial class ReportTests
         Assert.Equal(["mixed", "5 s", "1 min"], report.FreezeChoices.Select(choice => choice.Length));
         Assert.Equal([30, 40, 0], report.FreezeChoices.Select(choice => choice.Year.Of("automatic", 7).FalsePromotions));
 
-        // 60 crashes of 7.5 s, and 40 freezes that wait for the operator: 3 s, and his 7 s.
+        // 60 crashes of 7.5 s, and 40 freezes that wait 3 s for the request and 7 s for the operator.
         Assert.Equal(((60 * 7.5) + (40 * 10)) / 60, report.FreezeChoices[2].Year.Of("approval", 7).DowntimeMinutes, precision: 6);
         Assert.Contains("id=\"freeze\"", HtmlReport.Write(report), StringComparison.Ordinal);
         Assert.DoesNotContain("id=\"freeze\"", HtmlReport.Write(Report), StringComparison.Ordinal);

@@ -3,7 +3,7 @@ using Comparison.Scripting;
 
 namespace Samples.Tests.Comparison;
 
-/// <summary>A teacher's mistakes in a scenario file, and what is said about them: file, scenario, key, and what would be right.</summary>
+/// <summary>Errors in a scenario file name the file, the scenario, the key and the valid values.</summary>
 public sealed class ScenarioFileTests
 {
     private const string Head = """

@@ -8,7 +8,7 @@ using TaskDispatch.Cluster;
 
 namespace Samples.Tests.Comparison;
 
-/// <summary>A short script on real processes: the report is there, and what it says of the run fits together.</summary>
+/// <summary>A short script on real processes produces a consistent report.</summary>
 [UnsupportedOSPlatform("windows")]
 public sealed class ScriptTests : IDisposable
 {
@@ -80,7 +80,7 @@ public sealed class ScriptTests : IDisposable
             CheckMode(mode);
         }
 
-        // A crash leaves nobody leading, for however short a time, in every mode.
+        // A crash causes a vacancy in every mode, however brief.
         var crash = scenarios[0].GetProperty("modes").EnumerateArray().ToDictionary(mode => mode.GetProperty("mode").GetString()!);
         Assert.Equal(["approval", "automatic", "limits"], crash.Keys.Order());
         Assert.All(crash.Values, mode => Assert.NotEmpty(mode.GetProperty("vacancies").EnumerateArray()));
@@ -112,7 +112,7 @@ public sealed class ScriptTests : IDisposable
             }
         }
 
-        // Without a person nobody else takes over where a person must approve.
+        // Without an operator, no member takes over if approval is required.
         if (mode.GetProperty("mode").GetString() == "approval")
         {
             Assert.DoesNotContain(vacancies, vacancy => vacancy.GetProperty("end").GetString() == "Automatic");
@@ -124,7 +124,7 @@ public sealed class ScriptTests : IDisposable
         var html = await File.ReadAllTextAsync(Path.Combine(output, "report.html"), TestContext.Current.CancellationToken);
         Assert.Contains("Crash &lt;b&gt;", html, StringComparison.Ordinal);
         Assert.DoesNotContain("<b>&", html.Replace("<figcaption><b>", "", StringComparison.Ordinal), StringComparison.Ordinal);
-        // It loads nothing. The name of SVG's namespace is an address that nobody asks.
+        // It loads nothing. The SVG namespace is a URL, but is never requested.
         var loads = html.Replace("'http://www.w3.org/2000/svg'", "", StringComparison.Ordinal);
         Assert.DoesNotContain("http:", loads, StringComparison.Ordinal);
         Assert.DoesNotContain("https:", loads, StringComparison.Ordinal);

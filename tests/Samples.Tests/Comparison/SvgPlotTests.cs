@@ -4,7 +4,7 @@ using Comparison.Reporting;
 
 namespace Samples.Tests.Comparison;
 
-/// <summary>What is written into a plot can be read.</summary>
+/// <summary>The labels of a plot are legible.</summary>
 public sealed partial class SvgPlotTests
 {
     [Fact]

@@ -5,7 +5,7 @@ namespace Samples.Tests.TaskDispatch.Store;
 /// <summary>Skipped unless <see cref="PostgresTestDatabase.Variable"/> names a database.</summary>
 public sealed class PostgresTaskStoreTests : TaskStoreTests
 {
-    /// <summary>Rule 9, terms, for leaders that are paused in the middle of a write, and go on when another leads.</summary>
+    /// <summary>Rule 9, terms, for leaders that are paused during a write and resume after a failover.</summary>
     [Fact]
     public async Task Paused_writers_do_not_block_their_successor_and_are_rejected_when_they_resume()
     {

@@ -3,7 +3,7 @@ using TaskDispatch.Store;
 
 namespace Samples.Tests.TaskDispatch.Store;
 
-/// <summary>What holds on both databases.</summary>
+/// <summary>The behavior that both databases share.</summary>
 public abstract class TaskStoreTests : IAsyncLifetime
 {
     private static readonly Fence First = new("dispatcher", 1, "n1");
@@ -136,7 +136,7 @@ public abstract class TaskStoreTests : IAsyncLifetime
         var id = await Store.EnqueueAsync(new NewTask("a", "payload", 1), Cancel);
         await Store.RecordResultAsync(First, id, "w", "r", Cancel);
 
-        // What no code does, for the count is to find it if some does.
+        // Simulates a bug, to show that the counter would detect it.
         await ExecuteAsync($"INSERT INTO attempt (task_id, result, worker, term, outcome) VALUES ({id}, 'r', 'w', 1, 'Recorded')");
 
         Assert.Equal(1, (await Store.CountAsync(Cancel)).RecordedTwice);
@@ -183,7 +183,7 @@ public abstract class TaskStoreTests : IAsyncLifetime
         var ids = await Task.WhenAll(Enumerable.Range(0, 200).Select(
             number => Store.EnqueueAsync(new NewTask($"{number}", "p", 1), Cancel)));
 
-        // Each has a store, and so connections, of its own.
+        // Each has a separate store, and therefore separate connections.
         await Task.WhenAll(Enumerable.Range(1, 4).Select(term => Task.Run(() => RecordAllAsync(term), Cancel)));
 
         var terms = await QueryNumbersAsync("SELECT term FROM attempt ORDER BY id");

@@ -24,7 +24,7 @@ public sealed class WorkerTests : IAsyncLifetime
     {
         foreach (var name in new[] { "a", "b", "c" })
         {
-            // Nobody is ever saved by a long poll that ends: it outlasts the test.
+            // The long poll outlasts the test, so its timeout cannot unblock a worker.
             _members.Add(await TestMember.StartAsync(
                 name, _database, _records.FullName, ("Workers", "2"), ("LongPoll", "00:01:00")));
         }
@@ -80,7 +80,7 @@ public sealed class WorkerTests : IAsyncLifetime
     [Fact]
     public async Task Workers_switch_from_an_unresponsive_leader_to_its_successor()
     {
-        // Connections are taken by the host, and nobody ever reads from them: a stopped process.
+        // The kernel accepts connections, but nothing reads from them, as with a suspended process.
         using var stopped = new TcpListener(IPAddress.Loopback, 0);
         stopped.Start();
         See(1, "z", $"http://{stopped.LocalEndpoint}");
@@ -139,7 +139,7 @@ public sealed class WorkerTests : IAsyncLifetime
         member.Election.See(1, "z", app.Urls.Single());
         await Eventually.TrueAsync("it is asked", () => Task.FromResult(Volatile.Read(ref asked) > 0));
 
-        // In the time of a hundred questions of somebody else it would be asked some hundred times.
+        // Without a delay, it would be polled hundreds of times during another client's hundred requests.
         using var http = new HttpClient();
         for (var i = 0; i < 100; i++)
         {
