@@ -13,7 +13,7 @@ internal sealed class RejectionLog(ManagementApi api)
     public async Task RecordAsync(HttpContext context, Caller caller, string verb, string? election, Problem problem)
     {
         api.Logger.Malformed(caller.Actor!, caller.Method, caller.Address, verb, problem.Detail);
-        var auditFailure = await new RefusalRecorder(api.Operations, api.Clock).RecordAsync(
+        var auditFailure = await new RejectionRecorder(api.Operations, api.Clock).RecordAsync(
             verb,
             election,
             problem.Field,

@@ -225,7 +225,7 @@ internal sealed class FailoverOperations(
         if (CommandFields.CheckActor(command.By.Actor) is null)
         {
             var election = command.About is { } about && NameSyntax.IsValid(about) ? about : null;
-            await new RefusalRecorder(this, timeProvider).RecordAsync(
+            await new RejectionRecorder(this, timeProvider).RecordAsync(
                 command.VerbName, election, field, $"{field}: {message}", command.By, cancellationToken).ConfigureAwait(false);
         }
     }

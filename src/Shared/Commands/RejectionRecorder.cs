@@ -1,7 +1,7 @@
 namespace Failover.Shared;
 
 /// <summary>Audits commands that were rejected before they reached the replicated log, which would otherwise leave no record.</summary>
-internal sealed class RefusalRecorder(Operations.IFailoverOperations operations, TimeProvider timeProvider)
+internal sealed class RejectionRecorder(Operations.IFailoverOperations operations, TimeProvider timeProvider)
 {
     /// <summary>The maximum time by which the error response is delayed while there is no coordinator to write the record.</summary>
     private static readonly TimeSpan MaxWait = TimeSpan.FromSeconds(1);
