@@ -6,7 +6,7 @@ namespace Failover.Membership;
 /// The one voter set that a member acts in, and the rules by which it moves to the next (docs/design/membership.md). Only the thread that
 /// applies the log changes it; any thread may read it.
 /// </summary>
-internal sealed class ActiveConfiguration(string self, bool hasVote, long generation, string? id = null)
+internal sealed class ActiveConfiguration(string self, bool hasVote, long generation)
 {
     private volatile bool _isOver;
     private volatile bool _isOtherHistory;
@@ -14,9 +14,6 @@ internal sealed class ActiveConfiguration(string self, bool hasVote, long genera
     public bool HasVote => hasVote;
 
     public long Generation => _isOtherHistory ? VoterList.First : generation;
-
-    /// <summary>The id of the voter set; null for the configured set, and for a non-voting member.</summary>
-    public string? Id => id;
 
     /// <summary>Whether this non-voting member has moved to another history, to which none of its stored logs belongs.</summary>
     public bool IsOtherHistory => _isOtherHistory;
@@ -29,7 +26,7 @@ internal sealed class ActiveConfiguration(string self, bool hasVote, long genera
 
     /// <summary>The voter set in the data directory takes precedence over the settings.</summary>
     public static ActiveConfiguration AtStart(string self, VoterList? stored, bool isJoined) =>
-        stored is null ? new(self, !isJoined, VoterList.First) : new(self, hasVote: true, stored.Generation, stored.Id);
+        stored is null ? new(self, !isJoined, VoterList.First) : new(self, hasVote: true, stored.Generation);
 
     /// <summary>A member only ever moves to a later voter set.</summary>
     public bool Precedes(VoterList voters) => voters.Generation > Generation;
@@ -38,8 +35,7 @@ internal sealed class ActiveConfiguration(string self, bool hasVote, long genera
     public bool TryEnd(ClusterState state) =>
         !_isOver && (_isOver = state.Voters is { } voters && Precedes(voters) && (hasVote || voters.Has(self)));
 
-    public ActiveConfiguration Next(VoterList voters) =>
-        voters.Has(self) ? new(self, hasVote: true, voters.Generation, voters.Id) : new(self, hasVote: false, voters.Generation);
+    public ActiveConfiguration Next(VoterList voters) => new(self, voters.Has(self), voters.Generation);
 
     /// <summary>Generations start over in another history.</summary>
     public void OnHistorySwitched() => _isOtherHistory = !hasVote;

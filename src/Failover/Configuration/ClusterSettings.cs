@@ -1,5 +1,8 @@
+using System.Collections.Frozen;
 using System.Net;
+using Failover.Elections;
 using Failover.Sessions;
+using Failover.Shared;
 
 namespace Failover.Configuration;
 
@@ -11,10 +14,65 @@ internal sealed record ClusterSettings
 
     private static readonly TimeSpan MinProbeTimeout = TimeSpan.FromMilliseconds(200);
 
-    public required string ClusterId { get; init; }
+    /// <summary>Converts options that have passed validation.</summary>
+    /// <exception cref="InvalidOperationException">The default data directory cannot be determined.</exception>
+    public ClusterSettings(FailoverOptions options, string application, IReadOnlyDictionary<string, PartitionSet>? partitionSets = null)
+    {
+        ClusterId = options.ClusterId;
+        Application = application;
+        ListenEndPoint = options.ListenAddress is { } listen ? MemberAddress.ParseListen(listen).EndPoint : null;
+        var entries = MemberList.Read(options.Join).Concat(MemberList.Read(options.Members))
+            .Select(entry => (entry.Name, Address: MemberAddress.Parse(entry.Address)))
+            .ToArray();
+        var named = entries.Where(entry => entry.Name.Length > 0).ToFrozenDictionary(entry => entry.Name, entry => entry.Address.EndPoint);
+        if (options.Join.Count > 0 || JoinRules.JoinsMembers(options))
+        {
+            Self = string.IsNullOrEmpty(options.Member) ? DefaultMemberName.Create() : options.Member;
+            DataDirectory = options.DataDirectory is { } directory ? Path.GetFullPath(directory) : "";
+            ClusterAddress = JoinRules.FindClusterAddress(options);
+            InitialVoters = new VoterConfiguration(named)
+            {
+                HasVote = false,
+                Generation = CanVote ? VoterList.First : VoterConfiguration.NoGeneration,
+                Join = [.. entries.Select(entry => entry.Address.EndPoint)],
+            };
+
+            // Listen only on loopback if all voters are there, and otherwise on all interfaces.
+            ListenEndPoint ??= entries.All(entry => entry.Address.IsLoopback) && InitialVoters.Join[0] is IPEndPoint loopback
+                ? new IPEndPoint(loopback.Address, 0)
+                : new DnsEndPoint("*", 0);
+        }
+        else
+        {
+            Self = string.IsNullOrEmpty(options.Member) ? StandaloneMember : options.Member;
+            DataDirectory = Path.GetFullPath(options.DataDirectory ?? DefaultDirectory(Self));
+            PreviousDirectory = options.DataDirectory is null && Self != StandaloneMember ? DefaultDirectory(StandaloneMember) : null;
+            ClusterAddress = options.ClusterAddress is { } own ? MemberAddress.Parse(own).EndPoint : null;
+            InitialVoters = named.Count > 0 ? new(named) : new([new(Self, new IPEndPoint(IPAddress.Loopback, 0))]);
+            IsWithoutSettings = options.Members.Count == 0 && options.DataDirectory is null;
+        }
+
+        PartitionSets = partitionSets ?? FrozenDictionary<string, PartitionSet>.Empty;
+        Elections = options.Elections.SelectMany(election => PartitionSets.TryGetValue(election.Key, out var set)
+            ? set.Partitions.Select(partition => KeyValuePair.Create(partition.Election, election.Value))
+            : [election]).ToDictionary();
+        WarmUp = options.WarmUp;
+        Timing = options.TimingFor(options.LeaseDuration);
+        CrashDetection = options.CrashDetection;
+        NonVoterCommands = options.NonVoterCommands;
+        Tls = options.Tls.IsConfigured ? options.Tls : null;
+        ConfirmTimeout = options.ConfirmTimeout;
+        OperationTimeout = options.OperationTimeout;
+        PolicyTimeout = options.PolicyTimeout;
+        ShutdownHandOverTimeout = options.ShutdownHandOverTimeout;
+        UnhealthyGracePeriod = options.UnhealthyGracePeriod;
+        HealthCheckInterval = options.HealthCheckInterval;
+    }
+
+    public string ClusterId { get; }
 
     /// <summary>The name of this member.</summary>
-    public required string Self { get; init; }
+    public string Self { get; }
 
     /// <summary>Whether this member starts as a non-voting member.</summary>
     public bool IsJoined => !InitialVoters.HasVote;
@@ -26,45 +84,39 @@ internal sealed record ClusterSettings
     /// The voters before the data directory is opened; <see cref="CurrentVoters"/> has the latest. Without configured members the only
     /// port is 0, so the operating system chooses it.
     /// </summary>
-    public required VoterConfiguration InitialVoters { get; init; }
+    public VoterConfiguration InitialVoters { get; init; }
 
     /// <summary>The address under which a member that joins expects to be reached as a voter; null if its settings have none.</summary>
-    public EndPoint? ClusterAddress { get; init; }
+    public EndPoint? ClusterAddress { get; }
 
     /// <summary>The listen address if it differs from this member's address, or null.</summary>
-    public EndPoint? ListenEndPoint { get; init; }
+    public EndPoint? ListenEndPoint { get; }
 
     /// <summary>The full path of the data directory, which need not exist. Empty if this member cannot become a voter.</summary>
-    public required string DataDirectory { get; init; }
+    public string DataDirectory { get; init; }
 
     /// <summary>Whether neither members nor a data directory are configured, as in tests and first trials.</summary>
-    public bool IsWithoutSettings { get; init; }
+    public bool IsWithoutSettings { get; }
 
     /// <summary>
     /// The default data directory that this application used before it had a member name. Null if the directory is configured or is that
     /// one.
     /// </summary>
-    public string? PreviousDirectory { get; init; }
+    public string? PreviousDirectory { get; }
 
     /// <summary>The elections that this host registered, including one for each partition.</summary>
-    public required IReadOnlyDictionary<string, ElectionOptions> Elections { get; init; }
+    public IReadOnlyDictionary<string, ElectionOptions> Elections { get; }
 
     /// <summary>The partition sets that this host registered, by name.</summary>
-    public IReadOnlyDictionary<string, PartitionSet> PartitionSets { get; init; } = new Dictionary<string, PartitionSet>();
-
-    public required IReadOnlyDictionary<string, string> Labels { get; init; }
+    public IReadOnlyDictionary<string, PartitionSet> PartitionSets { get; }
 
     /// <summary>The name of the host's application, for messages.</summary>
-    public string Application { get; init; } = "";
-
-    public string? AdvertisedAddress { get; init; }
-
-    public bool IsWitness { get; init; }
+    public string Application { get; }
 
     /// <summary>Whether this process may JIT-compile the failover code in advance.</summary>
-    public bool WarmUp { get; init; }
+    public bool WarmUp { get; }
 
-    public required Timing Timing { get; init; }
+    public Timing Timing { get; }
 
     /// <summary>
     /// The timeout for probing another member, which takes two round trips, or three with TLS. Only the evidence for operators waits for an
@@ -72,36 +124,32 @@ internal sealed record ClusterSettings
     /// </summary>
     public TimeSpan ProbeTimeout => Timing.Lease / 3 > MinProbeTimeout ? Timing.Lease / 3 : MinProbeTimeout;
 
-    public CrashDetection CrashDetection { get; init; }
+    public CrashDetection CrashDetection { get; }
 
-    public NonVoterCommands NonVoterCommands { get; init; }
+    public NonVoterCommands NonVoterCommands { get; }
 
     /// <summary>The TLS settings for connections between members, or null without TLS.</summary>
-    public TlsOptions? Tls { get; init; }
+    public TlsOptions? Tls { get; }
 
-    public required TimeSpan ConfirmTimeout { get; init; }
+    public TimeSpan ConfirmTimeout { get; }
 
-    public required TimeSpan OperationTimeout { get; init; }
+    public TimeSpan OperationTimeout { get; }
 
-    public required TimeSpan PolicyTimeout { get; init; }
+    public TimeSpan PolicyTimeout { get; }
 
-    public required TimeSpan ShutdownHandOverTimeout { get; init; }
+    public TimeSpan ShutdownHandOverTimeout { get; }
 
     /// <summary>
     /// How long to wait for a previous process of this member to stop, because an upgrade may start the new one first. Default: zero.
     /// </summary>
     public TimeSpan PreviousProcessTimeout { get; init; }
 
-    public required TimeSpan UnhealthyGracePeriod { get; init; }
+    public TimeSpan UnhealthyGracePeriod { get; }
 
-    public required TimeSpan HealthCheckInterval { get; init; }
-
-    public required TimeSpan QuarantineAfterResignation { get; init; }
-
-    public required TimeSpan QuarantineAfterServiceFailure { get; init; }
+    public TimeSpan HealthCheckInterval { get; }
 
     /// <summary>Warnings about valid but doubtful settings, for the log.</summary>
-    public required IReadOnlyList<string> Advice { get; init; }
+    public IReadOnlyList<string> Advice { get; init; } = [];
 
     /// <summary>The settings of the Raft group of a voter set.</summary>
     public ConsensusSettings ToConsensusSettings(VoterConfiguration voters) => new()
@@ -114,4 +162,18 @@ internal sealed record ClusterSettings
         StandaloneMember = StandaloneMember,
         Timing = Timing,
     };
+
+    private string DefaultDirectory(string member)
+    {
+        var root = Environment.GetFolderPath(Environment.SpecialFolder.LocalApplicationData, Environment.SpecialFolderOption.DoNotVerify);
+        if (root.Length == 0)
+        {
+            throw new InvalidOperationException(
+                "This user has no local application data folder (on Linux: neither XDG_DATA_HOME nor HOME is set). " +
+                "Set Failover:DataDirectory to a directory that survives restarts.");
+        }
+
+        var application = string.Concat(Application.Select(c => NameSyntax.IsValid($"a{c}") ? c : '_')).Trim('.');
+        return Path.Combine(root, "Failover", application.Length == 0 ? "application" : application, ClusterId, member);
+    }
 }

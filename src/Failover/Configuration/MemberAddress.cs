@@ -19,6 +19,14 @@ internal sealed partial record MemberAddress(EndPoint EndPoint, bool IsLoopback)
         ("[::]", port => new IPEndPoint(IPAddress.IPv6Any, port)),
     ];
 
+    /// <summary>Parses an address that has passed validation.</summary>
+    public static MemberAddress Parse(string text) =>
+        TryParse(text.Trim(), out var address, out var problem) ? address : throw new InvalidOperationException($"'{text}': {problem}");
+
+    /// <summary>Parses a listen address that has passed validation.</summary>
+    public static MemberAddress ParseListen(string text) =>
+        TryParseListen(text, out var address, out var problem) ? address : throw new InvalidOperationException($"'{text}': {problem}");
+
     /// <summary>Parses an address. On failure, <paramref name="problem"/> describes the error.</summary>
     public static bool TryParse(string text, [NotNullWhen(true)] out MemberAddress? address, [NotNullWhen(false)] out string? problem)
     {

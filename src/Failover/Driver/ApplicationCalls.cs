@@ -53,7 +53,7 @@ internal sealed class ApplicationCalls(DriverSettings settings, HostStart start,
     {
         var quarantine = cause switch
         {
-            VacancyCause.Resigned => settings.QuarantineAfterResignation,
+            VacancyCause.Resigned => settings.Coordinator.ResignationQuarantine,
             VacancyCause.ServiceFailed => settings.QuarantineAfterServiceFailure,
             _ => TimeSpan.Zero,
         };

@@ -1,4 +1,7 @@
+using System.Collections.Frozen;
+using Failover.Configuration;
 using Failover.Coordination;
+using Failover.Elections;
 using Failover.Sessions;
 
 namespace Failover.Driver;
@@ -6,12 +9,62 @@ namespace Failover.Driver;
 /// <summary>The settings of the driver and the core.</summary>
 internal sealed record DriverSettings(MemberSettings Session, CoordinatorSettings Coordinator)
 {
+    /// <summary>How much longer than a probe the members may take to report their view of a peer.</summary>
+    private static readonly TimeSpan ReportMargin = TimeSpan.FromMilliseconds(100);
+
     /// <summary>How long opening a channel, a barrier or a proposal may take before it counts as failed.</summary>
     public TimeSpan CallTimeout { get; init; } = TimeSpan.FromSeconds(1);
 
-    /// <summary>How long a member that resigned is not a candidate of that election.</summary>
-    public TimeSpan QuarantineAfterResignation { get; init; } = TimeSpan.FromSeconds(10);
-
     /// <summary>How long a member whose leader service failed is not a candidate of that election.</summary>
     public TimeSpan QuarantineAfterServiceFailure { get; init; } = TimeSpan.FromSeconds(30);
+
+    /// <summary>Derives the settings of a new process. Options that no other layer needs are read directly.</summary>
+    public static DriverSettings Create(FailoverOptions options, ClusterSettings settings, CurrentVoters voters)
+    {
+        var session = new MemberSettings
+        {
+            Member = settings.Self,
+            Process = Guid.NewGuid(),
+            IsJoined = settings.IsJoined,
+            CanVote = settings.CanVote,
+            ClusterAddress = settings.ClusterAddress is { } own ? EndPointText.Format(own) : null,
+            Address = options.AdvertisedAddress,
+            Labels = options.Labels.ToFrozenDictionary(),
+            Registrations = options.Witness
+                ? []
+                : [.. settings.Elections.Where(election => PartitionSet.Find(settings.PartitionSets, election.Key) is null)
+                    .OrderBy(election => election.Key, StringComparer.Ordinal)
+                    .Select(election => Register(election.Key, election.Value, isPartitionSet: false))],
+            PartitionSets = options.Witness
+                ? []
+                : [.. settings.PartitionSets.Values.Select(set =>
+                    new PartitionRegistration(Register(set.Name, settings.Elections[set[0].Election], isPartitionSet: true), set.Count))],
+            Timing = settings.Timing,
+            LeaseExpiryOnly = settings.CrashDetection == CrashDetection.LeaseExpiryOnly
+                || settings.Elections.Values.Any(election => election.RunsOutOfProcess),
+            EndsWithServicesOf = settings.Elections
+                .Where(pair => pair.Value is { StuckServiceAction: StuckServiceAction.TerminateProcess } or { RunsOutOfProcess: true })
+                .Select(election => election.Key)
+                .ToFrozenSet(StringComparer.Ordinal),
+        };
+        var coordinator = new CoordinatorSettings
+        {
+            Self = settings.Self,
+            Members = [.. settings.InitialVoters.Members.Keys],
+            FindConfiguredAddress = member => voters.Value.FindConfiguredAddress(member),
+            FindStoredVoters = () => voters.Value.Stored,
+            Timing = settings.Timing,
+            ProbeTimeout = settings.ProbeTimeout + ReportMargin,
+            NonVoterCommands = settings.NonVoterCommands,
+            ResignationQuarantine = options.Quarantine.AfterResignation,
+            ConfirmCrashes = settings.CanVote && settings.CrashDetection != CrashDetection.LeaseExpiryOnly,
+        };
+        return new DriverSettings(session, coordinator) { QuarantineAfterServiceFailure = options.Quarantine.AfterServiceFailure };
+    }
+
+    private static Registration Register(string name, ElectionOptions options, bool isPartitionSet) =>
+        new(name, options.Priority, options.Promotion.ToPolicy())
+        {
+            BalanceDelayMs = (options.AutoBalance ?? isPartitionSet) ? (int)options.BalanceDelay.TotalMilliseconds : null,
+        };
 }

@@ -50,8 +50,16 @@ internal sealed class MemberRuntime : IAsyncDisposable
         (_settings, _voters, _network, _lease, _metrics) = (settings, voters, network, lease, metrics);
         (_feed, _timeProvider) = (context.Feed, context.TimeProvider);
         _loggers = new ThrottledLoggerFactory(loggerFactory, _timeProvider);
-        metrics.Certificates = _certificates = settings.LoadCertificates(voters, _timeProvider, Logger(LogCategories.CertificateStore));
-        var options = settings.ToPortOptions(voters, context.Settings.Session.Process, _certificates, _timeProvider);
+        var options = ClusterPortOptions.Create(settings, voters, context.Settings.Session.Process);
+        var names = MemberNames.Create(settings, voters);
+        if (settings.Tls is { } tls)
+        {
+            var loader = new CertificateLoader(tls, names.JudgeOf(settings.Self, settings.IsJoined, settings.CanVote));
+            var store = new CertificateStore(loader.Load, _timeProvider, Logger(LogCategories.CertificateStore));
+            metrics.Certificates = _certificates = store;
+            options = options with { Security = new TlsConnections(names, tls.Mode, () => store.Current, _timeProvider) };
+        }
+
         var machine = new ClusterStateMachine
         {
             Recent = settings.CanVote ? new RecentEntries() : null,
@@ -74,8 +82,7 @@ internal sealed class MemberRuntime : IAsyncDisposable
         _voter = epochs is not null && machine.Recent is { } recent ? CreateVoterParts(epochs, machine, recent) : null;
         _log = _voter?.Log ?? (IReplicatedLog)CreateNonVoterLog(machine, state: null);
         _trial = new CertificateTrial(
-            _port.Options, network, portEpochs, _port.Peers, settings.ToMemberNames(voters), settings.Tls?.Mode ?? TlsMode.Required,
-            _timeProvider)
+            _port.Options, network, portEpochs, _port.Peers, names, settings.Tls?.Mode ?? TlsMode.Required, _timeProvider)
         {
             Joined = () => settings.CanVote ? FindNonVoters(_feed.State) : [],
         };

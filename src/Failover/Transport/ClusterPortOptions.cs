@@ -91,6 +91,21 @@ internal sealed record ClusterPortOptions
     /// <summary>The identity that this process sends in handshakes.</summary>
     public PeerIdentity Identity => new(Self, Process);
 
+    public static ClusterPortOptions Create(ClusterSettings settings, CurrentVoters voters, Guid process) => new()
+    {
+        ClusterId = settings.ClusterId,
+        Self = settings.Self,
+        ServesState = settings.CanVote,
+        TrustsNonVoters = settings.NonVoterCommands == NonVoterCommands.All,
+        Process = process,
+        Voters = voters,
+        ListenEndPoint = settings.ListenEndPoint,
+        Application = settings.Application,
+        ProbeTimeout = settings.ProbeTimeout,
+        PreviousProcessTimeout = settings.PreviousProcessTimeout,
+        TrustsProxies = settings.CrashDetection == CrashDetection.ConnectionRefusedByProxy,
+    };
+
     /// <summary>Returns the configuration that this process reports to a peer.</summary>
     public PeerConfiguration ConfigurationFor(string peer, VoterConfiguration voters) =>
         new(Application, voters.AddressOf(Self), voters.AddressOf(peer));

@@ -11,7 +11,7 @@ public sealed class ActiveConfigurationTests
         var voters = Set(3, "a", "b");
         var stored = ActiveConfiguration.AtStart("a", voters, isJoined: true);
 
-        Assert.Equal((true, 3L, voters.Id), (stored.HasVote, stored.Generation, stored.Id));
+        Assert.Equal((true, 3L), (stored.HasVote, stored.Generation));
         Assert.False(ActiveConfiguration.AtStart("a", stored: null, isJoined: true).HasVote);
     }
 

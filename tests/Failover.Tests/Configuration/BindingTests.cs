@@ -1,7 +1,6 @@
 using System.Net;
 using System.Text;
 using Failover.Configuration;
-using Failover.Hosting;
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;
 
@@ -30,16 +29,17 @@ public sealed class BindingTests
     {
         var root = Environment.GetFolderPath(Environment.SpecialFolder.LocalApplicationData, Environment.SpecialFolderOption.DoNotVerify);
 
-        var settings = ClusterSettingsFactory.Create(new FailoverOptions { ClusterId = "c1", Member = "n1" }, "My Shop/Orders");
+        var settings = new ClusterSettings(new FailoverOptions { ClusterId = "c1", Member = "n1" }, "My Shop/Orders");
 
         Assert.Equal(Path.Combine(root, "Failover", "My_Shop_Orders", "c1", "n1"), settings.DataDirectory);
-        Assert.Equal(settings.DataDirectory, ClusterSettingsFactory.Create(new FailoverOptions { ClusterId = "c1", Member = "n1" }, "My Shop/Orders").DataDirectory);
+        Assert.Equal(settings.DataDirectory, new ClusterSettings(new FailoverOptions { ClusterId = "c1", Member = "n1" }, "My Shop/Orders").DataDirectory);
     }
 
     [Fact]
     public void Everything_is_bound()
     {
-        var settings = OptionsTester.Accept(
+        (string, string?)[] configuration =
+        [
             ("ClusterId", "shop"),
             ("Member", "n2"),
             ("Members:n1", "127.0.0.1:7001"),
@@ -68,14 +68,19 @@ public sealed class BindingTests
             ("Elections:orders:Priority", "10"),
             ("Elections:orders:StopTimeout", "00:00:09"),
             ("Elections:orders:ServiceFailureAction", "Restart"),
-            ("Elections:orders:StuckServiceAction", "TerminateProcess"));
+            ("Elections:orders:StuckServiceAction", "TerminateProcess"),
+        ];
+        var (settings, driver) = (OptionsTester.Accept(configuration), OptionsTester.AcceptForDriver(configuration));
 
-        Assert.Equal(("shop", "n2", "http://shop-2:8080", true), (settings.ClusterId, settings.Self, settings.AdvertisedAddress, settings.IsWitness));
+        Assert.Equal(("shop", "n2", "http://shop-2:8080"), (settings.ClusterId, settings.Self, driver.Session.Address));
+
+        // A witness is a candidate for no election.
+        Assert.Empty(driver.Session.Registrations);
         Assert.Equal(IPEndPoint.Parse("127.0.0.1:7999"), settings.ListenEndPoint);
         Assert.Equal(new IPEndPoint(IPAddress.Loopback, 7001), settings.InitialVoters.Members["n1"]);
         Assert.Equal(new IPEndPoint(IPAddress.IPv6Loopback, 7002), settings.InitialVoters.Members["n2"]);
         Assert.Equal(new IPEndPoint(IPAddress.Loopback, 7003), settings.InitialVoters.Members["n3"]);
-        Assert.Equal("a", settings.Labels["zone"]);
+        Assert.Equal("a", driver.Session.Labels["zone"]);
         Assert.Equal(Path.GetFullPath("/var/lib/shop"), settings.DataDirectory);
         Assert.Equal(0.05, settings.Timing.ClockRateTolerance);
         Assert.Equal(CrashDetection.LeaseExpiryOnly, settings.CrashDetection);
@@ -85,12 +90,9 @@ public sealed class BindingTests
                 settings.Timing.Lease, settings.Timing.RenewalInterval, settings.Timing.LowerElectionTimeout, settings.Timing.UpperElectionTimeout,
                 settings.Timing.RequestTimeout, settings.Timing.ConnectTimeout, settings.Timing.SafetyMargin, settings.ConfirmTimeout,
                 settings.ShutdownHandOverTimeout, settings.UnhealthyGracePeriod, settings.HealthCheckInterval,
-                settings.QuarantineAfterResignation, settings.QuarantineAfterServiceFailure,
+                driver.Coordinator.ResignationQuarantine, driver.QuarantineAfterServiceFailure,
             ]);
 
-        // The coordinator carries out what an operator asks.
-        var driver = settings.ToDriverSettings(new CurrentVoters(settings.InitialVoters), Guid.NewGuid());
-        Assert.Equal(TimeSpan.FromSeconds(7), driver.Coordinator.ResignationQuarantine);
         var orders = settings.Elections["orders"];
         Assert.Equal((10, TimeSpan.FromSeconds(9)), (orders.Priority, orders.StopTimeout));
         Assert.Equal(ServiceFailureAction.Restart, orders.ServiceFailureAction);

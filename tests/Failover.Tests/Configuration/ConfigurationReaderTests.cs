@@ -72,10 +72,10 @@ public sealed class ConfigurationReaderTests
     [InlineData("1.00:00:00", 86_400_000)]
     public void Three_parts_are_always_hours_minutes_and_seconds(string value, int milliseconds)
     {
-        var settings = OptionsTester.Accept(("Quarantine:AfterResignation", value));
+        var settings = OptionsTester.AcceptForDriver(("Quarantine:AfterResignation", value));
 
-        Assert.Equal(TimeSpan.FromMilliseconds(milliseconds), settings.QuarantineAfterResignation);
-        Assert.Empty(settings.Advice);
+        Assert.Equal(TimeSpan.FromMilliseconds(milliseconds), settings.Coordinator.ResignationQuarantine);
+        Assert.Empty(OptionsTester.Accept(("Quarantine:AfterResignation", value)).Advice);
     }
 
     [Fact]

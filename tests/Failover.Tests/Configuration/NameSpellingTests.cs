@@ -1,4 +1,5 @@
 using Failover.Configuration;
+using Failover.Driver;
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
@@ -37,7 +38,7 @@ public sealed class NameSpellingTests
         Assert.Equal("n2", settings.Self);
         Assert.Equal(["n1", "n2", "n3"], settings.InitialVoters.Members.Keys.Order());
         Assert.Equal("127.0.0.1:7203", settings.InitialVoters.Members["n3"].ToString());
-        Assert.Equal("a", settings.Labels["zone"]);
+        Assert.Equal("a", host.Services.GetRequiredService<DriverSettings>().Session.Labels["zone"]);
         Assert.Equal(["dispatcher", "stock"], settings.Elections.Keys.Order());
         Assert.Equal((10, 5), (settings.Elections["dispatcher"].Priority, settings.Elections["stock"].Priority));
         Assert.Equal("automatic-within-limits", settings.Elections["stock"].Promotion.Policy);

@@ -1,4 +1,5 @@
 using Failover.Configuration;
+using Failover.Driver;
 using Microsoft.Extensions.Configuration;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Options;
@@ -10,6 +11,9 @@ internal static class OptionsTester
 {
     public static ClusterSettings Accept(params (string Key, string? Value)[] configuration) =>
         Provide(Section(configuration)).GetRequiredService<ClusterSettings>();
+
+    public static DriverSettings AcceptForDriver(params (string Key, string? Value)[] configuration) =>
+        Provide(Section(configuration)).GetRequiredService<DriverSettings>();
 
     /// <summary>The messages of the validation, which must fail.</summary>
     public static IEnumerable<string> Refuse(params (string Key, string? Value)[] configuration) =>

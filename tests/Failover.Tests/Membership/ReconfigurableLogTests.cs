@@ -1,7 +1,6 @@
 using Failover.Configuration;
 using Failover.Diagnostics;
 using Failover.Elections;
-using Failover.Hosting;
 using Failover.Membership;
 using Failover.Operations;
 using Failover.Raft;
@@ -85,7 +84,7 @@ public sealed class ReconfigurableLogTests : IDisposable
     private ReconfigurableLog Create(out CurrentVoters voters)
     {
         var options = new FailoverOptions { ClusterId = "test", Member = "a", Members = { ["a"] = "127.0.0.1:1" }, DataDirectory = _directory.FullName };
-        var settings = ClusterSettingsFactory.Create(options, "test");
+        var settings = new ClusterSettings(options, "test");
         voters = new CurrentVoters(settings.InitialVoters);
         return new ReconfigurableLog(
             settings, voters, new ClusterStateMachine(), new HistoryGuard(), _observer, TimeProvider.System,

@@ -1,6 +1,5 @@
 using Failover.Configuration;
 using Failover.Elections;
-using Failover.Hosting;
 using Failover.Membership;
 using Failover.Storage;
 using Failover.Transport;
@@ -94,7 +93,7 @@ public sealed class DirectoryOwnerTests : IDisposable
             options.Members[member] = "127.0.0.1:1";
         }
 
-        var settings = ClusterSettingsFactory.Create(options, "test");
+        var settings = new ClusterSettings(options, "test");
         return new ReconfigurableLog(
             settings,
             new CurrentVoters(settings.InitialVoters),

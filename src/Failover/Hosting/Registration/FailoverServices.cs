@@ -43,14 +43,22 @@ internal static class FailoverServices
         services.AddOptions<FailoverOptions>().Configure<IServiceProvider>((options, provider) =>
             registrations.Configure(options, provider.GetService<IConfiguration>() as IConfigurationRoot)).ValidateOnStart();
         services.TryAddEnumerable(ServiceDescriptor.Singleton<IValidateOptions<FailoverOptions>, FailoverOptionsValidator>());
-        services.AddSingleton(provider => ClusterSettingsFactory.Create(
+        services.AddSingleton(provider => CreateSettings(provider, registrations));
+        services.AddSingleton(provider => new CurrentVoters(provider.GetRequiredService<ClusterSettings>().InitialVoters));
+        services.AddSingleton(provider => DriverSettings.Create(
             provider.GetRequiredService<IOptions<FailoverOptions>>().Value,
-            provider.GetService<IHostEnvironment>()?.ApplicationName ?? AppDomain.CurrentDomain.FriendlyName,
-            ConfigurationAdvice.For(
-                provider.GetRequiredService<IOptions<FailoverOptions>>().Value,
-                registrations,
-                provider.GetService<IHostEnvironment>())).WithPartitionSets(registrations.PartitionSets) with
+            provider.GetRequiredService<ClusterSettings>(),
+            provider.GetRequiredService<CurrentVoters>()));
+    }
+
+    private static ClusterSettings CreateSettings(IServiceProvider provider, FailoverRegistrations registrations)
+    {
+        var options = provider.GetRequiredService<IOptions<FailoverOptions>>().Value;
+        var environment = provider.GetService<IHostEnvironment>();
+        var application = environment?.ApplicationName ?? AppDomain.CurrentDomain.FriendlyName;
+        return InitialVoter.Apply(new ClusterSettings(options, application, registrations.PartitionSets)
         {
+            Advice = [.. ConfigurationAdvice.For(options, registrations, environment)],
             PreviousProcessTimeout = ShutdownBudget.MaxStopTime(provider.GetRequiredService<IOptions<HostOptions>>().Value.ShutdownTimeout),
         });
     }
@@ -79,9 +87,8 @@ internal static class FailoverServices
     {
         services.AddSingleton<ClusterFeed>();
         services.AddSingleton<CurrentLease>();
-        services.AddSingleton(provider => new CurrentVoters(provider.GetRequiredService<ClusterSettings>().InitialVoters));
         services.AddSingleton(provider => new DriverContext(
-            provider.GetRequiredService<ClusterSettings>().ToDriverSettings(provider.GetRequiredService<CurrentVoters>(), Guid.NewGuid()),
+            provider.GetRequiredService<DriverSettings>(),
             provider.GetRequiredService<ClusterFeed>(),
             provider.GetRequiredService<HostStart>(),
             LeaseClock(provider)));

@@ -29,6 +29,14 @@ internal sealed class MemberNames(string clusterId, CurrentVoters current)
 
     private string Cluster => $"failover://{clusterId}/";
 
+    public static MemberNames Create(ClusterSettings settings, CurrentVoters voters) => new(settings.ClusterId, voters)
+    {
+        FindKnownHost = member => member == settings.Self && settings.ClusterAddress is { } own
+            ? EndPointText.HostOf(own)
+            : settings.Tls?.JoiningHosts.Where(entry => entry.Member == member).Select(entry => entry.Host).FirstOrDefault()
+                ?? voters.Value.FormerHosts.GetValueOrDefault(member),
+    };
+
     /// <summary>
     /// Whether a member is a known voter. Every certificate from the same CA has some name, so a peer that claims any other name must prove
     /// that it belongs to this cluster.
