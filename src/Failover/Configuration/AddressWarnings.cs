@@ -7,10 +7,7 @@ namespace Failover.Configuration;
 /// <summary>Finds addresses that are valid but are unlikely to work as intended.</summary>
 internal static class AddressWarnings
 {
-    /// <summary>Adds the warnings.</summary>
-    /// <param name="options">Options that passed validation.</param>
-    /// <param name="localAddresses">Returns the IP addresses of this machine. Called only if needed.</param>
-    /// <param name="problems">Receives the warnings.</param>
+    /// <summary>Adds the warnings. The local addresses are listed only if needed.</summary>
     public static void Check(FailoverOptions options, Func<IReadOnlyList<IPAddress>> localAddresses, ConfigurationProblems problems)
     {
         foreach (var member in MemberList.Read(options.Members).Concat(MemberList.Read(options.Join)))

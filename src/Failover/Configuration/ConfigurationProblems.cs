@@ -3,8 +3,7 @@ using Failover.Shared;
 
 namespace Failover.Configuration;
 
-/// <summary>Collects configuration errors, each with its key, its value and a fix.</summary>
-/// <param name="section">The path of the configuration section, which starts every key.</param>
+/// <summary>Collects configuration errors, each with its key, its value and a fix. Every key starts with the path of the section.</summary>
 internal sealed class ConfigurationProblems(string section)
 {
     private List<string> _messages = [];

@@ -80,8 +80,6 @@ internal sealed class FailoverRegistrations
     }
 
     /// <summary>Applies the elections' defaults, and then the configurations in registration order.</summary>
-    /// <param name="options">The options to set.</param>
-    /// <param name="root">The host's configuration, or null.</param>
     public void Configure(FailoverOptions options, IConfigurationRoot? root)
     {
         _configurationMessages.Clear();

@@ -6,8 +6,6 @@ namespace Failover.Configuration;
 /// Chooses the letter case of a name that appears in several configuration sources. The first source wins, because environment variables
 /// come after files and are often in upper case.
 /// </summary>
-/// <param name="root">The whole configuration, or null if it is unknown.</param>
-/// <param name="section">The path of the section.</param>
 internal sealed class KeySpelling(IConfigurationRoot? root, string section)
 {
     private static readonly string[] Named =

@@ -1,7 +1,4 @@
 namespace Failover.Configuration;
 
-/// <summary>One configured member.</summary>
-/// <param name="Key">The configuration key, below the section.</param>
-/// <param name="Name">The member's name.</param>
-/// <param name="Address">Its address as written.</param>
+/// <summary>One configured member. The key is relative to the section, and the address is not parsed.</summary>
 internal sealed record MemberEntry(string Key, string Name, string Address);

@@ -7,9 +7,6 @@ using Failover.Transport;
 namespace Failover.Membership;
 
 /// <summary>Probes the addresses of a voter set before it is recorded. Safe to use from any thread.</summary>
-/// <param name="port">This member's port.</param>
-/// <param name="network">Resolves host names.</param>
-/// <param name="timeProvider">Bounds each probe.</param>
 internal sealed class AddressProber(ClusterPort port, IClusterNetwork network, TimeProvider timeProvider)
 {
     /// <summary>Probes the requested members in parallel. Does not throw.</summary>

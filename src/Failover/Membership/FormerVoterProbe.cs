@@ -10,10 +10,6 @@ namespace Failover.Membership;
 /// Two members that were recovered separately have no other reason to connect, and would both lead forever. The handshake alone resolves
 /// this: the side with the lower term floor abandons its history.
 /// </remarks>
-/// <param name="store">Holds their addresses.</param>
-/// <param name="voters">The current voters, which Raft connects to anyway.</param>
-/// <param name="connect">Opens a state channel to whichever member is at an address.</param>
-/// <param name="timeProvider">Measures the interval.</param>
 internal sealed class FormerVoterProbe(
     RecoveryStore store,
     CurrentVoters voters,

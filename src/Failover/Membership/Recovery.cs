@@ -12,16 +12,11 @@ namespace Failover.Membership;
 /// <summary>
 /// Recovers from permanent quorum loss by making this member the only voter, with everything in its data directory, committed or not.
 /// </summary>
-/// <param name="store">Holds the operator's request.</param>
-/// <param name="probe">Detects voters that are still alive.</param>
-/// <param name="timeProvider">The time for the audit trail and for the term floor.</param>
 internal sealed class Recovery(RecoveryStore store, PresenceProbe probe, TimeProvider timeProvider)
 {
-    /// <summary>Returns the first state of the recovered history, and the addresses of the voters that it leaves behind.</summary>
-    /// <param name="request">The operator's request.</param>
-    /// <param name="consensus">Where the log is, and who its voters are.</param>
-    /// <param name="generation">The number of that voter set.</param>
-    /// <param name="cancellationToken">Cancels the recovery; nothing is changed then.</param>
+    /// <summary>
+    /// Returns the first state of the recovered history, and the addresses of the voters that it leaves behind. It changes nothing on disk.
+    /// </summary>
     /// <exception cref="DataDirectoryException">Another voter is alive, or the directory must not be used.</exception>
     public async Task<(FinalSnapshot State, string[] FormerVoters)> PrepareAsync(
         RecoveryRequest request, ConsensusSettings consensus, long generation, CancellationToken cancellationToken)

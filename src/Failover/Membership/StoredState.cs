@@ -18,11 +18,9 @@ internal sealed record StoredState(ClusterState State, LogPosition Last, long Ra
     /// </summary>
     public required ClusterState AtStart { get; init; }
 
-    /// <summary>Opens the log as the member would, and applies all its entries.</summary>
-    /// <param name="consensus">The log's location and voters.</param>
-    /// <param name="generation">The number of the voter set; a later one ends the log.</param>
-    /// <param name="timeProvider">Measures the timeouts.</param>
-    /// <param name="cancellationToken">Cancels the read.</param>
+    /// <summary>
+    /// Opens the log as the member would, and applies all its entries. A voter set after the given generation ends the log.
+    /// </summary>
     /// <exception cref="DataDirectoryException">The directory is in use, damaged or inaccessible.</exception>
     /// <exception cref="InvalidDataException">An entry is intact, but this version cannot apply it.</exception>
     public static async Task<StoredState> ReadAsync(

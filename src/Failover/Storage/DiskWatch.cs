@@ -7,9 +7,6 @@ namespace Failover.Storage;
 /// Detects a disk on which writes neither complete nor fail, such as a network volume whose server is down. It monitors the member's
 /// writes, and probes the disk when there are none.
 /// </summary>
-/// <param name="directory">The data directory, which need not exist yet.</param>
-/// <param name="timeProvider">Measures how long a write is pending.</param>
-/// <param name="logger">Receives events 4020 and 4021.</param>
 internal sealed class DiskWatch(string directory, TimeProvider timeProvider, ILogger logger) : IAsyncDisposable
 {
     /// <summary>The number of checks without a write before the disk is probed. Each probe wakes the disk and causes wear.</summary>

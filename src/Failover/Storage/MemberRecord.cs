@@ -32,10 +32,7 @@ internal sealed record MemberRecord(string ClusterId, string Member, long RaftTe
     public MemberRecord Beyond(StorageEpoch epoch) =>
         this with { Marks = [new StorageEpoch(epoch.Number + RejoinStep, Guid.NewGuid())], OutdatedBy = null };
 
-    /// <summary>Returns the record for a single member that becomes one of several voters.</summary>
-    /// <param name="member">Its new name.</param>
-    /// <param name="members">The sorted names of all voters.</param>
-    /// <param name="lastIndex">The last entry of its log.</param>
+    /// <summary>Returns the record for a single member that becomes one of several voters. The names must be sorted.</summary>
     public MemberRecord AsOneOf(string member, string[] members, long lastIndex) => this with
     {
         Member = member,
@@ -43,9 +40,9 @@ internal sealed record MemberRecord(string ClusterId, string Member, long RaftTe
         History = members.Length > 1 && (lastIndex > 0 || RaftTerm > 0) ? new BootstrapHistory(Guid.NewGuid(), lastIndex) : null,
     };
 
-    /// <summary>Returns the record for a new voter set. The epochs that peers have recorded remain valid.</summary>
-    /// <param name="members">The sorted names of all voters.</param>
-    /// <param name="raftTerm">The highest known Raft term. The member has not voted in this voter set.</param>
+    /// <summary>
+    /// Returns the record for a new voter set. The epochs that peers have recorded remain valid. The names must be sorted.
+    /// </summary>
     public MemberRecord Under(string[] members, long raftTerm) =>
         (this with { Members = members, RaftTerm = raftTerm, Vote = null, History = null }).WithNewEpoch();
 

@@ -8,7 +8,6 @@ namespace Failover.Storage;
 /// The content of the file <c>recover</c>: an operator's request that a member become the only voter at its next start. The first line is
 /// the reason. Further lines may hold options, as in <c>minimum-term: 5000</c> and <c>force: true</c>.
 /// </summary>
-/// <param name="Reason">The reason for the audit trail.</param>
 internal sealed partial record RecoveryRequest(string Reason)
 {
     /// <summary>A term that the recovered cluster must not stay below, or 0.</summary>

@@ -105,15 +105,11 @@ internal sealed class VoterStore(string path, string clusterId, string self) : I
     /// Creates the log of a later voter set from the state that it inherits. Once this returns, the member durably belongs to that set and
     /// to no earlier one. The previous log must be closed.
     /// </summary>
-    /// <param name="voters">The new voter set.</param>
-    /// <param name="before">The generation of the previous set.</param>
-    /// <param name="position">The last entry in the state.</param>
-    /// <param name="state">The state.</param>
     /// <exception cref="IOException">The write failed; the previous log can be reopened.</exception>
-    public void Begin(VoterList voters, long before, LogPosition position, ReadOnlySpan<byte> state)
+    public void Begin(VoterList voters, long previousGeneration, LogPosition position, ReadOnlySpan<byte> state)
     {
         Lock();
-        var (old, next) = (FilesOf(before), FilesOf(voters.Generation));
+        var (old, next) = (FilesOf(previousGeneration), FilesOf(voters.Generation));
         if (Directory.Exists(next.Root))
         {
             // Left over from an interrupted attempt.
@@ -126,7 +122,7 @@ internal sealed class VoterStore(string path, string clusterId, string self) : I
         var raftTerm = Math.Max(position.RaftTerm, File.Exists(old.Promise) ? HardStateFile.Read(old.Promise)?.RaftTerm ?? 0 : 0);
         HardStateFile.Create(next.Promise, new HardState(raftTerm, Vote: null));
         var known = ReadRecord(old);
-        if (voters.Generation == before + 1)
+        if (voters.Generation == previousGeneration + 1)
         {
             WritePeers(old, next, known?.Members ?? [], voters);
         }
@@ -158,11 +154,11 @@ internal sealed class VoterStore(string path, string clusterId, string self) : I
     /// A peer's recorded epoch is valid only while that peer remains a voter and keeps its directory. A returning peer may have a new
     /// directory, and a member that has skipped a voter set cannot know which peers left and returned.
     /// </summary>
-    private static void WritePeers(DirectoryFiles old, DirectoryFiles next, string[] before, VoterList voters)
+    private static void WritePeers(DirectoryFiles old, DirectoryFiles next, string[] previousVoters, VoterList voters)
     {
         if (File.Exists(old.Peers) && CheckedFile.Read(old.Peers, ConsensusJson.Default.DictionaryStringStorageEpoch) is { } peers)
         {
-            var staying = peers.Where(peer => before.Contains(peer.Key) && voters.Keeps(peer.Key)).ToDictionary();
+            var staying = peers.Where(peer => previousVoters.Contains(peer.Key) && voters.Keeps(peer.Key)).ToDictionary();
             CheckedFile.Write(next.Peers, staying, ConsensusJson.Default.DictionaryStringStorageEpoch);
         }
     }

@@ -11,17 +11,9 @@ namespace Failover.Membership;
 
 /// <summary>
 /// The replicated log of a non-voting member. It follows one voter, and if that voter fails, resumes from the same index with another. It
-/// never appends entries or becomes the coordinator.
+/// never appends entries or becomes the coordinator. It keeps the known voters up to date, and never rolls back the state that it starts
+/// from.
 /// </summary>
-/// <param name="voters">The addresses of the voters, which this log keeps up to date.</param>
-/// <param name="connector">Chooses a voter and connects to it.</param>
-/// <param name="stateMachine">Receives the entries.</param>
-/// <param name="observer">Is notified of coordinator changes.</param>
-/// <param name="history">The history of this process.</param>
-/// <param name="state">The state already applied, which is never rolled back; or null.</param>
-/// <param name="lease">This member's lease duration, within which it must find another voter.</param>
-/// <param name="timeProvider">Measures the time since the last response.</param>
-/// <param name="logger">Logs which voter this member follows.</param>
 internal sealed class NonVoterLog(
     CurrentVoters voters,
     VoterConnector connector,

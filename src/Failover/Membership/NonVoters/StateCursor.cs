@@ -8,11 +8,7 @@ namespace Failover.Membership;
 /// The position of a non-voting member in its history. It only moves forward: to a later entry, to a later recovery, or to an unrelated
 /// cluster that the settings point at after its own has disappeared. Thread-safe.
 /// </summary>
-/// <param name="history">Knows which histories are abandoned.</param>
-/// <param name="state">The state that the member starts from, or null.</param>
-/// <param name="absence">How long this member's history must have been unreachable before an unrelated one is accepted.</param>
-/// <param name="timeProvider">Measures that.</param>
-internal sealed class StateCursor(HistoryGuard history, ClusterState? state, TimeSpan absence, TimeProvider timeProvider)
+internal sealed class StateCursor(HistoryGuard history, ClusterState? state, TimeSpan unreachableTimeout, TimeProvider timeProvider)
 {
     private readonly Lock _lock = new();
     private string? _origin = state?.Origin;
@@ -29,9 +25,6 @@ internal sealed class StateCursor(HistoryGuard history, ClusterState? state, Tim
     }
 
     /// <summary>Returns whether a response may be applied; false if its sender is behind this member and may still catch up.</summary>
-    /// <param name="news">The response.</param>
-    /// <param name="member">Its sender.</param>
-    /// <param name="isFreshJoinAddress">Whether the settings point at the sender right now.</param>
     /// <exception cref="IOException">The sender belongs to a history that this member must not follow.</exception>
     public bool Accepts(StateUpdate news, string member, bool isFreshJoinAddress)
     {
@@ -53,7 +46,7 @@ internal sealed class StateCursor(HistoryGuard history, ClusterState? state, Tim
                 return news.Origin != _origin || news.Index >= _index;
             }
 
-            return isFreshJoinAddress && _missingSince is { } since && timeProvider.GetElapsedTime(since) >= absence
+            return isFreshJoinAddress && _missingSince is { } since && timeProvider.GetElapsedTime(since) >= unreachableTimeout
                 ? true
                 : throw Reject(member, HistoryVerdict.Unrelated);
         }

@@ -29,10 +29,6 @@ internal static class StateFrames
     }
 
     /// <summary>Sends a request, and reads the whole response.</summary>
-    /// <param name="channel">The channel.</param>
-    /// <param name="frames">The channel's incoming frames.</param>
-    /// <param name="question">The request.</param>
-    /// <param name="patience">Called before each chunk, to restart the timeout.</param>
     /// <exception cref="IOException">The channel has closed.</exception>
     /// <exception cref="InvalidDataException">The response is too large.</exception>
     public static async Task<ReadOnlyMemory<byte>> AskAsync(

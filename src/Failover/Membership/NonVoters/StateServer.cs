@@ -7,11 +7,6 @@ using Failover.Transport;
 namespace Failover.Membership;
 
 /// <summary>Sends committed entries to non-voting members as soon as they are applied locally.</summary>
-/// <param name="recent">The state and the recent entries.</param>
-/// <param name="feed">Signals changes, and names the coordinator.</param>
-/// <param name="voters">The voters.</param>
-/// <param name="history">A member whose history is abandoned no longer presents itself as a voter.</param>
-/// <param name="timeProvider">Measures how long a request has waited.</param>
 internal sealed class StateServer(
     RecentEntries recent, ClusterFeed feed, CurrentVoters voters, HistoryGuard history, TimeProvider timeProvider)
 {

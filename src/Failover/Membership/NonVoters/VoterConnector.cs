@@ -9,13 +9,9 @@ namespace Failover.Membership;
 
 /// <summary>
 /// Chooses the voter that a non-voting member follows, and connects to it. It tries the current voters before the <c>Join</c> addresses,
-/// several in parallel, and every IP address of a host name. One search at a time.
+/// several in parallel, and every IP address of a host name. One search at a time. Its timeouts derive from the lease, because a search
+/// must end before the lease expires.
 /// </summary>
-/// <param name="voters">The addresses to try.</param>
-/// <param name="network">Resolves host names.</param>
-/// <param name="connect">Opens a state channel to the member at an address.</param>
-/// <param name="lease">This member's lease, from which the timeouts derive: a search must end before the lease expires.</param>
-/// <param name="timeProvider">Measures the timeouts.</param>
 internal sealed class VoterConnector(
     CurrentVoters voters,
     IClusterNetwork network,

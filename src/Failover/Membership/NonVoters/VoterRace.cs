@@ -4,10 +4,7 @@ namespace Failover.Membership;
 /// Runs overlapping connection attempts, as in RFC 8305: the next one starts when an earlier one ends or after a short delay. A healthy
 /// cluster sees one handshake, and a dead address costs the delay rather than a timeout.
 /// </summary>
-/// <param name="delay">The head start of each attempt.</param>
-/// <param name="rate">Rates a connection.</param>
-/// <param name="timeProvider">Measures the delay.</param>
-internal sealed class VoterRace(TimeSpan delay, Func<VoterConnection, VoterRating> rate, TimeProvider timeProvider)
+internal sealed class VoterRace(TimeSpan headStart, Func<VoterConnection, VoterRating> rate, TimeProvider timeProvider)
 {
     /// <summary>
     /// Returns the first connection that is ready, otherwise the best one once all attempts have ended. Closes the others.
@@ -34,7 +31,7 @@ internal sealed class VoterRace(TimeSpan delay, Func<VoterConnection, VoterRatin
                     running.Add(started[^1]);
                 }
 
-                var ended = await Task.WhenAny(waiting.Count > 0 ? [.. running, Task.Delay(delay, timeProvider, decided.Token)] : running)
+                var ended = await Task.WhenAny(waiting.Count > 0 ? [.. running, Task.Delay(headStart, timeProvider, decided.Token)] : running)
                     .ConfigureAwait(false);
                 if (running.Remove(ended)
                     && await ((Task<VoterConnection?>)ended).ConfigureAwait(false) is { } connection

@@ -13,8 +13,6 @@ internal static class RecoveryOrder
     private const UnixFileMode Readable = UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.GroupRead | UnixFileMode.OtherRead;
 
     /// <summary>Writes the request if the directory is unchanged. Returns a user-facing description of the change, or null.</summary>
-    /// <param name="found">The report that was shown to the operator.</param>
-    /// <param name="request">The reason and the options.</param>
     /// <exception cref="IOException">It could not be written.</exception>
     /// <exception cref="UnauthorizedAccessException">This user may not write there.</exception>
     public static string? Write(DirectoryReport found, RecoveryRequest request)

@@ -9,10 +9,6 @@ namespace Failover.Storage;
 /// Every handshake carries storage epochs, but in a stable cluster the next one may be days away. Until then, a rollback of this member's
 /// directory would go undetected.
 /// </remarks>
-/// <param name="epochs">Tracks which peers lack the newest epoch.</param>
-/// <param name="settings">The cluster settings.</param>
-/// <param name="probe">Performs a handshake with the named member, without throwing on failure.</param>
-/// <param name="time">The clock for the interval.</param>
 internal sealed class EpochAnnouncer(
     EpochRegistry epochs,
     ConsensusSettings settings,

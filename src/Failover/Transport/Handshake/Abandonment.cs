@@ -3,8 +3,6 @@ using Failover.Elections;
 namespace Failover.Transport;
 
 /// <summary>The finding that a recovery has replaced this member's history.</summary>
-/// <param name="Successor">The history that replaced it.</param>
-/// <param name="ReportedBy">The member that reported the successor.</param>
 internal sealed record Abandonment(ClusterHistory Successor, string ReportedBy)
 {
     /// <summary>Describes the finding for the status and for alerts.</summary>

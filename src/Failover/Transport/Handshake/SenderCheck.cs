@@ -15,10 +15,9 @@ internal sealed class SenderCheck(Func<string, CancellationToken, Task<ProbeResu
     private readonly Dictionary<string, Guid> _members = [];
     private readonly Dictionary<PeerIdentity, Task<SenderCheckResult>> _asking = [];
 
-    /// <summary>Checks whether a process is the member that it claims to be.</summary>
-    /// <param name="sender">The claimed identity.</param>
-    /// <param name="wait">Whether to wait for the result of the probe. The probe is sent either way.</param>
-    /// <param name="cancellationToken">Cancels the wait.</param>
+    /// <summary>
+    /// Checks whether a process is the member that it claims to be. The probe is sent even if the caller does not wait for its result.
+    /// </summary>
     public ValueTask<SenderCheckResult> CheckSenderAsync(PeerIdentity sender, bool wait, CancellationToken cancellationToken)
     {
         Task<SenderCheckResult>? asking;
