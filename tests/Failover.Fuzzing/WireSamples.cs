@@ -18,8 +18,8 @@ internal static class WireSamples
     private static readonly EpochExchange[] AllMarks =
     [
         default(EpochExchange) with { Bootstrap = new BootstrapReport(BootstrapState.New) },
-        default(EpochExchange) with { Bootstrap = new BootstrapReport(BootstrapState.Settled) },
-        new(SomeMark, SomeMark, SomeMark) { Bootstrap = new BootstrapReport(BootstrapState.UnderWay, StateBuilder.ProcessOf("h"), 7) },
+        default(EpochExchange) with { Bootstrap = new BootstrapReport(BootstrapState.Complete) },
+        new(SomeMark, SomeMark, SomeMark) { Bootstrap = new BootstrapReport(BootstrapState.InProgress, StateBuilder.ProcessOf("h"), 7) },
     ];
 
     /// <summary>Handshake requests for every kind of stream, from a voter and from a non-voting member.</summary>

@@ -47,10 +47,10 @@ internal static class ConfigurationAdvice
         var known = added.Concat(registrations.Uses.Select(use => use.Election)).ToHashSet(StringComparer.OrdinalIgnoreCase);
         foreach (var name in options.Elections.Keys.Where(name => !known.Contains(name)))
         {
-            if (added.FirstOrDefault(election => IsTypo(name, election)) is { } meant)
+            if (added.FirstOrDefault(election => IsTypo(name, election)) is { } intended)
             {
                 yield return $"{registrations.SectionPath}:Elections:{name} defines a separate election that " +
-                    $"exists only in the configuration; did you mean {meant}?";
+                    $"exists only in the configuration; did you mean {intended}?";
             }
         }
     }

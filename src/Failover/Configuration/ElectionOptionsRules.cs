@@ -58,7 +58,7 @@ internal static class ElectionOptionsRules
 
     private static void CheckPromotion(PromotionOptions promotion, FailoverRegistrations registrations, ConfigurationProblems problems)
     {
-        var (shortest, longest) = (PolicyLimits.MinTime, PolicyLimits.MaxTime);
+        var (min, max) = (PolicyLimits.MinTime, PolicyLimits.MaxTime);
         if (!registrations.PolicyNames.Contains(promotion.Policy))
         {
             problems.Add(
@@ -70,15 +70,15 @@ internal static class ElectionOptionsRules
 
         problems.CheckRange(nameof(promotion.Approvals), promotion.Approvals, 1, PolicyLimits.Approvals);
         problems.CheckEnum(nameof(promotion.OnRequestTimeout), promotion.OnRequestTimeout);
-        problems.CheckRange(nameof(promotion.Window), promotion.Window, shortest, longest);
+        problems.CheckRange(nameof(promotion.Window), promotion.Window, min, max);
         if (promotion.RequestTimeout is { } timeout)
         {
-            problems.CheckRange(nameof(promotion.RequestTimeout), timeout, shortest, longest);
+            problems.CheckRange(nameof(promotion.RequestTimeout), timeout, min, max);
         }
 
-        if (promotion.MostPromotions is { } most)
+        if (promotion.MostPromotions is { } maxPromotions)
         {
-            problems.CheckRange(nameof(promotion.MostPromotions), most, 1, PolicyLimits.Promotions);
+            problems.CheckRange(nameof(promotion.MostPromotions), maxPromotions, 1, PolicyLimits.Promotions);
         }
 
         if (promotion.WithinLabel is { } label)

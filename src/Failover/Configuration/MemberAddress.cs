@@ -12,7 +12,7 @@ namespace Failover.Configuration;
 internal sealed partial record MemberAddress(EndPoint EndPoint, bool IsLoopback)
 {
     /// <summary>The wildcard hosts. The asterisk includes IPv6 if the machine supports it.</summary>
-    private static readonly (string Host, Func<int, EndPoint> At)[] Everywhere =
+    private static readonly (string Host, Func<int, EndPoint> At)[] Wildcards =
     [
         ("*", port => new DnsEndPoint("*", port)),
         ("0.0.0.0", port => new IPEndPoint(IPAddress.Any, port)),
@@ -70,7 +70,7 @@ internal sealed partial record MemberAddress(EndPoint EndPoint, bool IsLoopback)
     public static bool TryParseListen(string text, [NotNullWhen(true)] out MemberAddress? address, [NotNullWhen(false)] out string? problem)
     {
         var trimmed = text.Trim();
-        foreach (var (host, at) in Everywhere)
+        foreach (var (host, at) in Wildcards)
         {
             if (trimmed.StartsWith($"{host}:", StringComparison.Ordinal)
                 && TryParse($"localhost{trimmed[host.Length..]}", out var local, out problem))

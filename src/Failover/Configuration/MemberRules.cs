@@ -93,8 +93,8 @@ internal static class MemberRules
 
         if (!addresses.TryAdd(address.EndPoint.ToString() ?? member.Address, member))
         {
-            var neighbour = addresses[address.EndPoint.ToString() ?? member.Address];
-            problems.Add(member.Key, member.Address, $"the same address as {problems.Key(neighbour.Key)}; addresses must be unique.");
+            var duplicate = addresses[address.EndPoint.ToString() ?? member.Address];
+            problems.Add(member.Key, member.Address, $"the same address as {problems.Key(duplicate.Key)}; addresses must be unique.");
         }
 
         if (!address.IsLoopback)

@@ -126,7 +126,7 @@ public static class FileFence
             ? LocalLocks.FindOption(file.SafeFileHandle) is { } option
                 ? $"Its volume is mounted with the option '{option}', which hides locks from other machines. Mount it without that option."
                 : null
-            : ExclusiveFile.TurnedOff ?? "Some network volumes do not support locks: mount it with locks, or use a local disk.";
+            : ExclusiveFile.LockingProblem ?? "Some network volumes do not support locks: mount it with locks, or use a local disk.";
         if (cause is not null)
         {
             throw new IOException(

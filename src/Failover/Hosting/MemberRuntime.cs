@@ -215,7 +215,7 @@ internal sealed class MemberRuntime : IAsyncDisposable
     private async Task CheckAsync(CancellationToken cancellationToken)
     {
         _voter?.Applications.Check();
-        _voter?.Disk.Look(isAlone: _lease.Value is null);
+        _voter?.Disk.Check(isAlone: _lease.Value is null);
         if (_certificates is not null)
         {
             await _certificates.RefreshWhenDueAsync(_trial.FindRefusalAsync, cancellationToken).ConfigureAwait(false);

@@ -20,7 +20,7 @@ internal static class PreviousProcess
     public static async Task WaitForDirectoryAsync(
         ClusterSettings settings, TimeProvider timeProvider, ILogger logger, CancellationToken cancellationToken)
     {
-        var path = settings.PreviousDirectory is { } standalone && PreviousDirectory.IsToMove(standalone, settings.DataDirectory)
+        var path = settings.PreviousDirectory is { } standalone && PreviousDirectory.NeedsMove(standalone, settings.DataDirectory)
             ? standalone
             : settings.DataDirectory;
         if (DirectoryLock.FindHolder(path) is not { } holder

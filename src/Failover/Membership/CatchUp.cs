@@ -61,7 +61,7 @@ internal sealed class CatchUp(
         };
         await using var connectionDisposal = connection.ConfigureAwait(false);
         await connection.RequestAsync(new StateQuery(Origin: null, Index: 0, PatienceMs: 1), cancellationToken).ConfigureAwait(false);
-        return (connection.Channel.Remote.Member, connection.News);
+        return (connection.Channel.Remote.Member, connection.Response);
     }
 
     /// <summary>

@@ -49,8 +49,8 @@ internal sealed class ClusterFeed
                 return waiting.Task;
             }
 
-            var mine = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
-            return (Interlocked.CompareExchange(ref _changed, mine, null) ?? mine).Task;
+            var created = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+            return (Interlocked.CompareExchange(ref _changed, created, null) ?? created).Task;
         }
     }
 

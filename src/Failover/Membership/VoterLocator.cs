@@ -86,14 +86,14 @@ internal sealed class VoterLocator(
             var state = feed.State;
             await connection.RequestAsync(new StateQuery(state.Origin, long.MaxValue, PatienceMs: 1), cancellationToken)
                 .ConfigureAwait(false);
-            var news = connection.News;
-            if ((news.Origin is not null && state.Origin is not null && news.Origin != state.Origin)
-                || !news.Voters.Keys.Order(StringComparer.Ordinal).SequenceEqual(voters.Value.Members.Keys))
+            var update = connection.Response;
+            if ((update.Origin is not null && state.Origin is not null && update.Origin != state.Origin)
+                || !update.Voters.Keys.Order(StringComparer.Ordinal).SequenceEqual(voters.Value.Members.Keys))
             {
                 return null;
             }
 
-            foreach (var (member, published) in MemberAddress.ParseValid(news.Voters))
+            foreach (var (member, published) in MemberAddress.ParseValid(update.Voters))
             {
                 voters.Update(current => current.WithLocated(member, published));
             }

@@ -12,10 +12,10 @@ internal static class BusyFiles
     private static readonly TimeSpan Delay = TimeSpan.FromMilliseconds(100);
 
     /// <summary>Retries the action for up to two seconds while another program blocks it, then throws the original error.</summary>
-    public static void Retry(Action action) => Retry(action, IsPassing, Delay);
+    public static void Retry(Action action) => Retry(action, IsTransient, Delay);
 
     /// <summary>Retries the action with a custom test for transient errors.</summary>
-    internal static void Retry(Action action, Func<Exception, bool> isPassing, TimeSpan delay)
+    internal static void Retry(Action action, Func<Exception, bool> isTransient, TimeSpan delay)
     {
         for (var attempt = 1; ; attempt++)
         {
@@ -24,7 +24,7 @@ internal static class BusyFiles
                 action();
                 return;
             }
-            catch (Exception error) when (attempt < Attempts && isPassing(error))
+            catch (Exception error) when (attempt < Attempts && isTransient(error))
             {
 #pragma warning disable RS0030 // Must poll: Windows does not signal when another program closes a file.
                 Thread.Sleep(delay);
@@ -34,6 +34,6 @@ internal static class BusyFiles
     }
 
     // Access denied may also mean a missing permission, which is then reported two seconds later.
-    private static bool IsPassing(Exception error) =>
+    private static bool IsTransient(Exception error) =>
         error is IOException refusal ? StorageErrors.IsInUse(refusal) : error is UnauthorizedAccessException && OperatingSystem.IsWindows();
 }

@@ -49,7 +49,7 @@ internal sealed class DataDirectory : IDisposable
     public MemberRecord Record => _record!;
 
     /// <summary>The persisted Raft term and vote at the time the directory was opened.</summary>
-    public HardState Promised { get; private set; } = new(0, null);
+    public HardState HardState { get; private set; } = new(0, null);
 
     public ProgressFile Progress => _progress ?? throw new ObjectDisposedException(nameof(DataDirectory));
 
@@ -82,7 +82,7 @@ internal sealed class DataDirectory : IDisposable
                 throw;
             }
         }
-        catch (Exception error) when (StorageErrors.IsRefusal(error))
+        catch (Exception error) when (StorageErrors.IsSystemError(error))
         {
             throw StorageErrors.Unusable(path, error);
         }
@@ -102,7 +102,7 @@ internal sealed class DataDirectory : IDisposable
     }
 
     /// <summary>Creates the error for a log that failed to open, because of either an operating system error or damaged files.</summary>
-    public DataDirectoryException NotOpened(Exception error) => StorageErrors.IsRefusal(error)
+    public DataDirectoryException NotOpened(Exception error) => StorageErrors.IsSystemError(error)
         ? StorageErrors.Unusable(_path, error)
         : Damaged(RaftPath, "The log does not match its checksums, or parts of it are missing.", error);
 
@@ -133,7 +133,7 @@ internal sealed class DataDirectory : IDisposable
         "procedure, see docs/operations/disaster-recovery.md#replace-a-lost-data-directory.");
 
     /// <summary>Creates the error for a cluster that bootstrapped without the history in this directory.</summary>
-    public DataDirectoryException BegunElsewhere(IEnumerable<string> members) => new(
+    public DataDirectoryException BootstrappedElsewhere(IEnumerable<string> members) => new(
         _path,
         MemberRecordPath,
         $"The data directory {_path} holds the history of a single-member cluster, but " +
@@ -143,7 +143,7 @@ internal sealed class DataDirectory : IDisposable
 
     /// <summary>Writes the record with a new storage epoch. Thread-safe.</summary>
     /// <exception cref="IOException">The write failed; nothing more may be sent.</exception>
-    public MemberRecord Keep(Func<MemberRecord, MemberRecord> change)
+    public MemberRecord UpdateRecord(Func<MemberRecord, MemberRecord> change)
     {
         lock (_recordLock)
         {
@@ -154,8 +154,8 @@ internal sealed class DataDirectory : IDisposable
         }
     }
 
-    /// <summary>Opens the file that <see cref="Promised"/> was read from.</summary>
-    public HardStateFile OpenHardState() => new(_files.Promise);
+    /// <summary>Opens the file that <see cref="HardState"/> was read from.</summary>
+    public HardStateFile OpenHardState() => new(_files.HardState);
 
     /// <summary>Copies the Raft term and vote to the file that earlier releases read.</summary>
     public void CopyHardState(HardState hardState)
@@ -226,7 +226,7 @@ internal sealed class DataDirectory : IDisposable
         _progress = new ProgressFile(_files.Progress, progress);
 
         // Start a new storage epoch, so that this directory differs from any copy of it.
-        Keep(record => wasAlone ? record.AsOneOf(settings.Self, NamesOf(settings), progress.LastIndex) : record);
+        UpdateRecord(record => wasAlone ? record.WithFirstVoters(settings.Self, NamesOf(settings), progress.LastIndex) : record);
     }
 
     // A single member has no obligations to peers, so it may be renamed and gain peers, which adopt its history
@@ -255,7 +255,7 @@ internal sealed class DataDirectory : IDisposable
     {
         if (Record.ClusterId != settings.ClusterId || Record.Member != settings.Self)
         {
-            throw StorageErrors.Foreign(_path, MemberRecordPath, Record, settings.ClusterId, settings.Self);
+            throw StorageErrors.WrongOwner(_path, MemberRecordPath, Record, settings.ClusterId, settings.Self);
         }
 
         if (!Record.Members.SequenceEqual(NamesOf(settings)))
@@ -283,38 +283,38 @@ internal sealed class DataDirectory : IDisposable
     /// </summary>
     private void CheckHardState()
     {
-        var own = File.Exists(_files.Promise)
-            ? HardStateFile.Read(_files.Promise)
-                ?? throw Damaged(_files.Promise, "The record of this member's vote does not match its checksum.")
+        var own = File.Exists(_files.HardState)
+            ? HardStateFile.Read(_files.HardState)
+                ?? throw Damaged(_files.HardState, "The record of this member's vote does not match its checksum.")
             : null;
         var copy = RaftStateFile.Read(RaftStatePath);
         var recorded = new HardState(Record.RaftTerm, Record.Vote);
-        Promised = own is not null && (copy is null || !IsNewer(copy, own)) ? own : copy ?? new HardState(0, null);
-        if (own is null && copy is null && recorded != Promised)
+        HardState = own is not null && (copy is null || !IsNewer(copy, own)) ? own : copy ?? new HardState(0, null);
+        if (own is null && copy is null && recorded != HardState)
         {
             throw Damaged(RaftStatePath, $"The file is missing or truncated; Raft term {Record.RaftTerm} had been persisted.");
         }
 
-        if (Promised.RaftTerm < Record.RaftTerm)
+        if (HardState.RaftTerm < Record.RaftTerm)
         {
-            throw Damaged(RaftStatePath, $"It contains Raft term {Promised.RaftTerm}, but Raft term {Record.RaftTerm} had been persisted.");
+            throw Damaged(RaftStatePath, $"It contains Raft term {HardState.RaftTerm}, but Raft term {Record.RaftTerm} had been persisted.");
         }
 
-        if (RaftTermGuard.IsTooFarAhead(Promised.RaftTerm, Record.RaftTerm))
+        if (RaftTermGuard.IsTooFarAhead(HardState.RaftTerm, Record.RaftTerm))
         {
             throw Damaged(
                 RaftStatePath,
-                $"It contains Raft term {Promised.RaftTerm}, implausibly far beyond {Record.RaftTerm}, the last one used.");
+                $"It contains Raft term {HardState.RaftTerm}, implausibly far beyond {Record.RaftTerm}, the last one used.");
         }
 
-        if (Promised.RaftTerm == Record.RaftTerm && Record.Vote is not null && Promised.Vote != Record.Vote)
+        if (HardState.RaftTerm == Record.RaftTerm && Record.Vote is not null && HardState.Vote != Record.Vote)
         {
-            throw Damaged(RaftStatePath, $"Its vote in Raft term {Promised.RaftTerm} differs from the vote that was cast.");
+            throw Damaged(RaftStatePath, $"Its vote in Raft term {HardState.RaftTerm} differs from the vote that was cast.");
         }
 
-        if (own != Promised)
+        if (own != HardState)
         {
-            HardStateFile.Create(_files.Promise, Promised);
+            HardStateFile.Create(_files.HardState, HardState);
         }
 
         static bool IsNewer(HardState one, HardState other) =>

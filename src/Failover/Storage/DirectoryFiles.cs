@@ -25,7 +25,7 @@ internal sealed class DirectoryFiles(string path)
     public string Progress => Path.Combine(path, "progress");
 
     /// <summary>See <see cref="Storage.HardState"/>.</summary>
-    public string Promise => Path.Combine(path, "promise");
+    public string HardState => Path.Combine(path, "promise");
 
     /// <summary>The peers' storage epochs.</summary>
     public string Peers => Path.Combine(path, "peers");
@@ -61,7 +61,7 @@ internal sealed class DirectoryFiles(string path)
     /// <summary>Returns the existing files and folders that hold the member's persistent state.</summary>
     public IReadOnlyList<string> FindStored() =>
     [
-        .. ((string[])[Record, Progress, Promise, Peers, Voters, Rejoin, Raft, Snapshots]).Where(Path.Exists),
+        .. ((string[])[Record, Progress, HardState, Peers, Voters, Rejoin, Raft, Snapshots]).Where(Path.Exists),
         .. FindLogs(),
     ];
 }

@@ -70,7 +70,7 @@ internal sealed class DirectoryLock : IDisposable
             path,
             $"The data directory {directory} cannot be locked: file locks have no effect there. Two processes that share a directory " +
             "could vote twice and elect two leaders. "
-            + (ExclusiveFile.TurnedOff
+            + (ExclusiveFile.LockingProblem
                 ?? $"Some network volumes do not support locks: set {StorageErrors.Setting} to a directory on a local disk, " +
                     "or mount the volume with locks."));
     }

@@ -10,32 +10,32 @@ namespace Failover.Storage;
 internal sealed class DiskWatch(string directory, TimeProvider timeProvider, ILogger logger) : IAsyncDisposable
 {
     /// <summary>The number of checks without a write before the disk is probed. Each probe wakes the disk and causes wear.</summary>
-    public const int CalmLooks = 5;
+    public const int IdleChecks = 5;
 
     /// <summary>The write timeout, slightly less than the interval between checks.</summary>
-    private static readonly TimeSpan Limit = TimeSpan.FromSeconds(0.9);
+    private static readonly TimeSpan WriteTimeout = TimeSpan.FromSeconds(0.9);
 
     private static readonly TimeSpan DisposalTimeout = TimeSpan.FromSeconds(1);
 
     private string _disk = Volume.Describe(directory);
-    private Task _trying = Task.CompletedTask;
-    private int _underWay;
+    private Task _probing = Task.CompletedTask;
+    private int _pending;
     private int _finished;
-    private int _finishedBefore;
-    private int _quietLooks;
-    private long? _foundAt;
+    private int _finishedAtLastCheck;
+    private int _idleChecks;
+    private long? _pendingSince;
     private volatile Hang? _hang;
 
     /// <summary>The disk's problem as a sentence fragment, or null while it is healthy. Safe to read from any thread.</summary>
     public string? Problem => _hang is { } hang ? $"its disk ({_disk}) has not finished a write for {SecondsOf(hang):0} s" : null;
 
     /// <summary>The disk probe. Tests replace it.</summary>
-    internal Action<string> Try { get; init; } = TryDisk;
+    internal Action<string> Probe { get; init; } = WriteProbeFile;
 
     /// <summary>Monitors a write until the result is disposed, whether the write succeeds or fails. Thread-safe.</summary>
     public WatchedWrite Begin()
     {
-        Interlocked.Increment(ref _underWay);
+        Interlocked.Increment(ref _pending);
         return new WatchedWrite(this);
     }
 
@@ -43,44 +43,44 @@ internal sealed class DiskWatch(string directory, TimeProvider timeProvider, ILo
     /// Logs a warning if no pending write has completed since the last check. Call this every second, never concurrently.
     /// </summary>
     /// <param name="isAlone">Whether this member has no session. The disk may be the cause, so it is then probed at every check.</param>
-    public void Look(bool isAlone)
+    public void Check(bool isAlone)
     {
         var finished = Volatile.Read(ref _finished);
-        if (finished != _finishedBefore)
+        if (finished != _finishedAtLastCheck)
         {
-            _finishedBefore = finished;
-            _quietLooks = 0;
-            _foundAt = null;
+            _finishedAtLastCheck = finished;
+            _idleChecks = 0;
+            _pendingSince = null;
             if (_hang is { } over)
             {
                 _hang = null;
                 logger.DiskAnswers(directory, _disk, SecondsOf(over));
             }
         }
-        else if (Volatile.Read(ref _underWay) > 0)
+        else if (Volatile.Read(ref _pending) > 0)
         {
             // At the first check, the write may have only just begun.
-            if (_foundAt is not { } foundAt)
+            if (_pendingSince is not { } pendingSince)
             {
-                _foundAt = timeProvider.GetTimestamp();
+                _pendingSince = timeProvider.GetTimestamp();
             }
-            else if (_hang is null && timeProvider.GetElapsedTime(foundAt) >= Limit)
+            else if (_hang is null && timeProvider.GetElapsedTime(pendingSince) >= WriteTimeout)
             {
-                _hang = new Hang(foundAt);
+                _hang = new Hang(pendingSince);
                 logger.DiskHangs(directory, _disk, SecondsOf(_hang));
             }
         }
-        else if (++_quietLooks >= (isAlone ? 1 : CalmLooks) && _trying.IsCompleted)
+        else if (++_idleChecks >= (isAlone ? 1 : IdleChecks) && _probing.IsCompleted)
         {
-            _trying = Task.Run(TryAsWatched);
+            _probing = Task.Run(RunProbe);
         }
     }
 
     /// <summary>Waits briefly for a pending probe, so that the directory can be deleted.</summary>
     public async ValueTask DisposeAsync() =>
-        await _trying.WaitAsync(DisposalTimeout, TimeProvider.System).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        await _probing.WaitAsync(DisposalTimeout, TimeProvider.System).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
 
-    private static void TryDisk(string directory)
+    private static void WriteProbeFile(string directory)
     {
         // Until the member record exists, another directory may still be moved to this path.
         if (File.Exists(Path.Combine(directory, "member")))
@@ -92,12 +92,12 @@ internal sealed class DiskWatch(string directory, TimeProvider timeProvider, ILo
         }
     }
 
-    private void TryAsWatched()
+    private void RunProbe()
     {
         using var write = Begin();
         try
         {
-            Try(directory);
+            Probe(directory);
             _disk = Volume.Describe(Volume.Follow(directory));
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException)
@@ -114,7 +114,7 @@ internal sealed class DiskWatch(string directory, TimeProvider timeProvider, ILo
         public void Dispose()
         {
             Interlocked.Increment(ref watch._finished);
-            Interlocked.Decrement(ref watch._underWay);
+            Interlocked.Decrement(ref watch._pending);
         }
     }
 

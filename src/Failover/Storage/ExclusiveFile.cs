@@ -7,7 +7,7 @@ internal static class ExclusiveFile
     private const string DisablingVariable = "DOTNET_SYSTEM_IO_DISABLEFILELOCKING";
 
     /// <summary>Describes what disables file locks for this process and how to fix it; null if they are enabled.</summary>
-    public static string? TurnedOff => Environment.GetEnvironmentVariable(DisablingVariable) is "1" or "true" or "True" or "TRUE"
+    public static string? LockingProblem => Environment.GetEnvironmentVariable(DisablingVariable) is "1" or "true" or "True" or "TRUE"
         ? $"The environment variable {DisablingVariable} turns locks off: remove it."
         : null;
 

@@ -1,3 +1,4 @@
+using System.Text.Json.Serialization;
 using Failover.Transport;
 
 namespace Failover.Storage;
@@ -8,8 +9,14 @@ namespace Failover.Storage;
 /// <param name="RaftTerm">The highest Raft term that this member has reported to others.</param>
 /// <param name="Vote">The hexadecimal id of the member that it voted for in that Raft term, or null.</param>
 /// <param name="Members">The sorted names of all voters. With a different set, this member could form a separate majority.</param>
-/// <param name="Marks">The most recent storage epochs, one per write of the record, oldest first. Never empty.</param>
-internal sealed record MemberRecord(string ClusterId, string Member, long RaftTerm, string? Vote, string[] Members, StorageEpoch[] Marks)
+/// <param name="Epochs">The most recent storage epochs, one per write of the record, oldest first. Never empty.</param>
+internal sealed record MemberRecord(
+    string ClusterId,
+    string Member,
+    long RaftTerm,
+    string? Vote,
+    string[] Members,
+    [property: JsonPropertyName("Marks")] StorageEpoch[] Epochs)
 {
     private const int MaxEpochs = 32;
 
@@ -24,16 +31,16 @@ internal sealed record MemberRecord(string ClusterId, string Member, long RaftTe
 
     /// <summary>Returns the record with the next storage epoch.</summary>
     public MemberRecord WithNewEpoch() =>
-        this with { Marks = [.. Marks.TakeLast(MaxEpochs - 1), new StorageEpoch(Marks[^1].Number + 1, Guid.NewGuid())] };
+        this with { Epochs = [.. Epochs.TakeLast(MaxEpochs - 1), new StorageEpoch(Epochs[^1].Number + 1, Guid.NewGuid())] };
 
     /// <summary>
     /// Returns the record for a member that rejoins after a rollback. Its epochs continue beyond those that peers have recorded.
     /// </summary>
-    public MemberRecord Beyond(StorageEpoch epoch) =>
-        this with { Marks = [new StorageEpoch(epoch.Number + RejoinStep, Guid.NewGuid())], OutdatedBy = null };
+    public MemberRecord AfterRollback(StorageEpoch epoch) =>
+        this with { Epochs = [new StorageEpoch(epoch.Number + RejoinStep, Guid.NewGuid())], OutdatedBy = null };
 
     /// <summary>Returns the record for a single member that becomes one of several voters. The names must be sorted.</summary>
-    public MemberRecord AsOneOf(string member, string[] members, long lastIndex) => this with
+    public MemberRecord WithFirstVoters(string member, string[] members, long lastIndex) => this with
     {
         Member = member,
         Members = members,
@@ -43,9 +50,9 @@ internal sealed record MemberRecord(string ClusterId, string Member, long RaftTe
     /// <summary>
     /// Returns the record for a new voter set. The epochs that peers have recorded remain valid. The names must be sorted.
     /// </summary>
-    public MemberRecord Under(string[] members, long raftTerm) =>
+    public MemberRecord WithNextVoters(string[] members, long raftTerm) =>
         (this with { Members = members, RaftTerm = raftTerm, Vote = null, History = null }).WithNewEpoch();
 
     /// <summary>Whether this directory ever had the storage epoch. Also true for epochs older than those retained.</summary>
-    public bool Had(StorageEpoch epoch) => epoch.Number < Marks[0].Number || Marks.Contains(epoch);
+    public bool HasHad(StorageEpoch epoch) => epoch.Number < Epochs[0].Number || Epochs.Contains(epoch);
 }

@@ -10,21 +10,21 @@ internal static class PreviousDirectory
 
     /// <summary>Moves the directory to the member's new path, unless the member already has data. Returns whether it was moved.</summary>
     /// <exception cref="DataDirectoryException">The earlier single-member process is still running.</exception>
-    public static bool TryMove(string? lone, string path)
+    public static bool TryMove(string? previous, string path)
     {
-        if (lone is null || !IsToMove(lone, path))
+        if (previous is null || !NeedsMove(previous, path))
         {
             return false;
         }
 
         try
         {
-            Lock(lone).Dispose();
+            Lock(previous).Dispose();
             DurableFile.CreateDirectory(path);
             Directory.Delete(path);
-            Directory.Move(lone, path);
+            Directory.Move(previous, path);
             DiskFlush.Name(path);
-            DiskFlush.Name(lone);
+            DiskFlush.Name(previous);
             return true;
         }
         catch (DirectoryNotFoundException)
@@ -34,9 +34,9 @@ internal static class PreviousDirectory
         }
     }
 
-    /// <summary>Whether the earlier directory exists and the member has no data of its own.</summary>
-    public static bool IsToMove(string lone, string path) =>
-        File.Exists(Path.Combine(lone, "member")) && !(Directory.Exists(path) && Directory.EnumerateFileSystemEntries(path).Any());
+    /// <summary>Whether the previous directory exists and the member has no data yet.</summary>
+    public static bool NeedsMove(string previous, string path) =>
+        File.Exists(Path.Combine(previous, "member")) && !(Directory.Exists(path) && Directory.EnumerateFileSystemEntries(path).Any());
 
     /// <summary>Locks the directory, with retries, because other members on this machine may lock it briefly.</summary>
     public static DirectoryLock Lock(string path)

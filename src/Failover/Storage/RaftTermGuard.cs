@@ -6,8 +6,8 @@ namespace Failover.Storage;
 /// </summary>
 /// <remarks>Thread-safe.</remarks>
 /// <param name="raftTerm">Returns this member's Raft term.</param>
-/// <param name="refused">Called with the sender's name and Raft term before its message is rejected.</param>
-internal sealed class RaftTermGuard(Func<long> raftTerm, Action<string, long> refused)
+/// <param name="rejected">Called with the sender's name and Raft term before its message is rejected.</param>
+internal sealed class RaftTermGuard(Func<long> raftTerm, Action<string, long> rejected)
 {
     /// <summary>
     /// Allows for a new or long-absent member: three years at one election per second. Reaching the maximum value would take 90 billion
@@ -24,7 +24,7 @@ internal sealed class RaftTermGuard(Func<long> raftTerm, Action<string, long> re
         var own = raftTerm();
         if (IsTooFarAhead(theirs, own))
         {
-            refused(member, theirs);
+            rejected(member, theirs);
             EnsurePlausible(theirs, own);
         }
     }

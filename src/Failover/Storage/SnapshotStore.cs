@@ -8,7 +8,7 @@ internal sealed class SnapshotStore(string path)
     /// <summary>The file extension of snapshots.</summary>
     public const string Extension = ".snapshot";
 
-    private const int Kept = 2;
+    private const int Retained = 2;
 
     public string Path => path;
 
@@ -57,7 +57,7 @@ internal sealed class SnapshotStore(string path)
     /// <summary>Deletes all but the newest two snapshots. A file that another program has open is deleted next time.</summary>
     public void Prune()
     {
-        foreach (var file in Files().Skip(Kept))
+        foreach (var file in Files().Skip(Retained))
         {
             try
             {

@@ -26,7 +26,7 @@ internal static class StorageErrors
     /// Whether this is an operating system error, such as a missing permission, a full or failing disk, or a read-only volume. A missing or
     /// truncated file counts as damage instead.
     /// </summary>
-    public static bool IsRefusal(Exception error) => error switch
+    public static bool IsSystemError(Exception error) => error switch
     {
         UnauthorizedAccessException or PathTooLongException => true,
         EndOfStreamException or FileNotFoundException or DirectoryNotFoundException => false,
@@ -35,7 +35,7 @@ internal static class StorageErrors
     };
 
     /// <summary>The error for a directory whose record names another member or cluster.</summary>
-    public static DataDirectoryException Foreign(string directory, string file, MemberRecord owner, string clusterId, string self) => new(
+    public static DataDirectoryException WrongOwner(string directory, string file, MemberRecord owner, string clusterId, string self) => new(
         directory,
         file,
         $"The data directory {directory} belongs to member '{owner.Member}' of cluster '{owner.ClusterId}', " +

@@ -49,10 +49,10 @@ internal static partial class Volume
         var found = mounts
             .Select(line => line.Split(' '))
             .Where(fields => fields.Length > 1)
-            .Select(fields => (Device: Unescape(fields[0]), Place: Unescape(fields[1])))
-            .Where(mount => Contains(mount.Place, path))
-            .Aggregate((Device: "", Place: ""), (best, mount) => mount.Place.Length >= best.Place.Length ? mount : best);
-        return found.Place.Length == 0 ? "/" : $"{found.Device} at {found.Place}";
+            .Select(fields => (Device: Unescape(fields[0]), MountPoint: Unescape(fields[1])))
+            .Where(mount => Contains(mount.MountPoint, path))
+            .Aggregate((Device: "", MountPoint: ""), (best, mount) => mount.MountPoint.Length >= best.MountPoint.Length ? mount : best);
+        return found.MountPoint.Length == 0 ? "/" : $"{found.Device} at {found.MountPoint}";
     }
 
     private static bool Contains(string place, string path)

@@ -13,7 +13,7 @@ internal sealed class VoterStore(string path, string clusterId, string self) : I
     /// <summary>
     /// Stored in place of a peer's name, so that an earlier release rejects the directory and shows this text as the reason.
     /// </summary>
-    private const string LaterList = "the list of members that was changed since";
+    private const string LaterVoterSet = "the list of members that was changed since";
 
     private readonly DirectoryFiles _files = new(path);
     private DirectoryLock? _lock;
@@ -41,7 +41,7 @@ internal sealed class VoterStore(string path, string clusterId, string self) : I
             {
                 if (ReadRecord(files) is { } owner && (owner.ClusterId != clusterId || owner.Member != self))
                 {
-                    throw StorageErrors.Foreign(path, files.Record, owner, clusterId, self);
+                    throw StorageErrors.WrongOwner(path, files.Record, owner, clusterId, self);
                 }
             }
 
@@ -50,7 +50,7 @@ internal sealed class VoterStore(string path, string clusterId, string self) : I
                 throw Damaged(_files.Record, "The directory holds a log, but the record of its owner is missing or damaged.");
             }
         }
-        catch (Exception error) when (StorageErrors.IsRefusal(error))
+        catch (Exception error) when (StorageErrors.IsSystemError(error))
         {
             throw StorageErrors.Unusable(path, error);
         }
@@ -119,8 +119,8 @@ internal sealed class VoterStore(string path, string clusterId, string self) : I
         DurableFile.CreateDirectory(next.Root);
         new SnapshotStore(next.Snapshots).Save(position, SnapshotFormat.Encode(position, state));
         ProgressFile.Create(next.Progress, new LogProgress(position.Index, position.Index, position.Index));
-        var raftTerm = Math.Max(position.RaftTerm, File.Exists(old.Promise) ? HardStateFile.Read(old.Promise)?.RaftTerm ?? 0 : 0);
-        HardStateFile.Create(next.Promise, new HardState(raftTerm, Vote: null));
+        var raftTerm = Math.Max(position.RaftTerm, File.Exists(old.HardState) ? HardStateFile.Read(old.HardState)?.RaftTerm ?? 0 : 0);
+        HardStateFile.Create(next.HardState, new HardState(raftTerm, Vote: null));
         var known = ReadRecord(old);
         if (voters.Generation == previousGeneration + 1)
         {
@@ -134,7 +134,7 @@ internal sealed class VoterStore(string path, string clusterId, string self) : I
 
         string[] names = [.. voters.Names.Order(StringComparer.Ordinal)];
         var record = known ?? new MemberRecord(clusterId, self, 0, null, names, [new StorageEpoch(1, Guid.NewGuid())]);
-        CheckedFile.Write(next.Record, record.Under(names, raftTerm), ConsensusJson.Default.MemberRecord);
+        CheckedFile.Write(next.Record, record.WithNextVoters(names, raftTerm), ConsensusJson.Default.MemberRecord);
         Failpoints.Reach(Failpoint.NextLogWritten);
         CheckedFile.Write(_files.Voters, voters, ConsensusJson.Default.VoterList);
         Failpoints.Reach(Failpoint.NextListWritten);
@@ -170,18 +170,18 @@ internal sealed class VoterStore(string path, string clusterId, string self) : I
     {
         if (ReadRecord(_files) is { OutdatedBy: null } record)
         {
-            CheckedFile.Write(_files.Record, record with { OutdatedBy = LaterList }, ConsensusJson.Default.MemberRecord);
+            CheckedFile.Write(_files.Record, record with { OutdatedBy = LaterVoterSet }, ConsensusJson.Default.MemberRecord);
         }
 
-        var present = _files.LogOf(generation);
+        var current = _files.LogOf(generation);
         BusyFiles.Retry(new SnapshotStore(_files.Snapshots).Clear);
-        string[] earlier = [_files.Raft, .. _files.FindLogs().Where(folder => folder != present)];
-        foreach (var folder in earlier.Where(Directory.Exists))
+        string[] obsolete = [_files.Raft, .. _files.FindLogs().Where(folder => folder != current)];
+        foreach (var folder in obsolete.Where(Directory.Exists))
         {
             BusyFiles.Retry(() => Directory.Delete(folder, recursive: true));
         }
 
-        foreach (var file in (ReadOnlySpan<string>)[_files.Progress, _files.Promise, _files.Peers])
+        foreach (var file in (ReadOnlySpan<string>)[_files.Progress, _files.HardState, _files.Peers])
         {
             BusyFiles.Retry(() => File.Delete(file));
         }

@@ -5,13 +5,13 @@ internal sealed class WriteClock(TimeProvider time)
 {
     private long _since;
     private long _last;
-    private long _before;
+    private long _previous;
 
     /// <summary>When the pending write began, on a private clock; null if there is none.</summary>
     public TimeSpan? Since => Volatile.Read(ref _since) is not 0 and var since ? time.GetElapsedTime(0, since) : null;
 
     /// <summary>The typical duration of a write: the shorter of the last two, to ignore a single spike.</summary>
-    public TimeSpan Usual => new(Math.Min(Volatile.Read(ref _last), Volatile.Read(ref _before)));
+    public TimeSpan Typical => new(Math.Min(Volatile.Read(ref _last), Volatile.Read(ref _previous)));
 
     public async ValueTask MeasureAsync(Func<ValueTask> write)
     {
@@ -20,7 +20,7 @@ internal sealed class WriteClock(TimeProvider time)
         try
         {
             await write().ConfigureAwait(false);
-            Volatile.Write(ref _before, Volatile.Read(ref _last));
+            Volatile.Write(ref _previous, Volatile.Read(ref _last));
             Volatile.Write(ref _last, time.GetElapsedTime(began).Ticks);
         }
         finally

@@ -57,7 +57,7 @@ internal sealed class AcceptedStreams(ClusterPortOptions options, SessionTable s
             StreamKind.State => _followers,
             _ => _accepted,
         };
-        var channel = await sessions.CreateAsync(connection, request.Sender, request.Kind, FindEndPoint(request, connection), request.Roster).ConfigureAwait(false);
+        var channel = await sessions.CreateAsync(connection, request.Sender, request.Kind, FindEndPoint(request, connection), request.VoterSetHash).ConfigureAwait(false);
         if (!accepted.Writer.TryWrite(channel))
         {
             await channel.DisposeAsync().ConfigureAwait(false);

@@ -18,5 +18,5 @@ internal interface IEpochRegistry
     ValueTask<SenderCheckResult> CheckSenderAsync(PeerIdentity sender, bool wait, CancellationToken cancellationToken);
 
     /// <summary>Records the epochs that a member sent, and returns whether Raft and session streams with it are allowed.</summary>
-    EpochVerdict Hear(string member, EpochExchange epochs);
+    EpochVerdict Receive(string member, EpochExchange epochs);
 }

@@ -41,7 +41,7 @@ internal sealed class PortDialler(
         {
             JoinedPort = voters.HasVote ? null : Port,
             Generation = voters.Generation,
-            History = options.History.Stated,
+            History = options.History.Reported,
         }.Encode();
     }
 
@@ -181,9 +181,9 @@ internal sealed class PortDialler(
         // A non-voting member has no persisted Raft state and records no epochs. An epoch recorded before a membership change does not
         // apply to this member's current data directory.
         var voters = options.Voters.Value;
-        var heard = answer.Generation == voters.Generation ? HistoryRules.Filter(answer.Marks, history) : default;
-        var verdict = voters.Members.ContainsKey(target) ? epochs.Hear(target, heard) : EpochVerdict.Fits;
-        return verdict == EpochVerdict.Fits || (isProbe && verdict == EpochVerdict.Undecided)
+        var heard = answer.Generation == voters.Generation ? HistoryRules.Filter(answer.Epochs, history) : default;
+        var verdict = voters.Members.ContainsKey(target) ? epochs.Receive(target, heard) : EpochVerdict.Accepted;
+        return verdict == EpochVerdict.Accepted || (isProbe && verdict == EpochVerdict.Undecided)
             ? answer
             : throw new HandshakeException(HandshakeRules.Explain(verdict), ResponseCode.NotServing);
 

@@ -211,8 +211,8 @@ internal sealed class PortListener : IAsyncDisposable
                 throw new HandshakeException("a membership change is in progress", ResponseCode.NotServing);
             }
 
-            if (sender == SenderCheckResult.Itself
-                && _epochs.Hear(request.Sender.Member, HistoryRules.Filter(request.Marks, history)) is not EpochVerdict.Fits and var verdict
+            if (sender == SenderCheckResult.Verified
+                && _epochs.Receive(request.Sender.Member, HistoryRules.Filter(request.Epochs, history)) is not EpochVerdict.Accepted and var verdict
                 && request.Kind != StreamKind.Probe)
             {
                 throw new HandshakeException(HandshakeRules.Explain(verdict), ResponseCode.NotServing);
@@ -225,12 +225,12 @@ internal sealed class PortListener : IAsyncDisposable
                 throw new HandshakeException(HandshakeRules.Explain(code, request, _options, voters), code);
             }
 
-            if (isVoter && sender != SenderCheckResult.Another && history == HistoryVerdict.Compatible)
+            if (isVoter && sender != SenderCheckResult.Duplicate && history == HistoryVerdict.Compatible)
             {
                 _peers.Note(request.Sender, request.Configuration);
             }
 
-            var epochs = sender == SenderCheckResult.Itself ? HistoryRules.Filter(_epochs.For(request.Sender.Member), history) : default;
+            var epochs = sender == SenderCheckResult.Verified ? HistoryRules.Filter(_epochs.For(request.Sender.Member), history) : default;
             await AnswerAsync(connection, code, request.Sender.Member, epochs, cancellationToken).ConfigureAwait(false);
             if (request.Kind != StreamKind.Probe)
             {
@@ -295,7 +295,7 @@ internal sealed class PortListener : IAsyncDisposable
             _options.ConfigurationFor(peer, voters))
         {
             Generation = voters.Generation,
-            History = _options.History.Stated,
+            History = _options.History.Reported,
         };
         await connection.Transport.Output.WriteAsync(answer.Encode(), cancellationToken).ConfigureAwait(false);
     }

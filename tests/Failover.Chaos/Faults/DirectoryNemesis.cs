@@ -132,14 +132,14 @@ internal sealed class DirectoryNemesis : INemesis
         injection.MayEndLeadership = true;
         injection.Victims = arena.Names;
         var backup = await BackUpAsync(arena, member, how, $"{directory}-backup-{injection.Fault.Number}");
-        var marks = Marks.Own(backup);
+        var marks = Epochs.Own(backup);
 
         // The next Raft term is a promise of every member, and whoever coordinates in it is told.
         await arena.KillAndWaitAsync((await arena.RolesAsync()).Coordinator);
         var others = arena.Names.Where(name => name != member).ToArray();
         await arena.StartAgainAsync([.. arena.Names.Except(arena.Cluster.Running)]);
         injection.Check(
-            await arena.WaitAsync(() => others.Any(other => Marks.Of(member, arena.Cluster.DataDirectory(other)) > marks), Patience.Of(Arena.SettleBound)),
+            await arena.WaitAsync(() => others.Any(other => Epochs.Of(member, arena.Cluster.DataDirectory(other)) > marks), Patience.Of(Arena.SettleBound)),
             $"nobody remembers more than mark {marks} of it.");
         await arena.KillAndWaitAsync(member);
         Directory.Move(directory, $"{directory}-newest-{injection.Fault.Number}");

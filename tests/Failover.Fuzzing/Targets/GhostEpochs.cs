@@ -6,9 +6,9 @@ namespace Failover.Fuzzing.Targets;
 internal sealed class GhostEpochs : IEpochRegistry
 {
     /// <summary>Without a bootstrap state, a new member would wait for it and reject every Raft channel.</summary>
-    public EpochExchange For(string member) => default(EpochExchange) with { Bootstrap = new BootstrapReport(BootstrapState.Settled) };
+    public EpochExchange For(string member) => default(EpochExchange) with { Bootstrap = new BootstrapReport(BootstrapState.Complete) };
 
-    public ValueTask<SenderCheckResult> CheckSenderAsync(PeerIdentity sender, bool wait, CancellationToken cancellationToken) => new(SenderCheckResult.Itself);
+    public ValueTask<SenderCheckResult> CheckSenderAsync(PeerIdentity sender, bool wait, CancellationToken cancellationToken) => new(SenderCheckResult.Verified);
 
-    public EpochVerdict Hear(string member, EpochExchange marks) => EpochVerdict.Fits;
+    public EpochVerdict Receive(string member, EpochExchange marks) => EpochVerdict.Accepted;
 }

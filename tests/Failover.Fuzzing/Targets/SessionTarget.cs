@@ -11,7 +11,7 @@ namespace Failover.Fuzzing.Targets;
 internal sealed partial class SessionTarget : FuzzTarget
 {
     /// <summary>The member that speaks, in the harnesses' cluster.</summary>
-    private const string Speaker = "a";
+    private const string Sender = "a";
 
     /// <summary>As the port has it.</summary>
     private const int MaxFrameBytes = 1024 * 1024;
@@ -47,9 +47,9 @@ internal sealed partial class SessionTarget : FuzzTarget
         }
 
         // The driver closes the channel of a member that greets as another.
-        if (message is not SessionMessage.Hello hello || (hello.Session.Id.Member == Speaker && hello.Session.Process == StateBuilder.ProcessOf(Speaker)))
+        if (message is not SessionMessage.Hello hello || (hello.Session.Id.Member == Sender && hello.Session.Process == StateBuilder.ProcessOf(Sender)))
         {
-            _coordinator.Receive(Speaker, message);
+            _coordinator.Receive(Sender, message);
             CommitAll();
         }
 
@@ -101,8 +101,8 @@ internal sealed partial class SessionTarget : FuzzTarget
     private static byte[] Translate(byte[] recorded)
     {
         var text = Encoding.UTF8.GetString(recorded);
-        text = text.Contains("\"hello\"", StringComparison.Ordinal) ? MemberName().Replace(text, $"\"{Speaker}\"") : MemberName().Replace(text, name => $"\"{(char)('a' + name.Value[2] - '1')}\"");
-        text = Process().Replace(text, $"$1{StateBuilder.ProcessOf(Speaker)}");
+        text = text.Contains("\"hello\"", StringComparison.Ordinal) ? MemberName().Replace(text, $"\"{Sender}\"") : MemberName().Replace(text, name => $"\"{(char)('a' + name.Value[2] - '1')}\"");
+        text = Process().Replace(text, $"$1{StateBuilder.ProcessOf(Sender)}");
         return Encoding.UTF8.GetBytes(text.Replace("\"orders\"", "\"e\"", StringComparison.Ordinal));
     }
 

@@ -322,10 +322,10 @@ public sealed class MemberDriverTests
 
     private sealed class NullEpochRegistry : IEpochRegistry
     {
-        public ValueTask<SenderCheckResult> CheckSenderAsync(PeerIdentity sender, bool wait, CancellationToken cancellationToken) => new(SenderCheckResult.Itself);
+        public ValueTask<SenderCheckResult> CheckSenderAsync(PeerIdentity sender, bool wait, CancellationToken cancellationToken) => new(SenderCheckResult.Verified);
 
         public EpochExchange For(string member) => default;
 
-        public EpochVerdict Hear(string member, EpochExchange marks) => EpochVerdict.Fits;
+        public EpochVerdict Receive(string member, EpochExchange marks) => EpochVerdict.Accepted;
     }
 }

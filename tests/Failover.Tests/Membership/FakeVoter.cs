@@ -27,7 +27,7 @@ internal sealed class FakeVoter : IFrameChannel
     public void Publish(StateUpdate news)
     {
         ReadOnlyMemory<byte> bytes = CoreCodec.Encode(news);
-        _responses.Writer.TryWrite(StateFrames.Cut(ref bytes));
+        _responses.Writer.TryWrite(StateFrames.TakeChunk(ref bytes));
     }
 
     public bool TrySend(ReadOnlyMemory<byte> frame) => true;

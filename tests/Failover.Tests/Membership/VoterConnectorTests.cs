@@ -109,8 +109,8 @@ public sealed class VoterConnectorTests
     private static VoterConfiguration Joining(params EndPoint[] join) => new([]) { Join = [.. join] };
 
     private static VoterRating Rate(VoterConnection connection) =>
-        connection.News.IsJoined ? throw new IOException("not a voter")
-        : connection.News.Coordinator is null ? VoterRating.Waiting
+        connection.Response.IsJoined ? throw new IOException("not a voter")
+        : connection.Response.Coordinator is null ? VoterRating.Waiting
         : VoterRating.Ready;
 
     private static Task<VoterConnection?> ConnectAsync(VoterConnector connector, Func<VoterConnection, VoterRating>? rate = null) =>

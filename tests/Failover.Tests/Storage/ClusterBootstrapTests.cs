@@ -30,7 +30,7 @@ public sealed class ClusterBootstrapTests : IDisposable
 
         // What they began now would end with each other's votes, once both have heard of the history.
         Assert.Equal([true, false, false], [first.MayCampaign, second.MayCampaign, third.MayCampaign]);
-        Assert.Equal((BootstrapState.UnderWay, 7), (first.Own.State, first.Own.Index));
+        Assert.Equal((BootstrapState.InProgress, 7), (first.Own.State, first.Own.Index));
         Assert.False(first.Accepts("n2", second.Own));
         Assert.True(second.Accepts("n1", first.Own));
         Assert.True(third.Accepts("n2", second.Own));
@@ -66,7 +66,7 @@ public sealed class ClusterBootstrapTests : IDisposable
         Assert.False(member.MayCampaign);
         Assert.True(member.Accepts("n1", New));
         Assert.True(member.MayCampaign);
-        Assert.Equal(BootstrapState.Settled, member.Own.State);
+        Assert.Equal(BootstrapState.Complete, member.Own.State);
     }
 
     [Fact]
@@ -97,10 +97,10 @@ public sealed class ClusterBootstrapTests : IDisposable
         var lone = DataDirectory.Open(SettingsOf("n1", ["n1"]));
         Directory.CreateDirectory(lone.RaftPath);
         File.WriteAllBytes(lone.RaftStatePath, RaftStateOf(1));
-        lone.Keep(record => record with { RaftTerm = 1 });
+        lone.UpdateRecord(record => record with { RaftTerm = 1 });
         lone.Dispose();
 
-        Assert.Equal(BootstrapState.UnderWay, Found(Open("n1")).Own.State);
+        Assert.Equal(BootstrapState.InProgress, Found(Open("n1")).Own.State);
     }
 
     [Fact]
@@ -108,13 +108,13 @@ public sealed class ClusterBootstrapTests : IDisposable
     {
         var first = Found(OpenLone("n1"));
         var second = Found(Open("n2"));
-        Assert.True(second.Accepts("n3", BootstrapReport.Unspoken));
+        Assert.True(second.Accepts("n3", BootstrapReport.NotReported));
 
         Assert.False(second.Accepts("n1", first.Own));
         Assert.False(first.Accepts("n2", second.Own));
-        Assert.Null(first.BegunWithoutThis);
-        Assert.False(first.Accepts("n3", BootstrapReport.Unspoken));
-        Assert.Equal(["n2", "n3"], first.BegunWithoutThis!.Order());
+        Assert.Null(first.BootstrappedWithoutThis);
+        Assert.False(first.Accepts("n3", BootstrapReport.NotReported));
+        Assert.Equal(["n2", "n3"], first.BootstrappedWithoutThis!.Order());
     }
 
     [Fact]
@@ -133,7 +133,7 @@ public sealed class ClusterBootstrapTests : IDisposable
         Assert.False(Directory.Exists(lone));
     }
 
-    private ClusterBootstrap Found(DataDirectory directory) => new(directory, asksOthers: true);
+    private ClusterBootstrap Found(DataDirectory directory) => new(directory, waitsForPeers: true);
 
     /// <summary>A directory with seven entries of a member that was alone; opened with three members, unless that is the one without a name.</summary>
     private DataDirectory OpenLone(string name)

@@ -20,8 +20,8 @@ public sealed class DiskFlushTests : IDisposable
         var error = Assert.Throws<IOException>(() => DiskFlush.File(notOpen, "/data/member.new"));
 
         Assert.StartsWith("/data/member.new could not be flushed to disk: ", error.Message, StringComparison.Ordinal);
-        Assert.True(StorageErrors.IsRefusal(error));
-        Assert.True(StorageErrors.IsRefusal(Assert.Throws<IOException>(() => DiskFlush.Directory(_root.PathOf("missing")))));
+        Assert.True(StorageErrors.IsSystemError(error));
+        Assert.True(StorageErrors.IsSystemError(Assert.Throws<IOException>(() => DiskFlush.Directory(_root.PathOf("missing")))));
     }
 
     [Fact]

@@ -18,10 +18,10 @@ public sealed class DiskWatchTests : IDisposable
         await using var watch = Create(_ => { });
         var write = watch.Begin();
 
-        Look(watch);
+        Check(watch);
         Assert.Null(watch.Problem);
-        Look(watch);
-        Look(watch);
+        Check(watch);
+        Check(watch);
 
         var (id, text) = Assert.Single(_log.Entries);
         Assert.Equal(4020, id);
@@ -31,7 +31,7 @@ public sealed class DiskWatchTests : IDisposable
         Assert.EndsWith("has not finished a write for 3 s", watch.Problem, StringComparison.Ordinal);
 
         write.Dispose();
-        Look(watch);
+        Check(watch);
         Assert.Null(watch.Problem);
         Assert.Equal(4021, _log.Entries[^1].Id);
     }
@@ -43,7 +43,7 @@ public sealed class DiskWatchTests : IDisposable
         var write = watch.Begin();
         for (var i = 0; i < 10; i++)
         {
-            Look(watch);
+            Check(watch);
             var next = watch.Begin();
             write.Dispose();
             write = next;
@@ -54,7 +54,7 @@ public sealed class DiskWatchTests : IDisposable
 
     [Theory]
     [InlineData(true, 1)]
-    [InlineData(false, DiskWatch.CalmLooks)]
+    [InlineData(false, DiskWatch.IdleChecks)]
     public async Task A_member_that_writes_nothing_tries_its_disk(bool isAlone, int looks)
     {
         using var ends = new ManualResetEventSlim();
@@ -67,15 +67,15 @@ public sealed class DiskWatchTests : IDisposable
 
         for (var i = 1; i < looks; i++)
         {
-            Look(watch, isAlone);
+            Check(watch, isAlone);
         }
 
         Assert.False(tried.Task.IsCompleted);
-        Look(watch, isAlone);
+        Check(watch, isAlone);
         Assert.Equal("/data/n1", await tried.Task);
 
-        Look(watch, isAlone);
-        Look(watch, isAlone);
+        Check(watch, isAlone);
+        Check(watch, isAlone);
         Assert.NotNull(watch.Problem);
         ends.Set();
     }
@@ -113,11 +113,11 @@ public sealed class DiskWatchTests : IDisposable
         }
     }
 
-    private DiskWatch Create(Action<string> attempt) => new("/data/n1", _clock, _log) { Try = attempt };
+    private DiskWatch Create(Action<string> attempt) => new("/data/n1", _clock, _log) { Probe = attempt };
 
-    private void Look(DiskWatch watch, bool isAlone = false)
+    private void Check(DiskWatch watch, bool isAlone = false)
     {
-        watch.Look(isAlone);
+        watch.Check(isAlone);
         _clock.Advance(TimeSpan.FromSeconds(1));
     }
 }

@@ -49,13 +49,13 @@ public sealed class EpochRegistryTests : IDisposable
     public void Who_has_not_said_that_it_remembers_the_newest_mark_is_told_again()
     {
         using var life = new Life(Settings);
-        Assert.Equal(["m2", "m3"], life.Book.Unaware(Members.Keys));
+        Assert.Equal(["m2", "m3"], life.Book.FindUnacknowledged(Members.Keys));
 
         Assert.True(life.IsToldOf(life.Mark));
-        Assert.Equal(["m3"], life.Book.Unaware(Members.Keys));
+        Assert.Equal(["m3"], life.Book.FindUnacknowledged(Members.Keys));
 
         life.WriteAgain();
-        Assert.Equal(["m2", "m3"], life.Book.Unaware(Members.Keys));
+        Assert.Equal(["m2", "m3"], life.Book.FindUnacknowledged(Members.Keys));
     }
 
     [Fact]
@@ -81,7 +81,7 @@ public sealed class EpochRegistryTests : IDisposable
         using (var original = new Life(Settings, toldBefore: remembered))
         {
             Assert.Null(original.Failure);
-            Assert.Equal(["m2", "m3"], original.Book.Unaware(Members.Keys)); // Its start wrote another mark.
+            Assert.Equal(["m2", "m3"], original.Book.FindUnacknowledged(Members.Keys)); // Its start wrote another mark.
         }
 
         Restore(backup);
@@ -107,7 +107,7 @@ public sealed class EpochRegistryTests : IDisposable
         }
 
         generation = arrivesIn;
-        book.Hear("m2", new EpochExchange(new StorageEpoch(1, Guid.NewGuid()), new StorageEpoch(9, Guid.NewGuid()), default));
+        book.Receive("m2", new EpochExchange(new StorageEpoch(1, Guid.NewGuid()), new StorageEpoch(9, Guid.NewGuid()), default));
 
         generation = 2;
         using var next = DataDirectory.Open(Settings with { DataDirectory = _root.PathOf("next") });
@@ -226,14 +226,14 @@ public sealed class EpochRegistryTests : IDisposable
         var (older, newer) = (new StorageEpoch(4, Guid.NewGuid()), new StorageEpoch(9, Guid.NewGuid()));
         using (var life = new Life(Settings))
         {
-            life.Book.Hear("m3", new EpochExchange(newer, default, default));
-            life.Book.Hear("m3", new EpochExchange(older, default, newer));
+            life.Book.Receive("m3", new EpochExchange(newer, default, default));
+            life.Book.Receive("m3", new EpochExchange(older, default, newer));
         }
 
         using var next = new Life(Settings);
 
-        Assert.Equal(newer, next.Book.For("m3").Listener);
-        Assert.Equal(default, next.Book.For("m2").Listener);
+        Assert.Equal(newer, next.Book.For("m3").Receiver);
+        Assert.Equal(default, next.Book.For("m2").Receiver);
     }
 
     [Fact]
@@ -242,14 +242,14 @@ public sealed class EpochRegistryTests : IDisposable
         var (before, copy, later) = (
             new StorageEpoch(3, Guid.NewGuid()), new StorageEpoch(5, Guid.NewGuid()), new StorageEpoch(6, Guid.NewGuid()));
         using var life = new Life(Settings);
-        life.Book.Hear("m3", new EpochExchange(before, default, default));
+        life.Book.Receive("m3", new EpochExchange(before, default, default));
 
         // A copy that has written more often before it was heard of, and whose answer may get lost.
-        life.Book.Hear("m3", new EpochExchange(copy, default, default));
-        Assert.Equal(before, life.Book.For("m3").Listener);
+        life.Book.Receive("m3", new EpochExchange(copy, default, default));
+        Assert.Equal(before, life.Book.For("m3").Receiver);
 
-        life.Book.Hear("m3", new EpochExchange(later, default, before));
-        Assert.Equal(later, life.Book.For("m3").Listener);
+        life.Book.Receive("m3", new EpochExchange(later, default, before));
+        Assert.Equal(later, life.Book.For("m3").Receiver);
     }
 
     [Fact]
@@ -271,13 +271,13 @@ public sealed class EpochRegistryTests : IDisposable
     {
         using (var life = new Life(Settings))
         {
-            life.Book.Hear("m3", new EpochExchange(new StorageEpoch(9, Guid.NewGuid()), default, default));
+            life.Book.Receive("m3", new EpochExchange(new StorageEpoch(9, Guid.NewGuid()), default, default));
         }
 
         File.WriteAllText(Path.Combine(Settings.DataDirectory, "peers"), "{}");
 
         using var next = new Life(Settings);
-        Assert.Equal(default, next.Book.For("m3").Listener);
+        Assert.Equal(default, next.Book.For("m3").Receiver);
     }
 
     public void Dispose() => _root.Dispose();
@@ -333,13 +333,13 @@ public sealed class EpochRegistryTests : IDisposable
 
         public Exception? Failure { get; private set; }
 
-        public StorageEpoch Mark => Book.For("m2").Speaker;
+        public StorageEpoch Mark => Book.For("m2").Sender;
 
-        public void WriteAgain() => _directory.Keep(record => record);
+        public void WriteAgain() => _directory.UpdateRecord(record => record);
 
         /// <summary>Whether the member goes on when m2 says what it remembers of it.</summary>
         public bool IsToldOf(StorageEpoch remembered) =>
-            Book.Hear("m2", new EpochExchange(new StorageEpoch(1, Guid.NewGuid()), remembered, default)) == EpochVerdict.Fits;
+            Book.Receive("m2", new EpochExchange(new StorageEpoch(1, Guid.NewGuid()), remembered, default)) == EpochVerdict.Accepted;
 
         public void Dispose()
         {

@@ -21,7 +21,7 @@ public sealed class WriteClockTests
                 _time.Advance(took);
                 return ValueTask.CompletedTask;
             });
-            Assert.Equal(usual, clock.Usual);
+            Assert.Equal(usual, clock.Typical);
             Assert.Null(clock.Since);
         }
     }

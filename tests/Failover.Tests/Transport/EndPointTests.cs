@@ -59,7 +59,7 @@ public sealed class EndPointTests
         await cluster.StartAsync("b");
         cluster.Move("b", new DnsEndPoint("host-b", ((IPEndPoint)cluster.Addresses["b"]).Port));
         var options = cluster.OptionsOf("a");
-        await using var a = new ClusterPort(options, new LoopbackNames(), cluster.Marks["a"], TimeProvider.System, cluster.Log);
+        await using var a = new ClusterPort(options, new LoopbackNames(), cluster.Epochs["a"], TimeProvider.System, cluster.Log);
 
         var result = await a.ProbeAsync("b", Cancellation);
         Assert.Equal((ProbeOutcome.Answered, null), (result.Outcome, result.EndPoint));
@@ -83,7 +83,7 @@ public sealed class EndPointTests
     [Fact]
     public void An_answer_of_the_first_version_says_nothing_of_the_route()
     {
-        var marks = new EpochExchange { Bootstrap = BootstrapReport.Unspoken };
+        var marks = new EpochExchange { Bootstrap = BootstrapReport.NotReported };
         var answer = new HandshakeResponse(
             ProtocolVersions.Current, ResponseCode.Accepted, new PeerIdentity("b", Guid.NewGuid()), 42, marks);
         Assert.Equal(answer, HandshakeResponse.Decode(answer.Versions, answer.Encode().AsSpan(WireHeader.Size)));

@@ -33,7 +33,7 @@ public sealed class HistoryTests : IAsyncDisposable
     {
         var a = await StartAsync("a", "root");
         var b = await StartAsync("b", ClusterHistory.Branch("other", 100, "a"));
-        _cluster.Marks["a"].Says = _cluster.Marks["b"].Says = new EpochExchange(
+        _cluster.Epochs["a"].Says = _cluster.Epochs["b"].Says = new EpochExchange(
             new StorageEpoch(7, Guid.NewGuid()), new StorageEpoch(9, Guid.NewGuid()), default);
 
         await Assert.ThrowsAsync<IOException>(() => a.DialRaftAsync("b", Cancellation));
@@ -41,7 +41,7 @@ public sealed class HistoryTests : IAsyncDisposable
         await a.ProbeAsync("b", Cancellation);
 
         Assert.Contains("another history", error.Message, StringComparison.Ordinal);
-        Assert.All(_cluster.Marks["a"].Heard.Concat(_cluster.Marks["b"].Heard), heard => Assert.Equal(default, heard.Marks));
+        Assert.All(_cluster.Epochs["a"].Heard.Concat(_cluster.Epochs["b"].Heard), heard => Assert.Equal(default, heard.Epochs));
         Assert.Null(a.Options.History.Abandonment);
         Assert.Null(b.Options.History.Abandonment);
     }

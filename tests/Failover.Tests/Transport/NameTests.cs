@@ -110,7 +110,7 @@ public sealed class NameTests
         await using var wrong = await TryListenAsync(cluster, port);
         cluster.Move("b", new DnsEndPoint("member.test", port));
         var network = new TcpClusterNetwork(TimeProvider.System, lookUp: _ => Task.FromResult(new[] { One, Other }));
-        await using var a = new ClusterPort(cluster.OptionsOf("a"), network, cluster.Marks["a"], TimeProvider.System, cluster.Log);
+        await using var a = new ClusterPort(cluster.OptionsOf("a"), network, cluster.Epochs["a"], TimeProvider.System, cluster.Log);
 
         IFrameChannel? channel = null;
         for (var tries = 0; channel is null && tries < 3; tries++)

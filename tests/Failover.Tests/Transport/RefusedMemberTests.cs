@@ -20,7 +20,7 @@ public sealed class RefusedMemberTests
 
         await DialInVainAsync(refused, "b", TimeSpan.FromSeconds(10));
 
-        Assert.InRange(cluster.Marks["a"].Asked, 8, 20);
+        Assert.InRange(cluster.Epochs["a"].Asked, 8, 20);
     }
 
     [Fact]

@@ -32,14 +32,14 @@ public sealed class SenderTests
         await using var cluster = new PortCluster();
         await StartAsync(cluster, "a");
         await StartAsync(cluster, "b");
-        cluster.Marks["a"].Says = cluster.Marks["b"].Says = Said;
+        cluster.Epochs["a"].Says = cluster.Epochs["b"].Says = Said;
         var second = cluster.Create("b", options => options with { ListenEndPoint = new IPEndPoint(IPAddress.Loopback, 0) });
 
         Assert.Equal(ProbeOutcome.Answered, (await second.ProbeAsync("a", Cancellation)).Outcome);
         Assert.Equal(ProbeOutcome.Answered, (await second.ProbeAsync("a", Cancellation)).Outcome);
 
         // What the right one answers when it is asked who it is may be heard, and nothing else.
-        Assert.All(cluster.Marks["b"].Heard.Where(heard => heard.Member == "a" && heard.Marks != Said), heard => Assert.Equal(default, heard.Marks));
+        Assert.All(cluster.Epochs["b"].Heard.Where(heard => heard.Member == "a" && heard.Epochs != Said), heard => Assert.Equal(default, heard.Epochs));
     }
 
     [Fact]
@@ -56,7 +56,7 @@ public sealed class SenderTests
     private static async Task<ClusterPort> StartAsync(PortCluster cluster, string member)
     {
         var port = await cluster.StartAsync(member);
-        cluster.Marks[member].Senders = new SenderCheck(port.ProbeAsync);
+        cluster.Epochs[member].Senders = new SenderCheck(port.ProbeAsync);
         return port;
     }
 }

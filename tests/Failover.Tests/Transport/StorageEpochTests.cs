@@ -18,13 +18,13 @@ public sealed class StorageEpochTests
         await using var cluster = new PortCluster();
         var a = await cluster.StartAsync("a");
         await cluster.StartAsync("b");
-        cluster.Marks["a"].Says = OfA;
-        cluster.Marks["b"].Says = OfB;
+        cluster.Epochs["a"].Says = OfA;
+        cluster.Epochs["b"].Says = OfB;
 
         Assert.Equal(ProbeOutcome.Answered, (await a.ProbeAsync("b", Cancellation)).Outcome);
 
-        Assert.Equal(("a", OfA), Assert.Single(cluster.Marks["b"].Heard));
-        Assert.Equal(("b", OfB), Assert.Single(cluster.Marks["a"].Heard));
+        Assert.Equal(("a", OfA), Assert.Single(cluster.Epochs["b"].Heard));
+        Assert.Equal(("b", OfB), Assert.Single(cluster.Epochs["a"].Heard));
     }
 
     [Fact]
@@ -33,7 +33,7 @@ public sealed class StorageEpochTests
         await using var cluster = new PortCluster();
         var a = await cluster.StartAsync("a");
         await cluster.StartAsync("b");
-        cluster.Marks["a"].IsOutdated = true;
+        cluster.Epochs["a"].IsOutdated = true;
 
         var error = await Assert.ThrowsAsync<IOException>(() => a.DialSessionAsync("b", Cancellation));
 
@@ -46,7 +46,7 @@ public sealed class StorageEpochTests
         await using var cluster = new PortCluster();
         var a = await cluster.StartAsync("a");
         var b = await cluster.StartAsync("b");
-        cluster.Marks["b"].IsOutdated = true;
+        cluster.Epochs["b"].IsOutdated = true;
 
         await Assert.ThrowsAsync<IOException>(() => a.DialSessionAsync("b", Cancellation));
 
@@ -59,11 +59,11 @@ public sealed class StorageEpochTests
     {
         await using var cluster = new PortCluster();
         using var peer = await RawPeer.ConnectAsync(await cluster.StartAsync("a"));
-        cluster.Marks["a"].Says = OfA;
+        cluster.Epochs["a"].Says = OfA;
 
-        await peer.SendAsync(new HandshakeRequest(ProtocolVersions.Current, StreamKind.Probe, "other", new("b", Guid.NewGuid()), "a", Marks: OfB));
+        await peer.SendAsync(new HandshakeRequest(ProtocolVersions.Current, StreamKind.Probe, "other", new("b", Guid.NewGuid()), "a", Epochs: OfB));
 
-        Assert.Equal(default, (await peer.ReadResponseAsync()).Marks);
-        Assert.Empty(cluster.Marks["a"].Heard);
+        Assert.Equal(default, (await peer.ReadResponseAsync()).Epochs);
+        Assert.Empty(cluster.Epochs["a"].Heard);
     }
 }

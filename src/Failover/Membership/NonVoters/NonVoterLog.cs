@@ -29,7 +29,7 @@ internal sealed class NonVoterLog(
     private readonly StateCursor _cursor = new(history, state, lease, timeProvider);
     private Task _following = Task.CompletedTask;
     private string? _coordinator;
-    private long _heardAt;
+    private long _lastResponseAt;
 
     /// <summary>The result of the last attempt at each address while no voter is followed; otherwise null.</summary>
     public string? Problem => connector.Problem;
@@ -43,7 +43,7 @@ internal sealed class NonVoterLog(
     /// <inheritdoc />
     public Task StartAsync(CancellationToken cancellationToken)
     {
-        _heardAt = timeProvider.GetTimestamp();
+        _lastResponseAt = timeProvider.GetTimestamp();
         _following = Task.Run(FollowAllAsync, CancellationToken.None);
         return Task.CompletedTask;
     }
@@ -77,7 +77,7 @@ internal sealed class NonVoterLog(
         {
             try
             {
-                GiveUpCoordinator();
+                ExpireCoordinator();
                 if (await connector.ConnectAsync(_cursor.CreateQuery(lease / 8), Rate, _stopping.Token).ConfigureAwait(false) is { } connection)
                 {
                     await using (connection.ConfigureAwait(false))
@@ -106,7 +106,7 @@ internal sealed class NonVoterLog(
 
     /// <summary>Rates a member by its latest response.</summary>
     /// <exception cref="IOException">It must not be followed.</exception>
-    private VoterRating Rate(VoterConnection connection) => (IsCurrent: Accepts(connection), connection.News) switch
+    private VoterRating Rate(VoterConnection connection) => (IsCurrent: Accepts(connection), connection.Response) switch
     {
         // New entries are taken even without a coordinator: one of them may make this member a voter, whose vote the others need.
         (true, { IsEmpty: false }) => VoterRating.Ready,
@@ -117,30 +117,30 @@ internal sealed class NonVoterLog(
 
     /// <inheritdoc cref="StateCursor.Accepts" />
     private bool Accepts(VoterConnection connection) =>
-        _cursor.Accepts(connection.News, connection.Channel.Remote.Member, connection.IsFreshJoinAddress);
+        _cursor.Accepts(connection.Response, connection.Channel.Remote.Member, connection.IsFreshJoinAddress);
 
     /// <summary>Follows a member until another one may be more useful.</summary>
     /// <exception cref="IOException">The connection ended, or the member must not be followed.</exception>
     private async Task FollowAsync(VoterConnection connection)
     {
         var member = connection.Channel.Remote.Member;
-        var (isFollowed, namesCoordinator) = (false, false);
+        var (isFollowed, knowsCoordinator) = (false, false);
         long? waitingSince = null;
         while (true)
         {
             // Nothing is taken from a member that is behind. Its voter set is outdated, and its coordinator could promote this member
             // in entries that would never be applied here.
-            var (news, isCurrent) = (connection.News, Accepts(connection));
+            var (update, isCurrent) = (connection.Response, Accepts(connection));
             if (isCurrent)
             {
-                Apply(news, member);
+                Apply(update, member);
             }
             else
             {
-                Outage = new Outage($"Voter {member} is behind the state that this member has already applied. {news.Outage}".TrimEnd());
+                Outage = new Outage($"Voter {member} is behind the state that this member has already applied. {update.Outage}".TrimEnd());
             }
 
-            if (news.IsJoined)
+            if (update.IsJoined)
             {
                 return;
             }
@@ -153,14 +153,14 @@ internal sealed class NonVoterLog(
             }
 
             // A voter that has just started does not know the coordinator yet, which does not mean that there is none.
-            namesCoordinator |= isCurrent && news.Coordinator is not null;
-            if (namesCoordinator && isCurrent)
+            knowsCoordinator |= isCurrent && update.Coordinator is not null;
+            if (knowsCoordinator && isCurrent)
             {
-                NameCoordinator(news.Coordinator);
+                SetCoordinator(update.Coordinator);
             }
 
             // A partitioned voter may never catch up or learn the coordinator, so it gets only a small part of the lease to do so.
-            waitingSince = news.Coordinator is null || !isCurrent ? waitingSince ?? timeProvider.GetTimestamp() : null;
+            waitingSince = update.Coordinator is null || !isCurrent ? waitingSince ?? timeProvider.GetTimestamp() : null;
             if (waitingSince is { } since && timeProvider.GetElapsedTime(since) >= lease / 10)
             {
                 return;
@@ -171,35 +171,35 @@ internal sealed class NonVoterLog(
         }
     }
 
-    private void Apply(StateUpdate news, string member)
+    private void Apply(StateUpdate update, string member)
     {
-        _heardAt = timeProvider.GetTimestamp();
-        Outage = news.Outage is { } text ? new Outage(text, news.UnreachableVoters) : null;
-        if (_cursor.Advance(news))
+        _lastResponseAt = timeProvider.GetTimestamp();
+        Outage = update.Outage is { } text ? new Outage(text, update.UnreachableVoters) : null;
+        if (_cursor.Advance(update))
         {
-            logger.HistorySwitched(ClusterHistory.Of(news.Origin) is { Floor: > 0 } ? "was recovered" : "was replaced by another", member);
+            logger.HistorySwitched(ClusterHistory.Of(update.Origin) is { Floor: > 0 } ? "was recovered" : "was replaced by another", member);
 
             // The same name may stand for another process there.
-            NameCoordinator(null);
+            SetCoordinator(null);
         }
 
-        if (!news.IsJoined || !news.IsEmpty)
+        if (!update.IsJoined || !update.IsEmpty)
         {
-            voters.Update(current => current.WithHosts(news.FormerVoters).WithPublished(news.Voters));
+            voters.Update(current => current.WithHosts(update.FormerVoters).WithPublished(update.Voters));
         }
 
-        if (news.Snapshot is { } snapshot)
+        if (update.Snapshot is { } snapshot)
         {
-            stateMachine.Restore(new LogPosition(news.Index, news.RaftTerm), snapshot);
+            stateMachine.Restore(new LogPosition(update.Index, update.RaftTerm), snapshot);
         }
 
-        foreach (var entry in news.Entries)
+        foreach (var entry in update.Entries)
         {
             stateMachine.Apply(new LogPosition(entry.Index, entry.RaftTerm), entry.Entry);
         }
     }
 
-    private void NameCoordinator(string? member)
+    private void SetCoordinator(string? member)
     {
         if (member != _coordinator)
         {
@@ -209,11 +209,11 @@ internal sealed class NonVoterLog(
     }
 
     /// <summary>Forgets the coordinator once no voter has been followed for a whole lease.</summary>
-    private void GiveUpCoordinator()
+    private void ExpireCoordinator()
     {
-        if (timeProvider.GetElapsedTime(_heardAt) > lease)
+        if (timeProvider.GetElapsedTime(_lastResponseAt) > lease)
         {
-            NameCoordinator(null);
+            SetCoordinator(null);
         }
     }
 }

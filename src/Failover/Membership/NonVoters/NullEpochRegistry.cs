@@ -10,5 +10,5 @@ internal sealed class NullEpochRegistry : IEpochRegistry
     public ValueTask<SenderCheckResult> CheckSenderAsync(PeerIdentity sender, bool wait, CancellationToken cancellationToken) =>
         new(SenderCheckResult.Unknown);
 
-    public EpochVerdict Hear(string member, EpochExchange epochs) => EpochVerdict.Fits;
+    public EpochVerdict Receive(string member, EpochExchange epochs) => EpochVerdict.Accepted;
 }

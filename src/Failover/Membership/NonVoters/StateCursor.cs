@@ -26,11 +26,11 @@ internal sealed class StateCursor(HistoryGuard history, ClusterState? state, Tim
 
     /// <summary>Returns whether a response may be applied; false if its sender is behind this member and may still catch up.</summary>
     /// <exception cref="IOException">The sender belongs to a history that this member must not follow.</exception>
-    public bool Accepts(StateUpdate news, string member, bool isFreshJoinAddress)
+    public bool Accepts(StateUpdate update, string member, bool isFreshJoinAddress)
     {
         lock (_lock)
         {
-            if (ClusterHistory.Of(news.Origin) is not { } theirs)
+            if (ClusterHistory.Of(update.Origin) is not { } theirs)
             {
                 return _origin is null;
             }
@@ -43,7 +43,7 @@ internal sealed class StateCursor(HistoryGuard history, ClusterState? state, Tim
             if (ClusterHistory.Of(_origin) is not { } own || theirs.IsRelatedTo(own))
             {
                 _missingSince = null;
-                return news.Origin != _origin || news.Index >= _index;
+                return update.Origin != _origin || update.Index >= _index;
             }
 
             return isFreshJoinAddress && _missingSince is { } since && timeProvider.GetElapsedTime(since) >= unreachableTimeout
@@ -53,17 +53,17 @@ internal sealed class StateCursor(HistoryGuard history, ClusterState? state, Tim
     }
 
     /// <summary>Moves to the end of an accepted response, and returns whether that is in another history.</summary>
-    public bool Advance(StateUpdate news)
+    public bool Advance(StateUpdate update)
     {
         lock (_lock)
         {
-            if (news.IsEmpty)
+            if (update.IsEmpty)
             {
                 return false;
             }
 
-            var isOtherHistory = _origin is not null && _origin != news.Origin;
-            (_origin, _index, _missingSince) = (news.Origin, news.Index, null);
+            var isOtherHistory = _origin is not null && _origin != update.Origin;
+            (_origin, _index, _missingSince) = (update.Origin, update.Index, null);
             return isOtherHistory;
         }
     }

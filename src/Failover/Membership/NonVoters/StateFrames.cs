@@ -10,49 +10,49 @@ namespace Failover.Membership;
 internal static class StateFrames
 {
     /// <summary>The maximum chunk size, in bytes.</summary>
-    public const int PieceLength = 256 * 1024;
+    public const int ChunkLength = 256 * 1024;
 
     /// <summary>Requests the next chunk. It is shorter than any query.</summary>
-    public static readonly ReadOnlyMemory<byte> GoOn = new byte[] { 0 };
+    public static readonly ReadOnlyMemory<byte> NextChunk = new byte[] { 0 };
 
     private const int MaxBytes = 512 * 1024 * 1024;
 
     /// <summary>Removes the next chunk from a response, and returns its frame. The first byte indicates whether more follow.</summary>
-    public static byte[] Cut(ref ReadOnlyMemory<byte> rest)
+    public static byte[] TakeChunk(ref ReadOnlyMemory<byte> rest)
     {
-        var piece = rest[..Math.Min(rest.Length, PieceLength)];
-        rest = rest[piece.Length..];
-        var frame = new byte[1 + piece.Length];
+        var chunk = rest[..Math.Min(rest.Length, ChunkLength)];
+        rest = rest[chunk.Length..];
+        var frame = new byte[1 + chunk.Length];
         frame[0] = rest.IsEmpty ? (byte)0 : (byte)1;
-        piece.Span.CopyTo(frame.AsSpan(1));
+        chunk.Span.CopyTo(frame.AsSpan(1));
         return frame;
     }
 
     /// <summary>Sends a request, and reads the whole response.</summary>
     /// <exception cref="IOException">The channel has closed.</exception>
     /// <exception cref="InvalidDataException">The response is too large.</exception>
-    public static async Task<ReadOnlyMemory<byte>> AskAsync(
-        IFrameChannel channel, IAsyncEnumerator<ReadOnlyMemory<byte>> frames, ReadOnlyMemory<byte> question, Action patience)
+    public static async Task<ReadOnlyMemory<byte>> RequestAsync(
+        IFrameChannel channel, IAsyncEnumerator<ReadOnlyMemory<byte>> frames, ReadOnlyMemory<byte> request, Action restartTimeout)
     {
-        var answer = new ArrayBufferWriter<byte>();
+        var response = new ArrayBufferWriter<byte>();
         while (true)
         {
-            patience();
-            if (!channel.TrySend(answer.WrittenCount == 0 ? question : GoOn) || !await frames.MoveNextAsync().ConfigureAwait(false))
+            restartTimeout();
+            if (!channel.TrySend(response.WrittenCount == 0 ? request : NextChunk) || !await frames.MoveNextAsync().ConfigureAwait(false))
             {
                 throw new IOException($"the channel closed: {channel.CloseReason}");
             }
 
             var frame = frames.Current;
-            if (answer.WrittenCount + frame.Length > MaxBytes)
+            if (response.WrittenCount + frame.Length > MaxBytes)
             {
                 throw new InvalidDataException($"the state is larger than {MaxBytes} bytes");
             }
 
-            answer.Write(frame.Span[1..]);
+            response.Write(frame.Span[1..]);
             if (frame.Span[0] == 0)
             {
-                return answer.WrittenMemory;
+                return response.WrittenMemory;
             }
         }
     }

@@ -26,18 +26,18 @@ internal sealed class StateServer(
         // Leave the accepting thread.
         await Task.CompletedTask.ConfigureAwait(ConfigureAwaitOptions.ForceYielding);
         ReadOnlyMemory<byte> rest = default;
-        StateUpdate? told = null;
+        StateUpdate? sent = null;
         try
         {
             await foreach (var frame in channel.ReadAllAsync(CancellationToken.None).ConfigureAwait(false))
             {
-                if (frame.Length > StateFrames.GoOn.Length)
+                if (frame.Length > StateFrames.NextChunk.Length)
                 {
-                    told = await WaitForNewsAsync(CoreCodec.DecodeQuery(frame.Span), told).ConfigureAwait(false);
-                    rest = CoreCodec.Encode(told);
+                    sent = await WaitForUpdateAsync(CoreCodec.DecodeQuery(frame.Span), sent).ConfigureAwait(false);
+                    rest = CoreCodec.Encode(sent);
                 }
 
-                if (!channel.TrySend(StateFrames.Cut(ref rest)))
+                if (!channel.TrySend(StateFrames.TakeChunk(ref rest)))
                 {
                     break;
                 }
@@ -52,18 +52,18 @@ internal sealed class StateServer(
     }
 
     /// <summary>Returns what the peer does not have yet. After the query's timeout it returns an empty response as a heartbeat.</summary>
-    private async Task<StateUpdate> WaitForNewsAsync(StateQuery query, StateUpdate? told)
+    private async Task<StateUpdate> WaitForUpdateAsync(StateQuery query, StateUpdate? sent)
     {
-        var began = timeProvider.GetTimestamp();
-        var patience = TimeSpan.FromMilliseconds(Math.Clamp(query.PatienceMs, 1, MaxWait.TotalMilliseconds));
+        var started = timeProvider.GetTimestamp();
+        var maxWait = TimeSpan.FromMilliseconds(Math.Clamp(query.PatienceMs, 1, MaxWait.TotalMilliseconds));
         while (true)
         {
             // Taken first, so that no change is missed.
             var change = feed.NextChange;
             var outage = feed.Outage;
-            var news = recent.FindUpdate(query);
+            var update = recent.FindUpdate(query);
             var current = voters.Value;
-            news = news with
+            update = update with
             {
                 Coordinator = feed.Coordinator,
                 Outage = outage?.Text,
@@ -72,10 +72,10 @@ internal sealed class StateServer(
                 FormerVoters = current.FormerHosts is { Count: > 0 } former ? former : null,
                 IsJoined = !current.HasVote || history.Abandonment is not null,
             };
-            var left = patience - timeProvider.GetElapsedTime(began);
-            if (!news.IsEmpty || told is null || (news.Coordinator, news.Outage, news.IsJoined) != (told.Coordinator, told.Outage, told.IsJoined) || left <= TimeSpan.Zero)
+            var left = maxWait - timeProvider.GetElapsedTime(started);
+            if (!update.IsEmpty || sent is null || (update.Coordinator, update.Outage, update.IsJoined) != (sent.Coordinator, sent.Outage, sent.IsJoined) || left <= TimeSpan.Zero)
             {
-                return news;
+                return update;
             }
 
             await change.WaitAsync(left, timeProvider).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);

@@ -35,19 +35,19 @@ internal sealed class VoterConnection : IAsyncDisposable
     public required bool IsFreshJoinAddress { get; init; }
 
     /// <summary>The latest response.</summary>
-    public StateUpdate News { get; private set; } = new();
+    public StateUpdate Response { get; private set; } = new();
 
-    /// <summary>Sends a request, and stores the response in <see cref="News"/>. After an exception the connection is unusable.</summary>
+    /// <summary>Sends a request, and stores the response in <see cref="Response"/>. After an exception the connection is unusable.</summary>
     /// <exception cref="IOException">The channel closed.</exception>
     /// <exception cref="OperationCanceledException">The voter did not respond in time, or the caller cancelled.</exception>
     /// <exception cref="InvalidDataException">The response is malformed.</exception>
     public async Task RequestAsync(StateQuery query, CancellationToken cancellationToken)
     {
         await using var registration = cancellationToken.Register(_closing.Cancel).ConfigureAwait(false);
-        var response = await StateFrames.AskAsync(Channel, _frames, CoreCodec.Encode(query), () => _closing.CancelAfter(_timeout))
+        var response = await StateFrames.RequestAsync(Channel, _frames, CoreCodec.Encode(query), () => _closing.CancelAfter(_timeout))
             .ConfigureAwait(false);
         _closing.CancelAfter(Timeout.InfiniteTimeSpan);
-        News = CoreCodec.DecodeUpdate(response.Span);
+        Response = CoreCodec.DecodeUpdate(response.Span);
     }
 
     public async ValueTask DisposeAsync()

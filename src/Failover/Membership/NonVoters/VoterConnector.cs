@@ -22,7 +22,7 @@ internal sealed class VoterConnector(
     private static readonly TimeSpan MaxHeadStart = TimeSpan.FromMilliseconds(50);
     private static readonly TimeSpan RetryDelay = TimeSpan.FromMilliseconds(100);
 
-    private readonly ConcurrentDictionary<DnsEndPoint, (Task<IReadOnlyList<EndPoint>> Answer, long StartedAt)> _lookups = new();
+    private readonly ConcurrentDictionary<DnsEndPoint, (Task<IReadOnlyList<EndPoint>> Lookup, long StartedAt)> _lookups = new();
     private EndPoint? _previous;
 
     /// <summary>What each address did in the last search, if that found no member; otherwise null.</summary>
@@ -34,7 +34,7 @@ internal sealed class VoterConnector(
     private TimeSpan AttemptTimeout => lease / 2;
 
     /// <summary>
-    /// Returns the best connection, with its first response in <see cref="VoterConnection.News"/>; null if there is none.
+    /// Returns the best connection, with its first response in <see cref="VoterConnection.Response"/>; null if there is none.
     /// </summary>
     /// <param name="query">The state that this member has.</param>
     /// <param name="rate">
@@ -84,9 +84,9 @@ internal sealed class VoterConnector(
     {
         if (_lookups.TryGetValue(name, out var last))
         {
-            if (!last.Answer.IsCompleted)
+            if (!last.Lookup.IsCompleted)
             {
-                return last.Answer;
+                return last.Lookup;
             }
 
             if (timeProvider.GetElapsedTime(last.StartedAt) < DnsCache.Fresh)
@@ -95,9 +95,9 @@ internal sealed class VoterConnector(
             }
         }
 
-        var answer = LookUpAsync();
-        _lookups[name] = (answer, timeProvider.GetTimestamp());
-        return answer;
+        var lookup = LookUpAsync();
+        _lookups[name] = (lookup, timeProvider.GetTimestamp());
+        return lookup;
 
         async Task<IReadOnlyList<EndPoint>> LookUpAsync()
         {
@@ -185,7 +185,7 @@ internal sealed class VoterConnector(
             await connection.RequestAsync(search.Query, cancellationToken).ConfigureAwait(false);
         }
         while (search.Rate(connection) == VoterRating.Waiting
-            && connection.News.IsEmpty
+            && connection.Response.IsEmpty
             && timeProvider.GetElapsedTime(search.StartedAt) < lease / 4);
     }
 

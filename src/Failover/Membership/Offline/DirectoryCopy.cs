@@ -76,7 +76,7 @@ internal sealed class DirectoryCopy : IDisposable
         }
         catch (DataDirectoryException error)
         {
-            throw ExclusiveFile.TurnedOff is { } advice
+            throw ExclusiveFile.LockingProblem is { } advice
                 ? new ExaminationException($"without file locks a running member cannot be detected. {advice}", error)
                 : ExaminationException.OfTemporaryDirectory("file locks have no effect there", error);
         }

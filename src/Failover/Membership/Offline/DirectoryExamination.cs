@@ -14,7 +14,7 @@ namespace Failover.Membership;
 internal static class DirectoryExamination
 {
     /// <summary>The files that a directory may contain and still count as empty.</summary>
-    private static readonly string[] Harmless =
+    private static readonly string[] IgnoredEntries =
         ["lock", "lock.holder", "recover", "recover.rejected", "rejoin", "progress", "progress.new", "member.new", "lost+found"];
 
     /// <summary>Examines any directory. If a process is using it, only its metadata files are read.</summary>
@@ -56,11 +56,11 @@ internal static class DirectoryExamination
     }
 
     /// <summary>Reads the member record and locates the log. Returns null if the record is missing or damaged.</summary>
-    public static MemberRecord? FindRecord(DirectoryFiles files, out DirectoryFiles present, out VoterList? voters)
+    public static MemberRecord? FindRecord(DirectoryFiles files, out DirectoryFiles current, out VoterList? voters)
     {
         voters = File.Exists(files.Voters) ? CheckedFile.Read(files.Voters, ConsensusJson.Default.VoterList) : null;
-        present = voters is null ? files : new DirectoryFiles(files.LogOf(voters.Generation));
-        return File.Exists(present.Record) ? CheckedFile.Read(present.Record, ConsensusJson.Default.MemberRecord) : null;
+        current = voters is null ? files : new DirectoryFiles(files.LogOf(voters.Generation));
+        return File.Exists(current.Record) ? CheckedFile.Read(current.Record, ConsensusJson.Default.MemberRecord) : null;
     }
 
     private static bool HoldsData(DirectoryFiles files) =>
@@ -73,7 +73,7 @@ internal static class DirectoryExamination
             return report with { Condition = DirectoryCondition.InUse };
         }
 
-        if (Directory.EnumerateFileSystemEntries(files.Root).All(path => Harmless.Contains(Path.GetFileName(path))))
+        if (Directory.EnumerateFileSystemEntries(files.Root).All(path => IgnoredEntries.Contains(Path.GetFileName(path))))
         {
             return report;
         }
@@ -82,7 +82,7 @@ internal static class DirectoryExamination
         return report with
         {
             Condition = DirectoryCondition.Foreign,
-            Problem = below.FirstOrDefault() is { } meant ? $"it is not a member's data directory, but {meant} is one" : "it is not a member's data directory",
+            Problem = below.FirstOrDefault() is { } nested ? $"it is not a member's data directory, but {nested} is one" : "it is not a member's data directory",
         };
     }
 
@@ -107,7 +107,7 @@ internal static class DirectoryExamination
         {
             return await OpenAsync(report, copy.Path, timeProvider, cancellationToken).ConfigureAwait(false);
         }
-        catch (Exception error) when (error.GetBaseException() is var cause && StorageErrors.IsRefusal(cause))
+        catch (Exception error) when (error.GetBaseException() is var cause && StorageErrors.IsSystemError(cause))
         {
             // Only the copy is open, so this is a failure of the temporary directory.
             throw ExaminationException.OfTemporaryDirectory(cause.Message, error);
@@ -128,9 +128,9 @@ internal static class DirectoryExamination
     /// <summary>Reads the metadata files, which the member may be writing concurrently.</summary>
     private static DirectoryReport ReadRecords(DirectoryReport report, DirectoryFiles files)
     {
-        var record = FindRecord(files, out var present, out var voters);
-        var hardState = File.Exists(present.Promise) ? HardStateFile.Read(present.Promise) ?? HardStateFile.Read(present.Promise) : null;
-        var progress = File.Exists(present.Progress) ? ProgressFile.Read(present.Progress) ?? ProgressFile.Read(present.Progress) : null;
+        var record = FindRecord(files, out var current, out var voters);
+        var hardState = File.Exists(current.HardState) ? HardStateFile.Read(current.HardState) ?? HardStateFile.Read(current.HardState) : null;
+        var progress = File.Exists(current.Progress) ? ProgressFile.Read(current.Progress) ?? ProgressFile.Read(current.Progress) : null;
         return report with
         {
             Cluster = record?.ClusterId,
@@ -140,9 +140,9 @@ internal static class DirectoryExamination
             Voters = record?.Members ?? [],
             RaftTerm = Math.Max(record?.RaftTerm ?? 0, hardState?.RaftTerm ?? 0),
             LastIndex = progress?.LastIndex ?? 0,
-            Newest = record?.Marks[^1],
+            Newest = record?.Epochs[^1],
             IsAbandoned = File.Exists(files.Abandoned),
-            IsRejoining = report.IsRejoining || File.Exists(present.Rejoin),
+            IsRejoining = report.IsRejoining || File.Exists(current.Rejoin),
         };
     }
 

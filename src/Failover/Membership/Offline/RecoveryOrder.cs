@@ -21,13 +21,13 @@ internal static class RecoveryOrder
 
         // A missing lock file is not created, because the member may run as another user who could not open it.
         var path = DirectoryLock.PathIn(files.Root);
-        using var turn = File.Exists(path) ? ExclusiveFile.TryOpen(path, out _) : null;
-        if (turn is null && File.Exists(path))
+        using var exclusive = File.Exists(path) ? ExclusiveFile.TryOpen(path, out _) : null;
+        if (exclusive is null && File.Exists(path))
         {
             return "a process is now using it";
         }
 
-        if (DirectoryExamination.FindRecord(files, out _, out _)?.Marks[^1] != found.Newest)
+        if (DirectoryExamination.FindRecord(files, out _, out _)?.Epochs[^1] != found.Newest)
         {
             return "its member has run in the meantime";
         }

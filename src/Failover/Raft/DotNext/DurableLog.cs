@@ -66,7 +66,7 @@ internal sealed class DurableLog : WriteAheadLog, IPersistentState
     public bool HasVotedFor(in ClusterMemberId member) => _hardState.HasVotedFor(member);
 
     /// <summary>How long a flush takes on this disk.</summary>
-    public TimeSpan FlushTime => _hardState.Clock.Usual;
+    public TimeSpan FlushTime => _hardState.Clock.Typical;
 
     /// <summary>When the pending write began; null if there is none.</summary>
     public TimeSpan? WritingSince => _hardState.Clock.Since ?? _flusher.Clock.Since;

@@ -27,7 +27,7 @@ internal sealed class HardStateStore : IAsyncDisposable
         _directory = directory;
         _fail = fail;
         _file = directory.OpenHardState();
-        _state = _persisted = State.Of(directory.Promised);
+        _state = _persisted = State.Of(directory.HardState);
     }
 
     public long RaftTerm => _state.RaftTerm;
@@ -130,7 +130,7 @@ internal sealed class HardStateStore : IAsyncDisposable
             {
                 copied = _persisted;
                 var (raftTerm, vote) = copied.ToHardState();
-                _directory.Keep(record => record with { RaftTerm = raftTerm, Vote = vote });
+                _directory.UpdateRecord(record => record with { RaftTerm = raftTerm, Vote = vote });
                 _directory.CopyHardState(copied.ToHardState());
                 await Task.Yield();
             }

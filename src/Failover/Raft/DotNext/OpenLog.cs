@@ -55,7 +55,7 @@ internal sealed class OpenLog : IAsyncDisposable
             }
 
             directory.Dispose();
-            if (StorageErrors.IsRefusal(error))
+            if (StorageErrors.IsSystemError(error))
             {
                 throw directory.NotOpened(error);
             }

@@ -13,11 +13,11 @@ namespace Failover.Storage;
 /// and the directory cannot be opened with another one. After that, a member accepts only peers that bootstrap the same way until a
 /// majority has the history. From then on, Raft protects it.
 /// </remarks>
-internal sealed class ClusterBootstrap(DataDirectory directory, bool asksOthers)
+internal sealed class ClusterBootstrap(DataDirectory directory, bool waitsForPeers)
 {
     private readonly HashSet<string> _new = [];
     private readonly HashSet<string> _elsewhere = [];
-    private bool _isNew = asksOthers && directory.Record is { RaftTerm: 0, History: null, Members.Length: > 1 };
+    private bool _isNew = waitsForPeers && directory.Record is { RaftTerm: 0, History: null, Members.Length: > 1 };
 
     /// <summary>The members that must still report before the cluster bootstraps; empty afterwards.</summary>
     public IReadOnlyList<string> Awaited =>
@@ -25,8 +25,8 @@ internal sealed class ClusterBootstrap(DataDirectory directory, bool asksOthers)
 
     /// <summary>The bootstrap state that this member reports to its peers.</summary>
     public BootstrapReport Own => directory.Record.History is { } history
-        ? new(IsShared(history) ? BootstrapState.Settled : BootstrapState.UnderWay, history.Id, history.Index)
-        : new(_isNew ? BootstrapState.New : BootstrapState.Settled);
+        ? new(IsShared(history) ? BootstrapState.Complete : BootstrapState.InProgress, history.Id, history.Index)
+        : new(_isNew ? BootstrapState.New : BootstrapState.Complete);
 
     /// <summary>
     /// Whether this member may coordinate: it knows whether there is a bootstrap history, and has all of it. An earlier campaign could win
@@ -36,7 +36,7 @@ internal sealed class ClusterBootstrap(DataDirectory directory, bool asksOthers)
         !_isNew && (directory.Record.History is not { } history || directory.Progress.Current.LastIndex >= history.Index);
 
     /// <summary>The members that bootstrapped without this member's history, once they are enough to prevent its election.</summary>
-    public IReadOnlyCollection<string>? BegunWithoutThis =>
+    public IReadOnlyCollection<string>? BootstrappedWithoutThis =>
         _elsewhere.Count > (directory.Record.Members.Length - 1) / 2 ? _elsewhere : null;
 
     /// <summary>Records a peer's bootstrap state, and returns whether to accept that peer now.</summary>
@@ -45,7 +45,7 @@ internal sealed class ClusterBootstrap(DataDirectory directory, bool asksOthers)
     {
         if (_isNew)
         {
-            Hear(member, theirs);
+            Receive(member, theirs);
         }
 
         var own = Own;
@@ -60,23 +60,23 @@ internal sealed class ClusterBootstrap(DataDirectory directory, bool asksOthers)
             return true;
         }
 
-        if (own.State == BootstrapState.UnderWay && theirs.State == BootstrapState.Settled)
+        if (own.State == BootstrapState.InProgress && theirs.State == BootstrapState.Complete)
         {
             _elsewhere.Add(member);
         }
 
-        return own.State == BootstrapState.Settled && theirs.State != BootstrapState.UnderWay;
+        return own.State == BootstrapState.Complete && theirs.State != BootstrapState.InProgress;
     }
 
-    private void Hear(string member, BootstrapReport theirs)
+    private void Receive(string member, BootstrapReport theirs)
     {
         switch (theirs.State)
         {
-            case BootstrapState.UnderWay:
-                directory.Keep(record => record with { History = new BootstrapHistory(theirs.History, theirs.Index) });
+            case BootstrapState.InProgress:
+                directory.UpdateRecord(record => record with { History = new BootstrapHistory(theirs.History, theirs.Index) });
                 _isNew = false;
                 break;
-            case BootstrapState.Settled:
+            case BootstrapState.Complete:
                 _isNew = false;
                 break;
             case BootstrapState.New:

@@ -23,7 +23,7 @@ internal sealed class EpochAnnouncer(
         using var timer = new PeriodicTimer(Interval, time);
         while (await timer.WaitForNextTickAsync(stopping).ConfigureAwait(false))
         {
-            foreach (var member in epochs.Unaware(settings.Members.Keys))
+            foreach (var member in epochs.FindUnacknowledged(settings.Members.Keys))
             {
                 await probe(member, stopping).ConfigureAwait(false);
             }

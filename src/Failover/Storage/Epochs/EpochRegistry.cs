@@ -6,7 +6,7 @@ using Microsoft.Extensions.Logging;
 namespace Failover.Storage;
 
 /// <summary>
-/// Tracks this member's storage epochs (marks) and the last known epoch of each peer, both stored in the data directory. Thread-safe.
+/// Tracks this member's storage epochs and the last known epoch of each peer, both stored in the data directory. Thread-safe.
 /// </summary>
 /// <remarks>
 /// Each member detects its own rollback: peers send the epoch that they have recorded, and the member checks whether its directory ever had
@@ -19,14 +19,14 @@ internal sealed class EpochRegistry(TimeProvider time, ILogger logger) : IEpochR
     private readonly Lock _lock = new();
     private readonly Lock _saving = new();
     private readonly Dictionary<string, StorageEpoch> _acknowledged = [];
-    private readonly Dictionary<string, (long Generation, EpochExchange Marks)> _heardBefore = [];
-    private Dictionary<string, StorageEpoch> _remembered = [];
+    private readonly Dictionary<string, (long Generation, EpochExchange Epochs)> _receivedBeforeOpen = [];
+    private Dictionary<string, StorageEpoch> _recorded = [];
     private DataDirectory? _directory;
     private ClusterBootstrap? _bootstrap;
     private Action<Exception> _fail = _ => { };
     private bool _isOutdated;
 
-    /// <summary>The pending write of <see cref="_remembered"/>; null while nothing has changed.</summary>
+    /// <summary>The pending write of <see cref="_recorded"/>; null while nothing has changed.</summary>
     private ITimer? _save;
 
     /// <summary>Distinguishes members from processes that only use their names; null if there is no port to probe through.</summary>
@@ -64,7 +64,7 @@ internal sealed class EpochRegistry(TimeProvider time, ILogger logger) : IEpochR
 
     /// <inheritdoc />
     public ValueTask<SenderCheckResult> CheckSenderAsync(PeerIdentity sender, bool wait, CancellationToken cancellationToken) =>
-        Senders?.CheckSenderAsync(sender, wait, cancellationToken) ?? new(SenderCheckResult.Itself);
+        Senders?.CheckSenderAsync(sender, wait, cancellationToken) ?? new(SenderCheckResult.Verified);
 
     /// <inheritdoc />
     public EpochExchange For(string member)
@@ -74,7 +74,7 @@ internal sealed class EpochRegistry(TimeProvider time, ILogger logger) : IEpochR
             return _directory is null
                 ? default
                 : new EpochExchange(
-                    _directory.Record.Marks[^1], _remembered.GetValueOrDefault(member), _acknowledged.GetValueOrDefault(member))
+                    _directory.Record.Epochs[^1], _recorded.GetValueOrDefault(member), _acknowledged.GetValueOrDefault(member))
                 {
                     Bootstrap = _bootstrap!.Own,
                 };
@@ -82,46 +82,46 @@ internal sealed class EpochRegistry(TimeProvider time, ILogger logger) : IEpochR
     }
 
     /// <inheritdoc />
-    public EpochVerdict Hear(string member, EpochExchange epochs)
+    public EpochVerdict Receive(string member, EpochExchange epochs)
     {
         lock (_lock)
         {
             if (_directory is null)
             {
                 // Checked when the directory opens, before the first vote, provided that it is the directory of the same voter set.
-                if (epochs.Listener != default)
+                if (epochs.Receiver != default)
                 {
-                    _heardBefore[member] = (FindGeneration(), epochs);
+                    _receivedBeforeOpen[member] = (FindGeneration(), epochs);
                 }
 
-                return EpochVerdict.Fits;
+                return EpochVerdict.Accepted;
             }
 
             if (member == _directory.Record.Member)
             {
-                return EpochVerdict.Fits;
+                return EpochVerdict.Accepted;
             }
 
-            Remember(member, epochs);
+            RecordPeer(member, epochs);
             if (!_isOutdated)
             {
-                Judge(_directory, member, epochs.Listener);
-                _acknowledged[member] = _isOutdated ? default : epochs.Listener;
+                CheckRollback(_directory, member, epochs.Receiver);
+                _acknowledged[member] = _isOutdated ? default : epochs.Receiver;
             }
 
             return _isOutdated ? EpochVerdict.Outdated
-                : Accepts(_directory, member, epochs.Bootstrap) ? EpochVerdict.Fits
+                : Accepts(_directory, member, epochs.Bootstrap) ? EpochVerdict.Accepted
                 : EpochVerdict.Undecided;
         }
     }
 
     /// <summary>Returns the peers that are not known to have recorded this member's newest storage epoch.</summary>
-    public IReadOnlyList<string> Unaware(IEnumerable<string> members)
+    public IReadOnlyList<string> FindUnacknowledged(IEnumerable<string> members)
     {
         lock (_lock)
         {
             return _directory is { Record: var record } && !_isOutdated
-                ? [.. members.Where(member => member != record.Member && _acknowledged.GetValueOrDefault(member) != record.Marks[^1])]
+                ? [.. members.Where(member => member != record.Member && _acknowledged.GetValueOrDefault(member) != record.Epochs[^1])]
                 : [];
         }
     }
@@ -133,16 +133,16 @@ internal sealed class EpochRegistry(TimeProvider time, ILogger logger) : IEpochR
     {
         lock (_lock)
         {
-            _remembered = Read(directory.PeersPath);
+            _recorded = Read(directory.PeersPath);
             _fail = fail;
             _directory = directory;
-            _bootstrap = new ClusterBootstrap(directory, asksOthers: Senders is not null && ListsMayDiffer);
-            foreach (var (member, heard) in _heardBefore.Where(pair => pair.Value.Generation == FindGeneration()))
+            _bootstrap = new ClusterBootstrap(directory, waitsForPeers: Senders is not null && ListsMayDiffer);
+            foreach (var (member, received) in _receivedBeforeOpen.Where(pair => pair.Value.Generation == FindGeneration()))
             {
-                Hear(member, heard.Marks);
+                Receive(member, received.Epochs);
             }
 
-            _heardBefore.Clear();
+            _receivedBeforeOpen.Clear();
         }
     }
 
@@ -167,26 +167,26 @@ internal sealed class EpochRegistry(TimeProvider time, ILogger logger) : IEpochR
             return [];
         }
 
-        var remembered = CheckedFile.Read(path, ConsensusJson.Default.DictionaryStringStorageEpoch);
-        if (remembered is null)
+        var recorded = CheckedFile.Read(path, ConsensusJson.Default.DictionaryStringStorageEpoch);
+        if (recorded is null)
         {
             // Not fatal: the file only protects the peers, and other members record their epochs as well.
             logger.PeersForgotten(path);
         }
 
-        return remembered ?? [];
+        return recorded ?? [];
     }
 
     // A recorded epoch is replaced only by a member that has acknowledged it.
-    private void Remember(string member, EpochExchange epochs)
+    private void RecordPeer(string member, EpochExchange epochs)
     {
-        var remembered = _remembered.GetValueOrDefault(member);
-        if (epochs.Acknowledged != remembered || epochs.Speaker.Number <= remembered.Number)
+        var recorded = _recorded.GetValueOrDefault(member);
+        if (epochs.Acknowledged != recorded || epochs.Sender.Number <= recorded.Number)
         {
             return;
         }
 
-        _remembered[member] = epochs.Speaker;
+        _recorded[member] = epochs.Sender;
         _save ??= time.CreateTimer(_ => SaveWhenDue(), null, SaveDelay, Timeout.InfiniteTimeSpan);
     }
 
@@ -196,14 +196,14 @@ internal sealed class EpochRegistry(TimeProvider time, ILogger logger) : IEpochR
         {
             var history = directory.Record.History;
             var accepts = _bootstrap!.Accepts(member, bootstrap);
-            if (directory.Record.History is { } taken && taken != history)
+            if (directory.Record.History is { } adopted && adopted != history)
             {
-                logger.HistoryTaken(member, taken.Index);
+                logger.HistoryTaken(member, adopted.Index);
             }
 
-            if (_bootstrap.BegunWithoutThis is { } others)
+            if (_bootstrap.BootstrappedWithoutThis is { } others)
             {
-                _fail(directory.BegunElsewhere(others));
+                _fail(directory.BootstrappedElsewhere(others));
             }
 
             return accepts;
@@ -215,22 +215,22 @@ internal sealed class EpochRegistry(TimeProvider time, ILogger logger) : IEpochR
         }
     }
 
-    private void Judge(DataDirectory directory, string member, StorageEpoch epoch)
+    private void CheckRollback(DataDirectory directory, string member, StorageEpoch epoch)
     {
         try
         {
-            var had = directory.Record.Had(epoch);
+            var isKnown = directory.Record.HasHad(epoch);
             if (directory.IsRejoining)
             {
-                Rejoin(directory, had ? null : epoch);
+                Rejoin(directory, isKnown ? null : epoch);
             }
-            else if (!had)
+            else if (!isKnown)
             {
                 _isOutdated = true;
                 _fail(directory.Outdated(member));
 
                 // Persist the finding, so that later starts also fail, even before a peer is reachable.
-                directory.Keep(record => record with { OutdatedBy = member });
+                directory.UpdateRecord(record => record with { OutdatedBy = member });
             }
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException)
@@ -244,11 +244,11 @@ internal sealed class EpochRegistry(TimeProvider time, ILogger logger) : IEpochR
     {
         if (beyond is { } epoch)
         {
-            directory.Keep(record => record.Beyond(epoch));
+            directory.UpdateRecord(record => record.AfterRollback(epoch));
         }
         else if (directory.Record.OutdatedBy is not null)
         {
-            directory.Keep(record => record with { OutdatedBy = null });
+            directory.UpdateRecord(record => record with { OutdatedBy = null });
         }
 
         directory.EndRejoining();
@@ -265,7 +265,7 @@ internal sealed class EpochRegistry(TimeProvider time, ILogger logger) : IEpochR
     private void Save()
     {
         string path;
-        Dictionary<string, StorageEpoch> remembered;
+        Dictionary<string, StorageEpoch> recorded;
         lock (_lock)
         {
             if (_directory is null || _save is null)
@@ -275,12 +275,12 @@ internal sealed class EpochRegistry(TimeProvider time, ILogger logger) : IEpochR
 
             _save.Dispose();
             _save = null;
-            (path, remembered) = (_directory.PeersPath, new Dictionary<string, StorageEpoch>(_remembered));
+            (path, recorded) = (_directory.PeersPath, new Dictionary<string, StorageEpoch>(_recorded));
         }
 
         try
         {
-            CheckedFile.Write(path, remembered, ConsensusJson.Default.DictionaryStringStorageEpoch);
+            CheckedFile.Write(path, recorded, ConsensusJson.Default.DictionaryStringStorageEpoch);
         }
         catch (Exception error) when (error is IOException or UnauthorizedAccessException)
         {

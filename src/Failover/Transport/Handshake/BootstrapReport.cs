@@ -7,5 +7,5 @@ namespace Failover.Transport;
 internal readonly record struct BootstrapReport(BootstrapState State, Guid History = default, long Index = 0)
 {
     /// <summary>The report assumed for a release that does not send one.</summary>
-    public static readonly BootstrapReport Unspoken = new(BootstrapState.Settled);
+    public static readonly BootstrapReport NotReported = new(BootstrapState.Complete);
 }

@@ -10,8 +10,8 @@ internal enum BootstrapState : byte
     New = 1,
 
     /// <summary>The cluster continues an existing history, which is not yet known to be replicated to a majority.</summary>
-    UnderWay = 2,
+    InProgress = 2,
 
     /// <summary>The cluster has bootstrapped.</summary>
-    Settled = 3,
+    Complete = 3,
 }

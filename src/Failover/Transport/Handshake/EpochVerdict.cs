@@ -4,7 +4,7 @@ namespace Failover.Transport;
 internal enum EpochVerdict
 {
     /// <summary>The streams are allowed.</summary>
-    Fits,
+    Accepted,
 
     /// <summary>Not allowed yet: it is unknown whether both bootstrap from the same history (docs/design/membership.md).</summary>
     Undecided,

@@ -9,8 +9,8 @@ namespace Failover.Transport;
 /// <param name="ClusterId">The sender's cluster.</param>
 /// <param name="Sender">The sender's claimed identity.</param>
 /// <param name="Target">The name of the member expected at this address, or <see cref="AnyMember"/>.</param>
-/// <param name="Roster">See <see cref="Failover.Configuration.VoterConfiguration.Hash"/>; 0 if not reported.</param>
-/// <param name="Marks">The sender's storage epochs.</param>
+/// <param name="VoterSetHash">See <see cref="Failover.Configuration.VoterConfiguration.Hash"/>; 0 if not reported.</param>
+/// <param name="Epochs">The sender's storage epochs.</param>
 /// <param name="Configuration">The sender's configuration.</param>
 internal sealed record HandshakeRequest(
     ProtocolVersions Versions,
@@ -18,8 +18,8 @@ internal sealed record HandshakeRequest(
     string ClusterId,
     PeerIdentity Sender,
     string Target,
-    long Roster = 0,
-    EpochExchange Marks = default,
+    long VoterSetHash = 0,
+    EpochExchange Epochs = default,
     PeerConfiguration? Configuration = null)
 {
     /// <summary>Targets whichever member listens at an address. This is not a valid member name.</summary>
@@ -33,7 +33,7 @@ internal sealed record HandshakeRequest(
     /// <summary>The generation of the sender's voter set.</summary>
     public long Generation { get; init; } = VoterList.First;
 
-    /// <summary>See <see cref="HistoryGuard.Stated"/>; null from releases before 1.0.</summary>
+    /// <summary>See <see cref="HistoryGuard.Reported"/>; null from releases before 1.0.</summary>
     public ClusterHistory? History { get; init; }
 
     public byte[] Encode()
@@ -44,12 +44,12 @@ internal sealed record HandshakeRequest(
         WireBody.WriteName(body, ClusterId);
         WireBody.WriteName(body, Sender.Member);
         WireBody.WriteName(body, Target);
-        WireBody.WriteInt64(body, Roster);
-        WireBody.WriteEpochs(body, Marks);
+        WireBody.WriteInt64(body, VoterSetHash);
+        WireBody.WriteEpochs(body, Epochs);
         if (Configuration is not null)
         {
             WireBody.WriteConfiguration(body, Configuration);
-            WireBody.WriteBootstrap(body, Marks.Bootstrap);
+            WireBody.WriteBootstrap(body, Epochs.Bootstrap);
             WireBody.WriteInt64(body, JoinedPort ?? NoPort);
             WireBody.WriteInt64(body, Generation);
             WireBody.WriteHistory(body, History);
@@ -72,7 +72,7 @@ internal sealed record HandshakeRequest(
         var cluster = body.ReadName();
         var member = body.ReadName();
         var target = body.ReadName();
-        var roster = body.ReadInt64();
+        var voterSetHash = body.ReadInt64();
         var epochs = body.ReadEpochs();
         var configuration = body.ReadConfiguration();
         epochs = epochs with { Bootstrap = body.ReadBootstrap() };
@@ -80,7 +80,7 @@ internal sealed record HandshakeRequest(
         var generation = body.ReadGeneration();
         return port is < NoPort or > IPEndPoint.MaxPort
             ? throw new HandshakeException($"{port} is not a valid port", ResponseCode.Malformed)
-            : new HandshakeRequest(versions, kind, cluster, new PeerIdentity(member, process), target, roster, epochs, configuration)
+            : new HandshakeRequest(versions, kind, cluster, new PeerIdentity(member, process), target, voterSetHash, epochs, configuration)
             {
                 JoinedPort = port == NoPort ? null : (int)port,
                 Generation = generation,

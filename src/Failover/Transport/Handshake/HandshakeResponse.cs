@@ -7,7 +7,7 @@ namespace Failover.Transport;
 /// <param name="Code">The result. It is the first byte of the body in every version.</param>
 /// <param name="Identity">The responding member and process.</param>
 /// <param name="RaftTerm">The highest Raft term known to the responder.</param>
-/// <param name="Marks">The responder's storage epochs after it processed the request; empty in a rejection.</param>
+/// <param name="Epochs">The responder's storage epochs after it processed the request; empty in a rejection.</param>
 /// <param name="Route">
 /// The connection's endpoints as the responder sees them, or null if not reported. See <see cref="Transport.Route"/>.
 /// </param>
@@ -17,14 +17,14 @@ internal sealed record HandshakeResponse(
     ResponseCode Code,
     PeerIdentity Identity,
     long RaftTerm,
-    EpochExchange Marks = default,
+    EpochExchange Epochs = default,
     string? Route = null,
     PeerConfiguration? Configuration = null)
 {
     /// <summary>The generation of the responder's voter set.</summary>
     public long Generation { get; init; } = VoterList.First;
 
-    /// <summary>See <see cref="HistoryGuard.Stated"/>; null from releases before 1.0.</summary>
+    /// <summary>See <see cref="HistoryGuard.Reported"/>; null from releases before 1.0.</summary>
     public ClusterHistory? History { get; init; }
 
     public byte[] Encode()
@@ -34,7 +34,7 @@ internal sealed record HandshakeResponse(
         body.Write(Identity.Process.ToByteArray());
         WireBody.WriteInt64(body, RaftTerm);
         WireBody.WriteName(body, Identity.Member);
-        WireBody.WriteEpochs(body, Marks);
+        WireBody.WriteEpochs(body, Epochs);
         if (Route is not null || Configuration is not null)
         {
             WireBody.WriteText(body, Route ?? "");
@@ -43,7 +43,7 @@ internal sealed record HandshakeResponse(
         if (Configuration is not null)
         {
             WireBody.WriteConfiguration(body, Configuration);
-            WireBody.WriteBootstrap(body, Marks.Bootstrap);
+            WireBody.WriteBootstrap(body, Epochs.Bootstrap);
             WireBody.WriteInt64(body, Generation);
             WireBody.WriteHistory(body, History);
         }

@@ -15,20 +15,20 @@ internal static class HandshakeRules
         if (!voters.HasVote)
         {
             // Voters use probes and idle connections to check that this process is alive (rule 6).
-            return !IsMeant(request, options) ? ResponseCode.WrongTarget
+            return !IsForThisMember(request, options) ? ResponseCode.WrongTarget
                 : request.Kind is StreamKind.Probe or StreamKind.Idle || IsForState(request, options) ? ResponseCode.Accepted
                 : ResponseCode.NotServing;
         }
 
         if (request.JoinedPort is not null)
         {
-            return JudgeJoined(request, options, voters);
+            return JudgeNonVoter(request, options, voters);
         }
 
         if (IsForState(request, options) || request.Generation != voters.Generation)
         {
             // One side may not know the newer voter set yet. It learns that set by requesting the state.
-            return !IsMeant(request, options) ? ResponseCode.WrongTarget
+            return !IsForThisMember(request, options) ? ResponseCode.WrongTarget
                 : request.Kind is StreamKind.Probe or StreamKind.State ? ResponseCode.Accepted
                 : ResponseCode.NotServing;
         }
@@ -38,7 +38,7 @@ internal static class HandshakeRules
             return ResponseCode.UnknownSender;
         }
 
-        if (request.Roster != 0 && request.Roster != voters.Hash)
+        if (request.VoterSetHash != 0 && request.VoterSetHash != voters.Hash)
         {
             return ResponseCode.WrongMembers;
         }
@@ -67,25 +67,25 @@ internal static class HandshakeRules
     private static bool MayBeNewVoter(HandshakeRequest request, VoterConfiguration voters) =>
         request.Generation != VoterConfiguration.NoGeneration && request.Generation < voters.Generation;
 
-    private static bool IsMeant(HandshakeRequest request, ClusterPortOptions options) =>
+    private static bool IsForThisMember(HandshakeRequest request, ClusterPortOptions options) =>
         request.Target == options.Self || request.Target == HandshakeRequest.AnyMember;
 
     private static bool IsForState(HandshakeRequest request, ClusterPortOptions options) => request.Kind == StreamKind.State && options.ServesState;
 
     /// <summary>Limits a non-voting member to sessions, state replication and probes, regardless of what it claims.</summary>
-    private static ResponseCode JudgeJoined(HandshakeRequest request, ClusterPortOptions options, VoterConfiguration voters) =>
+    private static ResponseCode JudgeNonVoter(HandshakeRequest request, ClusterPortOptions options, VoterConfiguration voters) =>
         request.Generation > voters.Generation && !ChecksState(request) ? ResponseCode.NotServing
         : voters.Members.ContainsKey(request.Sender.Member) && !HasLostItsData(request)
             ? MayBeNewVoter(request, voters) ? ResponseCode.NotServing : ResponseCode.DuplicateMember
-        : !IsMeant(request, options) ? ResponseCode.WrongTarget
+        : !IsForThisMember(request, options) ? ResponseCode.WrongTarget
         : request.Kind is StreamKind.Session or StreamKind.State or StreamKind.Probe ? ResponseCode.Accepted
         : ResponseCode.NotServing;
 
     /// <summary>Raft counts votes by name, so only the process at a member's configured address may vote as that member.</summary>
     public static ResponseCode Judge(SenderCheckResult sender) => sender switch
     {
-        SenderCheckResult.Itself => ResponseCode.Accepted,
-        SenderCheckResult.Another => ResponseCode.DuplicateMember,
+        SenderCheckResult.Verified => ResponseCode.Accepted,
+        SenderCheckResult.Duplicate => ResponseCode.DuplicateMember,
         _ => ResponseCode.NotServing,
     };
 
@@ -115,14 +115,14 @@ internal static class HandshakeRules
     };
 
     /// <summary>Describes a rejection for the error on the rejected side.</summary>
-    public static string Explain(HandshakeResponse answer, string target, ClusterPortOptions options) => answer.Code switch
+    public static string Explain(HandshakeResponse response, string target, ClusterPortOptions options) => response.Code switch
     {
-        ResponseCode.UnsupportedVersion => $"it uses protocol {answer.Versions}, but this process uses {options.Versions}",
+        ResponseCode.UnsupportedVersion => $"it uses protocol {response.Versions}, but this process uses {options.Versions}",
         ResponseCode.WrongCluster => $"it belongs to a cluster other than '{options.ClusterId}'",
         ResponseCode.UnknownSender when !options.Voters.Value.HasVote => "its release does not support non-voting members: upgrade it first",
         ResponseCode.UnknownSender => $"it has no member named '{options.Self}': all voters must use the same set",
         ResponseCode.WrongMembers => $"it has a voter set other than {options.Voters.Value.Names}: all voters must use the same set",
-        ResponseCode.WrongTarget => $"the address belongs to member '{answer.Identity.Member}', not to '{target}'",
+        ResponseCode.WrongTarget => $"the address belongs to member '{response.Identity.Member}', not to '{target}'",
         ResponseCode.DuplicateMember when !options.Voters.Value.HasVote =>
             $"'{options.Self}' is the name of a voter: give this process a different name (Failover:Member), or leave it unset",
         ResponseCode.DuplicateMember => $"another process named '{options.Self}' is running at {options.Members[options.Self]}: "
@@ -135,7 +135,7 @@ internal static class HandshakeRules
         ResponseCode.OtherHistory => "it belongs to another history than this member: another installation with the same ClusterId, or a " +
             "cluster that was recovered or bootstrapped again",
         ResponseCode.HistoryAbandoned => "it has stopped serving, because a recovery has replaced its history",
-        ResponseCode.Accepted => $"member '{answer.Identity.Member}' responded instead of '{target}'",
-        _ => $"it returned code {(byte)answer.Code}, which this release does not recognize",
+        ResponseCode.Accepted => $"member '{response.Identity.Member}' responded instead of '{target}'",
+        _ => $"it returned code {(byte)response.Code}, which this release does not recognize",
     };
 }

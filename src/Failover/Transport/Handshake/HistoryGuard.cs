@@ -38,7 +38,7 @@ internal sealed class HistoryGuard
     public Abandonment? Abandonment => Volatile.Read(ref _abandonment);
 
     /// <summary>The history to state in a handshake. An abandoned member states the successor, which informs the rest of its history.</summary>
-    public ClusterHistory? Stated
+    public ClusterHistory? Reported
     {
         get
         {

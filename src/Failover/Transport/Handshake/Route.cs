@@ -10,14 +10,14 @@ namespace Failover.Transport;
 internal static class Route
 {
     /// <summary>Returns the endpoints as the client sees them.</summary>
-    public static string? OfDialled(ConnectionContext connection) => Describe(connection.LocalEndPoint, connection.RemoteEndPoint);
+    public static string? OfOutbound(ConnectionContext connection) => Describe(connection.LocalEndPoint, connection.RemoteEndPoint);
 
     /// <summary>Returns the endpoints as the server sees them.</summary>
     public static string? OfAccepted(ConnectionContext connection) => Describe(connection.RemoteEndPoint, connection.LocalEndPoint);
 
     /// <summary>Whether both sides see the same endpoints.</summary>
-    public static bool IsDirect(ConnectionContext dialled, HandshakeResponse answer) =>
-        answer.Route is { } route && route == OfDialled(dialled);
+    public static bool IsDirect(ConnectionContext outbound, HandshakeResponse response) =>
+        response.Route is { } route && route == OfOutbound(outbound);
 
     /// <summary>
     /// Formats an IP address and port canonically. Returns null for a link-local IPv6 address, which is ambiguous between hosts.
@@ -31,5 +31,5 @@ internal static class Route
     };
 
     private static string? Describe(EndPoint? from, EndPoint? to) =>
-        Describe(from) is { } dialler && Describe(to) is { } listener ? $"{dialler} {listener}" : null;
+        Describe(from) is { } client && Describe(to) is { } server ? $"{client} {server}" : null;
 }

@@ -13,44 +13,44 @@ internal sealed class SenderCheck(Func<string, CancellationToken, Task<ProbeResu
 {
     private readonly Lock _lock = new();
     private readonly Dictionary<string, Guid> _members = [];
-    private readonly Dictionary<PeerIdentity, Task<SenderCheckResult>> _asking = [];
+    private readonly Dictionary<PeerIdentity, Task<SenderCheckResult>> _probing = [];
 
     /// <summary>
     /// Checks whether a process is the member that it claims to be. The probe is sent even if the caller does not wait for its result.
     /// </summary>
     public ValueTask<SenderCheckResult> CheckSenderAsync(PeerIdentity sender, bool wait, CancellationToken cancellationToken)
     {
-        Task<SenderCheckResult>? asking;
+        Task<SenderCheckResult>? probing;
         lock (_lock)
         {
             if (_members.GetValueOrDefault(sender.Member) == sender.Process)
             {
-                return new(SenderCheckResult.Itself);
+                return new(SenderCheckResult.Verified);
             }
 
-            if (!_asking.TryGetValue(sender, out asking))
+            if (!_probing.TryGetValue(sender, out probing))
             {
-                asking = Task.Run(() => AskAsync(sender), CancellationToken.None);
-                _asking.Add(sender, asking);
+                probing = Task.Run(() => ProbeAsync(sender), CancellationToken.None);
+                _probing.Add(sender, probing);
             }
         }
 
-        return wait ? new(asking.WaitAsync(cancellationToken)) : new(SenderCheckResult.Unknown);
+        return wait ? new(probing.WaitAsync(cancellationToken)) : new(SenderCheckResult.Unknown);
     }
 
-    private async Task<SenderCheckResult> AskAsync(PeerIdentity sender)
+    private async Task<SenderCheckResult> ProbeAsync(PeerIdentity sender)
     {
-        var answer = await probe(sender.Member, CancellationToken.None).ConfigureAwait(false);
+        var result = await probe(sender.Member, CancellationToken.None).ConfigureAwait(false);
         lock (_lock)
         {
-            _asking.Remove(sender);
-            if (answer.Identity is not { } member)
+            _probing.Remove(sender);
+            if (result.Identity is not { } member)
             {
                 return SenderCheckResult.Unknown;
             }
 
             _members[sender.Member] = member.Process;
-            return member.Process == sender.Process ? SenderCheckResult.Itself : SenderCheckResult.Another;
+            return member.Process == sender.Process ? SenderCheckResult.Verified : SenderCheckResult.Duplicate;
         }
     }
 }

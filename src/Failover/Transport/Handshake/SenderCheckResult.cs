@@ -7,8 +7,8 @@ internal enum SenderCheckResult
     Unknown,
 
     /// <summary>The same process responds at the member's configured address.</summary>
-    Itself,
+    Verified,
 
     /// <summary>A different process responds there, so two processes use the same name.</summary>
-    Another,
+    Duplicate,
 }

@@ -57,11 +57,11 @@ internal ref struct WireBody(ReadOnlySpan<byte> bytes)
     /// <summary>Writes a configuration, or nothing if it is null. No field may follow an omitted configuration.</summary>
     public static void WriteConfiguration(Stream stream, PeerConfiguration? configuration)
     {
-        if (configuration is { } said)
+        if (configuration is { } reported)
         {
-            WriteText(stream, said.Application);
-            WriteText(stream, said.OwnAddress);
-            WriteText(stream, said.PeerAddress);
+            WriteText(stream, reported.Application);
+            WriteText(stream, reported.OwnAddress);
+            WriteText(stream, reported.PeerAddress);
         }
     }
 
@@ -69,7 +69,7 @@ internal ref struct WireBody(ReadOnlySpan<byte> bytes)
     public static void WriteEpochs(Stream stream, EpochExchange epochs)
     {
         Span<byte> bytes = stackalloc byte[EpochBytes];
-        foreach (var epoch in (ReadOnlySpan<StorageEpoch>)[epochs.Speaker, epochs.Listener, epochs.Acknowledged])
+        foreach (var epoch in (ReadOnlySpan<StorageEpoch>)[epochs.Sender, epochs.Receiver, epochs.Acknowledged])
         {
             BinaryPrimitives.WriteInt64LittleEndian(bytes, epoch.Number);
             epoch.Id.TryWriteBytes(bytes[sizeof(long)..]);
@@ -107,7 +107,7 @@ internal ref struct WireBody(ReadOnlySpan<byte> bytes)
     /// <summary>Reads the sender's configuration; null if its release does not send one.</summary>
     public PeerConfiguration? ReadConfiguration() => IsAtEnd ? null : new PeerConfiguration(ReadText(), ReadText(), ReadText());
 
-    public BootstrapReport ReadBootstrap() => IsAtEnd ? BootstrapReport.Unspoken : new((BootstrapState)ReadByte(), ReadGuid(), ReadInt64());
+    public BootstrapReport ReadBootstrap() => IsAtEnd ? BootstrapReport.NotReported : new((BootstrapState)ReadByte(), ReadGuid(), ReadInt64());
 
     /// <summary>Reads the generation of the voter set; the first generation if the sender's release does not send one.</summary>
     public long ReadGeneration() => IsAtEnd ? VoterList.First : ReadInt64();

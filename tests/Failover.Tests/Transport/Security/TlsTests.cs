@@ -328,7 +328,7 @@ public sealed class TlsTests
             var trial = new CertificateTrial(
                 port.Options,
                 new TcpClusterNetwork(TimeProvider.System),
-                cluster.Marks[member],
+                cluster.Epochs[member],
                 port.Peers,
                 names,
                 TlsMode.Required,

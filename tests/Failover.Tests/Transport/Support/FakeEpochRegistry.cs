@@ -16,7 +16,7 @@ internal sealed class FakeEpochRegistry : IEpochRegistry
     public SenderCheck? Senders { get; set; }
 
     public ValueTask<SenderCheckResult> CheckSenderAsync(PeerIdentity sender, bool wait, CancellationToken cancellationToken) =>
-        Senders?.CheckSenderAsync(sender, wait, cancellationToken) ?? new(SenderCheckResult.Itself);
+        Senders?.CheckSenderAsync(sender, wait, cancellationToken) ?? new(SenderCheckResult.Verified);
 
     /// <summary>How often it was asked what to say, which is once for each connection that is made or answered.</summary>
     public int Asked { get; private set; }
@@ -27,9 +27,9 @@ internal sealed class FakeEpochRegistry : IEpochRegistry
         return Says;
     }
 
-    public EpochVerdict Hear(string member, EpochExchange marks)
+    public EpochVerdict Receive(string member, EpochExchange marks)
     {
         Heard.Enqueue((member, marks));
-        return IsOutdated ? EpochVerdict.Outdated : EpochVerdict.Fits;
+        return IsOutdated ? EpochVerdict.Outdated : EpochVerdict.Accepted;
     }
 }

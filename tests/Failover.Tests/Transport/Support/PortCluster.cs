@@ -28,7 +28,7 @@ internal sealed class PortCluster : IAsyncDisposable
     public static ClusterPortOptions ProbeBriefly(ClusterPortOptions options) =>
         options with { ProbeTimeout = TimeSpan.FromMilliseconds(200) };
 
-    public IReadOnlyDictionary<string, FakeEpochRegistry> Marks { get; } =
+    public IReadOnlyDictionary<string, FakeEpochRegistry> Epochs { get; } =
         new[] { "a", "b", "c", "joined" }.ToDictionary(name => name, _ => new FakeEpochRegistry());
 
     public LogRecorder Log { get; } = new();
@@ -76,7 +76,7 @@ internal sealed class PortCluster : IAsyncDisposable
     {
         var options = OptionsOf(member);
         IClusterNetwork network = _memory?.For(member) ?? new TcpClusterNetwork(TimeProvider.System);
-        var port = new ClusterPort(change?.Invoke(options) ?? options, network, Marks[member], _timeProvider, Log)
+        var port = new ClusterPort(change?.Invoke(options) ?? options, network, Epochs[member], _timeProvider, Log)
         {
             FindRaftTerm = () => RaftTerm,
         };
