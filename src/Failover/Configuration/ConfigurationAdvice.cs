@@ -35,7 +35,8 @@ internal static class ConfigurationAdvice
 
         if (members > 0 && members % 2 == 0)
         {
-            yield return $"A cluster of {members} voters tolerates the loss of {(members - 1) / 2}, the same as a cluster of {members - 1}. " +
+            yield return $"A cluster of {members} voters tolerates the loss of {(members - 1) / 2}, " +
+                $"the same as a cluster of {members - 1}. " +
                 "Add a voter (for example a witness) or remove one.";
         }
     }

@@ -149,7 +149,8 @@ internal sealed partial record MemberAddress(EndPoint EndPoint, bool IsLoopback)
     private static bool IsUnspecified(IPAddress ip) =>
         ip.AddressFamily == AddressFamily.InterNetworkV6 && ip.GetAddressBytes().All(part => part == 0);
 
-    private static bool IsMulticast(IPAddress ip) => ip.AddressFamily == AddressFamily.InterNetwork && ip.GetAddressBytes()[0] is >= 224 and < 240;
+    private static bool IsMulticast(IPAddress ip) =>
+        ip.AddressFamily == AddressFamily.InterNetwork && ip.GetAddressBytes()[0] is >= 224 and < 240;
 
     [GeneratedRegex(@"^[A-Za-z][A-Za-z0-9+.-]*://(\[[^\]]*\]|[^:/]*)")]
     private static partial Regex Url();

@@ -82,7 +82,8 @@ internal sealed class AddressProber(ClusterPort port, IClusterNetwork network, T
         var wanted = await ResolveAsync(voters[member], cancellationToken).ConfigureAwait(false);
         foreach (var (other, address) in voters.Where(voter => voter.Key != member))
         {
-            if ((await ResolveAsync(address, cancellationToken).ConfigureAwait(false)).Any(target => wanted.Any(one => IsSame(one, target))))
+            var targets = await ResolveAsync(address, cancellationToken).ConfigureAwait(false);
+            if (targets.Any(target => wanted.Any(one => IsSame(one, target))))
             {
                 return other;
             }

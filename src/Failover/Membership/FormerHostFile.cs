@@ -25,7 +25,9 @@ internal sealed class FormerHostFile(string directory, CurrentVoters voters)
         }
     }
 
-    /// <summary>Writes the file if the former voters have changed. Call it only while this member is a voter and owns the directory.</summary>
+    /// <summary>
+    /// Writes the file if the former voters have changed. Call it only while this member is a voter and owns the directory.
+    /// </summary>
     public void Save()
     {
         var former = voters.Value.FormerHosts.ToDictionary();

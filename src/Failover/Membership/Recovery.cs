@@ -14,9 +14,7 @@ namespace Failover.Membership;
 /// </summary>
 internal sealed class Recovery(RecoveryStore store, PresenceProbe probe, TimeProvider timeProvider)
 {
-    /// <summary>
-    /// Returns the first state of the recovered history, and the addresses of the voters that it leaves behind. It changes nothing on disk.
-    /// </summary>
+    /// <summary>Returns the first state of the recovered history, and the addresses of the voters that it leaves behind.</summary>
     /// <exception cref="DataDirectoryException">Another voter is alive, or the directory must not be used.</exception>
     public async Task<(FinalSnapshot State, string[] FormerVoters)> PrepareAsync(
         RecoveryRequest request, ConsensusSettings consensus, long generation, CancellationToken cancellationToken)
@@ -24,7 +22,8 @@ internal sealed class Recovery(RecoveryStore store, PresenceProbe probe, TimePro
         var self = consensus.Self;
         var (state, _, raftTerm) = await StoredState.ReadAsync(consensus, generation, timeProvider, cancellationToken)
             .ConfigureAwait(false);
-        KeyValuePair<string, EndPoint>[] others = [.. consensus.Members.Concat(FindProposed(state, generation)).Where(voter => voter.Key != self)];
+        KeyValuePair<string, EndPoint>[] others =
+            [.. consensus.Members.Concat(FindProposed(state, generation)).Where(voter => voter.Key != self)];
         var alive = string.Join(", ", await probe.FindPresentAsync(others, cancellationToken).ConfigureAwait(false));
         if (alive.Length > 0 && !request.IsForced)
         {
@@ -58,7 +57,9 @@ internal sealed class Recovery(RecoveryStore store, PresenceProbe probe, TimePro
             : [];
 
     private static string FindReason(RecoveryRequest request) =>
-        PlainText.OneLine(request.Reason) is { Length: > 0 and <= CommandLimits.Reason } text && PlainText.IsPlain(text) ? text : "no reason given";
+        PlainText.OneLine(request.Reason) is { Length: > 0 and <= CommandLimits.Reason } text && PlainText.IsPlain(text)
+            ? text
+            : "no reason given";
 
     private long ChooseFloor(RecoveryRequest request, ClusterState state, DateTimeOffset now)
     {
@@ -66,7 +67,8 @@ internal sealed class Recovery(RecoveryStore store, PresenceProbe probe, TimePro
         var floor = TermFloor.Choose(state, now, Math.Max(request.MinimumTerm, aboveSuccessor));
         return floor <= TermFloor.Max
             ? floor
-            : throw store.Reject($"Terms would continue from {floor}, above the limit of {TermFloor.Max}. Check the system clock, which reads {now:u}.");
+            : throw store.Reject(
+                $"Terms would continue from {floor}, above the limit of {TermFloor.Max}. Check the system clock, which reads {now:u}.");
     }
 
     private string? Describe(RecoveryRequest request, string alive)

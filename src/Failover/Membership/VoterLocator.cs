@@ -46,7 +46,9 @@ internal sealed class VoterLocator(
     {
         try
         {
-            var targets = address is DnsEndPoint name ? await network.ResolveAsync(name, useCache: true, cancellationToken).ConfigureAwait(false) : [address];
+            var targets = address is DnsEndPoint name
+                ? await network.ResolveAsync(name, useCache: true, cancellationToken).ConfigureAwait(false)
+                : [address];
             var members = await Task.WhenAll(targets.Select(target => RequestVotersAsync(target, cancellationToken))).ConfigureAwait(false);
             string[] found = [.. members.OfType<string>().Distinct()];
             foreach (var member in found.Intersect(Missing))

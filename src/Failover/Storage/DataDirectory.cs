@@ -297,7 +297,8 @@ internal sealed class DataDirectory : IDisposable
 
         if (HardState.RaftTerm < Record.RaftTerm)
         {
-            throw Damaged(RaftStatePath, $"It contains Raft term {HardState.RaftTerm}, but Raft term {Record.RaftTerm} had been persisted.");
+            throw Damaged(
+                RaftStatePath, $"It contains Raft term {HardState.RaftTerm}, but Raft term {Record.RaftTerm} had been persisted.");
         }
 
         if (RaftTermGuard.IsTooFarAhead(HardState.RaftTerm, Record.RaftTerm))

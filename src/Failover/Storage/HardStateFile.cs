@@ -23,7 +23,8 @@ internal sealed class HardStateFile(string path) : IDisposable
     {
         var content = DurableFile.Read(path);
         if (content.Length != RecordLength
-            || BinaryPrimitives.ReadUInt32LittleEndian(content.AsSpan(ChecksumOffset)) != Crc32C.Compute(Format, content.AsSpan(0, ChecksumOffset)))
+            || BinaryPrimitives.ReadUInt32LittleEndian(content.AsSpan(ChecksumOffset))
+                != Crc32C.Compute(Format, content.AsSpan(0, ChecksumOffset)))
         {
             return null;
         }

@@ -30,7 +30,8 @@ internal sealed class ProgressFile : IDisposable
     /// <summary>The file's current content.</summary>
     public LogProgress Current => _current;
 
-    public static void Create(string path, LogProgress progress = default) => DurableFile.Replace(path, Encode(progress, new byte[RecordLength]));
+    public static void Create(string path, LogProgress progress = default) =>
+        DurableFile.Replace(path, Encode(progress, new byte[RecordLength]));
 
     /// <summary>Reads the record, or returns null when it is damaged.</summary>
     public static LogProgress? Read(string path)

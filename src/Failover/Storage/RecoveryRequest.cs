@@ -48,6 +48,8 @@ internal sealed partial record RecoveryRequest(string Reason)
             ? term
             : throw new FormatException($"'minimum-term' must be a whole number of at most {TermFloor.Max}, in digits only, not '{value}'");
 
-    [GeneratedRegex(@"^\s*(?:(?<force>force)|minimum[-_ ]?term)\s*[:=]\s*(?<value>.*?)\s*$", RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]
+    [GeneratedRegex(
+        @"^\s*(?:(?<force>force)|minimum[-_ ]?term)\s*[:=]\s*(?<value>.*?)\s*$",
+        RegexOptions.IgnoreCase | RegexOptions.CultureInvariant)]
     private static partial Regex Option();
 }

@@ -2,7 +2,9 @@ using Failover.Transport;
 
 namespace Failover.Storage;
 
-/// <summary>The files of a data directory that concern recoveries. Releases before 1.0 know only <c>recover</c>, and ignore the others.</summary>
+/// <summary>
+/// The files of a data directory that concern recoveries. Releases before 1.0 know only <c>recover</c>, and ignore the others.
+/// </summary>
 internal sealed class RecoveryStore(string path)
 {
     private readonly DirectoryFiles _files = new(path);
@@ -35,7 +37,9 @@ internal sealed class RecoveryStore(string path)
             "ordinary one. See docs/operations/disaster-recovery.md.");
     }
 
-    /// <summary>Completes a recovery whose log is on disk. The request is deleted last, so a crash before that repeats the recovery.</summary>
+    /// <summary>
+    /// Completes a recovery whose log is on disk. The request is deleted last, so a crash before that repeats the recovery.
+    /// </summary>
     /// <param name="formerVoters">The addresses of the voters that were left behind.</param>
     public void Complete(IEnumerable<string> formerVoters)
     {

@@ -35,7 +35,8 @@ internal static class StorageErrors
     };
 
     /// <summary>The error for a directory whose record names another member or cluster.</summary>
-    public static DataDirectoryException WrongOwner(string directory, string file, MemberRecord owner, string clusterId, string self) => new(
+    public static DataDirectoryException WrongOwner(
+        string directory, string file, MemberRecord owner, string clusterId, string self) => new(
         directory,
         file,
         $"The data directory {directory} belongs to member '{owner.Member}' of cluster '{owner.ClusterId}', " +

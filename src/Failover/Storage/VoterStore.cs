@@ -163,7 +163,8 @@ internal sealed class VoterStore(string path, string clusterId, string self) : I
         }
     }
 
-    private DirectoryFiles FilesOf(long generation) => generation == VoterList.First ? _files : new DirectoryFiles(_files.LogOf(generation));
+    private DirectoryFiles FilesOf(long generation) =>
+        generation == VoterList.First ? _files : new DirectoryFiles(_files.LogOf(generation));
 
     /// <summary>Deletes the files of earlier voter sets, and prevents an earlier release from voting in the first set again.</summary>
     private void Retire(long generation)

@@ -52,7 +52,7 @@ public sealed class HandshakeTests
         var port = await cluster.StartAsync("a");
         using var peer = await RawPeer.ConnectAsync(port);
 
-        await peer.SendAsync(new HandshakeRequest(ProtocolVersions.Current, StreamKind.Probe, "test", new("b", Guid.NewGuid()), "a", Roster: 7));
+        await peer.SendAsync(new HandshakeRequest(ProtocolVersions.Current, StreamKind.Probe, "test", new("b", Guid.NewGuid()), "a", VoterSetHash: 7));
 
         Assert.Equal(ResponseCode.WrongMembers, (await peer.ReadResponseAsync()).Code);
         await cluster.Log.WaitForAsync(3010, "'b' has a voter set other than");

@@ -78,7 +78,8 @@ internal sealed class NonVoterLog(
             try
             {
                 ExpireCoordinator();
-                if (await connector.ConnectAsync(_cursor.CreateQuery(lease / 8), Rate, _stopping.Token).ConfigureAwait(false) is { } connection)
+                var query = _cursor.CreateQuery(lease / 8);
+                if (await connector.ConnectAsync(query, Rate, _stopping.Token).ConfigureAwait(false) is { } connection)
                 {
                     await using (connection.ConfigureAwait(false))
                     {
@@ -177,7 +178,8 @@ internal sealed class NonVoterLog(
         Outage = update.Outage is { } text ? new Outage(text, update.UnreachableVoters) : null;
         if (_cursor.Advance(update))
         {
-            logger.HistorySwitched(ClusterHistory.Of(update.Origin) is { Floor: > 0 } ? "was recovered" : "was replaced by another", member);
+            logger.HistorySwitched(
+                ClusterHistory.Of(update.Origin) is { Floor: > 0 } ? "was recovered" : "was replaced by another", member);
 
             // The same name may stand for another process there.
             SetCoordinator(null);

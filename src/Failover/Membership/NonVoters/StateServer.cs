@@ -73,7 +73,9 @@ internal sealed class StateServer(
                 IsJoined = !current.HasVote || history.Abandonment is not null,
             };
             var left = maxWait - timeProvider.GetElapsedTime(started);
-            if (!update.IsEmpty || sent is null || (update.Coordinator, update.Outage, update.IsJoined) != (sent.Coordinator, sent.Outage, sent.IsJoined) || left <= TimeSpan.Zero)
+            if (!update.IsEmpty || sent is null
+                || (update.Coordinator, update.Outage, update.IsJoined) != (sent.Coordinator, sent.Outage, sent.IsJoined)
+                || left <= TimeSpan.Zero)
             {
                 return update;
             }

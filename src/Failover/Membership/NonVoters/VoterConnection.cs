@@ -37,7 +37,9 @@ internal sealed class VoterConnection : IAsyncDisposable
     /// <summary>The latest response.</summary>
     public StateUpdate Response { get; private set; } = new();
 
-    /// <summary>Sends a request, and stores the response in <see cref="Response"/>. After an exception the connection is unusable.</summary>
+    /// <summary>
+    /// Sends a request, and stores the response in <see cref="Response"/>. After an exception the connection is unusable.
+    /// </summary>
     /// <exception cref="IOException">The channel closed.</exception>
     /// <exception cref="OperationCanceledException">The voter did not respond in time, or the caller cancelled.</exception>
     /// <exception cref="InvalidDataException">The response is malformed.</exception>

@@ -31,8 +31,8 @@ internal sealed class VoterRace(TimeSpan headStart, Func<VoterConnection, VoterR
                     running.Add(started[^1]);
                 }
 
-                var ended = await Task.WhenAny(waiting.Count > 0 ? [.. running, Task.Delay(headStart, timeProvider, decided.Token)] : running)
-                    .ConfigureAwait(false);
+                var ended = await Task.WhenAny(
+                    waiting.Count > 0 ? [.. running, Task.Delay(headStart, timeProvider, decided.Token)] : running).ConfigureAwait(false);
                 if (running.Remove(ended)
                     && await ((Task<VoterConnection?>)ended).ConfigureAwait(false) is { } connection
                     && (best is null || rate(connection) > rate(best)))
@@ -59,7 +59,8 @@ internal sealed class VoterRace(TimeSpan headStart, Func<VoterConnection, VoterR
             await decided.CancelAsync().ConfigureAwait(false);
             await foreach (var attempt in Task.WhenEach(attempts).ConfigureAwait(false))
             {
-                if (attempt.Exception is null && !attempt.IsCanceled && await attempt.ConfigureAwait(false) is { } connection && connection != winner)
+                if (attempt.Exception is null && !attempt.IsCanceled
+                    && await attempt.ConfigureAwait(false) is { } connection && connection != winner)
                 {
                     await connection.DisposeAsync().ConfigureAwait(false);
                 }

@@ -3,12 +3,12 @@ using Failover.Storage;
 namespace Failover.Membership;
 
 /// <summary>
-/// Distinguishes missing files from files that this process cannot reach. <see cref="File.Exists"/> returns false for both, which would make
-/// a sound directory look empty or damaged.
+/// Distinguishes missing files from files that this process cannot reach. <see cref="File.Exists"/> returns false for both, which would
+/// make a sound directory look empty or damaged.
 /// </summary>
 internal static class DirectoryAccess
 {
-    /// <exception cref="ExaminationException">The directory, or something stored in it, is behind a link that cannot be followed.</exception>
+    /// <exception cref="ExaminationException">The directory or one of its entries is behind a link that cannot be followed.</exception>
     /// <exception cref="UnauthorizedAccessException">This user may not enter the directory or one of its parents.</exception>
     public static void Check(DirectoryFiles files)
     {

@@ -37,7 +37,9 @@ internal static class DirectoryExamination
             report = report with
             {
                 UsedBy = DirectoryLock.FindHolder(files.Root),
-                Recover = File.Exists(files.Recover) ? (await File.ReadAllTextAsync(files.Recover, cancellationToken).ConfigureAwait(false)).Trim() : null,
+                Recover = File.Exists(files.Recover)
+                    ? (await File.ReadAllTextAsync(files.Recover, cancellationToken).ConfigureAwait(false)).Trim()
+                    : null,
                 IsRejoining = File.Exists(files.Rejoin),
             };
             return HoldsData(files)
@@ -78,11 +80,14 @@ internal static class DirectoryExamination
             return report;
         }
 
-        var below = Directory.EnumerateDirectories(files.Root).Where(folder => HoldsData(new DirectoryFiles(folder))).Order(StringComparer.Ordinal);
+        var below = Directory.EnumerateDirectories(files.Root).Where(folder => HoldsData(new DirectoryFiles(folder)))
+            .Order(StringComparer.Ordinal);
         return report with
         {
             Condition = DirectoryCondition.Foreign,
-            Problem = below.FirstOrDefault() is { } nested ? $"it is not a member's data directory, but {nested} is one" : "it is not a member's data directory",
+            Problem = below.FirstOrDefault() is { } nested
+                ? $"it is not a member's data directory, but {nested} is one"
+                : "it is not a member's data directory",
         };
     }
 
@@ -115,7 +120,8 @@ internal static class DirectoryExamination
         catch (DataDirectoryException error)
         {
             // A snapshot that matches its checksum is not damaged.
-            var isTooNew = error.InnerException is InvalidDataException && error.FilePath.EndsWith(SnapshotStore.Extension, StringComparison.Ordinal);
+            var isTooNew = error.InnerException is InvalidDataException
+                && error.FilePath.EndsWith(SnapshotStore.Extension, StringComparison.Ordinal);
             return report with
             {
                 Condition = isTooNew ? DirectoryCondition.TooNew : DirectoryCondition.Unfit,
@@ -129,7 +135,9 @@ internal static class DirectoryExamination
     private static DirectoryReport ReadRecords(DirectoryReport report, DirectoryFiles files)
     {
         var record = FindRecord(files, out var current, out var voters);
-        var hardState = File.Exists(current.HardState) ? HardStateFile.Read(current.HardState) ?? HardStateFile.Read(current.HardState) : null;
+        var hardState = File.Exists(current.HardState)
+            ? HardStateFile.Read(current.HardState) ?? HardStateFile.Read(current.HardState)
+            : null;
         var progress = File.Exists(current.Progress) ? ProgressFile.Read(current.Progress) ?? ProgressFile.Read(current.Progress) : null;
         return report with
         {

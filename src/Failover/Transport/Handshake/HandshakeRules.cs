@@ -70,7 +70,8 @@ internal static class HandshakeRules
     private static bool IsForThisMember(HandshakeRequest request, ClusterPortOptions options) =>
         request.Target == options.Self || request.Target == HandshakeRequest.AnyMember;
 
-    private static bool IsForState(HandshakeRequest request, ClusterPortOptions options) => request.Kind == StreamKind.State && options.ServesState;
+    private static bool IsForState(HandshakeRequest request, ClusterPortOptions options) =>
+        request.Kind == StreamKind.State && options.ServesState;
 
     /// <summary>Limits a non-voting member to sessions, state replication and probes, regardless of what it claims.</summary>
     private static ResponseCode JudgeNonVoter(HandshakeRequest request, ClusterPortOptions options, VoterConfiguration voters) =>
@@ -119,7 +120,8 @@ internal static class HandshakeRules
     {
         ResponseCode.UnsupportedVersion => $"it uses protocol {response.Versions}, but this process uses {options.Versions}",
         ResponseCode.WrongCluster => $"it belongs to a cluster other than '{options.ClusterId}'",
-        ResponseCode.UnknownSender when !options.Voters.Value.HasVote => "its release does not support non-voting members: upgrade it first",
+        ResponseCode.UnknownSender when !options.Voters.Value.HasVote =>
+            "its release does not support non-voting members: upgrade it first",
         ResponseCode.UnknownSender => $"it has no member named '{options.Self}': all voters must use the same set",
         ResponseCode.WrongMembers => $"it has a voter set other than {options.Voters.Value.Names}: all voters must use the same set",
         ResponseCode.WrongTarget => $"the address belongs to member '{response.Identity.Member}', not to '{target}'",

@@ -24,7 +24,9 @@ internal sealed class HistoryGuard
     /// <summary>Raised on any thread when a recovery is found to have replaced this history, or its successor. Must not block.</summary>
     public event Action<Abandonment>? Abandoned;
 
-    /// <summary>Raised on the thread that applies the log when this process has moved from one history to another. Must not block.</summary>
+    /// <summary>
+    /// Raised on the thread that applies the log when this process has moved from one history to another. Must not block.
+    /// </summary>
     public event Action? Switched;
 
     /// <summary>Whether the data directory may still hold a history that has not been replayed.</summary>
@@ -37,7 +39,9 @@ internal sealed class HistoryGuard
     /// <summary>The recovery that has replaced this member's history, or null.</summary>
     public Abandonment? Abandonment => Volatile.Read(ref _abandonment);
 
-    /// <summary>The history to state in a handshake. An abandoned member states the successor, which informs the rest of its history.</summary>
+    /// <summary>
+    /// The history to report in a handshake. An abandoned member reports the successor, which informs the rest of its history.
+    /// </summary>
     public ClusterHistory? Reported
     {
         get
@@ -116,7 +120,8 @@ internal sealed class HistoryGuard
     {
         lock (_lock)
         {
-            return _leftForHigherTerms.Contains(history) || (_latest.TryGetValue(history.Root, out var latest) && latest.Supersedes(history));
+            return _leftForHigherTerms.Contains(history)
+                || (_latest.TryGetValue(history.Root, out var latest) && latest.Supersedes(history));
         }
     }
 

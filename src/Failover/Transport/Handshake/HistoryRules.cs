@@ -11,7 +11,8 @@ internal static class HistoryRules
     /// member serves that state to no one.
     /// </remarks>
     public static HandshakeException? FindRejection(HistoryVerdict verdict, StreamKind kind) =>
-        verdict == HistoryVerdict.Compatible || kind == StreamKind.Probe || (kind == StreamKind.State && verdict != HistoryVerdict.Abandoned)
+        verdict == HistoryVerdict.Compatible || kind == StreamKind.Probe
+        || (kind == StreamKind.State && verdict != HistoryVerdict.Abandoned)
             ? null
             : Reject(verdict);
 
@@ -27,7 +28,9 @@ internal static class HistoryRules
             ResponseCode.OtherHistory),
     };
 
-    /// <summary>Removes the storage epochs that belong to another history: they describe another data directory, and must stop no voter.</summary>
+    /// <summary>
+    /// Removes the storage epochs that belong to another history: they describe another data directory, and must stop no voter.
+    /// </summary>
     public static EpochExchange Filter(EpochExchange epochs, HistoryVerdict verdict) =>
         verdict == HistoryVerdict.Compatible ? epochs : default(EpochExchange) with { Bootstrap = epochs.Bootstrap };
 }

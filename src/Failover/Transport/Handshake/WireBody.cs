@@ -107,7 +107,8 @@ internal ref struct WireBody(ReadOnlySpan<byte> bytes)
     /// <summary>Reads the sender's configuration; null if its release does not send one.</summary>
     public PeerConfiguration? ReadConfiguration() => IsAtEnd ? null : new PeerConfiguration(ReadText(), ReadText(), ReadText());
 
-    public BootstrapReport ReadBootstrap() => IsAtEnd ? BootstrapReport.NotReported : new((BootstrapState)ReadByte(), ReadGuid(), ReadInt64());
+    public BootstrapReport ReadBootstrap() =>
+        IsAtEnd ? BootstrapReport.NotReported : new((BootstrapState)ReadByte(), ReadGuid(), ReadInt64());
 
     /// <summary>Reads the generation of the voter set; the first generation if the sender's release does not send one.</summary>
     public long ReadGeneration() => IsAtEnd ? VoterList.First : ReadInt64();

@@ -10,7 +10,7 @@ internal sealed class FakeEpochRegistry : IEpochRegistry
 
     public bool IsOutdated { get; set; }
 
-    public ConcurrentQueue<(string Member, EpochExchange Marks)> Heard { get; } = [];
+    public ConcurrentQueue<(string Member, EpochExchange Epochs)> Heard { get; } = [];
 
     /// <summary>Recognises everybody unless a test sets this.</summary>
     public SenderCheck? Senders { get; set; }
