@@ -191,7 +191,7 @@ public sealed class WatchTests
                 await Task.WhenAny(ended, Task.Delay(TimeSpan.FromMilliseconds(20), TimeProvider.System, TestContext.Current.CancellationToken));
             }
 
-            Assert.True(ended.IsCompleted, "It goes on for nobody.");
+            Assert.True(ended.IsCompleted, "The CLI kept running after the pipe was closed.");
         }
         finally
         {
