@@ -46,6 +46,18 @@ public sealed class EarlyCallTests
         await Assert.ThrowsAsync<FailoverException>(() => operations.ExplainAsync("orders", Cancellation).SoonAsync());
     }
 
+    [Fact]
+    public async Task A_second_start_of_the_host_is_rejected_and_leaves_the_member_running()
+    {
+        await using var cluster = new TestCluster(1, failover => failover.AddElection("orders"));
+        await cluster.StartAsync();
+
+        var error = await Assert.ThrowsAsync<FailoverException>(() => cluster["n1"].Host.StartAsync(Cancellation).SoonAsync());
+
+        Assert.StartsWith("This host has already been started.", error.Message, StringComparison.Ordinal);
+        await cluster.WaitForLeaderAsync("orders");
+    }
+
     private sealed class EarlyReporter(ILeaderElection election, IMemberDriver driver) : IHostedService
     {
         public Task StartAsync(CancellationToken cancellationToken)
