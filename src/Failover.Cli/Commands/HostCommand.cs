@@ -167,5 +167,5 @@ internal abstract class HostCommand : CliCommand
         CustomParser = result => [.. result.Tokens.SelectMany(token => Split(token.Value))],
     };
 
-    private static string[] Split(string list) => MemberList.Split(list);
+    private static string[] Split(string list) => MemberEntry.Split(list);
 }

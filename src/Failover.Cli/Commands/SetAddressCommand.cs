@@ -78,7 +78,7 @@ internal sealed class SetAddressCommand : CliCommand
     private static Dictionary<string, string> Parse(string[] arguments)
     {
         var addresses = new Dictionary<string, string>(StringComparer.Ordinal);
-        foreach (var entry in arguments.SelectMany(MemberList.Split))
+        foreach (var entry in arguments.SelectMany(MemberEntry.Split))
         {
             if (entry.Split('=', 2, StringSplitOptions.TrimEntries) is not [{ Length: > 0 } member, var address])
             {

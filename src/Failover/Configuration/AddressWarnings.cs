@@ -10,7 +10,7 @@ internal static class AddressWarnings
     /// <summary>Adds the warnings. The local addresses are listed only if needed.</summary>
     public static void Check(FailoverOptions options, Func<IReadOnlyList<IPAddress>> localAddresses, ConfigurationProblems problems)
     {
-        foreach (var member in MemberList.Read(options.Members).Concat(MemberList.Read(options.Join)))
+        foreach (var member in MemberEntry.Read(options.Members).Concat(MemberEntry.Read(options.Join)))
         {
             // IPAddress.Parse accepts 10.0.1 and reads 010 as octal.
             if (IpOf(member) is { AddressFamily: AddressFamily.InterNetwork } ip
@@ -59,7 +59,7 @@ internal static class AddressWarnings
         }
     }
 
-    private static bool HasIPv6Address(FailoverOptions options) => MemberList.Read(options.Members).Any(member =>
+    private static bool HasIPv6Address(FailoverOptions options) => MemberEntry.Read(options.Members).Any(member =>
         member.Name == options.Member && IpOf(member) is { AddressFamily: AddressFamily.InterNetworkV6, IsIPv4MappedToIPv6: false });
 
     /// <summary>Link-local addresses do not count: IPv6-only pods may have one from 169.254.0.0/16 for outbound traffic.</summary>

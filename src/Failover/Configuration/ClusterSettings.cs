@@ -21,7 +21,7 @@ internal sealed record ClusterSettings
         ClusterId = options.ClusterId;
         Application = application;
         ListenEndPoint = options.ListenAddress is { } listen ? MemberAddress.ParseListen(listen).EndPoint : null;
-        var entries = MemberList.Read(options.Join).Concat(MemberList.Read(options.Members))
+        var entries = MemberEntry.Read(options.Join).Concat(MemberEntry.Read(options.Members))
             .Select(entry => (entry.Name, Address: MemberAddress.Parse(entry.Address)))
             .ToArray();
         var named = entries.Where(entry => entry.Name.Length > 0).ToFrozenDictionary(entry => entry.Name, entry => entry.Address.EndPoint);

@@ -20,7 +20,7 @@ internal static class ConfigurationAdvice
 
     private static IEnumerable<string> OnMembers(FailoverOptions options, string section, IHostEnvironment? environment)
     {
-        var members = MemberList.Read(options.Members).Count();
+        var members = MemberEntry.Read(options.Members).Count();
         if (members == 0 && options.Join.Count == 0 && environment is not null && !environment.IsDevelopment())
         {
             yield return $"{section}:Members and {section}:Join are not set, so this is a cluster of one and every replica leads. " +

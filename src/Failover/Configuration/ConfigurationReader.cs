@@ -74,7 +74,7 @@ internal sealed class ConfigurationReader(ConfigurationProblems problems, KeySpe
 
             Inspect(node, type, key);
         }
-        else if (isList && MemberList.Split(node.Value).Length > 0)
+        else if (isList && MemberEntry.Split(node.Value).Length > 0)
         {
             InspectList(key, node.Value!);
         }
@@ -126,7 +126,7 @@ internal sealed class ConfigurationReader(ConfigurationProblems problems, KeySpe
     {
         var problem = IsQuoted(key, value) ? QuotesProblem
             : value.Trim() is ['[', .., ']'] or ['{', .., '}'] ? "a single value cannot contain a JSON or YAML list. " + ListAdvice(key)
-            : IsKey(key, nameof(FailoverOptions.Members)) && !MemberList.IsListOfNamed(value)
+            : IsKey(key, nameof(FailoverOptions.Members)) && !MemberEntry.IsListOfNamed(value)
                 ? $"every voter needs a name. {ListAdvice(key)}"
             : null;
         if (problem is null)

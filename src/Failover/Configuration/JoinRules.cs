@@ -60,12 +60,12 @@ internal static class JoinRules
     /// </summary>
     public static bool JoinsMembers(FailoverOptions options) =>
         options is { Join.Count: 0, Members.Count: > 0, Member.Length: > 0, ListenAddress: not null, DataDirectory: not null }
-        && !MemberList.Read(options.Members).Any(entry => entry.Name.Equals(options.Member, StringComparison.OrdinalIgnoreCase));
+        && !MemberEntry.Read(options.Members).Any(entry => entry.Name.Equals(options.Member, StringComparison.OrdinalIgnoreCase));
 
     /// <summary>The address that the settings state for a member that joins, or null.</summary>
     public static EndPoint? FindClusterAddress(FailoverOptions options)
     {
-        var stated = options.ClusterAddress ?? MemberList.Read(options.Join)
+        var stated = options.ClusterAddress ?? MemberEntry.Read(options.Join)
             .Where(entry => options.Member is { Length: > 0 } self
                 && (entry.Name.Length > 0 ? entry.Name == self : VoterAddress.IsNamedAfter(entry.Address, self)))
             .Select(entry => entry.Address)
@@ -79,7 +79,7 @@ internal static class JoinRules
     private static void CheckAddresses(FailoverOptions options, ConfigurationProblems problems)
     {
         var exposed = new List<string>();
-        foreach (var voter in MemberList.Read(options.Join))
+        foreach (var voter in MemberEntry.Read(options.Join))
         {
             if (voter.Name.Length > 0)
             {

@@ -21,7 +21,7 @@ internal static class MemberRules
             return;
         }
 
-        var members = MemberList.Read(options.Members).ToList();
+        var members = MemberEntry.Read(options.Members).ToList();
         var names = new Dictionary<string, MemberEntry>(StringComparer.OrdinalIgnoreCase);
         var addresses = new Dictionary<string, MemberEntry>(StringComparer.OrdinalIgnoreCase);
         var exposed = new List<MemberEntry>();

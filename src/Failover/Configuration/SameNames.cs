@@ -6,7 +6,7 @@ internal static class SameNames
     /// <summary>Gives each reference the spelling of its target. References without a target are left for validation to report.</summary>
     public static void Settle(FailoverOptions options, IReadOnlyCollection<string> policies)
     {
-        options.Member = Find([.. MemberList.Read(options.Members).Select(member => member.Name)], options.Member?.Trim());
+        options.Member = Find([.. MemberEntry.Read(options.Members).Select(member => member.Name)], options.Member?.Trim());
         foreach (var promotion in options.Elections.Values.Select(election => election.Promotion))
         {
             promotion.Policy = Find(policies, promotion.Policy?.Trim())!;

@@ -54,7 +54,7 @@ public sealed class TlsOptions
     internal bool IsConfigured => Certificate is not null || Key is not null || Authority is not null || CertificateSource is not null;
 
     /// <summary>The entries of <see cref="JoiningMembers"/>. The host is empty if none is specified.</summary>
-    internal IEnumerable<(string Member, string Host)> JoiningHosts => JoiningMembers.SelectMany(MemberList.Split)
+    internal IEnumerable<(string Member, string Host)> JoiningHosts => JoiningMembers.SelectMany(MemberEntry.Split)
         .Select(entry => entry.Split('=', 2, StringSplitOptions.TrimEntries))
         .Select(parts => (parts[0], parts is [_, var host] ? WithoutPort(host) : ""));
 

@@ -35,7 +35,7 @@ internal static class TlsRules
 
     private static void CheckCertificates(FailoverOptions options, ConfigurationProblems problems)
     {
-        var members = MemberList.Read(options.Members).Select(member => KeyValuePair.Create(member.Name, member.Address));
+        var members = MemberEntry.Read(options.Members).Select(member => KeyValuePair.Create(member.Name, member.Address));
         var names = new MemberNames(options.ClusterId, MemberAddress.ParseValid(members).DistinctBy(member => member.Key))
         {
             FindKnownHost = _ => JoinRules.FindClusterAddress(options) is { } own ? EndPointText.HostOf(own) : null,
