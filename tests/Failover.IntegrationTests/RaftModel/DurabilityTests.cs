@@ -3,12 +3,11 @@ using Failover.Storage;
 
 namespace Failover.IntegrationTests.RaftModel;
 
-
-/// <summary>What a member keeps over a crash, and how it catches up with the others.</summary>
+/// <summary>What survives a member's crash, and how it catches up with the others.</summary>
 public sealed class DurabilityTests
 {
     [Fact]
-    public Task A_restart_of_all_keeps_entries_terms_and_votes() => Both.RunAsync(3, async (cluster, note) =>
+    public Task A_restart_of_all_keeps_entries_terms_and_votes() => Differential.RunAsync(3, async (cluster, note) =>
     {
         await cluster.StartAllAsync();
         await cluster.CommitAsync([], "a", "b");
@@ -18,13 +17,13 @@ public sealed class DurabilityTests
         {
             var leader = await cluster.LeaderAsync();
             await cluster.CrashAllAsync();
-            var promises = cluster.Members.Select(cluster.PromiseOf).ToArray();
-            last = promises.Max(promise => promise.RaftTerm);
+            var states = cluster.Members.Select(cluster.HardStateOf).ToArray();
+            last = states.Max(state => state.RaftTerm);
             if (last == leader.RaftTerm)
             {
                 // The leader has voted for itself, and at least one of the others for it.
-                Assert.Equal(new HardState(last, leader.Name), cluster.PromiseOf(leader.Name));
-                Assert.True(promises.Count(promise => promise == new HardState(last, leader.Name)) >= 2);
+                Assert.Equal(new HardState(last, leader.Name), cluster.HardStateOf(leader.Name));
+                Assert.True(states.Count(state => state == new HardState(last, leader.Name)) >= 2);
                 break;
             }
 
@@ -38,18 +37,18 @@ public sealed class DurabilityTests
         note($"the next leader has {string.Join(' ', cluster.View(next.Name).Contents)}");
         await cluster.CommitAsync([], "c");
         await cluster.UntilAppliedAsync(cluster.Members, "a", "b", "c");
-        Assert.All(cluster.Members, member => Assert.True(cluster.PromiseOf(member).RaftTerm >= next.RaftTerm));
+        Assert.All(cluster.Members, member => Assert.True(cluster.HardStateOf(member).RaftTerm >= next.RaftTerm));
     }, isSteady: true);
 
     [Fact]
-    public Task A_member_that_missed_a_few_entries_is_sent_them() => Both.RunAsync(3, async (cluster, note) =>
+    public Task A_member_that_missed_a_few_entries_is_sent_them() => Differential.RunAsync(3, async (cluster, note) =>
     {
         await cluster.StartAllAsync();
         var leader = await cluster.LeaderAsync();
-        var late = cluster.OthersThan(leader.Name)[0];
+        var late = cluster.MembersExcept(leader.Name)[0];
         await cluster.CommitAsync([], "a");
-        cluster.CutOff(late);
-        await cluster.CommitAsync(cluster.OthersThan(late), "b", "c", "d");
+        cluster.Isolate(late);
+        await cluster.CommitAsync(cluster.MembersExcept(late), "b", "c", "d");
 
         cluster.Rejoin(late);
         await cluster.UntilAppliedAsync(cluster.Members, "a", "b", "c", "d");
@@ -59,25 +58,25 @@ public sealed class DurabilityTests
     [Theory]
     [InlineData(true)]
     [InlineData(false)]
-    public Task A_member_that_missed_many_entries_is_sent_a_snapshot(bool crashes) => Both.RunAsync(3, async (cluster, note) =>
+    public Task A_member_that_missed_many_entries_is_sent_a_snapshot(bool crashes) => Differential.RunAsync(3, async (cluster, note) =>
     {
         await cluster.StartAllAsync();
         var leader = await cluster.LeaderAsync();
         await cluster.CommitAsync([], "a");
         await cluster.UntilAppliedAsync(cluster.Members, "a");
-        var late = cluster.OthersThan(leader.Name)[0];
+        var late = cluster.MembersExcept(leader.Name)[0];
         if (crashes)
         {
             await cluster.CrashAsync(late);
         }
         else
         {
-            cluster.CutOff(late);
+            cluster.Isolate(late);
         }
 
         var restored = 0;
         var entries = Enumerable.Range(1, 60).Select(number => $"{number}").ToArray();
-        await cluster.CommitAsync(cluster.OthersThan(late), entries);
+        await cluster.CommitAsync(cluster.MembersExcept(late), entries);
         if (crashes)
         {
             await cluster.StartAsync(late);
@@ -97,17 +96,17 @@ public sealed class DurabilityTests
     });
 
     [Fact]
-    public Task A_member_without_a_committed_entry_does_not_lead() => Both.RunAsync(3, async (cluster, note) =>
+    public Task A_member_without_a_committed_entry_does_not_lead() => Differential.RunAsync(3, async (cluster, note) =>
     {
         await cluster.StartAllAsync();
         var leader = await cluster.LeaderAsync();
         await cluster.CommitAsync([], "a");
         await cluster.UntilAppliedAsync(cluster.Members, "a");
-        var shorter = cluster.OthersThan(leader.Name)[0];
+        var shorter = cluster.MembersExcept(leader.Name)[0];
         await cluster.CrashAsync(shorter);
-        await cluster.CommitAsync(cluster.OthersThan(shorter), "b");
-        leader = await cluster.LeaderAsync(cluster.OthersThan(shorter));
-        var longer = cluster.OthersThan(leader.Name, shorter).Single();
+        await cluster.CommitAsync(cluster.MembersExcept(shorter), "b");
+        leader = await cluster.LeaderAsync(cluster.MembersExcept(shorter));
+        var longer = cluster.MembersExcept(leader.Name, shorter).Single();
         await cluster.UntilAppliedAsync([longer], "a", "b");
         await cluster.CrashAsync(leader.Name);
         await cluster.CrashAsync(longer);
@@ -122,24 +121,24 @@ public sealed class DurabilityTests
     });
 
     [Fact]
-    public Task Of_two_the_better_log_leads_though_the_other_has_the_higher_Raft_term() => Both.RunAsync(3, async (cluster, note) =>
+    public Task Of_two_the_better_log_leads_though_the_other_has_the_higher_Raft_term() => Differential.RunAsync(3, async (cluster, note) =>
     {
         await cluster.StartAllAsync();
         var leader = await cluster.LeaderAsync();
-        var worse = cluster.OthersThan(leader.Name)[0];
+        var worse = cluster.MembersExcept(leader.Name)[0];
         await cluster.CommitAsync([], "a");
         await cluster.CrashAsync(worse);
-        await cluster.CommitAsync(cluster.OthersThan(worse), "b");
-        var better = (await cluster.LeaderAsync(cluster.OthersThan(worse))).Name;
-        foreach (var member in cluster.OthersThan(worse))
+        await cluster.CommitAsync(cluster.MembersExcept(worse), "b");
+        var better = (await cluster.LeaderAsync(cluster.MembersExcept(worse))).Name;
+        foreach (var member in cluster.MembersExcept(worse))
         {
             await cluster.CrashAsync(member);
         }
 
         await cluster.MissElectionsAsync(worse, 10);
-        var raftTerm = cluster.PromiseOf(worse).RaftTerm;
+        var raftTerm = cluster.HardStateOf(worse).RaftTerm;
 
-        // The third stays away. Neither of the two promises the other its vote (docs/design/raft.md).
+        // The third stays down. Neither of the two grants the other its pre-vote (docs/design/raft.md).
         await cluster.StartAsync(worse);
         await cluster.StartAsync(better);
         var elected = await cluster.LeaderAsync(worse, better);

@@ -2,21 +2,20 @@ using Failover.IntegrationTests.RaftModel.Clusters;
 
 namespace Failover.IntegrationTests.RaftModel;
 
-
-/// <summary>Nothing goes without a quorum, and everything with one.</summary>
+/// <summary>A majority is necessary and sufficient for progress.</summary>
 public sealed class QuorumTests
 {
     [Fact]
-    public Task A_leader_that_is_cut_off_commits_and_confirms_nothing_and_what_it_appended_is_lost() => Both.RunAsync(3, async (cluster, note) =>
+    public Task A_partitioned_leader_commits_and_confirms_nothing_and_what_it_appended_is_lost() => Differential.RunAsync(3, async (cluster, note) =>
     {
         await cluster.StartAllAsync();
         await cluster.CommitAsync([], "a");
         var deposed = await cluster.LeaderAsync();
-        var others = cluster.OthersThan(deposed.Name);
+        var others = cluster.MembersExcept(deposed.Name);
 
-        cluster.CutOff(deposed.Name);
+        cluster.Isolate(deposed.Name);
         var (proposal, barrier) = (cluster.Propose(deposed.Name, "b", deposed.RaftTerm), cluster.Confirm(deposed.Name, deposed.RaftTerm));
-        note($"applied: {await cluster.AsksAsync(proposal, "b")}, confirmed: {await cluster.AsksAsync(barrier, "a barrier")}");
+        note($"applied: {await cluster.ResultOfAsync(proposal, "b")}, confirmed: {await cluster.ResultOfAsync(barrier, "a barrier")}");
         var leader = await cluster.LeaderAsync(others);
         await cluster.CommitAsync(others, "c");
         await cluster.UntilAsync(() => cluster.View(deposed.Name).Events[^1] == "ceased", "the deposed leader knows it");
@@ -31,18 +30,18 @@ public sealed class QuorumTests
     });
 
     [Fact]
-    public Task What_a_deposed_leader_replicated_to_a_majority_is_committed_by_the_next() => Both.RunAsync(3, async (cluster, note) =>
+    public Task What_a_deposed_leader_replicated_to_a_majority_is_committed_by_the_next() => Differential.RunAsync(3, async (cluster, note) =>
     {
         await cluster.StartAllAsync();
         await cluster.CommitAsync([], "a");
         for (var attempt = 1; ; attempt++)
         {
             var deposed = await cluster.LeaderAsync();
-            var others = cluster.OthersThan(deposed.Name);
+            var others = cluster.MembersExcept(deposed.Name);
             await cluster.UntilAppliedAsync(others, cluster.View(deposed.Name).Contents);
             var (before, entry) = (cluster.View(deposed.Name).Contents, $"b{attempt}");
 
-            // What it sends arrives; that it did, it does not learn.
+            // Its requests arrive, but the responses do not.
             Array.ForEach(others, other => cluster.Cut(other, deposed.Name));
             var isApplied = await cluster.ProposeAsync(deposed, entry);
             var leader = await cluster.LeaderAsync(others);
@@ -62,22 +61,22 @@ public sealed class QuorumTests
                 return;
             }
 
-            // DotNext asks a member one thing at a time: behind a heartbeat that is never answered the entry was not sent.
+            // A follower has one pending request at a time, so the entry may have waited behind one whose response was lost.
             Assert.True(attempt < 10, "It never came to the others.");
         }
     });
 
     [Fact]
-    public Task Two_of_three_go_on_and_one_alone_does_not() => Both.RunAsync(3, async (cluster, note) =>
+    public Task Two_of_three_make_progress_and_one_alone_does_not() => Differential.RunAsync(3, async (cluster, note) =>
     {
         await cluster.StartAllAsync();
         var leader = await cluster.LeaderAsync();
-        var others = cluster.OthersThan(leader.Name);
+        var others = cluster.MembersExcept(leader.Name);
         await cluster.CrashAsync(others[0]);
         await cluster.CommitAsync([leader.Name, others[1]], "a");
         leader = await cluster.ConfirmedLeaderAsync(leader.Name, others[1]);
 
-        var other = cluster.OthersThan(leader.Name, others[0]).Single();
+        var other = cluster.MembersExcept(leader.Name, others[0]).Single();
         await cluster.CrashAsync(other);
         note($"confirmed by one: {await cluster.ConfirmAsync(leader.Name, leader.RaftTerm)}, applied: {await cluster.ProposeAsync(leader, "b")}");
         await cluster.UntilAsync(() => cluster.View(leader.Name) is { LeadsIn: null, Coordinator: null }, "it knows that it leads no longer");
@@ -91,17 +90,17 @@ public sealed class QuorumTests
     });
 
     [Fact]
-    public Task Of_five_three_go_on_without_the_leader_and_two_do_not_with_it() => Both.RunAsync(5, async (cluster, note) =>
+    public Task Of_five_three_make_progress_without_the_leader_and_two_do_not_with_it() => Differential.RunAsync(5, async (cluster, note) =>
     {
         await cluster.StartAllAsync();
         await cluster.CommitAsync([], "a");
         var deposed = await cluster.LeaderAsync();
-        var companion = cluster.OthersThan(deposed.Name)[0];
-        var majority = cluster.OthersThan(deposed.Name, companion);
+        var companion = cluster.MembersExcept(deposed.Name)[0];
+        var majority = cluster.MembersExcept(deposed.Name, companion);
 
-        cluster.CutOff(deposed.Name, companion);
+        cluster.Isolate(deposed.Name, companion);
         var (proposal, barrier) = (cluster.Propose(deposed.Name, "b", deposed.RaftTerm), cluster.Confirm(deposed.Name, deposed.RaftTerm));
-        note($"applied by two: {await cluster.AsksAsync(proposal, "b")}, confirmed: {await cluster.AsksAsync(barrier, "a barrier")}");
+        note($"applied by two: {await cluster.ResultOfAsync(proposal, "b")}, confirmed: {await cluster.ResultOfAsync(barrier, "a barrier")}");
         await cluster.CommitAsync(majority, "c", "d");
         await cluster.UntilAppliedAsync(majority, "a", "c", "d");
         await cluster.UntilAsync(() => cluster.View(deposed.Name) is { LeadsIn: null, Coordinator: null }, "the minority has no leader");
@@ -112,7 +111,7 @@ public sealed class QuorumTests
     });
 
     [Fact]
-    public Task Raft_terms_rise_over_three_crashes_of_the_leader() => Both.RunAsync(3, async (cluster, note) =>
+    public Task Raft_terms_rise_over_three_crashes_of_the_leader() => Differential.RunAsync(3, async (cluster, note) =>
     {
         await cluster.StartAllAsync();
         var last = 0L;
@@ -124,7 +123,7 @@ public sealed class QuorumTests
             leader = await cluster.LeaderAsync();
             last = leader.RaftTerm;
             await cluster.CrashAsync(leader.Name);
-            var next = await cluster.LeaderAsync(cluster.OthersThan(leader.Name));
+            var next = await cluster.LeaderAsync(cluster.MembersExcept(leader.Name));
             Assert.True(next.RaftTerm > last);
             note($"the next has {string.Join(' ', cluster.View(next.Name).Contents)}");
             await cluster.StartAsync(leader.Name);

@@ -16,7 +16,7 @@ internal sealed class DotNextCluster : IRaftCluster
     private readonly Dictionary<string, EndPoint> _addresses;
     private readonly MemberNetwork _network = new();
     private readonly Signal _changed = new();
-    private readonly List<MemberView> _lives = [];
+    private readonly List<MemberView> _processes = [];
     private readonly Dictionary<string, MemberView> _views = [];
     private readonly ConcurrentDictionary<string, RaftLog> _logs = new();
     private readonly Dictionary<string, MemberNetwork.Port> _ports = [];
@@ -25,7 +25,7 @@ internal sealed class DotNextCluster : IRaftCluster
     static DotNextCluster() => ThreadPool.SetMinThreads(64, 64);
 
     /// <param name="size">The number of members.</param>
-    /// <param name="electionTimeout">The shortest; longer where a scenario is about a leader that stays.</param>
+    /// <param name="electionTimeout">The lower election timeout.</param>
     public DotNextCluster(int size, TimeSpan electionTimeout)
     {
         _electionTimeout = electionTimeout;
@@ -37,14 +37,14 @@ internal sealed class DotNextCluster : IRaftCluster
 
     public int Attempts => 6;
 
-    public IReadOnlyList<MemberView> Lives => _lives;
+    public IReadOnlyList<MemberView> Processes => _processes;
 
     private static CancellationToken Token => TestContext.Current.CancellationToken;
 
     public async Task StartAsync(string member)
     {
         var view = new MemberView(member, _changed.Raise);
-        _lives.Add(view);
+        _processes.Add(view);
         _views[member] = view;
         var port = _ports[member] = _network.Join(member);
         var log = new RaftLog(
@@ -64,13 +64,13 @@ internal sealed class DotNextCluster : IRaftCluster
     {
         _logs.TryRemove(member, out var log);
 
-        // First nothing of it reaches anybody, and then it ends.
+        // Disconnect it first, so that it sends nothing while it shuts down.
         var silenced = Members.Where(other => other != member).SelectMany(other => new[] { (From: member, To: other), (From: other, To: member) })
-            .Where(way => _network.Reaches(way.From, way.To)).ToArray();
-        Array.ForEach(silenced, way => Cut(way.From, way.To));
+            .Where(direction => _network.Reaches(direction.From, direction.To)).ToArray();
+        Array.ForEach(silenced, direction => Cut(direction.From, direction.To));
         _ports[member].Dispose();
         await log!.DisposeAsync();
-        Array.ForEach(silenced, way => Mend(way.From, way.To));
+        Array.ForEach(silenced, direction => Mend(direction.From, direction.To));
     }
 
     public void Cut(string from, string to) => _network.Cut(from, to);
@@ -79,7 +79,7 @@ internal sealed class DotNextCluster : IRaftCluster
 
     public Task ResignAsync(string member) => _logs[member].ResignAsync(Token);
 
-    public Answer Propose(string member, string entry, long raftTerm) => Ask(async () =>
+    public PendingResult Propose(string member, string entry, long raftTerm) => Track(async () =>
     {
         try
         {
@@ -92,13 +92,13 @@ internal sealed class DotNextCluster : IRaftCluster
         }
     });
 
-    public Answer Confirm(string member, long raftTerm) => Ask(() => _logs[member].ConfirmLeadershipAsync(raftTerm, true, Token));
+    public PendingResult Confirm(string member, long raftTerm) => Track(() => _logs[member].ConfirmLeadershipAsync(raftTerm, true, Token));
 
     public MemberView View(string member) => _views[member];
 
     public RaftLog LogOf(string member) => _logs[member];
 
-    public HardState PromiseOf(string member)
+    public HardState HardStateOf(string member)
     {
         var (raftTerm, vote) = HardStateFile.Read(Path.Combine(SettingsOf(member).DataDirectory, "promise"))!;
         return new HardState(
@@ -119,7 +119,7 @@ internal sealed class DotNextCluster : IRaftCluster
         await log.Storage.PersistHardStateAsync(Token);
     }
 
-    /// <summary>Has a member lead where the election timeouts are too long for anybody to stand by itself.</summary>
+    /// <summary>Elects a member in a cluster whose election timeouts are too long to expire.</summary>
     public async Task<(string Name, long RaftTerm)> ElectAsync(string member)
     {
         _logs[member].Node.Campaign();
@@ -134,22 +134,22 @@ internal sealed class DotNextCluster : IRaftCluster
         _root.Dispose();
     }
 
-    private Answer Ask(Func<Task<bool>> question)
+    private PendingResult Track(Func<Task<bool>> operation)
     {
-        var answer = new Answer();
+        var result = new PendingResult();
         _ = WaitAsync();
-        return answer;
+        return result;
 
         async Task WaitAsync()
         {
             try
             {
-                answer.Set(await question());
+                result.Set(await operation());
             }
-            catch (Exception) when (answer.Value is null)
+            catch (Exception) when (result.Value is null)
             {
-                // The member ended, or the test does.
-                answer.Set(false);
+                // The member or the test has ended.
+                result.Set(false);
             }
 
             _changed.Raise();

@@ -5,7 +5,7 @@ using Failover.Storage;
 
 namespace Failover.IntegrationTests.RaftModel.Clusters;
 
-/// <summary>All that a driver of the core gets to see of Raft in one life of a member.</summary>
+/// <summary>Everything that the driver of one process observes of Raft.</summary>
 internal sealed class MemberView(string member, Action changed) : IReplicatedStateMachine, IReplicatedLogObserver
 {
     private readonly Lock _lock = new();
@@ -34,7 +34,7 @@ internal sealed class MemberView(string member, Action changed) : IReplicatedSta
 
     public string[] Events => Read(() => _events.ToArray());
 
-    /// <summary>The Raft terms in which it came to lead, with the last index that it had applied by then.</summary>
+    /// <summary>The Raft terms in which it became the leader, with the last index that it had applied by then.</summary>
     public (long RaftTerm, long LastIndex)[] Became => Read(() => _became.ToArray());
 
     public void Apply(LogPosition position, ReadOnlyMemory<byte> entry) =>

@@ -10,11 +10,11 @@ internal sealed class ModelCluster : IRaftCluster
 {
     private const long Step = 500;
     private const long Limit = 60_000_000;
-    private const long RestartTakes = 50_000;
+    private const long RestartTime = 50_000;
     private readonly Agenda _agenda = new();
     private readonly Network _network;
     private readonly RaftGroup _group;
-    private readonly List<MemberView> _lives = [];
+    private readonly List<MemberView> _processes = [];
     private readonly Dictionary<string, ModelMember> _members = [];
 
     public ModelCluster(int size, ulong seed)
@@ -40,26 +40,26 @@ internal sealed class ModelCluster : IRaftCluster
 
     public int Attempts => 1;
 
-    public IReadOnlyList<MemberView> Lives => _lives;
+    public IReadOnlyList<MemberView> Processes => _processes;
 
     public Task StartAsync(string member)
     {
-        var life = new ModelMember(new MemberView(member, static () => { }));
-        _lives.Add(life.View);
-        _members[member] = life;
-        Node(member).Start(life);
+        var process = new ModelMember(new MemberView(member, static () => { }));
+        _processes.Add(process.View);
+        _members[member] = process;
+        Node(member).Start(process);
         return Task.CompletedTask;
     }
 
     public Task CrashAsync(string member)
     {
-        var life = _members[member];
-        life.IsAlive = false;
+        var process = _members[member];
+        process.IsAlive = false;
         Node(member).Stop();
-        life.Open.ForEach(answer => answer.Set(false));
+        process.Pending.ForEach(result => result.Set(false));
 
-        // No process is back so soon that it meets what was still on its way to the last.
-        _agenda.RunUntil(_agenda.Now + RestartTakes);
+        // A real restart outlasts the messages that were in flight.
+        _agenda.RunUntil(_agenda.Now + RestartTime);
         return Task.CompletedTask;
     }
 
@@ -73,23 +73,23 @@ internal sealed class ModelCluster : IRaftCluster
         return Task.CompletedTask;
     }
 
-    public Answer Propose(string member, string entry, long raftTerm)
+    public PendingResult Propose(string member, string entry, long raftTerm)
     {
-        var answer = Ask(member);
-        Node(member).Propose(Encoding.UTF8.GetBytes(entry), raftTerm, answer.Set);
-        return answer;
+        var result = Track(member);
+        Node(member).Propose(Encoding.UTF8.GetBytes(entry), raftTerm, result.Set);
+        return result;
     }
 
-    public Answer Confirm(string member, long raftTerm)
+    public PendingResult Confirm(string member, long raftTerm)
     {
-        var answer = Ask(member);
-        Node(member).Barrier(raftTerm, answer.Set);
-        return answer;
+        var result = Track(member);
+        Node(member).Barrier(raftTerm, result.Set);
+        return result;
     }
 
     public MemberView View(string member) => _members[member].View;
 
-    public HardState PromiseOf(string member) => new(Node(member).Term, Node(member).Vote);
+    public HardState HardStateOf(string member) => new(Node(member).Term, Node(member).Vote);
 
     public Task MissElectionsAsync(string member, int terms)
     {
@@ -103,7 +103,7 @@ internal sealed class ModelCluster : IRaftCluster
         {
             if (_agenda.Now >= end)
             {
-                throw new TimeoutException($"Waited in vain in the model: {what}.");
+                throw new TimeoutException($"Timed out in the model: {what}.");
             }
 
             _agenda.RunUntil(_agenda.Now + Step);
@@ -114,11 +114,11 @@ internal sealed class ModelCluster : IRaftCluster
 
     public ValueTask DisposeAsync() => ValueTask.CompletedTask;
 
-    private Answer Ask(string member)
+    private PendingResult Track(string member)
     {
-        var answer = new Answer();
-        _members[member].Open.Add(answer);
-        return answer;
+        var result = new PendingResult();
+        _members[member].Pending.Add(result);
+        return result;
     }
 
     private static int Place(string member) => member[0] - 'a';

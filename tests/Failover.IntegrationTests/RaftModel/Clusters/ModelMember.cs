@@ -3,7 +3,7 @@ using Failover.Storage;
 
 namespace Failover.IntegrationTests.RaftModel.Clusters;
 
-/// <summary>A process of the model with nothing in it but a view.</summary>
+/// <summary>A process of the model that only records what it observes.</summary>
 internal sealed class ModelMember(MemberView view) : IRaftProcess
 {
     private LogPosition _last;
@@ -16,8 +16,8 @@ internal sealed class ModelMember(MemberView view) : IRaftProcess
 
     public long ApplyLag => 0;
 
-    /// <summary>What it has been asked and not answered.</summary>
-    public List<Answer> Open { get; } = [];
+    /// <summary>The results that fail when this process crashes.</summary>
+    public List<PendingResult> Pending { get; } = [];
 
     public void Run(Action action)
     {
@@ -31,7 +31,7 @@ internal sealed class ModelMember(MemberView view) : IRaftProcess
 
     public void CeasedCoordinator()
     {
-        // The model says it also of a leadership that it had not announced; a driver does not care.
+        // The model also reports the end of a leadership that it has not announced, which a driver ignores.
         if (view.LeadsIn is { } raftTerm)
         {
             view.OnCeasedCoordinator(raftTerm);

@@ -1,6 +1,6 @@
 namespace Failover.IntegrationTests.RaftModel.Clusters;
 
-/// <summary>What scenarios are made of.</summary>
+/// <summary>The building blocks of scenarios.</summary>
 internal static class Steps
 {
     public static async Task StartAllAsync(this IRaftCluster cluster)
@@ -19,9 +19,9 @@ internal static class Steps
         }
     }
 
-    public static string[] OthersThan(this IRaftCluster cluster, params string[] members) => [.. cluster.Members.Except(members)];
+    public static string[] MembersExcept(this IRaftCluster cluster, params string[] members) => [.. cluster.Members.Except(members)];
 
-    /// <summary>Waits until one of the members leads, of all if none are named; of several the one in the latest Raft term.</summary>
+    /// <summary>Waits until one of the members (by default, any) leads, and returns the one with the latest Raft term.</summary>
     public static async Task<(string Name, long RaftTerm)> LeaderAsync(this IRaftCluster cluster, params string[] among)
     {
         var members = among.Length == 0 ? cluster.Members : among;
@@ -47,17 +47,17 @@ internal static class Steps
         }
     }
 
-    public static async Task<bool> AsksAsync(this IRaftCluster cluster, Answer answer, string what)
+    public static async Task<bool> ResultOfAsync(this IRaftCluster cluster, PendingResult result, string what)
     {
-        await cluster.UntilAsync(() => answer.Value is not null, what);
-        return answer.Value!.Value;
+        await cluster.UntilAsync(() => result.Value is not null, what);
+        return result.Value!.Value;
     }
 
     public static Task<bool> ProposeAsync(this IRaftCluster cluster, (string Name, long RaftTerm) leader, string entry) =>
-        cluster.AsksAsync(cluster.Propose(leader.Name, entry, leader.RaftTerm), $"an answer to {entry}");
+        cluster.ResultOfAsync(cluster.Propose(leader.Name, entry, leader.RaftTerm), $"the result of {entry}");
 
     public static Task<bool> ConfirmAsync(this IRaftCluster cluster, string member, long raftTerm) =>
-        cluster.AsksAsync(cluster.Confirm(member, raftTerm), $"a barrier at {member}");
+        cluster.ResultOfAsync(cluster.Confirm(member, raftTerm), $"a barrier at {member}");
 
     /// <summary>Proposes entries one after the other to whoever leads among the members, until each is applied once.</summary>
     public static async Task CommitAsync(this IRaftCluster cluster, string[] among, params string[] entries)
@@ -68,7 +68,7 @@ internal static class Steps
             {
                 var leader = await cluster.LeaderAsync(among);
 
-                // Who leads has applied all that was committed before, so it tells whether an earlier attempt was.
+                // A leader has applied all earlier commits, so its state shows whether a previous attempt succeeded.
                 if (cluster.View(leader.Name).Contents.Contains(entry) || await cluster.ProposeAsync(leader, entry))
                 {
                     break;
@@ -100,18 +100,18 @@ internal static class Steps
         () => cluster.Members.Select(member => cluster.View(member).Coordinator).Distinct().ToArray() is [{ } leader] && cluster.View(leader).LeadsIn is not null,
         "all follow the leader");
 
-    /// <summary>Tries something under a leader that should stay, with another leader if it does not, as often as the cluster allows.</summary>
-    public static async Task UnderOneLeaderAsync(this IRaftCluster cluster, Func<Reign, int, Task> act)
+    /// <summary>Runs steps under one leader, and retries if the leader changes, as often as the cluster allows.</summary>
+    public static async Task UnderOneLeaderAsync(this IRaftCluster cluster, Func<StableLeader, int, Task> act)
     {
         for (var attempt = 1; ; attempt++)
         {
             var (leader, raftTerm) = await cluster.ConfirmedLeaderAsync();
             try
             {
-                await act(new Reign(cluster, leader, raftTerm), attempt);
+                await act(new StableLeader(cluster, leader, raftTerm), attempt);
                 return;
             }
-            catch (ReignOverException) when (attempt < cluster.Attempts)
+            catch (LeaderChangedException) when (attempt < cluster.Attempts)
             {
                 foreach (var member in cluster.Members)
                 {
@@ -121,16 +121,16 @@ internal static class Steps
         }
     }
 
-    /// <summary>Cuts, both ways, each of some members from each of the others.</summary>
-    public static void CutOff(this IRaftCluster cluster, params string[] members) => ForEachWay(cluster, members, cluster.Cut);
+    /// <summary>Partitions the members from all others, in both directions.</summary>
+    public static void Isolate(this IRaftCluster cluster, params string[] members) => ForEachDirection(cluster, members, cluster.Cut);
 
-    public static void Rejoin(this IRaftCluster cluster, params string[] members) => ForEachWay(cluster, members, cluster.Mend);
+    public static void Rejoin(this IRaftCluster cluster, params string[] members) => ForEachDirection(cluster, members, cluster.Mend);
 
-    private static void ForEachWay(IRaftCluster cluster, string[] members, Action<string, string> act)
+    private static void ForEachDirection(IRaftCluster cluster, string[] members, Action<string, string> act)
     {
         foreach (var member in members)
         {
-            foreach (var other in cluster.OthersThan(members))
+            foreach (var other in cluster.MembersExcept(members))
             {
                 act(member, other);
                 act(other, member);

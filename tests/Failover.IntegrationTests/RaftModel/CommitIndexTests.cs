@@ -4,27 +4,27 @@ using Failover.Raft;
 
 namespace Failover.IntegrationTests.RaftModel;
 
-/// <summary>Rule 10: committed means on a majority, and an answer to a part of the log counts for that part only (docs/design/raft.md).</summary>
-public sealed class CountingTests
+/// <summary>Rule 10: committed means on a majority, and a response for part of the log counts for that part only.</summary>
+public sealed class CommitIndexTests
 {
     private const string Late = "b";
 
-    /// <summary>Nothing happens by itself in such a time, so each round is one that the test began.</summary>
+    /// <summary>No timeout expires in this time, so only the test starts rounds.</summary>
     private static readonly TimeSpan Never = TimeSpan.FromMinutes(30);
 
     /// <summary>
-    /// All but a bare majority are silent, and of that majority one member lacks more than it is sent at once. Its first answers are for a part of the log.
+    /// Only a bare majority is reachable, and one of its members lacks more than one request holds, so it acknowledges the log in parts.
     /// </summary>
     [Theory]
     [InlineData(3)]
     [InlineData(4)]
     [InlineData(5)]
     [InlineData(7)]
-    public async Task What_a_leader_says_is_committed_is_on_a_majority_while_one_of_them_catches_up(int size)
+    public async Task Every_committed_entry_is_on_a_majority_while_one_of_them_catches_up(int size)
     {
         await using var cluster = new DotNextCluster(size, Never);
         var leader = await LeadWithOneBehindAsync(cluster);
-        cluster.CutOff([.. cluster.Members.Skip((size / 2) + 1)]);
+        cluster.Isolate([.. cluster.Members.Skip((size / 2) + 1)]);
         var storage = cluster.LogOf(leader.Name).Storage;
         var (spread, copies, counted) = (storage.Committed!, new ConcurrentQueue<int>(), new Signal());
         storage.Committed = () =>
@@ -44,11 +44,11 @@ public sealed class CountingTests
         Assert.True(promotion.Value);
 
         // The promotion is applied on another thread, which may be the first.
-        await counted.UntilAsync(() => !copies.IsEmpty, "the leader says that something is committed");
+        await counted.UntilAsync(() => !copies.IsEmpty, "the leader commits");
         Assert.All(copies, count => Assert.True(count > size / 2, $"Committed with {count} copies of {size}."));
     }
 
-    /// <summary>The answer that makes the majority may come after DotNext has counted, and here no heartbeat follows.</summary>
+    /// <summary>The response that completes the majority may arrive after DotNext has counted, and here no heartbeat follows.</summary>
     [Theory]
     [InlineData(4)]
     [InlineData(5)]
@@ -66,7 +66,7 @@ public sealed class CountingTests
         await cluster.UntilAsync(() => cluster.View(Late).Contents.Length > 0, "the late member has caught up");
     }
 
-    /// <summary>Has a member lead that needs several rounds until the late one has everything.</summary>
+    /// <summary>Elects a leader that needs several requests to bring the late member up to date.</summary>
     private static async Task<(string Name, long RaftTerm)> LeadWithOneBehindAsync(DotNextCluster cluster)
     {
         await cluster.StartAllAsync();

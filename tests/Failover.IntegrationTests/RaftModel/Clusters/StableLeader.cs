@@ -1,7 +1,7 @@
 namespace Failover.IntegrationTests.RaftModel.Clusters;
 
-/// <summary>A leader of which a scenario expects that it stays.</summary>
-internal sealed class Reign(IRaftCluster cluster, string leader, long raftTerm)
+/// <summary>A leader that a scenario expects to remain in place.</summary>
+internal sealed class StableLeader(IRaftCluster cluster, string leader, long raftTerm)
 {
     public string Leader => leader;
 
@@ -9,48 +9,48 @@ internal sealed class Reign(IRaftCluster cluster, string leader, long raftTerm)
 
     private bool IsOver => cluster.View(leader).LeadsIn != raftTerm;
 
-    /// <exception cref="ReignOverException">The leader leads no longer.</exception>
+    /// <exception cref="LeaderChangedException">The leadership has ended.</exception>
     public async Task UntilAsync(Func<bool> condition, string what)
     {
         await cluster.UntilAsync(() => IsOver || condition(), what);
-        Demand();
+        EnsureStillLeading();
     }
 
-    /// <exception cref="ReignOverException">The leader leads no longer.</exception>
+    /// <exception cref="LeaderChangedException">The leadership has ended.</exception>
     public async Task CommitAsync(string entry)
     {
         if (!await cluster.ProposeAsync((leader, raftTerm), entry))
         {
-            await ConcedeAsync();
+            await AwaitEndAsync();
         }
     }
 
-    /// <exception cref="ReignOverException">The leader leads no longer.</exception>
+    /// <exception cref="LeaderChangedException">The leadership has ended.</exception>
     public async Task ConfirmAsync()
     {
         if (!await cluster.ConfirmAsync(leader, raftTerm))
         {
-            await ConcedeAsync();
+            await AwaitEndAsync();
         }
     }
 
     /// <summary>Waits until a member has applied what the leader has.</summary>
-    /// <exception cref="ReignOverException">The leader leads no longer.</exception>
+    /// <exception cref="LeaderChangedException">The leadership has ended.</exception>
     public Task UntilAppliedAsync(string member) =>
         UntilAsync(() => cluster.View(member).Contents.SequenceEqual(cluster.View(leader).Contents), $"{member} has what {leader} has");
 
-    /// <summary>A refusal is right only at the end of a leadership, and may come before the news of it.</summary>
-    private async Task ConcedeAsync()
+    /// <summary>A request may fail only at the end of a leadership, possibly before that end is reported.</summary>
+    private async Task AwaitEndAsync()
     {
         await cluster.UntilAsync(() => IsOver, $"{leader}, which refuses, leads no longer");
-        Demand();
+        EnsureStillLeading();
     }
 
-    private void Demand()
+    private void EnsureStillLeading()
     {
         if (IsOver)
         {
-            throw new ReignOverException($"{leader} does not lead any more in Raft term {raftTerm}.");
+            throw new LeaderChangedException($"{leader} does not lead any more in Raft term {raftTerm}.");
         }
     }
 }

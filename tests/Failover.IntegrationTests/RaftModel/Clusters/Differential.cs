@@ -1,19 +1,19 @@
 namespace Failover.IntegrationTests.RaftModel.Clusters;
 
-/// <summary>Runs one scenario on the model and on real members, and compares what was noted.</summary>
-internal static class Both
+/// <summary>Runs one scenario on the model and on real members, and compares the observations.</summary>
+internal static class Differential
 {
-    /// <summary>The model's histories differ from seed to seed; what is noted must not.</summary>
+    /// <summary>The model's schedule depends on the seed, but the observations must not.</summary>
     private const int Seeds = 25;
 
     private static readonly TimeSpan ElectionTimeout = TimeSpan.FromMilliseconds(600);
 
-    /// <summary>For scenarios in which a leader has to stay.</summary>
+    /// <summary>For scenarios in which the leader must not change.</summary>
     private static readonly TimeSpan SteadyElectionTimeout = TimeSpan.FromMilliseconds(1_500);
 
     /// <param name="size">The number of members.</param>
-    /// <param name="scenario">Takes a cluster of which nothing runs yet, and notes what it saw in it.</param>
-    /// <param name="isSteady">Whether it is about a leader that stays.</param>
+    /// <param name="scenario">Receives a cluster that is not started yet, and records its observations.</param>
+    /// <param name="isSteady">Whether the leader must not change.</param>
     public static async Task RunAsync(int size, Func<IRaftCluster, Action<string>, Task> scenario, bool isSteady = false)
     {
         string[]? expected = null;
@@ -39,7 +39,7 @@ internal static class Both
     {
         var notes = new List<string>();
         await scenario(cluster, notes.Add);
-        Rules.Check(cluster);
+        LogContract.Check(cluster);
         return [.. notes];
     }
 }
