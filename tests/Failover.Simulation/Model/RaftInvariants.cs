@@ -9,19 +9,20 @@ namespace Failover.Simulation.Model;
 internal sealed class RaftInvariants(RaftGroup group)
 {
     private readonly HashSet<long> _leaderTerms = [];
+    private readonly Dictionary<(int Follower, long Term), TimeSpan> _acceptedAt = [];
 
     /// <summary>The last entry that any leader has committed, and that leader's log.</summary>
     private (long Index, long Term, RaftStore? Log) _committed;
 
-    /// <summary>The latest Raft term in which a leader was elected.</summary>
-    public long LatestLeaderTerm { get; private set; }
+    public void OnAcceptsLeader(RaftNode follower, long term) => _acceptedAt[(follower.Self, term)] = follower.Now;
 
-    /// <summary>A leadership must not be confirmed if a later leader existed before the confirmation was requested.</summary>
-    public static void OnConfirmed(RaftNode leader, long latestTermAtRequest)
+    /// <summary>Safety rule 2: a majority must have accepted the leader after the confirmation was requested.</summary>
+    public void OnConfirmed(RaftNode leader, TimeSpan requestedAt)
     {
-        if (latestTermAtRequest > leader.Term)
+        var accepted = 1 + group.Nodes.Count(node => _acceptedAt.TryGetValue((node.Self, leader.Term), out var at) && at >= requestedAt);
+        if (2 * accepted <= group.Voters.Length)
         {
-            throw Violation($"{leader.Name} is confirmed in Raft term {leader.Term} after an election in Raft term {latestTermAtRequest}");
+            throw Violation($"{leader.Name} is confirmed in Raft term {leader.Term} by {accepted} of {group.Voters.Length} voters");
         }
     }
 
@@ -37,8 +38,6 @@ internal sealed class RaftInvariants(RaftGroup group)
         {
             throw Violation($"{leader.Name} leads in Raft term {leader.Term} without the committed entry {_committed.Index}");
         }
-
-        LatestLeaderTerm = Math.Max(LatestLeaderTerm, leader.Term);
     }
 
     public void OnLeaderCommits(RaftNode leader, long index)

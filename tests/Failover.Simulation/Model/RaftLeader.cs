@@ -18,7 +18,7 @@ internal sealed class RaftLeader(RaftGroup group, RaftNode node)
     private readonly ReplicationProgress _progress = new(node.Voters, node.Term, node.Now);
     private readonly Follower[] _followers = [.. node.Voters.Others.Select(name => new Follower(name) { SentIndex = node.Log.LastIndex })];
     private readonly SortedDictionary<long, Action<bool>> _proposals = [];
-    private readonly List<(long Request, long LatestTerm, Action<bool> Done)> _unconfirmed = [];
+    private readonly List<(long Request, TimeSpan At, Action<bool> Done)> _unconfirmed = [];
     private readonly List<(long Index, Action<bool> Done)> _confirmed = [];
     private bool _isAnnounced;
 
@@ -60,7 +60,7 @@ internal sealed class RaftLeader(RaftGroup group, RaftNode node)
             return;
         }
 
-        _unconfirmed.Add((_progress.LastRequest, group.Invariants.LatestLeaderTerm, done));
+        _unconfirmed.Add((_progress.LastRequest, node.Now, done));
         group.Agenda.After(ConfirmationTimeout, () =>
         {
             if (IsCurrent && _unconfirmed.RemoveAll(waiting => waiting.Done == done) > 0)
@@ -247,7 +247,7 @@ internal sealed class RaftLeader(RaftGroup group, RaftNode node)
         while (IsCurrent && _unconfirmed is [var first, ..] && _progress.IsConfirmedAfter(first.Request))
         {
             _unconfirmed.RemoveAt(0);
-            RaftInvariants.OnConfirmed(node, first.LatestTerm);
+            group.Invariants.OnConfirmed(node, first.At);
             OnConfirmed(first.Done);
         }
 

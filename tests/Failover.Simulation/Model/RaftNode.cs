@@ -327,6 +327,7 @@ internal sealed class RaftNode
             return false;
         }
 
+        _group.Invariants.OnAcceptsLeader(this, term);
         Schedule.OnLeaderMessage(term, Now);
         Adopt(term);
         Follow(leader);
