@@ -30,7 +30,8 @@ public sealed class CommitIndexTests
         storage.Committed = () =>
         {
             // Before the leader sends anything more.
-            copies.Enqueue(cluster.Members.Count(member => cluster.LogOf(member).Storage.LastEntryIndex >= storage.LastCommittedEntryIndex));
+            copies.Enqueue(
+                cluster.Members.Count(member => cluster.LogOf(member).Storage.LastEntryIndex >= storage.LastCommittedEntryIndex));
             counted.Raise();
             spread();
         };

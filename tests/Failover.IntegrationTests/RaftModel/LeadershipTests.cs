@@ -20,7 +20,8 @@ public sealed class LeadershipTests
                 await stable.UntilAppliedAsync(member);
             }
 
-            note($"in order, without a gap: {string.Join(' ', cluster.View(stable.Leader).Applied[^3..].Select(entry => $"{entry.Content[0]}"))}");
+            var last = cluster.View(stable.Leader).Applied[^3..];
+            note($"in order, without a gap: {string.Join(' ', last.Select(entry => $"{entry.Content[0]}"))}");
         });
     }, isSteady: true);
 
@@ -31,9 +32,11 @@ public sealed class LeadershipTests
         for (var round = 1; round <= 3; round++)
         {
             var before = await cluster.LeaderAsync();
-            var results = Enumerable.Range(0, 20).Select(number => cluster.Propose(before.Name, $"{round}.{number}", before.RaftTerm)).ToArray();
+            var results = Enumerable.Range(0, 20)
+                .Select(number => cluster.Propose(before.Name, $"{round}.{number}", before.RaftTerm)).ToArray();
             await cluster.UntilAsync(() => results.All(result => result.Value is not null), "all proposals have completed");
-            var applied = Enumerable.Range(0, 20).Where(number => results[number].Value == true).Select(number => $"{round}.{number}").ToArray();
+            var applied = Enumerable.Range(0, 20).Where(number => results[number].Value == true)
+                .Select(number => $"{round}.{number}").ToArray();
             await cluster.ResignAsync(before.Name);
             await cluster.UntilAsync(() => cluster.View(before.Name).LeadsIn != before.RaftTerm, $"{before.Name} leads no longer");
 
@@ -70,7 +73,8 @@ public sealed class LeadershipTests
         await cluster.ResignAsync(leader.Name);
         await cluster.UntilAsync(() => cluster.View(leader.Name).Events.Contains("ceased"), "ceased");
 
-        note($"{string.Join(' ', cluster.View(leader.Name).Events.Take(2))}, confirmed: {await cluster.ConfirmAsync(leader.Name, leader.RaftTerm)}");
+        note($"{string.Join(' ', cluster.View(leader.Name).Events.Take(2))}, "
+            + $"confirmed: {await cluster.ConfirmAsync(leader.Name, leader.RaftTerm)}");
         Assert.True((await cluster.LeaderAsync()).RaftTerm > leader.RaftTerm);
     });
 

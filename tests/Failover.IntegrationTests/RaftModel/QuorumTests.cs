@@ -6,7 +6,7 @@ namespace Failover.IntegrationTests.RaftModel;
 public sealed class QuorumTests
 {
     [Fact]
-    public Task A_partitioned_leader_commits_and_confirms_nothing_and_what_it_appended_is_lost() => Differential.RunAsync(3, async (cluster, note) =>
+    public Task A_partitioned_leader_commits_nothing_and_loses_what_it_appended() => Differential.RunAsync(3, async (cluster, note) =>
     {
         await cluster.StartAllAsync();
         await cluster.CommitAsync([], "a");
@@ -24,13 +24,14 @@ public sealed class QuorumTests
         cluster.Rejoin(deposed.Name);
         await cluster.UntilAppliedAsync(cluster.Members, "a", "c");
         Assert.True(leader.RaftTerm > deposed.RaftTerm);
-        note($"confirmed: {await cluster.ConfirmAsync(deposed.Name, deposed.RaftTerm)}, applied: {await cluster.ProposeAsync(deposed, "x")}");
+        note($"confirmed: {await cluster.ConfirmAsync(deposed.Name, deposed.RaftTerm)}, "
+            + $"applied: {await cluster.ProposeAsync(deposed, "x")}");
         await cluster.CommitAsync([], "d");
         await cluster.UntilAppliedAsync(cluster.Members, "a", "c", "d");
     });
 
     [Fact]
-    public Task What_a_deposed_leader_replicated_to_a_majority_is_committed_by_the_next() => Differential.RunAsync(3, async (cluster, note) =>
+    public Task The_next_leader_commits_what_a_deposed_one_replicated() => Differential.RunAsync(3, async (cluster, note) =>
     {
         await cluster.StartAllAsync();
         await cluster.CommitAsync([], "a");
@@ -78,8 +79,10 @@ public sealed class QuorumTests
 
         var other = cluster.MembersExcept(leader.Name, others[0]).Single();
         await cluster.CrashAsync(other);
-        note($"confirmed by one: {await cluster.ConfirmAsync(leader.Name, leader.RaftTerm)}, applied: {await cluster.ProposeAsync(leader, "b")}");
-        await cluster.UntilAsync(() => cluster.View(leader.Name) is { LeadsIn: null, Coordinator: null }, "it knows that it leads no longer");
+        note($"confirmed by one: {await cluster.ConfirmAsync(leader.Name, leader.RaftTerm)}, "
+            + $"applied: {await cluster.ProposeAsync(leader, "b")}");
+        await cluster.UntilAsync(
+            () => cluster.View(leader.Name) is { LeadsIn: null, Coordinator: null }, "it knows that it leads no longer");
 
         await cluster.StartAsync(others[0]);
         await cluster.CommitAsync([leader.Name, others[0]], "c");
@@ -100,7 +103,8 @@ public sealed class QuorumTests
 
         cluster.Isolate(deposed.Name, companion);
         var (proposal, barrier) = (cluster.Propose(deposed.Name, "b", deposed.RaftTerm), cluster.Confirm(deposed.Name, deposed.RaftTerm));
-        note($"applied by two: {await cluster.ResultOfAsync(proposal, "b")}, confirmed: {await cluster.ResultOfAsync(barrier, "a barrier")}");
+        note($"applied by two: {await cluster.ResultOfAsync(proposal, "b")}, "
+            + $"confirmed: {await cluster.ResultOfAsync(barrier, "a barrier")}");
         await cluster.CommitAsync(majority, "c", "d");
         await cluster.UntilAppliedAsync(majority, "a", "c", "d");
         await cluster.UntilAsync(() => cluster.View(deposed.Name) is { LeadsIn: null, Coordinator: null }, "the minority has no leader");

@@ -59,7 +59,8 @@ public sealed class StickinessTests
 
     private static bool Has(IRaftCluster cluster, string member, string entry) => cluster.View(member).Contents[^1] == entry;
 
-    private static Task RunAsync(Func<IRaftCluster, StableLeader, string, Action<string>, Task> act) => Differential.RunAsync(3, async (cluster, note) =>
+    private static Task RunAsync(
+        Func<IRaftCluster, StableLeader, string, Action<string>, Task> act) => Differential.RunAsync(3, async (cluster, note) =>
     {
         await cluster.StartAllAsync();
         await cluster.UnderOneLeaderAsync(async (stable, attempt) =>
@@ -75,7 +76,8 @@ public sealed class StickinessTests
             await stable.CommitAsync($"c{attempt}");
             await stable.UntilAppliedAsync(others[0]);
             await stable.UntilAppliedAsync(others[1]);
-            await stable.UntilAsync(() => others.All(other => cluster.View(other).Coordinator == stable.Leader), "all follow the leader that was");
+            await stable.UntilAsync(
+                () => others.All(other => cluster.View(other).Coordinator == stable.Leader), "all follow the leader that was");
             notes.ForEach(note);
         });
     }, isSteady: true);

@@ -243,7 +243,9 @@ internal sealed class RaftNode
         }
 
         var committed = Log.CommitIndex;
-        var fresh = append.PrecedingIndex > 0 && append.PrecedingIndex < committed ? append.After(committed, Log.TermAt(committed)) : append;
+        var fresh = append.PrecedingIndex > 0 && append.PrecedingIndex < committed
+            ? append.After(committed, Log.TermAt(committed))
+            : append;
         if (!Log.TryAppend(fresh))
         {
             return new RaftResponse(Term, isHeartbeat ? RaftVerdict.Yes : RaftVerdict.No, Log.LastIndex);

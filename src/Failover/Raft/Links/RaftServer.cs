@@ -53,7 +53,8 @@ internal sealed class RaftServer : IAsyncDisposable
     {
         _work[work] = true;
         _ = work.ContinueWith(
-            done => _work.TryRemove(done, out _), CancellationToken.None, TaskContinuationOptions.ExecuteSynchronously, TaskScheduler.Default);
+            done => _work.TryRemove(done, out _), CancellationToken.None, TaskContinuationOptions.ExecuteSynchronously,
+            TaskScheduler.Default);
     }
 
     private async Task ServeAsync(IFrameChannel channel)

@@ -65,7 +65,8 @@ internal sealed class DotNextCluster : IRaftCluster
         _logs.TryRemove(member, out var log);
 
         // Disconnect it first, so that it sends nothing while it shuts down.
-        var silenced = Members.Where(other => other != member).SelectMany(other => new[] { (From: member, To: other), (From: other, To: member) })
+        var silenced = Members.Where(other => other != member)
+            .SelectMany(other => new[] { (From: member, To: other), (From: other, To: member) })
             .Where(direction => _network.Reaches(direction.From, direction.To)).ToArray();
         Array.ForEach(silenced, direction => Cut(direction.From, direction.To));
         _ports[member].Dispose();

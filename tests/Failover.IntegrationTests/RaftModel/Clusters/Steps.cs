@@ -27,7 +27,8 @@ internal static class Steps
         var members = among.Length == 0 ? cluster.Members : among;
         (string Name, long RaftTerm)? leader = null;
         await cluster.UntilAsync(
-            () => (leader = members.Select(member => (member, cluster.View(member).LeadsIn ?? 0)).MaxBy(found => found.Item2)).Value.RaftTerm > 0,
+            () => (leader = members.Select(member => (member, cluster.View(member).LeadsIn ?? 0))
+                .MaxBy(found => found.Item2)).Value.RaftTerm > 0,
             $"one of {string.Join(' ', members)} leads");
         return leader!.Value;
     }
@@ -97,7 +98,8 @@ internal static class Steps
 
     /// <summary>Waits until all name the same member as the coordinator, and that one leads.</summary>
     public static Task UntilAllFollowAsync(this IRaftCluster cluster) => cluster.UntilAsync(
-        () => cluster.Members.Select(member => cluster.View(member).Coordinator).Distinct().ToArray() is [{ } leader] && cluster.View(leader).LeadsIn is not null,
+        () => cluster.Members.Select(member => cluster.View(member).Coordinator).Distinct().ToArray() is [{ } leader]
+            && cluster.View(leader).LeadsIn is not null,
         "all follow the leader");
 
     /// <summary>Runs steps under one leader, and retries if the leader changes, as often as the cluster allows.</summary>
