@@ -1,5 +1,4 @@
 using Failover.Testing;
-using Microsoft.Extensions.DependencyInjection;
 
 namespace Failover.IntegrationTests.Clusters;
 
@@ -37,7 +36,7 @@ public sealed class BalanceTests
         await crashes.CrashAsync(cluster, gone);
         await cluster.StartAsync(gone);
         await WaitForAllAsync(cluster);
-        var operations = cluster[gone].Host.Services.GetRequiredService<IFailoverOperations>();
+        var operations = cluster[gone].Operations();
         await cluster.WaitUntilAsync(() => operations.Status.HasSession && Loads(operations).Values.Sum() == Elections.Length, () => "the member does not see all leaders");
         Assert.DoesNotContain(gone, Loads(operations).Keys);
 
@@ -63,7 +62,7 @@ public sealed class BalanceTests
     }
 
     private static ElectionStatus StatusOf(TestMember member, string election) =>
-        member.Host.Services.GetRequiredService<IFailoverOperations>().Status.Elections.Single(found => found.Name == election);
+        member.Operations().Status.Elections.Single(found => found.Name == election);
 
     private static Dictionary<string, int> Loads(IFailoverOperations operations) => operations.Status.Elections
         .Where(election => election.Name != Approved && election.Leader is not null)

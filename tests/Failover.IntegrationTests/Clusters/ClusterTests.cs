@@ -289,12 +289,7 @@ public sealed class ClusterTests : IAsyncLifetime
         () => _cluster.Running.All(member => member.Election(Election).Current is var seen && seen.Term == term && seen.Leader?.Member == leader),
         () => $"not all see {leader} lead in term {term}");
 
-    private async Task WaitForPositionAsync(string member, long position)
-    {
-        var operations = _cluster[member].Host.Services.GetRequiredService<IFailoverOperations>();
-        while ((await operations.ExplainAsync(Election, TestContext.Current.CancellationToken))!.Candidates.Single(candidate => candidate.Member == member).Position != position)
-        {
-            await Task.Yield();
-        }
-    }
+    private Task WaitForPositionAsync(string member, long position) => Eventually.TrueAsync($"{member} is not at {position}", async () =>
+        (await _cluster[member].Operations().ExplainAsync(Election, TestContext.Current.CancellationToken))!
+            .Candidates.Single(candidate => candidate.Member == member).Position == position);
 }

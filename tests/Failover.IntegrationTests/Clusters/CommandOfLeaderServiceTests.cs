@@ -31,7 +31,7 @@ public sealed class CommandOfLeaderServiceTests
         Assert.Equal(OperatorOutcome.Unknown, first.Outcome);
         Assert.Contains("let ExecuteAsync return", first.Message, StringComparison.Ordinal);
         var next = await cluster.WaitForLeaderAsync(Election, afterTerm: 1);
-        var repeated = await Restless.HandOverAsync(next.Host.Services.GetRequiredService<IFailoverOperations>());
+        var repeated = await Restless.HandOverAsync(next.Operations());
         Assert.Equal(OperatorOutcome.Done, repeated.Outcome);
     }
 

@@ -34,7 +34,7 @@ public sealed class ConfiguredPolicyTests
         var said = Assert.Single(log.Of(PolicyDiffers));
         Assert.Contains("configured with the policy operator-approved, but the cluster uses automatic", said, StringComparison.Ordinal);
         Assert.Contains("Waiting for n1, n2", said, StringComparison.Ordinal);
-        ElectionStatus Election() => cluster["n3"].Host.Services.GetRequiredService<IFailoverOperations>().Status.Elections.Single();
+        ElectionStatus Election() => cluster["n3"].Operations().Status.Elections.Single();
         Assert.Equal((PromotionPolicy.AutomaticName, 1), (Election().Policy.Name, Election().PolicyRevision));
         Assert.Equal((PromotionPolicy.OperatorApprovedName, "n1 n2"), (Election().ConfiguredPolicy?.Name, string.Join(' ', Election().ConfiguredOtherwise)));
 

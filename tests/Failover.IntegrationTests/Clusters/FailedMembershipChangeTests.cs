@@ -22,13 +22,7 @@ public sealed class FailedMembershipChangeTests : IAsyncDisposable
         var obstacle = Path.Combine(_cluster.DataDirectory("n4"), "voters-2");
         await File.WriteAllTextAsync(obstacle, "", TestContext.Current.CancellationToken);
         var command = new OperatorCommand.AddMember("n4", new OperatorNote("ann", "a fourth site", "add-n4", "test"));
-        OperatorResult result;
-        do
-        {
-            result = await _cluster["n1"].Host.Services.GetRequiredService<IFailoverOperations>()
-                .ExecuteAsync(command, TestContext.Current.CancellationToken);
-        }
-        while (result.Outcome is OperatorOutcome.Unknown or OperatorOutcome.Unavailable);
+        var result = await _cluster["n1"].ExecuteWithRetryAsync(command);
         Assert.True(result.Done, result.Message);
 
         var stopping = _cluster["n4"].Host.Services.GetRequiredService<IHostApplicationLifetime>().ApplicationStopping;
@@ -47,9 +41,7 @@ public sealed class FailedMembershipChangeTests : IAsyncDisposable
         options.LeaseDuration = TimeSpan.FromSeconds(10); // Tolerates a busy machine.
         if (options.Member == "n4")
         {
-            options.Join.Add(options.Members["n1"]);
-            options.Members.Clear();
-            options.ListenAddress = _cluster.Network.AddressOf("n4").ToString();
+            _cluster.ConfigureNewMember(options, "n1");
         }
     }
 }

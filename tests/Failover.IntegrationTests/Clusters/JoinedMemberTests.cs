@@ -56,7 +56,7 @@ public sealed class JoinedMemberTests : IDisposable
         await cluster.CrashAsync(second.Name);
         var third = await cluster.WaitForLeaderAsync(Election, term);
         Assert.Contains(third.Name, joined);
-        var history = third.Host.Services.GetRequiredService<IFailoverOperations>().Status.Elections.Single().History;
+        var history = third.Operations().Status.Elections.Single().History;
         Assert.Equal(VacancyCause.CrashConfirmed, history.First(record => record.Term > term).Cause);
     }
 
@@ -86,7 +86,7 @@ public sealed class JoinedMemberTests : IDisposable
 
         await cluster.WaitUntilAsync(
             () => _log.Of(ConnectionRefused).Any(text => text.Contains(reason, StringComparison.Ordinal)), () => "it is not refused");
-        var operations = cluster[Joined].Host.Services.GetRequiredService<IFailoverOperations>();
+        var operations = cluster[Joined].Operations();
         await cluster.WaitUntilAsync(
             () => operations.Status.Outage?.Contains(told, StringComparison.Ordinal) == true, () => $"it says: {operations.Status.Outage}");
     }
@@ -114,7 +114,7 @@ public sealed class JoinedMemberTests : IDisposable
         hasApplication = true;
         await Task.WhenAll(cluster.JoinAsync("x1"), cluster.JoinAsync("x2"), cluster.JoinAsync("x3"));
 
-        var operations = cluster["n1"].Host.Services.GetRequiredService<IFailoverOperations>();
+        var operations = cluster["n1"].Operations();
         await cluster.WaitUntilAsync(
             () => operations.Status.Elections is [{ Leader: not null }], () => operations.Status.Elections is [{ Request: { } request }] ? request.Why : "nobody leads");
         var election = operations.Status.Elections.Single();

@@ -158,7 +158,7 @@ public sealed class MemberChangeTests : IAsyncDisposable
         await SeesAsync("n1");
         var leader = await _cluster.WaitForLeaderAsync(Election, before);
         Assert.True(leader.Election(Election).Leadership!.Term > 1_000_000);
-        var audit = leader.Host.Services.GetRequiredService<IFailoverOperations>().ReadAudit(0, 1_000);
+        var audit = leader.Operations().ReadAudit(0, 1_000);
         Assert.Equal("both other sites burnt down", Assert.Single(audit, record => record.Verb == "recovered").Reason);
         Assert.False(File.Exists(word));
 
@@ -185,13 +185,7 @@ public sealed class MemberChangeTests : IAsyncDisposable
 
         if (!_cluster.Names.Contains(name))
         {
-            foreach (var voter in _cluster.Names)
-            {
-                options.Join.Add(_cluster.Network.AddressOf(voter).ToString()!);
-            }
-
-            options.Members.Clear();
-            options.ListenAddress = _cluster.Network.AddressOf(name).ToString();
+            _cluster.ConfigureNewMember(options, _cluster.Names);
         }
     }
 
@@ -215,19 +209,8 @@ public sealed class MemberChangeTests : IAsyncDisposable
         Assert.Contains(why, result.Message, StringComparison.Ordinal);
     }
 
-    /// <summary>As an operator does: who gets no answer asks again under the same key.</summary>
-    private async Task<OperatorResult> ExecuteAsync(Func<OperatorNote, OperatorCommand> command)
-    {
-        var note = new OperatorNote("ann", "as planned", $"change-{++_commands}", "test");
-        OperatorResult result;
-        do
-        {
-            result = await _cluster.Running.First().Host.Services.GetRequiredService<IFailoverOperations>()
-                .ExecuteAsync(command(note), TestContext.Current.CancellationToken);
-        }
-        while (result.Outcome is OperatorOutcome.Unknown or OperatorOutcome.Unavailable);
-        return result;
-    }
+    private Task<OperatorResult> ExecuteAsync(Func<OperatorNote, OperatorCommand> command) =>
+        _cluster.Running.First().ExecuteWithRetryAsync(command(new OperatorNote("ann", "as planned", $"change-{++_commands}", "test")));
 
     private async Task SeesAsync(params string[] voters)
     {
@@ -239,7 +222,7 @@ public sealed class MemberChangeTests : IAsyncDisposable
 
     private async Task SeesInAsync(TestMember member, params string[] voters)
     {
-        var operations = member.Host.Services.GetRequiredService<IFailoverOperations>();
+        var operations = member.Operations();
         await _cluster.WaitUntilAsync(
             () => operations.Status.Members.Where(known => !known.IsJoined).Select(known => known.Name).SequenceEqual(voters),
             () => $"{member.Name} does not see {string.Join(", ", voters)}, but "

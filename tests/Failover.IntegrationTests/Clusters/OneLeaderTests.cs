@@ -130,7 +130,7 @@ public sealed class OneLeaderTests
             var term = leader.Election(Election).Leadership!.Term;
             var target = cluster.Names.First(name => name != leader.Name && name != leader.Coordinator);
             var by = new OperatorNote("ann", "it hangs", "key-1", "test");
-            await leader.Host.Services.GetRequiredService<IFailoverOperations>()
+            await leader.Operations()
                 .ExecuteAsync(new OperatorCommand.PromoteMember(Election, term, target, Force: true, by), TestContext.Current.CancellationToken);
 
             await cluster.WaitForLeaderAsync(Election, term);

@@ -1,7 +1,6 @@
 using Failover.Audit;
 using Failover.Serialization;
 using Failover.Testing;
-using Microsoft.Extensions.DependencyInjection;
 
 namespace Failover.IntegrationTests.Clusters;
 
@@ -41,7 +40,7 @@ public sealed class OperationsTests : IAsyncLifetime
     }
 
     /// <summary>The member that has applied the most.</summary>
-    private TestMember Foremost => _cluster.Running.MaxBy(member => OperationsOf(member).Status.Index)!;
+    private TestMember Foremost => _cluster.Running.MaxBy(member => member.Operations().Status.Index)!;
 
     private static CancellationToken Cancelled => TestContext.Current.CancellationToken;
 
@@ -187,21 +186,21 @@ public sealed class OperationsTests : IAsyncLifetime
     public async Task A_drill_goes_there_and_back_and_is_recorded_with_its_gaps()
     {
         var leader = await _cluster.WaitForLeaderAsync(Election);
-        var result = await OperationsOf(_cluster["n2"]).DrillAsync(new OperatorCommand.HandOverLeadership(Election, null, By("ann", new string('x', 1_024)) with { Key = new string('k', 100) }), Cancelled);
+        var result = await _cluster["n2"].Operations().DrillAsync(new OperatorCommand.HandOverLeadership(Election, null, By("ann", new string('x', 1_024)) with { Key = new string('k', 100) }), Cancelled);
         Assert.True(result.Done, result.Message);
         Assert.True(result.GapsMs is { Count: 2 }, result.Message);
         Assert.Equal(leader.Name, StatusOf(_cluster["n2"]).Leader!.Member);
-        Assert.Contains(OperationsOf(_cluster["n2"]).ReadAudit(0, 1_000), record => record is { Verb: "drill", Actor: "ann" });
+        Assert.Contains(_cluster["n2"].Operations().ReadAudit(0, 1_000), record => record is { Verb: "drill", Actor: "ann" });
     }
 
     [Fact]
     public async Task Explain_names_every_candidate_with_its_reason()
     {
         await DoneAsync(new OperatorCommand.DrainMember("n3", By("ann", "new disks")));
-        var explanation = await OperationsOf(_cluster["n1"]).ExplainAsync(Election, Cancelled);
+        var explanation = await _cluster["n1"].Operations().ExplainAsync(Election, Cancelled);
         Assert.Contains("leads in term", explanation!.Summary, StringComparison.Ordinal);
         Assert.Contains(explanation.Candidates, candidate => candidate is { Member: "n3", Excluded: "it is drained by ann", CanForce: true });
-        Assert.Null(await OperationsOf(_cluster["n1"]).ExplainAsync("nowhere", Cancelled));
+        Assert.Null(await _cluster["n1"].Operations().ExplainAsync("nowhere", Cancelled));
     }
 
     [Theory]
@@ -230,12 +229,12 @@ public sealed class OperationsTests : IAsyncLifetime
         await _cluster.CrashAsync("n2");
         await _cluster.CrashAsync("n3");
         var by = By("ann", "maintenance");
-        var result = await OperationsOf(_cluster["n1"]).ExecuteAsync(new OperatorCommand.PauseElection(Election, null, by), Cancelled);
+        var result = await _cluster["n1"].Operations().ExecuteAsync(new OperatorCommand.PauseElection(Election, null, by), Cancelled);
         Assert.Contains(result.Outcome, new[] { OperatorOutcome.Unavailable, OperatorOutcome.Unknown });
         Assert.Contains("n2, n3", result.Message, StringComparison.Ordinal);
 
         await _cluster.StartAsync("n2");
-        await _cluster.WaitUntilAsync(() => _cluster["n1"].Coordinator is not null && OperationsOf(_cluster["n1"]).Status.HasSession, () => "no session");
+        await _cluster.WaitUntilAsync(() => _cluster["n1"].Coordinator is not null && _cluster["n1"].Operations().Status.HasSession, () => "no session");
         await DoneAsync(new OperatorCommand.PauseElection(Election, null, by));
         Assert.Single(Audit(), record => record is { Verb: "paused" });
     }
@@ -264,7 +263,7 @@ public sealed class OperationsTests : IAsyncLifetime
     public async Task The_audit_files_hold_the_same_unbroken_chain_on_every_member()
     {
         await DoneAsync(new OperatorCommand.HandOverLeadership(Election, null, By("ann", "practice")));
-        var count = OperationsOf(_cluster["n1"]).Status.AuditCount;
+        var count = _cluster["n1"].Operations().Status.AuditCount;
         var files = Enumerable.Range(1, 3).Select(number => Path.Combine(_audit, $"{number}.jsonl")).ToArray();
         await _cluster.WaitUntilAsync(
             () => files.All(file => File.Exists(file) && File.ReadLines(file).Count() >= count), () => "the audit files are not complete");
@@ -281,14 +280,12 @@ public sealed class OperationsTests : IAsyncLifetime
     private static OperatorNote By(string actor, string? reason = null) =>
         new(actor, reason, $"key-{Interlocked.Increment(ref LastKey)}", "test", "127.0.0.1");
 
-    private static IFailoverOperations OperationsOf(TestMember member) => member.Host.Services.GetRequiredService<IFailoverOperations>();
+    private static ElectionStatus StatusOf(TestMember member) => member.Operations().Status.Elections.Single(election => election.Name == Election);
 
-    private static ElectionStatus StatusOf(TestMember member) => OperationsOf(member).Status.Elections.Single(election => election.Name == Election);
-
-    private IReadOnlyList<AuditRecord> Audit() => OperationsOf(_cluster.Running.First()).ReadAudit(0, 1_000);
+    private IReadOnlyList<AuditRecord> Audit() => _cluster.Running.First().Operations().ReadAudit(0, 1_000);
 
     private Task<OperatorResult> DoAsync(OperatorCommand command, int via = 0) =>
-        OperationsOf(_cluster.Running.ElementAt(via)).ExecuteAsync(command, Cancelled);
+        _cluster.Running.ElementAt(via).Operations().ExecuteAsync(command, Cancelled);
 
     private async Task<OperatorResult> DoneAsync(OperatorCommand command)
     {
@@ -302,7 +299,7 @@ public sealed class OperationsTests : IAsyncLifetime
     {
         SessionId? session = null;
         await _cluster.WaitUntilAsync(
-            () => (session = OperationsOf(_cluster[name]).Status.Members.SingleOrDefault(member => member.Name == name)?.Session) is { Incarnation: > 1 },
+            () => (session = _cluster[name].Operations().Status.Members.SingleOrDefault(member => member.Name == name)?.Session) is { Incarnation: > 1 },
             () => $"{name} has the session {session}");
         return session!.Value;
     }

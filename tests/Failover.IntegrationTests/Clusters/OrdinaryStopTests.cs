@@ -46,7 +46,7 @@ public sealed class OrdinaryStopTests
         Assert.DoesNotContain(logs.Warnings, line => !line.StartsWith("4011 ", StringComparison.Ordinal));
 
         bool IsGoneFor(TestMember member) =>
-            member.Host.Services.GetRequiredService<IFailoverOperations>().Status is { HasSession: true } status
+            member.Operations().Status is { HasSession: true } status
             && status.Members.Single(other => other.Name == stopped).Session is null;
     }
 }

@@ -134,7 +134,7 @@ public sealed class PartitionTests
         await Task.WhenAll(cluster.StartAsync("n3"), cluster.JoinAsync("w3"));
         await cluster.WaitForPartitionsAsync(Orders);
 
-        var operations = cluster["w3"].Host.Services.GetRequiredService<IFailoverOperations>();
+        var operations = cluster["w3"].Operations();
         await cluster.WaitUntilAsync(
             () => operations.Status.PartitionSets is [var set] && set.Led == count && set.Leaders.Values.All(share => share == count / 4),
             () => "the status does not show an even set");

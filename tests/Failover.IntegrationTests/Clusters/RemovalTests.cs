@@ -1,5 +1,4 @@
 using Failover.Testing;
-using Microsoft.Extensions.DependencyInjection;
 
 namespace Failover.IntegrationTests.Clusters;
 
@@ -27,7 +26,7 @@ public sealed class RemovalTests
         await cluster.JoinAsync("observer");
         registered = Election;
         await cluster.JoinAsync("worker");
-        var operations = OperationsOf(cluster["observer"]);
+        var operations = cluster["observer"].Operations();
         var term = await WaitForTermAsync(cluster, operations);
 
         var rejected = await RemoveAsync(operations, "first");
@@ -40,7 +39,7 @@ public sealed class RemovalTests
         var removed = await RemoveAsync(operations, "second");
         Assert.True(removed.Done, removed.Message);
         await cluster.WaitUntilAsync(
-            () => cluster.Running.All(member => Find(OperationsOf(member)) is null), () => "a member still has the election");
+            () => cluster.Running.All(member => Find(member.Operations()) is null), () => "a member still has the election");
         Assert.Null(await operations.ExplainAsync(Election, Cancellation));
         await cluster.WaitUntilAsync(
             () => cluster.Names.All(voter => cluster[voter].Election(Election).Current.IsVacant), () => "a witness still sees a leader");
@@ -63,8 +62,6 @@ public sealed class RemovalTests
 
     private static ElectionStatus? Find(IFailoverOperations operations) =>
         operations.Status.Elections.FirstOrDefault(election => election.Name == Election);
-
-    private static IFailoverOperations OperationsOf(TestMember member) => member.Host.Services.GetRequiredService<IFailoverOperations>();
 
     private static Task<OperatorResult> RemoveAsync(IFailoverOperations operations, string key) =>
         operations.ExecuteAsync(new OperatorCommand.RemoveElection(Election, new OperatorNote("ann", "renamed", key)), Cancellation);

@@ -102,7 +102,7 @@ public sealed class TlsClusterTests(ITestOutputHelper output)
         authority.Issue(member == Joined ? "failover://failover/~joined" : member);
 
     private static ClusterStatus StatusOf(TestCluster cluster) =>
-        cluster.Running.First().Host.Services.GetRequiredService<IFailoverOperations>().Status;
+        cluster.Running.First().Operations().Status;
 
     private async Task<TestCluster> StartAsync()
     {

@@ -2,7 +2,6 @@ using System.Net;
 using System.Security.Cryptography.X509Certificates;
 using Failover.Membership;
 using Failover.Testing;
-using Microsoft.Extensions.DependencyInjection;
 
 namespace Failover.IntegrationTests.Clusters;
 
@@ -124,7 +123,7 @@ public sealed class VoterAddressTests : IAsyncDisposable
 
     private string HostOf(string member) => ((IPEndPoint)_cluster.Network.AddressOf(member)).Address.ToString();
 
-    private IFailoverOperations Operations(string member) => _cluster[member].Host.Services.GetRequiredService<IFailoverOperations>();
+    private IFailoverOperations Operations(string member) => _cluster[member].Operations();
 
     private async Task StartAsync(params string[] members)
     {
@@ -143,13 +142,7 @@ public sealed class VoterAddressTests : IAsyncDisposable
         for (var attempt = 1; ; attempt++)
         {
             var note = new OperatorNote("ann", "as planned", $"change-{++_commands}", "test");
-            OperatorResult result;
-            do
-            {
-                result = await Operations("n1").ExecuteAsync(command(note), TestContext.Current.CancellationToken);
-            }
-            while (result.Outcome is OperatorOutcome.Unknown or OperatorOutcome.Unavailable);
-
+            var result = await _cluster["n1"].ExecuteWithRetryAsync(command(note));
             if (isExpected(result))
             {
                 return;

@@ -30,7 +30,7 @@ internal sealed class HistoryCluster : IAsyncDisposable
 
     public LogRecorder Log { get; } = new();
 
-    public IFailoverOperations Operations(string member) => Members[member].Host.Services.GetRequiredService<IFailoverOperations>();
+    public IFailoverOperations Operations(string member) => Members[member].Operations();
 
     public string FileOf(string member, string name) => Path.Combine(Members.DataDirectory(member), name);
 
@@ -88,9 +88,7 @@ internal sealed class HistoryCluster : IAsyncDisposable
     {
         if (options.Join.Count == 0 && !Members.Names.Contains(options.Member))
         {
-            options.Members.Clear();
-            options.ListenAddress = Members.Network.AddressOf(options.Member!).ToString();
-            options.Join.Add(Members.Network.AddressOf(Members.Names[0]).ToString()!);
+            Members.ConfigureNewMember(options, Members.Names[0]);
         }
     }
 }

@@ -32,7 +32,7 @@ internal sealed class MemberInstance(string name, int number, Journal journal, S
 
     public AppliedState State => new(_feed!);
 
-    public IFailoverOperations Operations => _member!.Host.Services.GetRequiredService<IFailoverOperations>();
+    public IFailoverOperations Operations => _member!.Operations();
 
     /// <summary>Why the member has asked its host to stop, or null if it has not.</summary>
     public string? Failure => _termination
