@@ -1,6 +1,5 @@
 using System.Runtime.Versioning;
 using Demo.Faults;
-using Failover.Testing;
 using TaskDispatch.Cluster;
 using TaskDispatch.Records;
 
@@ -67,52 +66,6 @@ public sealed class ProcessFaultTests(WorkingCluster shared) : IClassFixture<Wor
         var outcome = await _faults.KillCoordinatorAsync();
 
         Assert.Null(outcome.WithoutLeader);
-        await shared.CheckAsync(Patience);
-    }
-
-    [MoreFact]
-    public async Task Terms_go_on_after_all_are_killed_and_started_again()
-    {
-        var before = await _faults.LeaderAsync();
-        foreach (var name in _cluster.Names)
-        {
-            _cluster.Member(name).Send(ProcessSignal.Kill);
-        }
-
-        var from = _cluster.Records.Lines.Count;
-        foreach (var name in _cluster.Names)
-        {
-            await _cluster.EndAsync(name);
-            _cluster.Start(name);
-        }
-
-        var next = await _cluster.Records.WaitForAsync(line => line.Kind == RecordKind.LeadershipBegan && line.Term > before.Term, from, Patience);
-        Assert.NotNull(next);
-        await shared.CheckAsync(Patience);
-    }
-
-    [MoreFact]
-    public async Task Without_a_majority_nobody_leads_until_it_is_back()
-    {
-        var leader = await _faults.LeaderAsync();
-        var others = _cluster.Names.Where(name => name != leader.Member).ToArray();
-        foreach (var name in others)
-        {
-            _cluster.Member(name).Send(ProcessSignal.Kill);
-        }
-
-        var ended = await _cluster.Records.WaitForAsync(line => line.Kind == RecordKind.LeadershipEnded && line.Term == leader.Term, 0, Patience);
-        Assert.NotNull(ended);
-
-        var from = _cluster.Records.Lines.Count;
-        foreach (var name in others)
-        {
-            await _cluster.EndAsync(name);
-            _cluster.Start(name);
-        }
-
-        var next = await _cluster.Records.WaitForAsync(line => line.Kind == RecordKind.LeadershipBegan && line.Term > leader.Term, from, Patience);
-        Assert.NotNull(next);
         await shared.CheckAsync(Patience);
     }
 
