@@ -36,17 +36,11 @@ public sealed class PythonSampleTests : IAsyncDisposable
         _temp.Delete(recursive: true);
     }
 
-    [Theory]
-    [InlineData("automatic")]
-    [MoreData("operator-approved")]
-    public async Task The_successor_of_a_killed_server_finishes_the_work(string policy)
-    {
-        await AssertEndsCleanlyAsync(Start(policy), exitCode: 0);
+    [Fact]
+    public Task The_successor_of_a_killed_server_finishes_the_work() => KillServerAsync("automatic");
 
-        Assert.Matches("All 20 results are correct, and the successor recorded [1-9]", Output);
-        Assert.Contains("is stale, so the database rejected the write", Output, StringComparison.Ordinal);
-        Assert.Equal(policy == "operator-approved", Output.Contains("$ failover approve", StringComparison.Ordinal));
-    }
+    [MoreFact]
+    public Task An_approved_successor_finishes_the_work() => KillServerAsync("operator-approved");
 
     [MoreFact]
     public async Task Ctrl_C_leaves_no_processes_or_files()
@@ -57,6 +51,15 @@ public sealed class PythonSampleTests : IAsyncDisposable
         demo.Send(Interrupt);
 
         await AssertEndsCleanlyAsync(demo, exitCode: 130);
+    }
+
+    private async Task KillServerAsync(string policy)
+    {
+        await AssertEndsCleanlyAsync(Start(policy), exitCode: 0);
+
+        Assert.Matches("All 20 results are correct, and the successor recorded [1-9]", Output);
+        Assert.Contains("is stale, so the database rejected the write", Output, StringComparison.Ordinal);
+        Assert.Equal(policy == "operator-approved", Output.Contains("$ failover approve", StringComparison.Ordinal));
     }
 
     private static string ReadCommandLine(string process)

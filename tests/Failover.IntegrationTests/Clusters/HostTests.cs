@@ -182,12 +182,8 @@ public sealed class HostTests : IDisposable
         await LeadAsync(host);
 
         var operations = host.Services.GetRequiredService<IFailoverOperations>();
-        Explanation? explanation;
-        do
-        {
-            explanation = await operations.ExplainAsync("jobs", TestContext.Current.CancellationToken);
-        }
-        while (explanation?.Candidates is not [{ Position: Replica.Position }]);
+        await Eventually.TrueAsync("the reported position is not known", async () =>
+            (await operations.ExplainAsync("jobs", TestContext.Current.CancellationToken))?.Candidates is [{ Position: Replica.Position }]);
     }
 
     [Fact]
