@@ -40,10 +40,9 @@ public sealed class ChaosTests(ITestOutputHelper output)
         Assert.Empty(summary.TestFaults);
         Assert.True(summary.Faults > 0, "No fault was done.");
 
-        // All are wanted, and the report names those that were missed; a machine that is slow for a while may miss a rare one.
+        // A round continues past its time until every failpoint was reached, or it has injected its maximum number of faults.
         Failpoint[] steps = [.. group == FaultGroup.Steps ? StepNemesis.Steps : group == FaultGroup.Changes ? ChangeNemesis.Steps : []];
-        Failpoint[] missed = [.. steps.Where(step => summary.Steps[$"{step}"] == 0)];
-        Assert.True(missed.Length * 4 <= steps.Length, $"No member has come by {string.Join(", ", missed)}.");
+        Assert.All(steps, step => Assert.True(summary.Steps[$"{step}"] > 0, $"No member reached {step}."));
 
         Assert.True(summary.Acknowledged > 0, "No task was enqueued.");
         Assert.All(RoundResult.AlwaysChecked, check => Assert.True(summary.Checks[check] > 0, $"Not checked: {check}."));

@@ -12,8 +12,8 @@ namespace Failover.Chaos.Faults;
 /// </summary>
 internal sealed class ChangeNemesis : INemesis
 {
-    /// <summary>So many are done to reach every step, though the time is up.</summary>
-    private const int MostFaults = 12;
+    /// <summary>Up to this many faults are injected to reach every step, even after the round's time is up.</summary>
+    private const int MaxFaults = 24;
 
     /// <summary>Faults last for up to five leases, and the dead are missed for up to one.</summary>
     private const int LeasesPerFault = 5;
@@ -42,7 +42,7 @@ internal sealed class ChangeNemesis : INemesis
     public MemberPlace? Place(string name, string directory) => null;
 
     /// <summary>Whether at some step nobody has died yet: a round wants all of them.</summary>
-    public bool HasMore(Arena arena) => _next < _steps.Length || (_next < MostFaults && _steps.Any(IsMissing));
+    public bool HasMore(Arena arena) => _next < _steps.Length || (_next < MaxFaults && _steps.Any(IsMissing));
 
     public async Task InjectAsync(Arena arena, Injection injection)
     {

@@ -11,8 +11,8 @@ internal sealed class StepNemesis : INemesis
 {
     private const int MostTimes = 3;
 
-    /// <summary>So many are done to reach every step, though the time is up.</summary>
-    private const int MostFaults = 12;
+    /// <summary>Up to this many faults are injected to reach every step, even after the round's time is up.</summary>
+    private const int MaxFaults = 30;
 
     /// <summary>A member may have to be behind by so many snapshots before it is sent one.</summary>
     private const int SnapshotsAhead = 3;
@@ -29,7 +29,7 @@ internal sealed class StepNemesis : INemesis
     public StepNemesis(int seed) => new Random(seed).Shuffle(_steps);
 
     /// <summary>Whether some step was not reached yet: a round wants all of them.</summary>
-    public bool HasMore(Arena arena) => _next < MostFaults && _steps.Any(step => arena.Hooks.CountOf(step) == 0);
+    public bool HasMore(Arena arena) => _next < MaxFaults && _steps.Any(step => arena.Hooks.CountOf(step) == 0);
 
     public IReadOnlyList<FaultKind> Kinds { get; } = [FaultKind.DieAtStep, FaultKind.StallAtStep];
 
