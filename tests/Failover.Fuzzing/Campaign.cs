@@ -12,7 +12,7 @@ internal sealed class Campaign(FuzzTarget target, int seed)
     private const int BlockSize = 20;
 
     /// <summary>Only something that hangs takes so long for a block.</summary>
-    private static readonly TimeSpan Patience = TimeSpan.FromMinutes(10);
+    private static readonly TimeSpan HangTimeout = TimeSpan.FromMinutes(10);
 
     /// <summary>How many inputs were understood.</summary>
     public long Understood { get; private set; }
@@ -34,11 +34,11 @@ internal sealed class Campaign(FuzzTarget target, int seed)
     {
         try
         {
-            await Task.Run(() => TryAllAsync(block)).WaitAsync(Patience);
+            await Task.Run(() => TryAllAsync(block)).WaitAsync(HangTimeout);
         }
         catch (Exception error)
         {
-            var what = error is TimeoutException ? $"hangs, or takes longer than {Patience.TotalMinutes:F0} minutes" : "failed";
+            var what = error is TimeoutException ? $"hangs, or takes longer than {HangTimeout.TotalMinutes:F0} minutes" : "failed";
             throw new FuzzException(
                 string.Create(CultureInfo.InvariantCulture, $"The target {target.Name} {what}. Again: dotnet run -c Release --project tests/Failover.Fuzzing -- --target {target.Name} --seed {seed} --block {block}"),
                 error);

@@ -8,7 +8,7 @@ internal sealed class RunningSample : IAsyncDisposable
 {
     private const string Leading = "leading in term ";
 
-    private static readonly TimeSpan Patience = TimeSpan.FromMinutes(2);
+    private static readonly TimeSpan HangTimeout = TimeSpan.FromMinutes(2);
 
     private readonly TempDirectory _data = new();
     private readonly Process _process;
@@ -82,7 +82,7 @@ internal sealed class RunningSample : IAsyncDisposable
     public async Task<string> LineAsync(Predicate<string> isMeant, string description)
     {
         using var patience = CancellationTokenSource.CreateLinkedTokenSource(TestContext.Current.CancellationToken);
-        patience.CancelAfter(Patience);
+        patience.CancelAfter(HangTimeout);
         while (true)
         {
             Task printed;

@@ -10,7 +10,7 @@ namespace Failover.BrowserTests.Support;
 public sealed partial class ComparisonProgram : IAsyncDisposable, ICollectionFixture<ComparisonProgram>
 {
     /// <summary>Six processes start at once, on a machine that may be busy.</summary>
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(150);
+    private static readonly TimeSpan HangTimeout = TimeSpan.FromSeconds(150);
 
     private readonly ConcurrentQueue<string> _output = new();
     private readonly TaskCompletionSource<string> _address = new(TaskCreationOptions.RunContinuationsAsynchronously);
@@ -21,7 +21,7 @@ public sealed partial class ComparisonProgram : IAsyncDisposable, ICollectionFix
     public async Task<string> AddressAsync()
     {
         _process ??= MemberProcess.Start("comparison", Path.Combine(AppContext.BaseDirectory, "Comparison.dll"), ["--port", "0", "--phones", "0", "--end-with-input"], Read);
-        await Task.WhenAny(_address.Task, _process.Exited).WaitAsync(Patience, TimeProvider.System, TestContext.Current.CancellationToken);
+        await Task.WhenAny(_address.Task, _process.Exited).WaitAsync(HangTimeout, TimeProvider.System, TestContext.Current.CancellationToken);
         return _address.Task.IsCompleted ? await _address.Task : throw new InvalidOperationException($"The comparison ended: {Output}");
     }
 
@@ -51,7 +51,7 @@ public sealed partial class ComparisonProgram : IAsyncDisposable, ICollectionFix
 
         // Asked to stop it removes its files; what it started ends with it in any case.
         _process.Send(ProcessSignal.Terminate);
-        await Task.WhenAny(_process.Exited, Task.Delay(Patience, TimeProvider.System));
+        await Task.WhenAny(_process.Exited, Task.Delay(HangTimeout, TimeProvider.System));
         await _process.DisposeAsync();
     }
 

@@ -168,7 +168,7 @@ internal sealed class AuditCheck
             }
 
             var hasEffect = Effects.TryGetValue(call.Verb, out var effect) && effects[call.Key].Any(line => line.Verb == effect);
-            if (call.Outcome is not null && !call.IsDone && (hasEffect || (call.Outcome == OutcomeWords.Unavailable && effects[call.Key].Any())))
+            if (call.Outcome is not null && !call.IsDone && (hasEffect || (call.Outcome == OutcomeNames.Unavailable && effects[call.Key].Any())))
             {
                 Violate($"Answer: {call} was answered '{call.Outcome}: {call.Message}', and has had an effect.");
             }

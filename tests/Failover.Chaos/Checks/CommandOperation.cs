@@ -9,19 +9,19 @@ namespace Failover.Chaos.Checks;
 /// time since, or never.</param>
 /// <param name="InvokedNanoseconds">When it was first sent.</param>
 /// <param name="ReturnedNanoseconds">When it was known how it ended; the end of time where it was not.</param>
-internal sealed record CommandOperation(string Verb, string Member, bool? IsDone, long InvokedNanoseconds, long ReturnedNanoseconds) : ISeatOperation
+internal sealed record CommandOperation(string Verb, string Member, bool? IsDone, long InvokedNanoseconds, long ReturnedNanoseconds) : IElectionOperation
 {
     private static readonly string[] Verbs = ["pause", "resume", "drain", "undrain"];
 
     /// <summary>The operations among the commands.</summary>
     public static IEnumerable<CommandOperation> Of(IEnumerable<OperatorCall> calls) => calls
-        .Where(call => Verbs.Contains(call.Verb) && call.Outcome is null or OutcomeWords.Done or OutcomeWords.Conflict)
+        .Where(call => Verbs.Contains(call.Verb) && call.Outcome is null or OutcomeNames.Done or OutcomeNames.Conflict)
         .Select(call => new CommandOperation(call.Verb, call.Subject ?? "", call.Outcome is null ? null : call.IsDone, call.InvokedNanoseconds, call.ReturnedNanoseconds));
 
     /// <summary>A pause is the election's, a drain a member's: neither changes the other.</summary>
     public string About => Member.Length == 0 ? "the pause" : $"the drain of {Member}";
 
-    public Seat? ApplyTo(Seat state) => (Verb, IsDone) switch
+    public ElectionModel? ApplyTo(ElectionModel state) => (Verb, IsDone) switch
     {
         // Where it changed nothing, it is as good as one that took effect after all others.
         ("pause" or "drain", null) => state with { IsInForce = true },

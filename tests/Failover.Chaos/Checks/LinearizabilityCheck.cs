@@ -18,15 +18,15 @@ internal static class LinearizabilityCheck
     private const long Never = long.MaxValue;
 
     /// <summary>The operation at which every order fails, in words, or null when there is an order.</summary>
-    public static string? Violation(IEnumerable<ISeatOperation> operations) => operations
+    public static string? Violation(IEnumerable<IElectionOperation> operations) => operations
         .GroupBy(operation => operation.About)
         .Select(about => Search([.. about.OrderBy(operation => operation.ReturnedNanoseconds).ThenBy(operation => operation.InvokedNanoseconds)]))
         .FirstOrDefault(violation => violation is not null);
 
-    private static string? Search(ISeatOperation[] calls)
+    private static string? Search(IElectionOperation[] calls)
     {
-        var seen = new HashSet<(string Done, Seat State)>();
-        var open = new Stack<(bool[] Done, Seat State)>([(new bool[calls.Length], Seat.Empty)]);
+        var seen = new HashSet<(string Done, ElectionModel State)>();
+        var open = new Stack<(bool[] Done, ElectionModel State)>([(new bool[calls.Length], ElectionModel.Empty)]);
         var furthest = 0;
         while (open.TryPop(out var at))
         {
@@ -59,7 +59,7 @@ internal static class LinearizabilityCheck
     }
 
     /// <summary>Of operations that were never answered only one that changes something is tried, and of those that do the same the earliest.</summary>
-    private static bool IsNeedless(ISeatOperation[] calls, (bool[] Done, Seat State) at, int i, Seat next) => calls[i].ReturnedNanoseconds == Never
+    private static bool IsNeedless(IElectionOperation[] calls, (bool[] Done, ElectionModel State) at, int i, ElectionModel next) => calls[i].ReturnedNanoseconds == Never
         && (next == at.State
             || Enumerable.Range(0, i).Any(j => !at.Done[j] && calls[j].ReturnedNanoseconds == Never && calls[j].ApplyTo(at.State) == next));
 

@@ -101,7 +101,7 @@ internal sealed class ChangeNemesis : INemesis
 
         // Only one coordinator says that the change is done, and nobody knows yet which.
         var expected = step == Failpoint.VotersSettling ? 1 : victims.Length;
-        await arena.WaitAsync(() => HaveDied() || (change.IsCompleted && !sleeps), Patience.Of(StepBound));
+        await arena.WaitAsync(() => HaveDied() || (change.IsCompleted && !sleeps), LoadAdjustedTimeout.Of(StepBound));
         if (!HaveDied() && !sleeps)
         {
             // It was refused; or it is done, and the last one is late.
@@ -119,7 +119,7 @@ internal sealed class ChangeNemesis : INemesis
         await arena.PassAsync(injection.Fault.Length / LeasesPerFault);
         await arena.StartAgainAsync([.. arena.Names.Except(arena.Cluster.Running)]);
         var outcome = await change;
-        Count($"change of who votes: {verb}: {outcome ?? OutcomeWords.Unknown}");
+        Count($"change of who votes: {verb}: {outcome ?? OutcomeNames.Unknown}");
         injection.Check(await VoterView.JudgeAsync(arena, verb, subject, outcome) is var problem && problem is null, problem ?? "");
 
         bool HaveDied() => victims.Count(arena.Hooks.IsDone) >= expected;

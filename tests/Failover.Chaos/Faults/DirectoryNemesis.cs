@@ -60,7 +60,7 @@ internal sealed class DirectoryNemesis : INemesis
         await arena.KillAndWaitAsync(member);
         var directory = arena.Cluster.DataDirectory(member);
         var random = new Random(injection.Fault.Choice);
-        var before = Promises.Read(directory);
+        var before = StoredRaftState.Read(directory);
         var copies = Enumerable.Range(1, CopiesPerFault).Select(number => Copy(directory, $"{directory}-copy-{injection.Fault.Number}-{number}")).ToList();
         await arena.StartAgainAsync(member);
         foreach (var copy in copies)
@@ -72,9 +72,9 @@ internal sealed class DirectoryNemesis : INemesis
         }
     }
 
-    private async Task JudgeCopyAsync(Arena arena, Injection injection, string member, string copy, DamagedFile damage, Promises before)
+    private async Task JudgeCopyAsync(Arena arena, Injection injection, string member, string copy, DamagedFile damage, StoredRaftState before)
     {
-        await using var alone = new LonelyProcess(arena.Cluster, member, copy, $"alone-{Path.GetFileName(copy)}");
+        await using var alone = new IsolatedProcess(arena.Cluster, member, copy, $"alone-{Path.GetFileName(copy)}");
         var answered = await alone.StartsOrEndsAsync();
         injection.Check(answered, $"{damage}: it neither started nor ended.");
         if (alone.Failed)
@@ -88,7 +88,7 @@ internal sealed class DirectoryNemesis : INemesis
         await arena.PassAsync(TimeSpan.FromMilliseconds(300));
         await alone.KillAsync();
         Count("damaged copy: started with all that was promised");
-        injection.Check(before.ForgottenBy(Promises.Read(copy)) is not { } forgotten, $"{damage}: it started. {before.ForgottenBy(Promises.Read(copy))}");
+        injection.Check(before.ForgottenBy(StoredRaftState.Read(copy)) is not { } forgotten, $"{damage}: it started. {before.ForgottenBy(StoredRaftState.Read(copy))}");
         var known = arena.Cluster.Records.Lines.Where(line => line is { Kind: RecordKind.LeaderSeen, Leader: not null })
             .Select(line => (line.Term, line.Leader)).ToHashSet();
         injection.Check(
@@ -106,7 +106,7 @@ internal sealed class DirectoryNemesis : INemesis
         damage.Apply(directory);
         var printed = Output(arena, member).Length;
         await arena.StartAgainAsync(member);
-        await arena.WaitAsync(() => arena.Cluster.Member(member).HasExited || arena.Agrees(member), Patience.Of(Arena.SettleBound));
+        await arena.WaitAsync(() => arena.Cluster.Member(member).HasExited || arena.Agrees(member), LoadAdjustedTimeout.Of(Arena.SettleBound));
         if (!arena.Cluster.Member(member).HasExited)
         {
             Count("damaged member: took part");
@@ -132,14 +132,14 @@ internal sealed class DirectoryNemesis : INemesis
         injection.MayEndLeadership = true;
         injection.Victims = arena.Names;
         var backup = await BackUpAsync(arena, member, how, $"{directory}-backup-{injection.Fault.Number}");
-        var marks = Epochs.Own(backup);
+        var marks = StoredEpochs.Own(backup);
 
         // The next Raft term is a promise of every member, and whoever coordinates in it is told.
         await arena.KillAndWaitAsync((await arena.RolesAsync()).Coordinator);
         var others = arena.Names.Where(name => name != member).ToArray();
         await arena.StartAgainAsync([.. arena.Names.Except(arena.Cluster.Running)]);
         injection.Check(
-            await arena.WaitAsync(() => others.Any(other => Epochs.Of(member, arena.Cluster.DataDirectory(other)) > marks), Patience.Of(Arena.SettleBound)),
+            await arena.WaitAsync(() => others.Any(other => StoredEpochs.Of(member, arena.Cluster.DataDirectory(other)) > marks), LoadAdjustedTimeout.Of(Arena.SettleBound)),
             $"nobody remembers more than mark {marks} of it.");
         await arena.KillAndWaitAsync(member);
         Directory.Move(directory, $"{directory}-newest-{injection.Fault.Number}");
@@ -153,7 +153,7 @@ internal sealed class DirectoryNemesis : INemesis
         {
             var printed = Output(arena, member).Length;
             await arena.StartAgainAsync(member);
-            var ended = await arena.WaitAsync(() => arena.Cluster.Member(member).HasExited, Patience.Of(Arena.SettleBound));
+            var ended = await arena.WaitAsync(() => arena.Cluster.Member(member).HasExited, LoadAdjustedTimeout.Of(Arena.SettleBound));
             injection.Check(ended, $"start {start}: it went on with less than it had promised.");
             if (!ended)
             {
@@ -214,7 +214,7 @@ internal sealed class DirectoryNemesis : INemesis
         string[] others = [.. arena.Names.Where(name => name != without)];
         var from = BootClock.NowNanoseconds;
         using var timer = new PeriodicTimer(TimeSpan.FromMilliseconds(200));
-        while (await timer.WaitForNextTickAsync() && BootClock.NowNanoseconds - from < Patience.Of(Arena.SettleBound).TotalMilliseconds * 1e6)
+        while (await timer.WaitForNextTickAsync() && BootClock.NowNanoseconds - from < LoadAdjustedTimeout.Of(Arena.SettleBound).TotalMilliseconds * 1e6)
         {
             arena.Read();
             if (arena.View.Newest!.AtNanoseconds > from && others.All(arena.Agrees))
@@ -237,7 +237,7 @@ internal sealed class DirectoryNemesis : INemesis
         var directory = arena.Cluster.DataDirectory(member);
         injection.MayEndLeadership = false;
         injection.Victims = [];
-        await using var second = new LonelyProcess(arena.Cluster, member, directory, $"second-{injection.Fault.Number}");
+        await using var second = new IsolatedProcess(arena.Cluster, member, directory, $"second-{injection.Fault.Number}");
         injection.Check(
             await second.StartsOrEndsAsync() && second.Failed
                 && second.Output.Contains(directory, StringComparison.Ordinal) && second.Output.Contains(holder, StringComparison.Ordinal),
@@ -250,7 +250,7 @@ internal sealed class DirectoryNemesis : INemesis
         injection.MayEndLeadership = false;
         injection.Victims = [];
         var directory = Path.Combine(arena.Cluster.Directory, $"unknown-{injection.Fault.Number}");
-        await using var unknown = new LonelyProcess(
+        await using var unknown = new IsolatedProcess(
             arena.Cluster, member, directory, $"unknown-{injection.Fault.Number}", "--TaskDispatch:Member=nobody");
         injection.Check(
             await unknown.StartsOrEndsAsync() && unknown.Failed && unknown.Output.Contains("'nobody'", StringComparison.Ordinal),

@@ -6,5 +6,5 @@ namespace Failover.Chaos.Faults;
 internal interface IOperationHistory
 {
     /// <summary>What was answered: confirmations, and hand-overs as promotions.</summary>
-    IReadOnlyCollection<SeatOperation> Answers { get; }
+    IReadOnlyCollection<LeadershipOperation> Answers { get; }
 }

@@ -11,7 +11,7 @@ internal sealed class MachineLoad : IAsyncDisposable
 
     private readonly ManualResetEventSlim _stop = new();
     private readonly double _wanted;
-    private readonly ProcessorTime _began = ProcessorTime.Now();
+    private readonly CpuTime _began = CpuTime.Now();
     private readonly Thread[] _workers;
     private readonly Task _steering;
     private double _part;
@@ -29,7 +29,7 @@ internal sealed class MachineLoad : IAsyncDisposable
     }
 
     /// <summary>Which share of the time was busy since it began.</summary>
-    public double Share => ProcessorTime.Now().ShareSince(_began);
+    public double Share => CpuTime.Now().ShareSince(_began);
 
     public async ValueTask DisposeAsync()
     {
@@ -43,9 +43,9 @@ internal sealed class MachineLoad : IAsyncDisposable
     {
         const double Correction = 0.5;
         using var timer = new PeriodicTimer(Interval);
-        for (var last = ProcessorTime.Now(); !_stop.IsSet && await timer.WaitForNextTickAsync();)
+        for (var last = CpuTime.Now(); !_stop.IsSet && await timer.WaitForNextTickAsync();)
         {
-            var now = ProcessorTime.Now();
+            var now = CpuTime.Now();
             Volatile.Write(ref _part, Math.Clamp(_part + ((_wanted - now.ShareSince(last)) * Correction), 0, 1));
             last = now;
         }

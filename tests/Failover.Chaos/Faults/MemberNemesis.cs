@@ -72,7 +72,7 @@ internal sealed class MemberNemesis : INemesis
 
     private void Count(string verb, string? outcome)
     {
-        var name = $"change of who votes: {verb}: {outcome ?? OutcomeWords.Unknown}";
+        var name = $"change of who votes: {verb}: {outcome ?? OutcomeNames.Unknown}";
         _events[name] = _events.GetValueOrDefault(name) + 1;
     }
 }

@@ -12,7 +12,7 @@ internal static class Nemeses
         FaultGroup.Directories => new DirectoryNemesis(),
         FaultGroup.Network => new NetworkNemesis(await MemberNetwork.CreateAsync(size), leaseExpiryOnly: random.Next(2) == 0),
         FaultGroup.Disks => await DiskNemesis.CreateAsync(size),
-        FaultGroup.Processors => new ProcessorNemesis(),
+        FaultGroup.Processors => new CpuNemesis(),
         FaultGroup.Operations => new OperationNemesis(),
         FaultGroup.Steps => new StepNemesis(random.Next()),
         FaultGroup.Rollouts => new RolloutNemesis(),
@@ -27,7 +27,7 @@ internal static class Nemeses
     {
         FaultGroup.Network => MemberNetwork.WhyNot(),
         FaultGroup.Disks => DiskNemesis.WhyNot(),
-        FaultGroup.Load => ProcessorTime.WhyNot(),
+        FaultGroup.Load => CpuTime.WhyNot(),
         _ => null,
     };
 }

@@ -15,12 +15,12 @@ internal sealed class OperationLoad : IAsyncDisposable
 {
     private const int Confirmers = 3;
 
-    private readonly ConcurrentQueue<SeatOperation> _answers = [];
+    private readonly ConcurrentQueue<LeadershipOperation> _answers = [];
     private readonly ConcurrentDictionary<string, long> _outcomes = [];
     private CancellationTokenSource? _stop;
     private Task _running = Task.CompletedTask;
 
-    public IReadOnlyCollection<SeatOperation> Answers => _answers;
+    public IReadOnlyCollection<LeadershipOperation> Answers => _answers;
 
     /// <summary>How often operations were answered in which way.</summary>
     public IReadOnlyDictionary<string, long> Outcomes => new SortedDictionary<string, long>(_outcomes, StringComparer.Ordinal);
@@ -85,7 +85,7 @@ internal sealed class OperationLoad : IAsyncDisposable
             }
 
             var done = await answer.Content.ReadFromJsonAsync<LeadershipResponse>();
-            _answers.Enqueue(new SeatOperation(isPromotion, new Seat(done!.Term, done.Leader), invoked, BootClock.NowNanoseconds));
+            _answers.Enqueue(new LeadershipOperation(isPromotion, new ElectionModel(done!.Term, done.Leader), invoked, BootClock.NowNanoseconds));
             Count($"{operation}: done");
         }
         catch (Exception error) when (error is HttpRequestException or TaskCanceledException)

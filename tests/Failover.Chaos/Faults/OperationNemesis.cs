@@ -41,7 +41,7 @@ internal sealed class OperationNemesis : INemesis, IOperationHistory
         }
     }
 
-    public IReadOnlyCollection<SeatOperation> Answers => _load.Answers;
+    public IReadOnlyCollection<LeadershipOperation> Answers => _load.Answers;
 
     public ValueTask DisposeAsync() => _load.DisposeAsync();
 }

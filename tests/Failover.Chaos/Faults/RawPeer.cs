@@ -10,7 +10,7 @@ internal static class RawPeer
     private const byte Accepted = 0;
     private const byte UnsupportedVersion = 1;
 
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(15);
+    private static readonly TimeSpan HangTimeout = TimeSpan.FromSeconds(15);
 
     /// <summary>The head of a request: "FOV?", lowest and highest version, length of what follows.</summary>
     public static byte[] LaterProtocol { get; } = [(byte)'F', (byte)'O', (byte)'V', (byte)'?', 200, 201, 4, 0, 1, 2, 3, 4];
@@ -18,7 +18,7 @@ internal static class RawPeer
     /// <summary>Sends bytes, and returns what comes back: an answer, or what there is when the connection is closed or time is up.</summary>
     public static async Task<byte[]> AskAsync(IPEndPoint address, byte[] bytes)
     {
-        using var patience = new CancellationTokenSource(Patience);
+        using var patience = new CancellationTokenSource(HangTimeout);
         using var socket = new Socket(address.AddressFamily, SocketType.Stream, ProtocolType.Tcp);
         using var answer = new MemoryStream();
         try

@@ -43,10 +43,10 @@ internal static class VoterView
 
         var others = string.Join(", ", arena.Names.Except([subject]).Order(StringComparer.Ordinal));
         var all = string.Join(", ", arena.Names.Order(StringComparer.Ordinal));
-        string[] possible = outcome != OutcomeWords.Done ? [others, all] : verb == "add" ? [all] : [others];
+        string[] possible = outcome != OutcomeNames.Done ? [others, all] : verb == "add" ? [all] : [others];
         return lists.Distinct().Count() == 1 && possible.Contains(lists[0])
             ? null
-            : $"to {verb} {subject} ended with {outcome ?? OutcomeWords.Unknown}, and the members say that these vote: {string.Join("; ", lists)}.";
+            : $"to {verb} {subject} ended with {outcome ?? OutcomeNames.Unknown}, and the members say that these vote: {string.Join("; ", lists)}.";
     });
 
     private static string Say(IReadOnlyList<string>? voters) =>
@@ -54,7 +54,7 @@ internal static class VoterView
 
     private static async Task<string?> UntilAsync(Func<Task<string?>> look)
     {
-        var (began, patience) = (TimeProvider.System.GetTimestamp(), Patience.Of(Arena.SettleBound));
+        var (began, patience) = (TimeProvider.System.GetTimestamp(), LoadAdjustedTimeout.Of(Arena.SettleBound));
         string? problem;
         do
         {

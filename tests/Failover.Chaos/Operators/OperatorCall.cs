@@ -35,7 +35,7 @@ internal sealed class OperatorCall(string actor, string verb, string? subject, J
     /// <summary>What was said of it.</summary>
     public string Message { get; set; } = "";
 
-    public bool IsDone => Outcome == OutcomeWords.Done;
+    public bool IsDone => Outcome == OutcomeNames.Done;
 
     public override string ToString() => $"{verb}{(subject is null ? "" : $" {subject}")} by {actor} ({Key})";
 }

@@ -39,7 +39,7 @@ internal sealed class OperatorClient(DispatchCluster cluster)
         var (outcome, message) = await PostAsync(call, member);
 
         // "Nothing was done" is about this attempt; an earlier one may have been done.
-        if (call.Outcome is null && outcome != OutcomeWords.Unknown && (outcome != OutcomeWords.Unavailable || call.Attempts == 1))
+        if (call.Outcome is null && outcome != OutcomeNames.Unknown && (outcome != OutcomeNames.Unavailable || call.Attempts == 1))
         {
             (call.Outcome, call.Message, call.ReturnedNanoseconds) = (outcome, message, BootClock.NowNanoseconds);
         }
@@ -81,15 +81,15 @@ internal sealed class OperatorClient(DispatchCluster cluster)
             }
 
             var content = JsonNode.Parse(text)?.AsObject();
-            return ((string?)content?["outcome"] ?? OutcomeWords.Unknown, (string?)content?["message"] ?? (string?)content?["detail"] ?? "");
+            return ((string?)content?["outcome"] ?? OutcomeNames.Unknown, (string?)content?["message"] ?? (string?)content?["detail"] ?? "");
         }
         catch (HttpRequestException error) when (error.InnerException is SocketException { SocketErrorCode: SocketError.ConnectionRefused })
         {
-            return (OutcomeWords.Unavailable, "refused");
+            return (OutcomeNames.Unavailable, "refused");
         }
         catch (Exception error) when (IsSilence(error))
         {
-            return (OutcomeWords.Unknown, error.Message);
+            return (OutcomeNames.Unknown, error.Message);
         }
     }
 }

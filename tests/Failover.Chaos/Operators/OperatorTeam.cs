@@ -95,16 +95,16 @@ internal sealed class OperatorTeam : IAsyncDisposable
             .. _cluster.Names.Select(member => new OperatorCall(Names[0], "undrain", member, [])),
         ];
         var began = BootClock.NowNanoseconds;
-        var patience = Patience.Of(Arena.SettleBound).TotalMilliseconds * 1e6;
+        var patience = LoadAdjustedTimeout.Of(Arena.SettleBound).TotalMilliseconds * 1e6;
         using var timer = new PeriodicTimer(RetryInterval);
         foreach (var call in last)
         {
             while (true)
             {
                 // A command that was never done may be given anew; one that may have been done is repeated under its key.
-                var now = call.Outcome == OutcomeWords.Unavailable ? new OperatorCall(call.Actor, call.Verb, call.Subject, call.Body) : call;
+                var now = call.Outcome == OutcomeNames.Unavailable ? new OperatorCall(call.Actor, call.Verb, call.Subject, call.Body) : call;
                 await GiveAsync(now, Any(_random));
-                if (now.Outcome is not (null or OutcomeWords.Unavailable))
+                if (now.Outcome is not (null or OutcomeNames.Unavailable))
                 {
                     break;
                 }
@@ -144,7 +144,7 @@ internal sealed class OperatorTeam : IAsyncDisposable
     {
         var call = new OperatorCall(Names[^1], verb, subject, []);
         var began = Stopwatch.StartNew();
-        for (var tries = 0; call.Outcome is null or OutcomeWords.Unavailable && began.Elapsed < Patience.Of(Arena.SettleBound); tries++)
+        for (var tries = 0; call.Outcome is null or OutcomeNames.Unavailable && began.Elapsed < LoadAdjustedTimeout.Of(Arena.SettleBound); tries++)
         {
             // What was never done is given anew; what may have been done is repeated under its key.
             call = call.Outcome is null ? call : new OperatorCall(call.Actor, verb, subject, []);
@@ -219,7 +219,7 @@ internal sealed class OperatorTeam : IAsyncDisposable
 
         var call = _plan.Choose(name, seen, random);
         await GiveAsync(call, Any(random));
-        if (call.Outcome is { } first && first != OutcomeWords.Unavailable && random.Next(8) == 0)
+        if (call.Outcome is { } first && first != OutcomeNames.Unavailable && random.Next(8) == 0)
         {
             await RepeatAsync(call, Any(random));
         }
@@ -229,7 +229,7 @@ internal sealed class OperatorTeam : IAsyncDisposable
     private async Task RepeatAsync(OperatorCall call, string member)
     {
         var (outcome, message) = await _client.SendAsync(call, member);
-        if (outcome is OutcomeWords.Unknown or OutcomeWords.Unavailable)
+        if (outcome is OutcomeNames.Unknown or OutcomeNames.Unavailable)
         {
             return;
         }

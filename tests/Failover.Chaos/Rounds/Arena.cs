@@ -14,7 +14,7 @@ internal sealed class Arena : IAsyncDisposable
     public static readonly TimeSpan Lease = TimeSpan.FromSeconds(2) * ChaosSettings.Pace;
 
     /// <summary>
-    /// Within this time after the last fault all members must agree about a leader that acts; see <see cref="Patience"/>. Includes the
+    /// Within this time after the last fault all members must agree about a leader that acts; see <see cref="LoadAdjustedTimeout"/>. Includes the
     /// start of processes.
     /// </summary>
     public static readonly TimeSpan SettleBound = TimeSpan.FromSeconds(30);
@@ -83,7 +83,7 @@ internal sealed class Arena : IAsyncDisposable
         await Cluster.Store.InitializeAsync(CancellationToken.None);
         Cluster.StartAll();
         var began = BootClock.NowNanoseconds;
-        if (!await WaitAsync(() => Disagreement(began) is null, Patience.Of(StartBound)))
+        if (!await WaitAsync(() => Disagreement(began) is null, LoadAdjustedTimeout.Of(StartBound)))
         {
             throw new InvalidOperationException($"The cluster did not start. {Disagreement(BootClock.NowNanoseconds)}");
         }
@@ -95,7 +95,7 @@ internal sealed class Arena : IAsyncDisposable
     /// <summary>The member that leads now, or null when nobody did for a while.</summary>
     public async Task<string?> LeaderAsync()
     {
-        await WaitAsync(() => !View.HasEnded && Cluster.Running.Contains(View.Newest!.Member), Patience.Of(SettleBound));
+        await WaitAsync(() => !View.HasEnded && Cluster.Running.Contains(View.Newest!.Member), LoadAdjustedTimeout.Of(SettleBound));
         return View.HasEnded ? null : View.Newest!.Member;
     }
 
@@ -139,7 +139,7 @@ internal sealed class Arena : IAsyncDisposable
     {
         try
         {
-            await Cluster.Member(member).Exited.WaitAsync(Patience.Of(ExitBound));
+            await Cluster.Member(member).Exited.WaitAsync(LoadAdjustedTimeout.Of(ExitBound));
             return true;
         }
         catch (TimeoutException)
@@ -185,7 +185,7 @@ internal sealed class Arena : IAsyncDisposable
         }
 
         var began = BootClock.NowNanoseconds;
-        var patience = Patience.Of(SettleBound);
+        var patience = LoadAdjustedTimeout.Of(SettleBound);
         bool agree;
         do
         {

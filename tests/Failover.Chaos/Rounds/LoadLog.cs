@@ -44,7 +44,7 @@ internal sealed class LoadLog : IAsyncDisposable
                 var running = File.Exists("/proc/loadavg") ? (await File.ReadAllTextAsync("/proc/loadavg")).Split(' ')[3].Split('/')[0] : "0";
                 lock (_samples)
                 {
-                    _samples.Add((BootClock.NowNanoseconds, Patience.Load(), int.Parse(running, CultureInfo.InvariantCulture)));
+                    _samples.Add((BootClock.NowNanoseconds, LoadAdjustedTimeout.Load(), int.Parse(running, CultureInfo.InvariantCulture)));
                 }
             }
         }

@@ -21,7 +21,7 @@ internal sealed class MixedNemesis : INemesis, IOperationHistory
 
     public IReadOnlyDictionary<string, long> Events => _parts.Values.SelectMany(part => part.Events).ToDictionary();
 
-    public IReadOnlyCollection<SeatOperation> Answers => [.. _parts.Values.OfType<IOperationHistory>().SelectMany(part => part.Answers)];
+    public IReadOnlyCollection<LeadershipOperation> Answers => [.. _parts.Values.OfType<IOperationHistory>().SelectMany(part => part.Answers)];
 
     public static async Task<INemesis> CreateAsync(RoundSettings round, int size, Random random)
     {

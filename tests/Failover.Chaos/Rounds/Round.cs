@@ -64,7 +64,7 @@ internal sealed class Round(RoundSettings settings, Action<string> tell)
             if (await arena.SettleAsync(injection.HealedNanoseconds) is { } reason)
             {
                 _violations.Add(
-                    Say($"No progress {(BootClock.NowNanoseconds - injection.HealedNanoseconds) / 1e9:F0} s after {fault.Kind} ({injection.Detail}), at a load of {Patience.Load():F0}: ") + reason);
+                    Say($"No progress {(BootClock.NowNanoseconds - injection.HealedNanoseconds) / 1e9:F0} s after {fault.Kind} ({injection.Detail}), at a load of {LoadAdjustedTimeout.Load():F0}: ") + reason);
             }
 
             injection.Settled();
@@ -82,7 +82,7 @@ internal sealed class Round(RoundSettings settings, Action<string> tell)
             _violations.Add($"No progress: {unanswered}");
         }
 
-        var patience = isSound ? Patience.Of(FinishBound) : TimeSpan.Zero;
+        var patience = isSound ? LoadAdjustedTimeout.Of(FinishBound) : TimeSpan.Zero;
         var verdict = await arena.Feed.FinishAsync(patience);
 
         // Last, so that it has whatever happened until then.
@@ -112,8 +112,8 @@ internal sealed class Round(RoundSettings settings, Action<string> tell)
         var attempts = await AttemptLog.ReadAsync(arena.Cluster.ConnectionString);
         _violations.AddRange(history.Violations);
         _violations.AddRange(AttemptCheck.Violations(attempts));
-        IReadOnlyCollection<SeatOperation> answers = nemesis is IOperationHistory clients ? clients.Answers : [];
-        List<ISeatOperation> operations = [.. SeatHistory.Of(answers, arena.Cluster.Records.Lines), .. CommandOperation.Of(arena.Operators.Calls)];
+        IReadOnlyCollection<LeadershipOperation> answers = nemesis is IOperationHistory clients ? clients.Answers : [];
+        List<IElectionOperation> operations = [.. ElectionHistory.Of(answers, arena.Cluster.Records.Lines), .. CommandOperation.Of(arena.Operators.Calls)];
         if (LinearizabilityCheck.Violation(operations) is { } disorder)
         {
             _violations.Add(disorder);
@@ -129,7 +129,7 @@ internal sealed class Round(RoundSettings settings, Action<string> tell)
 
         if (verdict.Lost > lost && isSound)
         {
-            _violations.Add($"No progress: {verdict.Lost - lost} of {verdict.Acknowledged} acknowledged tasks have no result, at a load of {Patience.Load():F0}.");
+            _violations.Add($"No progress: {verdict.Lost - lost} of {verdict.Acknowledged} acknowledged tasks have no result, at a load of {LoadAdjustedTimeout.Load():F0}.");
         }
 
         if (_violations.Count > 0 || history.FalseFailovers.Count > 0 || !isSound)

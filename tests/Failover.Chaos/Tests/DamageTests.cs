@@ -55,7 +55,7 @@ public sealed class DamageTests : IDisposable
         Assert.NotNull(Write(raftTerm: 7, vote: 1, acknowledged: 20, stored: 20).ForgottenBy(promised));
     }
 
-    private Promises Write(long raftTerm, byte vote, long acknowledged, long stored, byte hasVote = 1)
+    private StoredRaftState Write(long raftTerm, byte vote, long acknowledged, long stored, byte hasVote = 1)
     {
         var raft = Directory.CreateDirectory(Path.Combine(_directory, "raft")).FullName;
         byte[] state = [hasVote, vote, .. new byte[8]];
@@ -67,6 +67,6 @@ public sealed class DamageTests : IDisposable
         var progress = new byte[32];
         BinaryPrimitives.WriteInt64LittleEndian(progress, acknowledged);
         File.WriteAllBytes(Path.Combine(_directory, "progress"), progress);
-        return Promises.Read(_directory);
+        return StoredRaftState.Read(_directory);
     }
 }

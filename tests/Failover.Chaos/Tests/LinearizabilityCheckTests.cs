@@ -46,7 +46,7 @@ public sealed class LinearizabilityCheckTests
     [Fact]
     public void A_history_takes_promotions_from_the_records_and_what_is_known_of_hand_overs_from_their_clients()
     {
-        var history = SeatHistory.Of(
+        var history = ElectionHistory.Of(
             [Promoted("b", 2, 150, 300), Confirmed("b", 2, 310, 320)],
             [Seen("b", 20, 1, "a"), Began("a", 10, 1), Seen("a", 200, 2, "b"), Seen("a", 120, 1, null)]);
 
@@ -91,7 +91,7 @@ public sealed class LinearizabilityCheckTests
     [Fact]
     public void Many_commands_that_nobody_answered_do_not_make_the_search_long()
     {
-        List<ISeatOperation> history = [];
+        List<IElectionOperation> history = [];
         for (var i = 0; i < 40; i++)
         {
             history.Add(new CommandOperation(i % 2 == 0 ? "pause" : "resume", "", null, i * 1_000_000, long.MaxValue));
@@ -111,9 +111,9 @@ public sealed class LinearizabilityCheckTests
     private static CommandOperation Command(string verb, bool isDone, long invoked, long returned, string member = "") =>
         new(verb, member, isDone, invoked * 1_000_000, returned * 1_000_000);
 
-    private static SeatOperation Promoted(string leader, long term, long invoked, long returned) =>
-        new(true, new Seat(term, leader), invoked * 1_000_000, returned * 1_000_000);
+    private static LeadershipOperation Promoted(string leader, long term, long invoked, long returned) =>
+        new(true, new ElectionModel(term, leader), invoked * 1_000_000, returned * 1_000_000);
 
-    private static SeatOperation Confirmed(string leader, long term, long invoked, long returned) =>
-        new(false, new Seat(term, leader), invoked * 1_000_000, returned * 1_000_000);
+    private static LeadershipOperation Confirmed(string leader, long term, long invoked, long returned) =>
+        new(false, new ElectionModel(term, leader), invoked * 1_000_000, returned * 1_000_000);
 }

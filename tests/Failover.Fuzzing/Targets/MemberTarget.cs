@@ -98,7 +98,7 @@ internal sealed class MemberTarget : FuzzTarget
                 Voters = new(new(_cluster.Names.ToDictionary(name => name, _cluster.Network.AddressOf))),
             },
             _network,
-            new GhostEpochs(),
+            new NullEpochRegistry(),
             TimeProvider.System,
             NullLogger.Instance);
         await _peer.StartAsync(CancellationToken.None);

@@ -14,7 +14,7 @@ public sealed class ClusterTests : IAsyncLifetime
     /// <summary>No other class of this process has it: what happens to it is traced.</summary>
     private const string Election = "traced";
 
-    private readonly Acts _acts = new();
+    private readonly WorkIntervals _acts = new();
     private readonly CrashWatch _crashes = new();
     private readonly TestCluster _cluster;
 
@@ -26,7 +26,7 @@ public sealed class ClusterTests : IAsyncLifetime
             {
                 _crashes.AddTo(failover);
                 failover.Services.AddSingleton(_acts);
-                failover.AddElection(Election).AddLeaderService<Recorder>(Election);
+                failover.AddElection(Election).AddLeaderService<WorkRecorder>(Election);
             },
             TolerantTimings.Apply);
     }

@@ -9,8 +9,6 @@ namespace Failover.IntegrationTests.Clusters;
 /// <summary>Hosts as applications and their tests build them, without any settings of Failover, from their start to their end.</summary>
 public sealed class HostTests : IDisposable
 {
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(60);
-
     private readonly string _application = $"failover-host-tests-{Guid.NewGuid():N}";
     private readonly LogRecorder _logs = new();
     private readonly Runs _runs = new();
@@ -157,7 +155,7 @@ public sealed class HostTests : IDisposable
         var lifetime = host.Services.GetRequiredService<IHostApplicationLifetime>();
         _logs.When(moment, lifetime.StopApplication);
 
-        await host.RunAsync(TestContext.Current.CancellationToken).WaitAsync(Patience, TestContext.Current.CancellationToken);
+        await host.RunAsync(TestContext.Current.CancellationToken).SoonAsync();
 
         Assert.True(lifetime.ApplicationStopping.IsCancellationRequested);
         Assert.Empty(_logs.Warnings);
@@ -169,7 +167,7 @@ public sealed class HostTests : IDisposable
         using var host = Build(services => services.AddHostedService<Impatient>());
 
         var error = await Assert.ThrowsAsync<FailoverException>(
-            () => host.StartAsync(TestContext.Current.CancellationToken).WaitAsync(Patience, TestContext.Current.CancellationToken));
+            () => host.StartAsync(TestContext.Current.CancellationToken).SoonAsync());
 
         Assert.Contains("AddLeaderService", error.Message, StringComparison.Ordinal);
     }
@@ -209,7 +207,7 @@ public sealed class HostTests : IDisposable
     }
 
     private static Task<Leadership> LeadAsync(IHost host) => host.Services.GetRequiredService<ILeaderElection>()
-        .WaitForLeadershipAsync(TestContext.Current.CancellationToken).WaitAsync(Patience, TestContext.Current.CancellationToken);
+        .WaitForLeadershipAsync(TestContext.Current.CancellationToken).SoonAsync();
 
     private IHost Build(Action<IServiceCollection>? configure = null)
     {
@@ -235,7 +233,7 @@ public sealed class HostTests : IDisposable
         public int? CountWhenDatabaseStopped { get; set; }
 
         public Task<bool> StartedAsync() => _started.Reader.ReadAsync(TestContext.Current.CancellationToken).AsTask()
-            .WaitAsync(Patience, TestContext.Current.CancellationToken);
+            .SoonAsync();
 
         public void Begin()
         {

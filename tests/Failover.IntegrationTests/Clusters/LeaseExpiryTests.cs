@@ -8,7 +8,7 @@ public sealed class LeaseExpiryTests : IAsyncLifetime
 {
     private const string Election = "work";
 
-    private readonly Acts _acts = new();
+    private readonly WorkIntervals _acts = new();
     private readonly TestCluster _cluster;
 
     public LeaseExpiryTests()
@@ -16,7 +16,7 @@ public sealed class LeaseExpiryTests : IAsyncLifetime
         _cluster = new TestCluster(3, failover =>
         {
             failover.Services.AddSingleton(_acts);
-            failover.AddElection(Election).AddLeaderService<Recorder>(Election);
+            failover.AddElection(Election).AddLeaderService<WorkRecorder>(Election);
         });
     }
 

@@ -20,7 +20,7 @@ public sealed class OneLeaderTests
     [InlineData(false)]
     public async Task A_leader_whose_address_points_elsewhere_is_not_replaced_before_its_lease_has_run_out(bool forEverybody)
     {
-        var (acts, addresses) = (new Acts(), new MovableAddresses());
+        var (acts, addresses) = (new WorkIntervals(), new FakeDns());
         TestCluster? cluster = null;
         cluster = new TestCluster(
             5,
@@ -28,14 +28,14 @@ public sealed class OneLeaderTests
             {
                 addresses.Serve(failover.Services, () => cluster!.Network);
                 failover.Services.AddSingleton(acts);
-                failover.AddElection(Election).AddLeaderService<Recorder>(Election);
+                failover.AddElection(Election).AddLeaderService<WorkRecorder>(Election);
             },
             options =>
             {
                 options.TrustNetwork = true;
                 foreach (var member in options.Members.Keys.ToArray())
                 {
-                    options.Members[member] = MovableAddresses.AddressOf(member);
+                    options.Members[member] = FakeDns.AddressOf(member);
                 }
             });
         await using (cluster)
@@ -79,13 +79,13 @@ public sealed class OneLeaderTests
     [Fact]
     public async Task A_leader_with_a_longer_lease_than_its_coordinator_is_waited_for()
     {
-        var acts = new Acts();
+        var acts = new WorkIntervals();
         await using (var cluster = new TestCluster(
             3,
             failover =>
             {
                 failover.Services.AddSingleton(acts);
-                failover.AddElection(Election).AddLeaderService<Recorder>(Election);
+                failover.AddElection(Election).AddLeaderService<WorkRecorder>(Election);
             },
             options => options.LeaseDuration = TimeSpan.FromSeconds(options.Member == "n3" ? 10 : 4)))
         {

@@ -21,7 +21,7 @@ public sealed class TlsClusterTests(ITestOutputHelper output)
     private readonly TestAuthority _authority = new();
     private readonly ConcurrentDictionary<string, X509Certificate2> _certificates = new();
     private readonly CommandLoad.Counter _load = new();
-    private readonly Acts _acts = new();
+    private readonly WorkIntervals _acts = new();
     private readonly CrashWatch _crashes = new();
     private X509Certificate2[] _trusted = [];
     private TlsMode? _mode = TlsMode.Required;
@@ -117,7 +117,7 @@ public sealed class TlsClusterTests(ITestOutputHelper output)
     private void Register(IFailoverBuilder failover)
     {
         _crashes.AddTo(failover);
-        failover.AddElection(Election).AddElection(CommandLoad.Election).AddLeaderService<Recorder>(Election);
+        failover.AddElection(Election).AddElection(CommandLoad.Election).AddLeaderService<WorkRecorder>(Election);
         failover.Services.AddSingleton(_acts).AddSingleton(_load).AddHostedService<CommandLoad>();
     }
 

@@ -15,8 +15,6 @@ namespace Failover.IntegrationTests.Processes;
 [Collection<MemberProcesses>]
 public sealed class ApprovalProcessTests : IAsyncLifetime
 {
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(60);
-
     private readonly DispatchCluster _cluster = new(
         3,
         $"--Failover:Elections:{TaskDispatchOptions.Election}:Promotion:Policy=operator-approved",
@@ -62,7 +60,7 @@ public sealed class ApprovalProcessTests : IAsyncLifetime
     /// <summary>Approves as an operator would: when the evidence has changed meanwhile, it is looked at again.</summary>
     private async Task ApproveAsync(PromotionRequest request, string candidate, string via)
     {
-        using var client = new HttpClient { BaseAddress = _cluster.HttpAddress(via), Timeout = Patience };
+        using var client = new HttpClient { BaseAddress = _cluster.HttpAddress(via), Timeout = Eventually.Limit };
         while (true)
         {
             using var body = JsonContent.Create(
@@ -80,7 +78,7 @@ public sealed class ApprovalProcessTests : IAsyncLifetime
     }
 
     private async Task<RecordLine> BeganAsync(long term) =>
-        await _cluster.Records.WaitForAsync(line => line.Kind == RecordKind.LeadershipBegan && line.Term == term, 0, Patience)
+        await _cluster.Records.WaitForAsync(line => line.Kind == RecordKind.LeadershipBegan && line.Term == term, 0, Eventually.Limit)
         ?? throw new TimeoutException($"Nobody began to lead in term {term}.");
 
     private async Task KillAsync(string name)
@@ -106,7 +104,7 @@ public sealed class ApprovalProcessTests : IAsyncLifetime
     {
         using var timer = new PeriodicTimer(TimeSpan.FromMilliseconds(50));
         using var patience = CancellationTokenSource.CreateLinkedTokenSource(Cancelled);
-        patience.CancelAfter(Patience);
+        patience.CancelAfter(Eventually.Limit);
         while (await timer.WaitForNextTickAsync(patience.Token))
         {
             var requests = await TryAsync(() => _cluster.Http(asked).GetFromJsonAsync(

@@ -7,7 +7,7 @@ namespace Failover.IntegrationTests.Processes;
 /// <summary>The cluster as its members have it.</summary>
 internal static class ClusterView
 {
-    private static readonly TimeSpan Patience = TimeSpan.FromMinutes(5);
+    private static readonly TimeSpan HangTimeout = TimeSpan.FromMinutes(5);
 
     /// <summary>Waits until each of the asked members says that these have a session, and no others are there.</summary>
     public static async Task SeesAsync(
@@ -20,7 +20,7 @@ internal static class ClusterView
             var began = TimeProvider.System.GetTimestamp();
             while (!seen.SequenceEqual(expected))
             {
-                Assert.True(TimeProvider.System.GetElapsedTime(began) < Patience, $"{member} sees {string.Join(", ", seen)}.");
+                Assert.True(TimeProvider.System.GetElapsedTime(began) < HangTimeout, $"{member} sees {string.Join(", ", seen)}.");
                 await Task.Delay(TimeSpan.FromMilliseconds(50), TimeProvider.System, TestContext.Current.CancellationToken);
                 seen = await FindOpenAsync(client, cluster.HttpAddress(member));
             }

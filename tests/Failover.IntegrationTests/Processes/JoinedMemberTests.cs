@@ -13,7 +13,7 @@ public sealed class JoinedMemberTests : IAsyncDisposable
 {
     private const string LongLease = "--Failover:LeaseDuration=00:00:20";
 
-    private static readonly TimeSpan Patience = TimeSpan.FromMinutes(5);
+    private static readonly TimeSpan HangTimeout = TimeSpan.FromMinutes(5);
 
     private readonly DispatchCluster _cluster = new(
         3, LongLease, $"--Failover:Elections:{TaskDispatchOptions.Election}:Promotion:Policy=operator-approved");
@@ -21,7 +21,7 @@ public sealed class JoinedMemberTests : IAsyncDisposable
     private readonly Dictionary<string, MemberProcess> _voters = [];
     private readonly Dictionary<string, MemberProcess> _joined = [];
     private readonly List<ReservedPort> _ports = [];
-    private readonly HttpClient _http = ToolProcess.CreateClient();
+    private readonly HttpClient _http = CliProcess.CreateClient();
 
     [MoreFact]
     public async Task They_lead_come_and_go_and_outlive_the_members_that_they_follow()
@@ -29,7 +29,7 @@ public sealed class JoinedMemberTests : IAsyncDisposable
         Directory.CreateDirectory(_cluster.RecordDirectory);
         foreach (var voter in _cluster.Names)
         {
-            _voters[voter] = ToolProcess.Serve(_cluster, voter, LongLease);
+            _voters[voter] = CliProcess.Serve(_cluster, voter, LongLease);
         }
 
         foreach (var name in new[] { "x1", "x2", "x3" })
@@ -44,7 +44,7 @@ public sealed class JoinedMemberTests : IAsyncDisposable
         foreach (var voter in _cluster.Names)
         {
             await EndAsync(_voters, voter, ProcessSignal.Kill);
-            _voters[voter] = ToolProcess.Serve(_cluster, voter, LongLease);
+            _voters[voter] = CliProcess.Serve(_cluster, voter, LongLease);
             await SeesAsync(["n1", "n2", "n3", "x1", "x2", "x3"]);
         }
 
@@ -100,7 +100,7 @@ public sealed class JoinedMemberTests : IAsyncDisposable
     private static async Task EndAsync(Dictionary<string, MemberProcess> processes, string name, ProcessSignal signal)
     {
         processes[name].Send(signal);
-        await processes[name].Exited.WaitAsync(Patience, TestContext.Current.CancellationToken);
+        await processes[name].Exited.WaitAsync(HangTimeout, TestContext.Current.CancellationToken);
         await processes[name].DisposeAsync();
         processes.Remove(name);
     }
@@ -109,11 +109,11 @@ public sealed class JoinedMemberTests : IAsyncDisposable
     private async Task ApproveAsync()
     {
         const int Stale = 4;
-        Assert.Equal(0, await ToolProcess.RunAsync(_cluster, "n1", "wait", TaskDispatchOptions.Election, "--for", "request"));
+        Assert.Equal(0, await CliProcess.RunAsync(_cluster, "n1", "wait", TaskDispatchOptions.Election, "--for", "request"));
         int code;
         do
         {
-            code = await ToolProcess.RunAsync(_cluster, "n2", "approve", TaskDispatchOptions.Election, "--yes");
+            code = await CliProcess.RunAsync(_cluster, "n2", "approve", TaskDispatchOptions.Election, "--yes");
         }
         while (code == Stale);
 
@@ -122,7 +122,7 @@ public sealed class JoinedMemberTests : IAsyncDisposable
 
     private async Task<RecordLine> LeaderAfterAsync(long? term)
     {
-        var began = await _cluster.Records.WaitForAsync(line => line.Kind == RecordKind.LeadershipBegan && !(line.Term <= term), 0, Patience);
+        var began = await _cluster.Records.WaitForAsync(line => line.Kind == RecordKind.LeadershipBegan && !(line.Term <= term), 0, HangTimeout);
         Assert.NotNull(began);
         return began;
     }

@@ -13,8 +13,6 @@ namespace Failover.IntegrationTests.Processes;
 [Collection<MemberProcesses>]
 public sealed class ProcessFaultTests(WorkingCluster shared) : IClassFixture<WorkingCluster>, IAsyncLifetime
 {
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(60);
-
     private readonly DispatchCluster _cluster = shared.Members;
     private readonly FaultInjector _faults = shared.Faults;
 
@@ -32,7 +30,7 @@ public sealed class ProcessFaultTests(WorkingCluster shared) : IClassFixture<Wor
         var outcome = await _faults.KillLeaderAsync();
 
         Assert.NotEqual(outcome.From, outcome.To);
-        await shared.CheckAsync(Patience);
+        await shared.CheckAsync(Eventually.Limit);
     }
 
     [Fact]
@@ -42,10 +40,10 @@ public sealed class ProcessFaultTests(WorkingCluster shared) : IClassFixture<Wor
 
         // It joins again as another session, and sees the term that came meanwhile.
         var back = await _cluster.Records.WaitForAsync(
-            line => line.Member == outcome.From && line.Kind == RecordKind.LeaderSeen && line.Term >= outcome.Term, 0, Patience);
+            line => line.Member == outcome.From && line.Kind == RecordKind.LeaderSeen && line.Term >= outcome.Term, 0, Eventually.Limit);
         Assert.NotNull(back);
         Assert.NotEqual(outcome.From, outcome.To);
-        await shared.CheckAsync(Patience);
+        await shared.CheckAsync(Eventually.Limit);
     }
 
     [MoreFact]
@@ -56,7 +54,7 @@ public sealed class ProcessFaultTests(WorkingCluster shared) : IClassFixture<Wor
         var ended = Assert.Single(_cluster.Records.Lines, line => line.Kind == RecordKind.LeadershipEnded && line.Term == outcome.Term - 1);
         var began = Assert.Single(_cluster.Records.Lines, line => line.Kind == RecordKind.LeadershipBegan && line.Term == outcome.Term);
         Assert.True(ended.AtNanoseconds < began.AtNanoseconds);
-        await shared.CheckAsync(Patience);
+        await shared.CheckAsync(Eventually.Limit);
     }
 
     [MoreFact]
@@ -66,7 +64,7 @@ public sealed class ProcessFaultTests(WorkingCluster shared) : IClassFixture<Wor
         var outcome = await _faults.KillCoordinatorAsync();
 
         Assert.Null(outcome.WithoutLeader);
-        await shared.CheckAsync(Patience);
+        await shared.CheckAsync(Eventually.Limit);
     }
 
     /// <summary>Lets somebody lead who does not coordinate. If that is refused the cluster does it by itself, after ten seconds at least.</summary>

@@ -11,7 +11,7 @@ namespace Failover.ReleaseTests.Compatibility;
 internal sealed class MixedCluster : IAsyncDisposable
 {
     // Reached only by a hang.
-    private static readonly TimeSpan Patience = TimeSpan.FromMinutes(5);
+    private static readonly TimeSpan HangTimeout = TimeSpan.FromMinutes(5);
 
     private readonly TempDirectory _directory = new();
     private readonly Dictionary<string, ReservedPort> _ports = InitialVoters.ToDictionary(name => name, _ => new ReservedPort());
@@ -75,7 +75,7 @@ internal sealed class MixedCluster : IAsyncDisposable
         if (!crash)
         {
             process!.Send(ProcessSignal.Terminate);
-            await process.Exited.WaitAsync(Patience);
+            await process.Exited.WaitAsync(HangTimeout);
             Assert.True(process.ExitCode == 0, $"{member} ended with {process.ExitCode}:\n{Output}");
         }
 
@@ -139,7 +139,7 @@ internal sealed class MixedCluster : IAsyncDisposable
 
     private async Task WaitAsync(Func<bool> condition, string otherwise)
     {
-        using var patience = new CancellationTokenSource(Patience);
+        using var patience = new CancellationTokenSource(HangTimeout);
         while (!condition())
         {
             Assert.False(patience.IsCancellationRequested, $"{otherwise}:\n{Output}");

@@ -70,7 +70,7 @@ public sealed class RegistrationTests
     [Fact]
     public async Task The_applications_own_election_stays_the_one_without_a_name()
     {
-        var own = new ElectionOfTheApplication();
+        var own = new CustomElection();
         await using var provider = Provide(services => services.AddSingleton<ILeaderElection>(own).AddFailover().AddElection("orders"));
 
         Assert.Same(own, provider.GetRequiredService<ILeaderElection>());

@@ -6,7 +6,7 @@ namespace Samples.Tests.Aspire;
 /// <summary>As docs/deploy/aspire.md has it: one command starts everything, and a replica that leads is killed.</summary>
 public sealed class AppHostTests : IDisposable
 {
-    private static readonly TimeSpan Patience = TimeSpan.FromMinutes(5);
+    private static readonly TimeSpan HangTimeout = TimeSpan.FromMinutes(5);
 
     private readonly TempDirectory _home = new();
     private readonly HttpClient _client = new();
@@ -99,7 +99,7 @@ public sealed class AppHostTests : IDisposable
     private async Task<T> UntilAsync<T>(string description, Func<Task<T?>> ask)
         where T : class
     {
-        using var patience = new CancellationTokenSource(Patience);
+        using var patience = new CancellationTokenSource(HangTimeout);
         while (true)
         {
             try

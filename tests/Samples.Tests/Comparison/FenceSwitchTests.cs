@@ -9,7 +9,7 @@ namespace Samples.Tests.Comparison;
 [UnsupportedOSPlatform("windows")]
 public sealed class FenceSwitchTests
 {
-    private static readonly TimeSpan Patience = TimeSpan.FromMinutes(2);
+    private static readonly TimeSpan HangTimeout = TimeSpan.FromMinutes(2);
 
     private readonly CancellationToken _cancellation = TestContext.Current.CancellationToken;
 
@@ -18,7 +18,7 @@ public sealed class FenceSwitchTests
     {
         Assert.SkipWhen(OperatingSystem.IsWindows(), "Freezing is a POSIX signal.");
         await using var column = new Column(PromotionMode.Automatic, new Workload(TasksPerSecond: 20, HashRounds: 2_000));
-        await column.StartAsync(Patience, _cancellation);
+        await column.StartAsync(HangTimeout, _cancellation);
         column.StartWork();
         await FreezeUntilAsync(column, () => column.LateWrites.Rejected > 0);
         Assert.Equal(0, column.LateWrites.Accepted);
@@ -34,7 +34,7 @@ public sealed class FenceSwitchTests
     {
         while (!isSeen())
         {
-            await column.WaitUntilHealthyAsync(Patience, _cancellation);
+            await column.WaitUntilHealthyAsync(HangTimeout, _cancellation);
             await column.Faults.ApplyAsync(FaultKind.HangLeader, TimeSpan.FromSeconds(6), _cancellation);
             await Task.Delay(TimeSpan.FromSeconds(1), TimeProvider.System, _cancellation);
         }

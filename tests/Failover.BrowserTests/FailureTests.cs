@@ -1,0 +1,168 @@
+using System.Text.RegularExpressions;
+using Failover.BrowserTests.Support;
+using Microsoft.Playwright;
+using static Microsoft.Playwright.Assertions;
+
+namespace Failover.BrowserTests;
+
+/// <summary>Failures and decisions, on a cluster whose policy asks an operator.</summary>
+[Collection<ApprovedCluster>]
+public sealed class FailureTests(Chromium chromium, ApprovedCluster shared) : IAsyncLifetime
+{
+    private Cluster _cluster = null!;
+
+    public async ValueTask InitializeAsync()
+    {
+        chromium.Require();
+        _cluster = await shared.ReadyAsync();
+    }
+
+    public ValueTask DisposeAsync() => ValueTask.CompletedTask;
+
+    [Fact]
+    public async Task A_killed_leader_is_followed_by_whom_a_click_approves()
+    {
+        var leader = await _cluster.LeaderAsync();
+        await using var view = await chromium.OpenAsync();
+        await view.GoAsync(_cluster.Address(_cluster.Running.First(name => name != leader)));
+        await _cluster.KillAsync(leader);
+
+        var request = view.Page.Locator("article.request");
+        await Expect(request).ToContainTextAsync("No: its leadership has ended");
+        await Expect(request).ToContainTextAsync("refuses connections, so no process is listening");
+        await Expect(request).ToContainTextAsync("2 of 3 connected; no more may fail");
+        await Expect(new OperatorPage(view).Election).ToContainTextAsync("Awaiting approval");
+        await Expect(view.Page.Locator("#announcer")).ToContainTextAsync("dispatcher");
+        Assert.Empty(await PageCheck.ProblemsAsync(view.Page));
+
+        await request.Locator("button[data-act=approve]").ClickAsync();
+        Assert.Empty(await PageCheck.ProblemsAsync(view.Page));
+        var candidate = await view.Page.GetByLabel("Candidate", new() { Exact = true }).InputValueAsync();
+        await view.Page.GetByLabel("Reason (optional)").FillAsync("seen and approved");
+        await view.Page.Locator("dialog button[value=go]").ClickAsync();
+
+        await Expect(new OperatorPage(view).Election).ToContainTextAsync($"{candidate} leads");
+        await Expect(view.Page.Locator("article.request")).ToBeHiddenAsync();
+        await Expect(view.Page.Locator("#audit-list")).ToContainTextAsync("seen and approved");
+        Assert.Equal(candidate, await _cluster.LeaderAsync());
+        view.AssertClean();
+    }
+
+    [MoreFact]
+    public async Task Who_comes_too_late_is_told_what_happened()
+    {
+        var leader = await _cluster.LeaderAsync();
+        var via = _cluster.Running.First(name => name != leader);
+        await using var view = await chromium.OpenAsync();
+        await view.GoAsync(_cluster.Address(via));
+        await _cluster.KillAsync(leader);
+        await Expect(view.Page.Locator("article.request")).ToContainTextAsync("No: its leadership has ended");
+        await view.Page.Locator("article.request button[data-act=reject]").ClickAsync();
+        await view.Page.GetByLabel("Reason").FillAsync("not this one");
+
+        await _cluster.ApproveAsync(via);
+
+        await Expect(view.Page.Locator("dialog .warning")).ToContainTextAsync("has been closed");
+        await view.Page.Locator("dialog button[value=go]").ClickAsync();
+        await Expect(view.Page.Locator("dialog .answer")).ToContainTextAsync(OperatorPage.DoesNotFit);
+    }
+
+    [Fact]
+    public async Task The_page_outlives_its_own_member()
+    {
+        await using var view = await chromium.OpenAsync();
+        var (leader, term) = (await _cluster.LeaderAsync(), await _cluster.TermAsync());
+        var own = _cluster.Running.First(name => name != leader);
+        await view.GoAsync(_cluster.Address(own));
+        await view.Page.GetByLabel("Filter by election").SelectOptionAsync("dispatcher");
+        await _cluster.KillAsync(own);
+
+        await Expect(view.Page.Locator("#toasts")).ToContainTextAsync($"Moved here from {own}");
+        await Expect(view.Page.Locator("#connection")).ToContainTextAsync("Live from");
+        await Expect(view.Page.GetByLabel("Filter by election")).ToHaveValueAsync("dispatcher");
+        Assert.DoesNotContain(_cluster.Address(own), view.Page.Url, StringComparison.Ordinal);
+
+        // Events and commands go there now.
+        await view.Role(AriaRole.Button, "Hand over: dispatcher").ClickAsync();
+        await view.Page.Locator("dialog button[value=go]").ClickAsync();
+        await Expect(new OperatorPage(view).Election).ToContainTextAsync($"term {term + 1}");
+        view.AssertNoFault();
+    }
+
+    [MoreFact]
+    public async Task A_member_that_hangs_is_left_too()
+    {
+        await using var view = await chromium.OpenAsync();
+        var leader = await _cluster.LeaderAsync();
+        var own = _cluster.Running.First(name => name != leader);
+        await view.GoAsync(_cluster.Address(own));
+        _cluster.Freeze(own);
+
+        await Expect(view.Page.Locator("#toasts")).ToContainTextAsync($"Moved here from {own}");
+        await Expect(view.Page.Locator("#connection")).ToContainTextAsync("Live from");
+        view.AssertNoFault();
+    }
+
+    [MoreFact]
+    public async Task A_page_without_a_network_stays_and_so_does_one_with_a_late_answer()
+    {
+        await using var view = await chromium.OpenAsync();
+        await view.GoAsync(_cluster.Address("n1"));
+        var failures = new SemaphoreSlim(0);
+        view.Page.RequestFailed += (_, _) => failures.Release();
+        var connection = view.Page.Locator("#connection");
+
+        // The question that is under way when it begins, and five more: longer than the page waits for a member that has died.
+        await view.Page.Context.SetOfflineAsync(true);
+        for (var failed = 0; failed < 6; failed++)
+        {
+            Assert.True(await failures.WaitAsync(TimeSpan.FromMinutes(1), TestContext.Current.CancellationToken));
+        }
+
+        await view.Page.Context.SetOfflineAsync(false);
+        await Expect(connection).ToContainTextAsync("Live from n1");
+
+        var asked = 0;
+        await view.Page.RouteAsync(new Regex(@"/overview\?"), async route =>
+        {
+            if (Interlocked.Increment(ref asked) > 1)
+            {
+                await route.ContinueAsync();
+            }
+        });
+        await view.Page.WaitForFunctionAsync("() => document.getElementById('notice').textContent.includes('is lost')");
+        await Expect(connection).ToContainTextAsync("Live from n1");
+        Assert.StartsWith(_cluster.Address("n1"), view.Page.Url, StringComparison.Ordinal);
+        view.AssertNoFault();
+    }
+
+    [MoreFact]
+    public async Task A_click_without_an_answer_is_repeated_once_with_the_same_key()
+    {
+        await using var view = await chromium.OpenAsync();
+        await view.GoAsync(_cluster.Address("n1"));
+        List<string> keys = [];
+        await view.Page.RouteAsync("**/pause", async route =>
+        {
+            keys.Add(route.Request.Headers["idempotency-key"]);
+            if (keys.Count == 1)
+            {
+                // It is done, and the answer is lost.
+                await route.FetchAsync();
+                await route.AbortAsync();
+            }
+            else
+            {
+                await route.ContinueAsync();
+            }
+        });
+        await view.Role(AriaRole.Button, "Pause: dispatcher").ClickAsync();
+        await view.Page.GetByLabel("Reason").FillAsync("an answer that is lost");
+        await view.Page.Locator("dialog button[value=go]").ClickAsync();
+
+        await Expect(view.Page.Locator("#toasts")).ToContainTextAsync("Pause: done");
+        Assert.Equal(2, keys.Count);
+        Assert.Single(keys.Distinct());
+        await Expect(view.Page.Locator("#audit-list tr", new PageLocatorOptions { HasText = "an answer that is lost" })).ToHaveCountAsync(1);
+    }
+}

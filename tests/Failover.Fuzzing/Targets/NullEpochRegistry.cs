@@ -1,0 +1,14 @@
+using Failover.Transport;
+
+namespace Failover.Fuzzing.Targets;
+
+/// <summary>The marks of a member that remembers nothing and believes everybody.</summary>
+internal sealed class NullEpochRegistry : IEpochRegistry
+{
+    /// <summary>Without a bootstrap state, a new member would wait for it and reject every Raft channel.</summary>
+    public EpochExchange For(string member) => default(EpochExchange) with { Bootstrap = new BootstrapReport(BootstrapState.Complete) };
+
+    public ValueTask<SenderCheckResult> CheckSenderAsync(PeerIdentity sender, bool wait, CancellationToken cancellationToken) => new(SenderCheckResult.Verified);
+
+    public EpochVerdict Receive(string member, EpochExchange marks) => EpochVerdict.Accepted;
+}

@@ -1,0 +1,79 @@
+using System.Diagnostics;
+using System.Runtime.Versioning;
+using System.Threading.Channels;
+using Failover.Testing;
+
+namespace Failover.IntegrationTests.Processes;
+
+/// <summary>How the process of a host ends, whatever it is busy with.</summary>
+[UnsupportedOSPlatform("windows")]
+[Collection<MemberProcesses>]
+public sealed class HostExitTests : IDisposable
+{
+    private readonly TempDirectory _directory = new();
+
+    private static string Child => Path.Combine(AppContext.BaseDirectory, "Failover.HostChild.dll");
+
+    private string[] Settings => [$"--Failover:DataDirectory={_directory.FullName}"];
+
+    public void Dispose() => _directory.Dispose();
+
+    [Fact]
+    public async Task A_host_that_is_asked_to_stop_while_it_starts_ends_with_exit_code_0()
+    {
+        var lines = Channel.CreateUnbounded<string>();
+        await using var host = MemberProcess.Start("host", Child, Settings, line => lines.Writer.TryWrite(line));
+        await AwaitAsync(lines.Reader, "listens on");
+
+        host.Send(ProcessSignal.Terminate);
+
+        await host.Exited.SoonAsync();
+        Assert.Equal(0, host.ExitCode);
+    }
+
+    /// <summary>Nobody may follow before the process is gone, so nothing may hold up its end.</summary>
+    [Fact]
+    public async Task A_process_with_a_stuck_service_ends_although_its_standard_error_is_a_full_pipe()
+    {
+        var start = new ProcessStartInfo(Environment.GetEnvironmentVariable("DOTNET_HOST_PATH") ?? "dotnet", [Child, .. Settings])
+        {
+            RedirectStandardOutput = true,
+            RedirectStandardError = true,
+        };
+        using var process = Process.Start(start)!;
+        try
+        {
+            var lines = Channel.CreateUnbounded<string>();
+            process.OutputDataReceived += (_, output) => lines.Writer.TryWrite(output.Data ?? "");
+            process.BeginOutputReadLine();
+            await AwaitAsync(lines.Reader, "full");
+
+            // Its lease of two seconds runs out meanwhile.
+            await SignalAsync("STOP", process.Id);
+            await Task.Delay(TimeSpan.FromSeconds(3), TimeProvider.System, TestContext.Current.CancellationToken);
+            await SignalAsync("CONT", process.Id);
+
+            await process.WaitForExitAsync(TestContext.Current.CancellationToken).SoonAsync();
+            Assert.Equal(134, process.ExitCode);
+        }
+        finally
+        {
+            process.Kill();
+        }
+    }
+
+    private static async Task AwaitAsync(ChannelReader<string> lines, string text)
+    {
+        using var patience = CancellationTokenSource.CreateLinkedTokenSource(TestContext.Current.CancellationToken);
+        patience.CancelAfter(Eventually.Limit);
+        while (!(await lines.ReadAsync(patience.Token)).Contains(text, StringComparison.Ordinal))
+        {
+        }
+    }
+
+    private static async Task SignalAsync(string signal, int process)
+    {
+        using var kill = Process.Start("kill", [$"-{signal}", $"{process}"]);
+        await kill.WaitForExitAsync();
+    }
+}

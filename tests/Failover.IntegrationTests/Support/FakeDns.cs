@@ -1,0 +1,45 @@
+using System.Collections.Concurrent;
+using System.Net;
+using Failover.Configuration;
+using Failover.Testing;
+using Failover.Transport;
+using Microsoft.AspNetCore.Connections;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.DependencyInjection.Extensions;
+
+namespace Failover.IntegrationTests;
+
+/// <summary>A name server between the members and their network: what a member's address stands for can change, for everybody or for one host only.</summary>
+internal sealed class FakeDns
+{
+    private readonly ConcurrentDictionary<(string By, EndPoint Address), EndPoint> _moved = new();
+
+    /// <summary>The address of a member as the configuration has it.</summary>
+    public static string AddressOf(string member) => $"10.77.0.{member[1..]}:7400";
+
+    /// <summary>From now on that member's address stands for a host where nothing listens, as one of the others sees it.</summary>
+    public void Move(string member, string asSeenBy) =>
+        _moved[(asSeenBy, IPEndPoint.Parse(AddressOf(member)))] = new IPEndPoint(IPAddress.Parse("127.77.0.99"), 7400);
+
+    /// <summary>Puts this name server before the network of a member that is being built.</summary>
+    public void Serve(IServiceCollection services, Func<InMemoryNetwork> memory)
+    {
+        var network = (IClusterNetwork)services.Last(service => service.ServiceType == typeof(IClusterNetwork)).ImplementationInstance!;
+        services.Replace(ServiceDescriptor.Singleton<IClusterNetwork>(
+            provider => new View(this, network, memory(), provider.GetRequiredService<ClusterSettings>().Self)));
+    }
+
+    private sealed class View(FakeDns addresses, IClusterNetwork network, InMemoryNetwork memory, string member) : IClusterNetwork
+    {
+        public ValueTask<ConnectionContext> ConnectAsync(EndPoint endpoint, CancellationToken cancellationToken = default) =>
+            network.ConnectAsync(Resolve(endpoint), cancellationToken);
+
+        public ValueTask<IConnectionListener> BindAsync(EndPoint endpoint, CancellationToken cancellationToken = default) =>
+            network.BindAsync(Resolve(endpoint), cancellationToken);
+
+        private EndPoint Resolve(EndPoint address) =>
+            addresses._moved.TryGetValue((member, address), out var moved) ? moved
+            : address is IPEndPoint { Address: var host } && host.GetAddressBytes() is [10, 77, 0, var number] ? memory.AddressOf($"n{number}")
+            : address;
+    }
+}

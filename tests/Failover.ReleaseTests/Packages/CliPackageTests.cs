@@ -1,0 +1,28 @@
+namespace Failover.ReleaseTests.Packages;
+
+/// <summary>The tool as its user gets it: packed, installed from a folder, and run.</summary>
+[Collection<PackedFeed>]
+public sealed class CliPackageTests(PackedFeed packages) : IDisposable
+{
+    private readonly TempDirectory _directory = new();
+
+    private string Tools => _directory.PathOf("tools");
+
+    public void Dispose() => _directory.Dispose();
+
+    [Fact]
+    public async Task The_tool_installs_from_its_package_and_runs()
+    {
+        await DotNet.RunAsync(_directory.FullName, "tool", "install", "Failover.Cli", "--tool-path", Tools, "--source", packages.Feed);
+
+        var tool = Path.Combine(Tools, OperatingSystem.IsWindows() ? "failover.exe" : "failover");
+        Assert.Contains("failover approve dispatcher", await DotNet.RunProgramAsync(tool, _directory.FullName, "--help"), StringComparison.Ordinal);
+        Assert.Contains(packages.Version, await DotNet.RunProgramAsync(tool, _directory.FullName, "--version"), StringComparison.Ordinal);
+
+        // Reads and writes the shared contracts: a file without a record is no trail.
+        var trail = _directory.PathOf("audit.jsonl");
+        await File.WriteAllTextAsync(trail, "", TestContext.Current.CancellationToken);
+        var refusal = await Assert.ThrowsAnyAsync<Xunit.Sdk.XunitException>(() => DotNet.RunProgramAsync(tool, _directory.FullName, "audit", "verify", "--file", trail, "-o", "json"));
+        Assert.Contains("\"intact\": false", refusal.Message, StringComparison.Ordinal);
+    }
+}

@@ -1,0 +1,148 @@
+using System.Net;
+using System.Net.Sockets;
+using Failover.Transport;
+using Microsoft.Extensions.Time.Testing;
+
+namespace Failover.Tests.Transport;
+
+/// <summary>Members are found by name, however slow the name server is and whatever else stands behind the name.</summary>
+public sealed class DnsTests
+{
+    private static readonly IPAddress One = IPAddress.Parse("127.0.0.1");
+    private static readonly IPAddress Other = IPAddress.Parse("127.0.0.2");
+    private static readonly DnsEndPoint Name = new("member.test", 7101);
+
+    private readonly FakeTimeProvider _clock = new();
+    private volatile TaskCompletionSource<IPAddress[]> _answer = new();
+
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
+
+    [Fact]
+    public async Task A_look_up_goes_on_when_the_dial_has_given_up_and_serves_the_next()
+    {
+        var book = CreateBook();
+        using var impatient = new CancellationTokenSource();
+        var first = book.FindAsync(Name, impatient.Token).AsTask();
+        await impatient.CancelAsync();
+        await Assert.ThrowsAnyAsync<OperationCanceledException>(() => first);
+
+        _answer.SetResult([One]);
+
+        Assert.Equal([One], await FindAsync(book));
+    }
+
+    [Fact]
+    public async Task The_last_good_answer_serves_while_the_name_is_looked_up_again_or_cannot_be()
+    {
+        var book = CreateBook();
+        _answer.SetResult([One]);
+        Assert.Equal([One], await FindAsync(book));
+
+        var slow = _answer = new TaskCompletionSource<IPAddress[]>();
+        _clock.Advance(DnsCache.Fresh);
+        Assert.Equal([One], await FindAsync(book));
+
+        slow.SetException(new SocketException((int)SocketError.TryAgain));
+        Assert.Equal([One], await FindAsync(book));
+
+        _answer = new TaskCompletionSource<IPAddress[]>();
+        _answer.SetResult([Other]);
+        for (var tries = 0; !(await FindAsync(book)).SequenceEqual([Other]); tries++)
+        {
+            Assert.True(tries < 10_000, "The new answer was never used.");
+            _clock.Advance(DnsCache.Fresh);
+            await Task.Yield();
+        }
+    }
+
+    [Fact]
+    public async Task A_name_that_is_not_found_says_so()
+    {
+        _answer.SetException(new SocketException((int)SocketError.HostNotFound));
+
+        var error = await Assert.ThrowsAsync<SocketException>(() => FindAsync(CreateBook()));
+
+        Assert.Equal(SocketError.HostNotFound, error.SocketErrorCode);
+    }
+
+    [Fact]
+    public async Task A_failed_lookup_is_cached_for_a_second()
+    {
+        var book = CreateBook();
+        _answer.SetException(new SocketException((int)SocketError.HostNotFound));
+        await Assert.ThrowsAsync<SocketException>(() => FindAsync(book));
+        _answer = new TaskCompletionSource<IPAddress[]>();
+        _answer.SetResult([One]);
+
+        await Assert.ThrowsAsync<SocketException>(() => FindAsync(book));
+        _clock.Advance(DnsCache.Fresh);
+
+        Assert.Equal([One], await FindAsync(book));
+    }
+
+    [Fact]
+    public async Task Where_the_member_answered_is_dialled_first_and_alone_and_where_it_did_not_last()
+    {
+        var book = CreateBook();
+        _answer.SetResult([One, Other]);
+        Assert.Equal([[One, Other]], await GroupsAsync());
+
+        book.Learn(Name, One, isRight: false);
+        Assert.Equal([[Other], [One]], await GroupsAsync());
+
+        book.Learn(Name, Other, isRight: true);
+        Assert.Equal([[Other], [One]], await GroupsAsync());
+
+        book.Learn(Name, Other, isRight: false);
+        book.Learn(Name, One, isRight: false);
+        Assert.Equal([[One, Other]], await GroupsAsync());
+
+        async Task<IEnumerable<IEnumerable<IPAddress>>> GroupsAsync() =>
+            (await book.FindAsync(Name, Cancellation)).Select(group => group.Select(address => address.Address));
+    }
+
+    [Fact]
+    public async Task A_session_reaches_the_member_though_something_else_answers_behind_its_name_too()
+    {
+        await using var cluster = new PortCluster();
+        var b = await cluster.StartAsync("b", options => options with { ListenEndPoint = new IPEndPoint(Other, 0) });
+        var port = ((IPEndPoint)b.LocalEndPoint!).Port;
+        await using var wrong = await TryListenAsync(cluster, port);
+        cluster.Move("b", new DnsEndPoint("member.test", port));
+        var network = new TcpClusterNetwork(TimeProvider.System, lookUp: _ => Task.FromResult(new[] { One, Other }));
+        await using var a = new ClusterPort(cluster.OptionsOf("a"), network, cluster.Epochs["a"], TimeProvider.System, cluster.Log);
+
+        IFrameChannel? channel = null;
+        for (var tries = 0; channel is null && tries < 3; tries++)
+        {
+            try
+            {
+                channel = await a.DialSessionAsync("b", Cancellation);
+            }
+            catch (IOException)
+            {
+                // The wrong one was faster: it comes last now.
+            }
+        }
+
+        Assert.Equal("b", channel?.Remote.Member);
+    }
+
+    /// <summary>Another member at the same port of another address; that port may be somebody else's, and then they answer.</summary>
+    private static async Task<ClusterPort?> TryListenAsync(PortCluster cluster, int port)
+    {
+        try
+        {
+            return await cluster.StartAsync("c", options => options with { ListenEndPoint = new IPEndPoint(One, port) });
+        }
+        catch (SocketException)
+        {
+            return null;
+        }
+    }
+
+    private static async Task<IEnumerable<IPAddress>> FindAsync(DnsCache book) =>
+        (await book.FindAsync(Name, Cancellation).SoonAsync()).SelectMany(group => group.Select(address => address.Address));
+
+    private DnsCache CreateBook() => new(_ => _answer.Task, _clock);
+}

@@ -1,0 +1,62 @@
+using System.Net;
+using Failover.Transport;
+
+namespace Failover.Tests.Transport;
+
+/// <summary>A process that bears a member's name and runs elsewhere takes no part, and does the member no harm.</summary>
+public sealed class DuplicateNameTests
+{
+    private static readonly EpochExchange Said = new(new StorageEpoch(7, Guid.NewGuid()), new StorageEpoch(3, Guid.NewGuid()), default);
+
+    private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
+
+    [Fact]
+    public async Task A_process_elsewhere_under_a_members_name_is_told_where_that_member_runs()
+    {
+        await using var cluster = new PortCluster();
+        var a = await StartAsync(cluster, "a");
+        await StartAsync(cluster, "b");
+        var addressOfB = cluster.Addresses["b"];
+        var second = cluster.Create("b");
+
+        var error = await Assert.ThrowsAsync<IOException>(() => second.DialRaftAsync("a", Cancellation));
+
+        Assert.Contains($"another process named 'b' is running at {addressOfB}", error.Message, StringComparison.Ordinal);
+        Assert.Equal(ResponseCode.DuplicateMember, Assert.IsType<HandshakeException>(error.InnerException).Code);
+        Assert.NotNull(a.LocalEndPoint);
+    }
+
+    [Fact]
+    public async Task What_it_says_of_marks_is_not_heard_and_it_is_told_none()
+    {
+        await using var cluster = new PortCluster();
+        await StartAsync(cluster, "a");
+        await StartAsync(cluster, "b");
+        cluster.Epochs["a"].Says = cluster.Epochs["b"].Says = Said;
+        var second = cluster.Create("b", options => options with { ListenEndPoint = new IPEndPoint(IPAddress.Loopback, 0) });
+
+        Assert.Equal(ProbeOutcome.Answered, (await second.ProbeAsync("a", Cancellation)).Outcome);
+        Assert.Equal(ProbeOutcome.Answered, (await second.ProbeAsync("a", Cancellation)).Outcome);
+
+        // What the right one answers when it is asked who it is may be heard, and nothing else.
+        Assert.All(cluster.Epochs["b"].Heard.Where(heard => heard.Member == "a" && heard.Epochs != Said), heard => Assert.Equal(default, heard.Epochs));
+    }
+
+    [Fact]
+    public async Task The_member_at_its_own_address_is_recognised_at_its_first_stream()
+    {
+        await using var cluster = new PortCluster();
+        var a = await StartAsync(cluster, "a");
+        var b = await StartAsync(cluster, "b");
+        var (_, accepted) = await b.OpenRaftAsync("a", a);
+
+        Assert.Equal("b", accepted.Remote.Member);
+    }
+
+    private static async Task<ClusterPort> StartAsync(PortCluster cluster, string member)
+    {
+        var port = await cluster.StartAsync(member);
+        cluster.Epochs[member].Senders = new SenderCheck(port.ProbeAsync);
+        return port;
+    }
+}
