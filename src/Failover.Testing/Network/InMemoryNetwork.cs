@@ -141,7 +141,7 @@ public sealed class InMemoryNetwork
         }
 
         Array.ForEach(listeners, listener => listener.Kill());
-        Array.ForEach(connections, connection => connection.Dispose());
+        Array.ForEach(connections, connection => connection.Abort());
         Resume(member);
     }
 

@@ -4,18 +4,20 @@ using System.Net;
 using System.Net.Sockets;
 using System.Threading.Channels;
 using Failover.Transport;
-using Microsoft.AspNetCore.Connections;
 
 namespace Failover.Testing;
 
 /// <summary>One end of an in-memory connection. It delivers its own outgoing bytes to the other end.</summary>
-internal sealed class MemoryConnection : PipeConnection
+internal sealed class MemoryConnection : Connection
 {
     /// <summary>The number of bytes in flight above which the sender blocks. Simulates socket buffers.</summary>
     private const int MaxBytesUnderWay = 256 * 1024;
 
     private readonly InMemoryNetwork _network;
     private readonly MemoryHost _host;
+
+    /// <summary>Bytes are delivered under the network's lock, so the reader must continue on the thread pool.</summary>
+    private readonly Pipe _incoming = new(new PipeOptions(useSynchronizationContext: false));
     private readonly Channel<Parcel> _underWay = Channel.CreateUnbounded<Parcel>(
         new UnboundedChannelOptions { SingleReader = true, AllowSynchronousContinuations = true });
     private readonly SemaphoreSlim _room = new(0);
@@ -23,15 +25,14 @@ internal sealed class MemoryConnection : PipeConnection
     private long _bytesUnderWay;
     private volatile bool _closing;
     private volatile bool _aborted;
-    private volatile bool _disposed;
     private bool _incomingEnded;
 
-    /// <remarks>Bytes are delivered under the network's lock, so readers must continue on another thread.</remarks>
     public MemoryConnection(InMemoryNetwork network, MemoryHost host, EndPoint local, EndPoint remote)
-        : base(local, remote, PipeScheduler.ThreadPool)
+        : base(local, remote)
     {
         _network = network;
         _host = host;
+        StartReceiving();
     }
 
     /// <summary>The member that owns this end.</summary>
@@ -44,90 +45,59 @@ internal sealed class MemoryConnection : PipeConnection
     public static void Join(MemoryConnection one, MemoryConnection other)
     {
         (one._other, other._other) = (other, one);
-        foreach (var end in new[] { one, other })
+        _ = one.DeliverAllAsync();
+        _ = other.DeliverAllAsync();
+    }
+
+    protected override ValueTask<int> ReceiveAsync(Memory<byte> buffer) => _incoming.Reader.AsStream().ReadAsync(buffer);
+
+    protected override async ValueTask SendAsync(ReadOnlyMemory<byte> bytes, CancellationToken cancellationToken)
+    {
+        while (Interlocked.Read(ref _bytesUnderWay) > MaxBytesUnderWay && !_closing)
         {
-            _ = end.CollectAsync();
-            _ = end.DeliverAllAsync();
+            await _room.WaitAsync(cancellationToken).ConfigureAwait(false);
+        }
+
+        ObjectDisposedException.ThrowIf(_closing, this);
+        if (!bytes.IsEmpty)
+        {
+            Interlocked.Add(ref _bytesUnderWay, bytes.Length);
+            Send(bytes.ToArray());
         }
     }
 
-    public override void Abort(ConnectionAbortedException abortReason)
+    protected override void ShutdownOutput()
     {
-        if (_disposed)
-        {
-            return; // Bytes sent before disposal are still delivered unless the process is killed.
-        }
-
-        _aborted = true;
-        Close(new ConnectionResetException(abortReason.Message, abortReason));
-        Outgoing.Reader.CancelPendingRead();
-        _other?.Incoming.Writer.CancelPendingFlush();
-    }
-
-    public override async ValueTask DisposeAsync()
-    {
-        _disposed = true;
-        await Outgoing.Writer.CompleteAsync().ConfigureAwait(false);
-        Close(new ConnectionResetException("The connection was closed by this side."));
-        await base.DisposeAsync().ConfigureAwait(false);
+        Send(ReadOnlyMemory<byte>.Empty);
+        _underWay.Writer.TryComplete();
     }
 
     /// <summary>Closes the local end. Outgoing bytes in flight are still delivered unless the connection was aborted.</summary>
-    private void Close(Exception reason)
+    protected override void CloseTransport(string? abortReason)
     {
+        _aborted = abortReason is not null;
         _closing = true;
         _room.Release();
-        EndIncoming(reason);
+        EndIncoming(error: null);
         _network.Remove(this);
+        if (_aborted)
+        {
+            CompleteOutput();
+            _other?._incoming.Writer.CancelPendingFlush();
+        }
     }
 
     private void EndIncoming(Exception? error)
     {
-        Incoming.Writer.CancelPendingFlush();
+        _incoming.Writer.CancelPendingFlush();
         lock (_network.Lock)
         {
             if (!_incomingEnded)
             {
                 _incomingEnded = true;
-                Incoming.Writer.Complete(error);
+                _incoming.Writer.Complete(error);
             }
         }
-
-        RaiseClosed();
-    }
-
-    /// <summary>Creates the exception that a real socket throws on a reset.</summary>
-    private static ConnectionResetException Reset() =>
-        new("The connection was reset by the other side.", new SocketException((int)SocketError.ConnectionReset));
-
-    /// <summary>Reads the outgoing pipe and schedules its bytes for delivery.</summary>
-    private async Task CollectAsync()
-    {
-        while (true)
-        {
-            var read = await Outgoing.Reader.ReadAsync().ConfigureAwait(false);
-            if (!read.Buffer.IsEmpty)
-            {
-                var bytes = read.Buffer.ToArray();
-                Interlocked.Add(ref _bytesUnderWay, bytes.Length);
-                Send(bytes);
-            }
-
-            Outgoing.Reader.AdvanceTo(read.Buffer.End);
-            if (read.IsCompleted || read.IsCanceled)
-            {
-                break;
-            }
-
-            while (Interlocked.Read(ref _bytesUnderWay) > MaxBytesUnderWay && !_closing)
-            {
-                await _room.WaitAsync().ConfigureAwait(false);
-            }
-        }
-
-        Send(ReadOnlyMemory<byte>.Empty);
-        _underWay.Writer.Complete();
-        await Outgoing.Reader.CompleteAsync().ConfigureAwait(false);
     }
 
     private void Send(ReadOnlyMemory<byte> bytes) =>
@@ -170,12 +140,12 @@ internal sealed class MemoryConnection : PipeConnection
 
             if (bytes.IsEmpty)
             {
-                _other.EndIncoming(IsReset ? Reset() : null);
+                _other.EndIncoming(IsReset ? new SocketException((int)SocketError.ConnectionReset) : null);
             }
             else if (!IsReset && !_other._incomingEnded)
             {
-                _other.Incoming.Writer.Write(bytes.Span);
-                flushed = _other.Incoming.Writer.FlushAsync();
+                _other._incoming.Writer.Write(bytes.Span);
+                flushed = _other._incoming.Writer.FlushAsync();
             }
 
             return true;

@@ -1,7 +1,6 @@
 using System.Net;
 using System.Net.Sockets;
 using Failover.Transport;
-using Microsoft.AspNetCore.Connections;
 
 namespace Failover.Testing;
 
@@ -20,7 +19,7 @@ internal sealed class MemoryHost(InMemoryNetwork network, string member) : IClus
 
     public bool ListsMayDiffer => false;
 
-    public async ValueTask<ConnectionContext> ConnectAsync(EndPoint endpoint, CancellationToken cancellationToken = default)
+    public async ValueTask<Connection> ConnectAsync(EndPoint endpoint, CancellationToken cancellationToken = default)
     {
         cancellationToken.ThrowIfCancellationRequested();
         var owner = network.OwnerOf(endpoint) ?? Member;

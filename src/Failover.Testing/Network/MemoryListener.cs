@@ -1,13 +1,13 @@
 using System.Net;
 using System.Threading.Channels;
-using Microsoft.AspNetCore.Connections;
+using Failover.Transport;
 
 namespace Failover.Testing;
 
 /// <summary>A listener on the in-memory network.</summary>
 internal sealed class MemoryListener(InMemoryNetwork network, MemoryHost host, EndPoint endPoint) : IConnectionListener, IDisposable
 {
-    private readonly Channel<ConnectionContext> _backlog = Channel.CreateUnbounded<ConnectionContext>();
+    private readonly Channel<Connection> _backlog = Channel.CreateUnbounded<Connection>();
     private readonly TaskCompletionSource _failure = new();
     private volatile bool _closed;
     private volatile bool _isDead;
@@ -17,7 +17,7 @@ internal sealed class MemoryListener(InMemoryNetwork network, MemoryHost host, E
     /// <summary>The member instance that owns the listener.</summary>
     public MemoryHost Host { get; } = host;
 
-    public async ValueTask<ConnectionContext?> AcceptAsync(CancellationToken cancellationToken = default)
+    public async ValueTask<Connection?> AcceptAsync(CancellationToken cancellationToken = default)
     {
         while (true)
         {
@@ -61,13 +61,11 @@ internal sealed class MemoryListener(InMemoryNetwork network, MemoryHost host, E
 
     public void Fail(Exception error) => _failure.TrySetException(error);
 
-    public ValueTask UnbindAsync(CancellationToken cancellationToken = default)
+    public ValueTask DisposeAsync()
     {
         Dispose();
         return ValueTask.CompletedTask;
     }
-
-    public ValueTask DisposeAsync() => UnbindAsync(CancellationToken.None);
 
     /// <summary>Closes the listener as a process kill does: pending accepts never complete.</summary>
     public void Kill()

@@ -57,7 +57,7 @@ internal sealed class MemberRuntime : IAsyncDisposable
             var loader = new CertificateLoader(tls, names.JudgeOf(settings.Self, settings.IsJoined, settings.CanVote));
             var store = new CertificateStore(loader.Load, _timeProvider, Logger(LogCategories.CertificateStore));
             metrics.Certificates = _certificates = store;
-            options = options with { Security = new TlsConnections(names, tls.Mode, () => store.Current, _timeProvider) };
+            options = options with { Security = new TlsConnections(names, tls.Mode, () => store.Current) };
         }
 
         var machine = new ClusterStateMachine

@@ -1,6 +1,5 @@
 using System.Net;
 using System.Threading.Channels;
-using Microsoft.AspNetCore.Connections;
 
 namespace Failover.Transport;
 
@@ -23,7 +22,7 @@ internal sealed class AcceptedStreams(ClusterPortOptions options, SessionTable s
     public int Count => _connections.Count + _watchers.Count;
 
     /// <summary>Reserves a connection slot before the handshake response is sent. Probes and idle connections need none.</summary>
-    public ResponseCode Reserve(StreamKind kind, ConnectionContext connection)
+    public ResponseCode Reserve(StreamKind kind, Connection connection)
     {
         if (kind == StreamKind.Probe)
         {
@@ -43,7 +42,7 @@ internal sealed class AcceptedStreams(ClusterPortOptions options, SessionTable s
     /// <summary>
     /// Takes ownership of a stream after its handshake. Returns false if it is too late; the caller then keeps ownership.
     /// </summary>
-    public async ValueTask<bool> TryTakeAsync(HandshakeRequest request, ConnectionContext connection)
+    public async ValueTask<bool> TryTakeAsync(HandshakeRequest request, Connection connection)
     {
         refused.Forget(request.Sender.Member);
         if (request.Kind == StreamKind.Idle)
@@ -85,7 +84,7 @@ internal sealed class AcceptedStreams(ClusterPortOptions options, SessionTable s
     public Task CloseIdleAsync() => _watchers.CloseAsync();
 
     /// <summary>Returns a non-voting member's listening address. The host is taken from the connection, never from the request.</summary>
-    private static string? FindEndPoint(HandshakeRequest request, ConnectionContext connection) =>
+    private static string? FindEndPoint(HandshakeRequest request, Connection connection) =>
         request.JoinedPort is > 0 and var port && connection.RemoteEndPoint is IPEndPoint { Address: var address }
             ? Route.Describe(new IPEndPoint(address, port))
             : null;

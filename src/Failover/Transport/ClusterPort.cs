@@ -3,7 +3,6 @@ using System.Net.Sockets;
 using System.Threading.Channels;
 using Failover.Configuration;
 using Failover.Diagnostics;
-using Microsoft.AspNetCore.Connections;
 using Microsoft.Extensions.Logging;
 
 namespace Failover.Transport;
@@ -251,8 +250,7 @@ internal sealed class ClusterPort : IClusterPort
         try
         {
             connected?.Invoke();
-            var answer = await _dialler.ReadResponseAsync(
-                connection, connection.Transport.Input, kind, member, cancellationToken).ConfigureAwait(false);
+            var answer = await _dialler.HandshakeAsync(connection, kind, member, cancellationToken).ConfigureAwait(false);
             return await _sessions.CreateAsync(connection, answer.Identity, kind).ConfigureAwait(false);
         }
         catch

@@ -1,4 +1,3 @@
-using Microsoft.AspNetCore.Connections;
 
 namespace Failover.Transport;
 
@@ -6,7 +5,7 @@ namespace Failover.Transport;
 internal sealed class ConnectionTable(int capacity)
 {
     private readonly Lock _lock = new();
-    private readonly HashSet<ConnectionContext> _connections = [];
+    private readonly HashSet<Connection> _connections = [];
     private bool _closed;
 
     /// <summary>Whether to respond to the peer's close with a FIN instead of a reset. Only for connections without a reader.</summary>
@@ -35,7 +34,7 @@ internal sealed class ConnectionTable(int capacity)
     }
 
     /// <summary>Returns false if the table is full or closed; the caller then keeps ownership of the connection.</summary>
-    public bool TryAdd(ConnectionContext connection)
+    public bool TryAdd(Connection connection)
     {
         lock (_lock)
         {
@@ -47,14 +46,14 @@ internal sealed class ConnectionTable(int capacity)
             _connections.Add(connection);
         }
 
-        connection.ConnectionClosed.UnsafeRegister(_ => Release(connection), null);
+        connection.Closed.UnsafeRegister(_ => Release(connection), null);
         return true;
     }
 
-    /// <summary>Aborts all connections, accepts no new ones, and completes when their pumps have stopped.</summary>
+    /// <summary>Aborts all connections, accepts no new ones, and completes when their receive loops have stopped.</summary>
     public async Task CloseAsync()
     {
-        ConnectionContext[] open;
+        Connection[] open;
         lock (_lock)
         {
             _closed = true;
@@ -74,7 +73,7 @@ internal sealed class ConnectionTable(int capacity)
     }
 
     /// <summary>Releases the socket without waiting for a slow owner. Bytes already received remain readable.</summary>
-    private void Release(ConnectionContext connection)
+    private void Release(Connection connection)
     {
         if (ClosesGracefully)
         {
@@ -88,7 +87,7 @@ internal sealed class ConnectionTable(int capacity)
         Remove(connection);
     }
 
-    private void Remove(ConnectionContext connection)
+    private void Remove(Connection connection)
     {
         lock (_lock)
         {

@@ -1,20 +1,22 @@
 using System.Net;
-using Microsoft.AspNetCore.Connections;
 
 namespace Failover.Transport;
 
 /// <summary>The source of connections: TCP, or an in-memory network with fault injection for tests.</summary>
-/// <remarks>
-/// <see cref="IConnectionFactory.ConnectAsync"/> throws a <see cref="System.Net.Sockets.SocketException"/> with
-/// <see cref="System.Net.Sockets.SocketError.ConnectionRefused"/> if and only if the host refused the connection.
-/// </remarks>
-internal interface IClusterNetwork : IConnectionFactory, IConnectionListenerFactory
+internal interface IClusterNetwork
 {
     /// <summary>
     /// Whether members may be started with different voter sets. False in a test cluster, where a majority bootstraps without the remaining
     /// members.
     /// </summary>
     bool ListsMayDiffer => true;
+
+    /// <exception cref="System.Net.Sockets.SocketException">
+    /// The connection failed. The error is <see cref="System.Net.Sockets.SocketError.ConnectionRefused"/> if and only if the host refused.
+    /// </exception>
+    ValueTask<Connection> ConnectAsync(EndPoint endpoint, CancellationToken cancellationToken = default);
+
+    ValueTask<IConnectionListener> BindAsync(EndPoint endpoint, CancellationToken cancellationToken = default);
 
     /// <summary>The addresses behind a host name, for a caller that connects to each of them separately.</summary>
     /// <param name="name">The host name and port.</param>

@@ -1,7 +1,6 @@
 using System.IO.Pipelines;
 using System.Net;
 using System.Net.Sockets;
-using Microsoft.AspNetCore.Connections;
 using Microsoft.Extensions.Logging;
 
 namespace Failover.Transport;
@@ -37,7 +36,7 @@ internal sealed class IdleConnection(
     /// </summary>
     public async Task HoldAsync(CancellationToken cancellationToken)
     {
-        ConnectionContext? held = null;
+        Connection? held = null;
         await WaitAsync(FirstDelay, held, cancellationToken).ConfigureAwait(false);
         while (!cancellationToken.IsCancellationRequested)
         {
@@ -50,7 +49,7 @@ internal sealed class IdleConnection(
             }
 
             await WaitAsync(next is null ? RetryDelay : Lifetime, held, cancellationToken).ConfigureAwait(false);
-            if (held?.ConnectionClosed.IsCancellationRequested == true)
+            if (held?.Closed.IsCancellationRequested == true)
             {
                 await ReportEndAsync(held).ConfigureAwait(false);
                 await CloseAsync(held).ConfigureAwait(false);
@@ -63,21 +62,20 @@ internal sealed class IdleConnection(
     }
 
     /// <summary>Returns null if the process does not respond, is not reached directly, or closes the connection immediately.</summary>
-    private async Task<ConnectionContext?> TryOpenAsync(CancellationToken cancellationToken)
+    private async Task<Connection?> TryOpenAsync(CancellationToken cancellationToken)
     {
         using var deadline = new CancellationTokenSource(options.HandshakeTimeout, timeProvider);
         using var stopped = CancellationTokenSource.CreateLinkedTokenSource(deadline.Token, cancellationToken);
-        ConnectionContext? connection = null;
+        Connection? connection = null;
         try
         {
             connection = await dialler.OpenAsync(StreamKind.Idle, process.Member, endPoint, stopped.Token).ConfigureAwait(false);
-            var answer = await dialler.ReadResponseAsync(
-                connection, connection.Transport.Input, StreamKind.Idle, process.Member, stopped.Token, isProbe: true)
-                    .ConfigureAwait(false);
+            var answer = await dialler.HandshakeAsync(connection, StreamKind.Idle, process.Member, stopped.Token, isProbe: true)
+                .ConfigureAwait(false);
             if (answer.Identity == process && (options.TrustsProxies || Route.IsDirect(connection, answer)))
             {
                 await WaitAsync(SettlingTime, connection, cancellationToken).ConfigureAwait(false);
-                if (!connection.ConnectionClosed.IsCancellationRequested)
+                if (!connection.Closed.IsCancellationRequested)
                 {
                     return connection;
                 }
@@ -93,26 +91,26 @@ internal sealed class IdleConnection(
     }
 
     /// <summary>Waits until the time elapses, the connection closes or the watch is cancelled.</summary>
-    private async Task WaitAsync(TimeSpan time, ConnectionContext? connection, CancellationToken cancellationToken)
+    private async Task WaitAsync(TimeSpan time, Connection? connection, CancellationToken cancellationToken)
     {
-        using var over = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, connection?.ConnectionClosed ?? default);
+        using var over = CancellationTokenSource.CreateLinkedTokenSource(cancellationToken, connection?.Closed ?? default);
         await Task.Delay(time, timeProvider, over.Token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
     }
 
     /// <summary>Lets the peer close its side first. Closing a socket during a pending read throws, and an idle member should not.</summary>
-    private async Task RetireAsync(ConnectionContext? connection, CancellationToken cancellationToken)
+    private async Task RetireAsync(Connection? connection, CancellationToken cancellationToken)
     {
         if (connection is not null)
         {
-            await connection.Transport.Output.CompleteAsync().ConfigureAwait(false);
+            connection.CompleteOutput();
             await WaitAsync(SettlingTime, connection, cancellationToken).ConfigureAwait(false);
             await connection.DisposeAsync().ConfigureAwait(false);
         }
     }
 
-    private async Task ReportEndAsync(ConnectionContext connection)
+    private async Task ReportEndAsync(Connection connection)
     {
-        if (await EndsThereAsync(connection.Transport.Input).ConfigureAwait(false))
+        if (await EndsThereAsync(connection.Input).ConfigureAwait(false))
         {
             ended(); // Before logging, because failover waits for this call.
             logger.WatchEnded(process.Member, process.Process);
@@ -134,5 +132,5 @@ internal sealed class IdleConnection(
         }
     }
 
-    private static ValueTask CloseAsync(ConnectionContext? connection) => connection?.DisposeAsync() ?? default;
+    private static ValueTask CloseAsync(Connection? connection) => connection?.DisposeAsync() ?? default;
 }

@@ -1,7 +1,5 @@
-using System.IO.Pipelines;
 using System.Net;
 using Failover.Elections;
-using Microsoft.AspNetCore.Connections;
 
 namespace Failover.Transport;
 
@@ -25,31 +23,11 @@ internal sealed class PortDialler(
     /// <summary>Called with the address of a member that has a newer voter set.</summary>
     public Action<EndPoint>? LaterListSeen { get; set; }
 
-    /// <summary>Encodes the handshake request for a member.</summary>
-    public byte[] Greeting(StreamKind kind, string target)
-    {
-        var voters = options.Voters.Value;
-        return new HandshakeRequest(
-            options.Versions,
-            kind,
-            options.ClusterId,
-            options.Identity,
-            target,
-            voters.Hash,
-            voters.Members.ContainsKey(target) ? epochs.For(target) : default,
-            options.ConfigurationFor(target, voters))
-        {
-            JoinedPort = voters.HasVote ? null : Port,
-            Generation = voters.Generation,
-            History = options.History.Reported,
-        }.Encode();
-    }
-
-    /// <summary>Connects and sends the handshake request, without waiting for the response.</summary>
+    /// <summary>Connects, without waiting for TLS or sending the handshake request.</summary>
     /// <exception cref="System.Net.Sockets.SocketException">The connection failed.</exception>
     /// <exception cref="HandshakeException">The member rejected this one recently, and the backoff has not elapsed.</exception>
-    /// <exception cref="IOException">The connection closed immediately, or the port is closed.</exception>
-    public async ValueTask<ConnectionContext> OpenAsync(
+    /// <exception cref="IOException">The port is closed.</exception>
+    public async ValueTask<Connection> OpenAsync(
         StreamKind kind, string target, EndPoint address, CancellationToken cancellationToken, IConnectionSecurity? security = null)
     {
         if (refused.FindReason(target, kind) is { } reason)
@@ -57,53 +35,36 @@ internal sealed class PortDialler(
             throw reason;
         }
 
-        var request = Greeting(kind, target);
-        security ??= options.Security;
-        var connection = security.SecureDialled(await network.ConnectAsync(address, cancellationToken).ConfigureAwait(false), target, address);
+        var connection = await network.ConnectAsync(address, cancellationToken).ConfigureAwait(false);
+        connection = (security ?? options.Security).SecureDialled(connection, target, address);
         if (kind == StreamKind.Idle)
         {
             SocketTuning.StopKeepAlive(connection);
         }
 
-        try
-        {
-            if (!_connections.TryAdd(connection))
-            {
-                throw new IOException("The cluster port is closed.");
-            }
-
-            await connection.Transport.Output.WriteAsync(request, cancellationToken).ConfigureAwait(false);
-            return connection;
-        }
-        catch
+        if (!_connections.TryAdd(connection))
         {
             await connection.DisposeAsync().ConfigureAwait(false);
-            throw;
+            throw new IOException("The cluster port is closed.");
         }
+
+        return connection;
     }
 
-    /// <summary>Reads and validates the handshake response.</summary>
-    /// <param name="connection">The connection, as it was opened.</param>
-    /// <param name="input">The connection's input, which the caller may have replaced with another reader.</param>
-    /// <param name="kind">The purpose of the connection.</param>
-    /// <param name="target">The expected member.</param>
-    /// <param name="cancellationToken">Cancels the wait.</param>
-    /// <param name="isProbe">Whether only the responder's identity matters, and not whether the two members may cooperate yet.</param>
+    /// <summary>
+    /// Sends the handshake request and validates the response. With <paramref name="isProbe"/>, only the responder's identity matters, and
+    /// not whether the two members may cooperate yet.
+    /// </summary>
     /// <exception cref="HandshakeException">
     /// The peer rejected the request or is not the target, or this member's data directory has been rolled back.
     /// </exception>
     /// <exception cref="IOException">The connection closed before the response arrived.</exception>
-    public async ValueTask<HandshakeResponse> ReadResponseAsync(
-        ConnectionContext connection,
-        PipeReader input,
-        StreamKind kind,
-        string target,
-        CancellationToken cancellationToken,
-        bool isProbe = false)
+    public async ValueTask<HandshakeResponse> HandshakeAsync(
+        Connection connection, StreamKind kind, string target, CancellationToken cancellationToken, bool isProbe = false)
     {
         try
         {
-            var answer = await ReceiveResponseAsync(connection, input, kind, target, isProbe, cancellationToken).ConfigureAwait(false);
+            var answer = await ExchangeAndValidateAsync(connection, kind, target, isProbe, cancellationToken).ConfigureAwait(false);
             refused.Forget(target, kind);
             return answer;
         }
@@ -126,8 +87,7 @@ internal sealed class PortDialler(
     {
         var connection = await OpenAsync(StreamKind.Probe, target, address, cancellationToken, security).ConfigureAwait(false);
         await using var connectionDisposal = connection.ConfigureAwait(false);
-        return await HandshakeReader.ReadResponseAsync(connection.Transport.Input, options.Versions, cancellationToken)
-            .ConfigureAwait(false);
+        return await ExchangeAsync(connection, StreamKind.Probe, target, cancellationToken).ConfigureAwait(false);
     }
 
     public Task CloseAsync() => _connections.CloseAsync();
@@ -140,13 +100,35 @@ internal sealed class PortDialler(
             : options.History.Judge(answer.History, answer.Identity.Member, isVoter || options.TrustsNonVoters);
     }
 
-    private async ValueTask<HandshakeResponse> ReceiveResponseAsync(
-        ConnectionContext connection, PipeReader input, StreamKind kind, string target, bool isProbe, CancellationToken cancellationToken)
+    private async ValueTask<HandshakeResponse> ExchangeAsync(
+        Connection connection, StreamKind kind, string target, CancellationToken cancellationToken)
+    {
+        var voters = options.Voters.Value;
+        var request = new HandshakeRequest(
+            options.Versions,
+            kind,
+            options.ClusterId,
+            options.Identity,
+            target,
+            voters.Hash,
+            voters.Members.ContainsKey(target) ? epochs.For(target) : default,
+            options.ConfigurationFor(target, voters))
+        {
+            JoinedPort = voters.HasVote ? null : Port,
+            Generation = voters.Generation,
+            History = options.History.Reported,
+        };
+        await connection.WriteAsync(request.Encode(), cancellationToken).ConfigureAwait(false);
+        return await HandshakeReader.ReadResponseAsync(connection.Input, options.Versions, cancellationToken).ConfigureAwait(false);
+    }
+
+    private async ValueTask<HandshakeResponse> ExchangeAndValidateAsync(
+        Connection connection, StreamKind kind, string target, bool isProbe, CancellationToken cancellationToken)
     {
         HandshakeResponse answer;
         try
         {
-            answer = await HandshakeReader.ReadResponseAsync(input, options.Versions, cancellationToken).ConfigureAwait(false);
+            answer = await ExchangeAsync(connection, kind, target, cancellationToken).ConfigureAwait(false);
         }
         catch
         {

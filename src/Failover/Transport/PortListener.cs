@@ -5,7 +5,6 @@ using System.Net.Sockets;
 using Failover.Configuration;
 using Failover.Diagnostics;
 using Failover.Elections;
-using Microsoft.AspNetCore.Connections;
 using Microsoft.Extensions.Logging;
 
 namespace Failover.Transport;
@@ -32,7 +31,7 @@ internal sealed class PortListener : IAsyncDisposable
     private readonly CancellationTokenSource _stopping = new();
     private readonly TaskCompletionSource<Exception> _failed = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private readonly Lock _lock = new();
-    private readonly SortedDictionary<long, (ConnectionContext Connection, Task Work)> _handshakes = [];
+    private readonly SortedDictionary<long, (Connection Connection, Task Work)> _handshakes = [];
     private readonly Task _accepting;
     private long _lastHandshake;
 
@@ -122,9 +121,9 @@ internal sealed class PortListener : IAsyncDisposable
         }
     }
 
-    private void Begin(ConnectionContext connection)
+    private void Begin(Connection connection)
     {
-        ConnectionContext? evicted = null;
+        Connection? evicted = null;
         lock (_lock)
         {
             if (_handshakes.Count >= _options.MaxHandshakes)
@@ -145,7 +144,7 @@ internal sealed class PortListener : IAsyncDisposable
         }
     }
 
-    private async Task HandshakeAsync(long number, ConnectionContext connection)
+    private async Task HandshakeAsync(long number, Connection connection)
     {
         using var deadline = new CancellationTokenSource(_options.HandshakeTimeout, _timeProvider);
         using var ended = CancellationTokenSource.CreateLinkedTokenSource(deadline.Token, _stopping.Token);
@@ -185,11 +184,11 @@ internal sealed class PortListener : IAsyncDisposable
     }
 
     /// <summary>Returns true if ownership of the connection was transferred.</summary>
-    private async Task<bool> ServeAsync(ConnectionContext connection, CancellationToken cancellationToken)
+    private async Task<bool> ServeAsync(Connection connection, CancellationToken cancellationToken)
     {
         try
         {
-            var request = await HandshakeReader.ReadRequestAsync(connection.Transport.Input, _options.Versions, cancellationToken)
+            var request = await HandshakeReader.ReadRequestAsync(connection.Input, _options.Versions, cancellationToken)
                 .ConfigureAwait(false);
             _options.Security.Check(connection, request);
             var voters = _options.Voters.Value;
@@ -257,7 +256,7 @@ internal sealed class PortListener : IAsyncDisposable
             await AnswerAsync(connection, code, "", default, cancellationToken).ConfigureAwait(false);
         }
 
-        await WaitForEndAsync(connection.Transport.Input, cancellationToken).ConfigureAwait(false);
+        await WaitForEndAsync(connection.Input, cancellationToken).ConfigureAwait(false);
         return false;
     }
 
@@ -274,7 +273,7 @@ internal sealed class PortListener : IAsyncDisposable
     /// Reports the address of a peer with a newer voter set, which this member may have missed. The host is taken from the connection,
     /// because the host that the peer reports is not trusted.
     /// </summary>
-    private void Follow(HandshakeRequest request, ConnectionContext connection, long generation)
+    private void Follow(HandshakeRequest request, Connection connection, long generation)
     {
         if (request.Generation > generation
             && connection.RemoteEndPoint is IPEndPoint { Address: var machine }
@@ -287,7 +286,7 @@ internal sealed class PortListener : IAsyncDisposable
     }
 
     private async Task AnswerAsync(
-        ConnectionContext connection, ResponseCode code, string peer, EpochExchange epochs, CancellationToken cancellationToken)
+        Connection connection, ResponseCode code, string peer, EpochExchange epochs, CancellationToken cancellationToken)
     {
         var voters = _options.Voters.Value;
         var answer = new HandshakeResponse(
@@ -297,7 +296,7 @@ internal sealed class PortListener : IAsyncDisposable
             Generation = voters.Generation,
             History = _options.History.Reported,
         };
-        await connection.Transport.Output.WriteAsync(answer.Encode(), cancellationToken).ConfigureAwait(false);
+        await connection.WriteAsync(answer.Encode(), cancellationToken).ConfigureAwait(false);
     }
 
     /// <summary>
@@ -314,7 +313,7 @@ internal sealed class PortListener : IAsyncDisposable
         while (!read.IsCompleted);
     }
 
-    private void LogRefusal(ConnectionContext connection, string reason)
+    private void LogRefusal(Connection connection, string reason)
     {
         var remote = connection.RemoteEndPoint;
         if (_throttle.Allows($"{(remote as IPEndPoint)?.Address} {reason}", out var suppressed))

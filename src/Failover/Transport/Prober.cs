@@ -1,7 +1,6 @@
 using System.Net;
 using System.Net.Sockets;
 using Failover.Diagnostics;
-using Microsoft.AspNetCore.Connections;
 using Microsoft.Extensions.Logging;
 
 namespace Failover.Transport;
@@ -66,7 +65,7 @@ internal sealed class Prober(
     /// Returns the address at which a later refused connection would prove that the responder has exited. Returns null behind an
     /// intermediary that could refuse on its behalf, and for a host name that resolves to loopback only on this host.
     /// </summary>
-    private string? FindEndPoint(EndPoint dialled, ConnectionContext connection, HandshakeResponse answer)
+    private string? FindEndPoint(EndPoint dialled, Connection connection, HandshakeResponse answer)
     {
         var isDirect = options.TrustsProxies || Route.IsDirect(connection, answer);
         var isLocalName = dialled is DnsEndPoint name && !name.Host.Equals("localhost", StringComparison.OrdinalIgnoreCase)
@@ -101,9 +100,8 @@ internal sealed class Prober(
         {
             try
             {
-                var answer = await dialler.ReadResponseAsync(
-                    connection, connection.Transport.Input, StreamKind.Probe, member, cancellationToken, isProbe: true)
-                        .ConfigureAwait(false);
+                var answer = await dialler.HandshakeAsync(connection, StreamKind.Probe, member, cancellationToken, isProbe: true)
+                    .ConfigureAwait(false);
                 return new ProbeResult(ProbeOutcome.Answered, answer.Identity, answer.RaftTerm, FindEndPoint(address, connection, answer))
                 {
                     IsOlderRelease = !answer.Versions.Overlaps(ProtocolVersions.WithFormat3),

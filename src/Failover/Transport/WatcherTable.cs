@@ -1,4 +1,3 @@
-using Microsoft.AspNetCore.Connections;
 
 namespace Failover.Transport;
 
@@ -16,12 +15,12 @@ internal sealed class WatcherTable
 
     private readonly ConnectionTable _connections = new(int.MaxValue) { ClosesGracefully = true };
     private readonly Lock _lock = new();
-    private readonly Dictionary<string, List<ConnectionContext>> _latest = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, List<Connection>> _latest = new(StringComparer.Ordinal);
 
     public int Count => _connections.Count;
 
     /// <summary>Returns false if the table is closed; the caller then keeps ownership of the connection.</summary>
-    public bool TryAdd(string member, ConnectionContext connection)
+    public bool TryAdd(string member, Connection connection)
     {
         if (!_connections.TryAdd(connection))
         {
@@ -36,7 +35,7 @@ internal sealed class WatcherTable
                 _latest.Add(member, latest = []);
             }
 
-            latest.RemoveAll(earlier => earlier.ConnectionClosed.IsCancellationRequested);
+            latest.RemoveAll(earlier => earlier.Closed.IsCancellationRequested);
             latest.Add(connection);
             if (latest.Count > MaxPerMember)
             {

@@ -138,9 +138,9 @@ internal sealed class MemberTarget : FuzzTarget
         using var timeout = new CancellationTokenSource(HangTimeout);
         try
         {
-            await connection.Transport.Output.WriteAsync(handshake);
-            await connection.Transport.Output.CompleteAsync();
-            await HandshakeReader.ReadResponseAsync(connection.Transport.Input, ProtocolVersions.Current, timeout.Token);
+            await connection.WriteAsync(handshake);
+            connection.CompleteOutput();
+            await HandshakeReader.ReadResponseAsync(connection.Input, ProtocolVersions.Current, timeout.Token);
         }
         catch (IOException)
         {

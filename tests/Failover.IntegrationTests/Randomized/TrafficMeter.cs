@@ -1,7 +1,5 @@
-using System.IO.Pipelines;
 using System.Net;
 using Failover.Transport;
-using Microsoft.AspNetCore.Connections;
 
 namespace Failover.IntegrationTests.Randomized;
 
@@ -17,37 +15,48 @@ internal sealed class TrafficMeter(IClusterNetwork network) : IClusterNetwork
 
     public bool ListsMayDiffer => network.ListsMayDiffer;
 
-    public async ValueTask<ConnectionContext> ConnectAsync(EndPoint endpoint, CancellationToken cancellationToken = default)
+    public async ValueTask<Connection> ConnectAsync(EndPoint endpoint, CancellationToken cancellationToken = default)
     {
         Interlocked.Increment(ref _connects);
-        var connection = await network.ConnectAsync(endpoint, cancellationToken);
-        connection.Transport = new DuplexPipe(connection.Transport.Input, new CountingWriter(this, connection.Transport.Output));
-        return connection;
+        return new CountingConnection(this, await network.ConnectAsync(endpoint, cancellationToken));
     }
 
     public ValueTask<IConnectionListener> BindAsync(EndPoint endpoint, CancellationToken cancellationToken = default) =>
         network.BindAsync(endpoint, cancellationToken);
 
-    private sealed class CountingWriter(TrafficMeter meter, PipeWriter inner) : PipeWriter
+    private sealed class CountingConnection : Connection
     {
-        public override bool CanGetUnflushedBytes => inner.CanGetUnflushedBytes;
+        private readonly TrafficMeter _meter;
+        private readonly Connection _inner;
 
-        public override long UnflushedBytes => inner.UnflushedBytes;
-
-        public override ValueTask<FlushResult> FlushAsync(CancellationToken cancellationToken = default)
+        public CountingConnection(TrafficMeter meter, Connection inner)
+            : base(inner.LocalEndPoint, inner.RemoteEndPoint)
         {
-            Interlocked.Increment(ref meter._writes);
-            return inner.FlushAsync(cancellationToken);
+            _meter = meter;
+            _inner = inner;
+            StartReceiving();
         }
 
-        public override void Advance(int bytes) => inner.Advance(bytes);
+        protected override ValueTask<int> ReceiveAsync(Memory<byte> buffer) => _inner.ReadAsync(buffer);
 
-        public override Memory<byte> GetMemory(int sizeHint = 0) => inner.GetMemory(sizeHint);
+        protected override ValueTask SendAsync(ReadOnlyMemory<byte> bytes, CancellationToken cancellationToken)
+        {
+            Interlocked.Increment(ref _meter._writes);
+            return _inner.WriteAsync(bytes, cancellationToken);
+        }
 
-        public override Span<byte> GetSpan(int sizeHint = 0) => inner.GetSpan(sizeHint);
+        protected override void ShutdownOutput() => _inner.CompleteOutput();
 
-        public override void CancelPendingFlush() => inner.CancelPendingFlush();
-
-        public override void Complete(Exception? exception = null) => inner.Complete(exception);
+        protected override void CloseTransport(string? abortReason)
+        {
+            if (abortReason is null)
+            {
+                _inner.Dispose();
+            }
+            else
+            {
+                _inner.Abort(abortReason);
+            }
+        }
     }
 }

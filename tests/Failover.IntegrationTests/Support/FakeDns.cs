@@ -3,7 +3,6 @@ using System.Net;
 using Failover.Configuration;
 using Failover.Testing;
 using Failover.Transport;
-using Microsoft.AspNetCore.Connections;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.DependencyInjection.Extensions;
 
@@ -31,7 +30,7 @@ internal sealed class FakeDns
 
     private sealed class View(FakeDns addresses, IClusterNetwork network, InMemoryNetwork memory, string member) : IClusterNetwork
     {
-        public ValueTask<ConnectionContext> ConnectAsync(EndPoint endpoint, CancellationToken cancellationToken = default) =>
+        public ValueTask<Connection> ConnectAsync(EndPoint endpoint, CancellationToken cancellationToken = default) =>
             network.ConnectAsync(Resolve(endpoint), cancellationToken);
 
         public ValueTask<IConnectionListener> BindAsync(EndPoint endpoint, CancellationToken cancellationToken = default) =>

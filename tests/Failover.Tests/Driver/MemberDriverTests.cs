@@ -13,7 +13,6 @@ using Failover.Serialization;
 using Failover.Sessions;
 using Failover.Storage;
 using Failover.Transport;
-using Microsoft.AspNetCore.Connections;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Logging.Abstractions;
 using Microsoft.Extensions.Time.Testing;
@@ -315,7 +314,7 @@ public sealed class MemberDriverTests
     /// <summary>A member that is alone never uses it.</summary>
     private sealed class NoNetwork : IClusterNetwork
     {
-        public ValueTask<ConnectionContext> ConnectAsync(EndPoint endpoint, CancellationToken cancellationToken = default) => throw new NotSupportedException();
+        public ValueTask<Connection> ConnectAsync(EndPoint endpoint, CancellationToken cancellationToken = default) => throw new NotSupportedException();
 
         public ValueTask<IConnectionListener> BindAsync(EndPoint endpoint, CancellationToken cancellationToken = default) => throw new NotSupportedException();
     }

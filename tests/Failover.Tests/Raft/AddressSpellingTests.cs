@@ -3,7 +3,6 @@ using Failover.Configuration;
 using Failover.Raft;
 using Failover.Sessions;
 using Failover.Transport;
-using Microsoft.AspNetCore.Connections;
 using Microsoft.Extensions.Logging.Abstractions;
 
 namespace Failover.Tests.Raft;
@@ -129,7 +128,7 @@ public sealed class AddressSpellingTests
     {
         private readonly TcpClusterNetwork _tcp = new(TimeProvider.System);
 
-        public ValueTask<ConnectionContext> ConnectAsync(EndPoint endpoint, CancellationToken cancellationToken = default) =>
+        public ValueTask<Connection> ConnectAsync(EndPoint endpoint, CancellationToken cancellationToken = default) =>
             _tcp.ConnectAsync(Resolve(endpoint), cancellationToken);
 
         public ValueTask<IConnectionListener> BindAsync(EndPoint endpoint, CancellationToken cancellationToken = default) =>

@@ -1,7 +1,6 @@
 using System.Net;
 using System.Net.Sockets;
 using Failover.Transport;
-using Microsoft.AspNetCore.Connections;
 
 namespace Failover.Tests.Transport;
 
@@ -113,7 +112,7 @@ public sealed class EndPointTests
     {
         private readonly TcpClusterNetwork _tcp = new(TimeProvider.System);
 
-        public ValueTask<ConnectionContext> ConnectAsync(EndPoint endpoint, CancellationToken cancellationToken = default) =>
+        public ValueTask<Connection> ConnectAsync(EndPoint endpoint, CancellationToken cancellationToken = default) =>
             _tcp.ConnectAsync(endpoint is DnsEndPoint { Port: var port } ? new IPEndPoint(IPAddress.Loopback, port) : endpoint, cancellationToken);
 
         public ValueTask<IConnectionListener> BindAsync(EndPoint endpoint, CancellationToken cancellationToken = default) => _tcp.BindAsync(endpoint, cancellationToken);

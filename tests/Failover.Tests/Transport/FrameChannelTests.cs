@@ -37,6 +37,18 @@ public sealed class FrameChannelTests
         Assert.Equal("closed by this side", sender.CloseReason);
     }
 
+    /// <summary>Heartbeats are sent from a dedicated thread, and must not wait for a starved thread pool.</summary>
+    [Fact]
+    public async Task A_frame_is_sent_before_TrySend_returns()
+    {
+        var wire = new RecordingConnection((await MemoryPair.ConnectAsync()).A);
+        await using var sender = MemoryPair.Channel(wire);
+
+        Assert.True(sender.TrySend("ping"));
+
+        Assert.Equal(Frame("ping"), wire.Sent);
+    }
+
     [Fact]
     public async Task The_longest_frame_passes_and_a_longer_or_empty_one_cannot_be_sent()
     {
@@ -69,15 +81,15 @@ public sealed class FrameChannelTests
     {
         var pair = await MemoryPair.ConnectAsync();
         await using var receiver = MemoryPair.Channel(pair.B);
-        await pair.A.Transport.Output.WriteAsync(Frame("good"), Cancellation);
-        await pair.A.Transport.Output.WriteAsync(bytes, Cancellation);
-        await pair.A.Transport.Output.CompleteAsync();
+        await pair.A.WriteAsync(Frame("good"), Cancellation);
+        await pair.A.WriteAsync(bytes, Cancellation);
+        pair.A.CompleteOutput();
 
         Assert.Equal(["good"], await receiver.ReadToEndAsync().SoonAsync());
 
         Assert.Contains(reason, receiver.CloseReason, StringComparison.Ordinal);
         Assert.False(receiver.TrySend("too late"));
-        await pair.A.ConnectionClosed.CancelledAsync();
+        await pair.A.Closed.CancelledAsync();
     }
 
     [Fact]
@@ -89,7 +101,7 @@ public sealed class FrameChannelTests
 
         foreach (var one in Frame("slowly"))
         {
-            await pair.A.Transport.Output.WriteAsync(new[] { one }, Cancellation);
+            await pair.A.WriteAsync(new[] { one }, Cancellation);
         }
 
         Assert.Equal("slowly", await reading.SoonAsync());
@@ -144,16 +156,17 @@ public sealed class FrameChannelTests
         var pair = await MemoryPair.ConnectAsync(network);
         network.Pause("b");
         await using FrameChannel sender = MemoryPair.Channel(pair.A), receiver = MemoryPair.Channel(pair.B);
-        var frame = new byte[1024 * 1024];
+        var frame = new byte[300 * 1024]; // More than the network buffers.
         Assert.True(sender.TrySend(frame));
         Assert.True(sender.TrySend("the last word"));
 
         var disposal = sender.DisposeAsync().AsTask();
         Assert.False(sender.TrySend("too late"));
+        var reading = receiver.ReadToEndAsync();
         network.Resume("b");
         await disposal.SoonAsync();
 
-        Assert.Equal("the last word", (await receiver.ReadToEndAsync().SoonAsync()).Last());
+        Assert.Equal("the last word", (await reading.SoonAsync()).Last());
     }
 
     [Fact]

@@ -4,7 +4,6 @@ using System.Net.Sockets;
 using System.Runtime.ExceptionServices;
 using Failover.Testing;
 using Failover.Transport;
-using Microsoft.AspNetCore.Connections.Features;
 using Microsoft.Extensions.Time.Testing;
 
 namespace Failover.Tests.Transport;
@@ -153,7 +152,7 @@ public sealed class IdleConnectionTests
         var dialled = await network.ConnectAsync(listener.EndPoint, Cancellation);
         await using var cluster = new PortCluster();
         await using var secured = Secure(cluster.OptionsOf("a")).SecureDialled(dialled, "b", cluster.Addresses["b"]);
-        var socket = secured.Features.Get<IConnectionSocketFeature>()!.Socket;
+        var socket = secured.Socket!;
         Assert.NotEqual(0, (int)socket.GetSocketOption(SocketOptionLevel.Socket, SocketOptionName.KeepAlive)!);
 
         SocketTuning.StopKeepAlive(secured);
@@ -164,6 +163,6 @@ public sealed class IdleConnectionTests
     private TlsConnections Secure(ClusterPortOptions options)
     {
         var credentials = new Credentials(_authority.Issue(options.Self), [], [_authority.Root]);
-        return new TlsConnections(new MemberNames("test", options.Members), TlsMode.Required, () => credentials, TimeProvider.System);
+        return new TlsConnections(new MemberNames("test", options.Members), TlsMode.Required, () => credentials);
     }
 }

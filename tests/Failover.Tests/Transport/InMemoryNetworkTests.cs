@@ -2,7 +2,6 @@ using System.Net.Sockets;
 using System.Text;
 using Failover.Testing;
 using Failover.Transport;
-using Microsoft.AspNetCore.Connections;
 using Microsoft.Extensions.Time.Testing;
 
 namespace Failover.Tests.Transport;
@@ -48,7 +47,7 @@ public sealed class InMemoryNetworkTests
 
         async Task<bool> ReadAndWaitAsync()
         {
-            await b.Transport.Input.ReadAsync(Cancellation).ConfigureAwait(false);
+            await b.Input.ReadAsync(Cancellation).ConfigureAwait(false);
             return Threads.Finishes(() => _ = _network.OpenConnections);
         }
     }
@@ -66,7 +65,7 @@ public sealed class InMemoryNetworkTests
         _network.Heal("a", "b");
         Assert.Equal("to b", await ReadAsync(b));
         Assert.Equal("to a", await ReadAsync(a));
-        Assert.False(a.ConnectionClosed.IsCancellationRequested || b.ConnectionClosed.IsCancellationRequested);
+        Assert.False(a.Closed.IsCancellationRequested || b.Closed.IsCancellationRequested);
     }
 
     [Fact]
@@ -83,7 +82,7 @@ public sealed class InMemoryNetworkTests
 
         _network.Heal();
         Assert.Equal("lost for now", await ReadAsync(b));
-        Assert.True((await b.Transport.Input.ReadAsync(Cancellation).SoonAsync()).IsCompleted);
+        Assert.True((await b.Input.ReadAsync(Cancellation).SoonAsync()).IsCompleted);
     }
 
     [Fact]
@@ -130,8 +129,8 @@ public sealed class InMemoryNetworkTests
 
         _network.Crash("b");
 
-        await Assert.ThrowsAsync<ConnectionResetException>(() => ReadAsync(a));
-        await Assert.ThrowsAsync<ConnectionResetException>(() => ReadAsync(b!));
+        await AssertResetAsync(a);
+        await Assert.ThrowsAsync<ClosedLocallyException>(() => ReadAsync(b!));
         using (var end = new CancellationTokenSource())
         {
             var accepting = listener.AcceptAsync(end.Token).AsTask();
@@ -158,7 +157,7 @@ public sealed class InMemoryNetworkTests
 
         _network.Crash("b");
 
-        await Assert.ThrowsAsync<ConnectionResetException>(() => ReadAsync(a));
+        await AssertResetAsync(a);
     }
 
     [Fact]
@@ -170,7 +169,7 @@ public sealed class InMemoryNetworkTests
 
         await AssertNothingAsync(a);
         _network.Heal();
-        await Assert.ThrowsAsync<ConnectionResetException>(() => ReadAsync(a));
+        await AssertResetAsync(a);
     }
 
     [Fact]
@@ -233,13 +232,13 @@ public sealed class InMemoryNetworkTests
         var network = new InMemoryNetwork(clock);
         var (_, a, b) = await MemoryPair.ConnectAsync(network);
         network.SetBandwidth("a", "b", 1000);
-        await a.Transport.Output.WriteAsync(new byte[500], Cancellation);
-        await a.Transport.Output.WriteAsync(new byte[1500], Cancellation);
+        await a.WriteAsync(new byte[500], Cancellation);
+        await a.WriteAsync(new byte[1500], Cancellation);
 
         clock.Advance(TimeSpan.FromMilliseconds(499));
         await AssertNothingAsync(b);
         var start = clock.GetTimestamp();
-        await clock.DoneAsync(b.Transport.Input.ReadAtLeastAsync(2000, Cancellation).AsTask(), TimeSpan.FromMilliseconds(50));
+        await clock.DoneAsync(b.Input.ReadAtLeastAsync(2000, Cancellation).AsTask(), TimeSpan.FromMilliseconds(50));
         Assert.InRange(clock.GetElapsedTime(start), TimeSpan.FromMilliseconds(1500), TimeSpan.FromSeconds(60));
     }
 
@@ -249,16 +248,16 @@ public sealed class InMemoryNetworkTests
         var (_, a, b) = await MemoryPair.ConnectAsync(_network);
         _network.Cut("a", "b");
         var sent = 0;
-        ValueTask<System.IO.Pipelines.FlushResult> flush;
+        Task flush;
         do
         {
-            flush = a.Transport.Output.WriteAsync(new byte[16 * 1024], Cancellation);
+            flush = a.WriteAsync(new byte[16 * 1024], Cancellation).AsTask();
             Assert.True(++sent < 1000, "The network buffers without limit.");
         }
         while (flush.IsCompleted);
 
         _network.Heal();
-        var read = await b.Transport.Input.ReadAtLeastAsync(sent * 16 * 1024, Cancellation).SoonAsync();
+        var read = await b.Input.ReadAtLeastAsync(sent * 16 * 1024, Cancellation).SoonAsync();
         Assert.Equal(sent * 16 * 1024, read.Buffer.Length);
         await flush.SoonAsync();
     }
@@ -292,25 +291,31 @@ public sealed class InMemoryNetworkTests
         Assert.Equal(ProbeOutcome.Refused, (await a.ProbeAsync("b", Cancellation)).Outcome);
     }
 
-    private static async Task WriteAsync(ConnectionContext connection, string text) =>
-        await connection.Transport.Output.WriteAsync(Encoding.UTF8.GetBytes(text), Cancellation).SoonAsync();
+    private static async Task WriteAsync(Connection connection, string text) =>
+        await connection.WriteAsync(Encoding.UTF8.GetBytes(text), Cancellation).AsTask().SoonAsync();
 
-    private static async Task<string> ReadAsync(ConnectionContext connection)
+    private static async Task<string> ReadAsync(Connection connection)
     {
-        var read = await connection.Transport.Input.ReadAsync(Cancellation).SoonAsync();
+        var read = await connection.Input.ReadAsync(Cancellation).SoonAsync();
         var text = Encoding.UTF8.GetString(read.Buffer);
-        connection.Transport.Input.AdvanceTo(read.Buffer.End);
+        connection.Input.AdvanceTo(read.Buffer.End);
         return text;
     }
 
-    /// <summary>Bytes and ends that pass are handed over while they are written, so it is enough to look.</summary>
-    private static async Task AssertNothingAsync(params ConnectionContext[] connections)
+    private static async Task AssertResetAsync(Connection connection)
     {
-        await Task.Yield();
-        Assert.All(connections, connection => Assert.False(connection.Transport.Input.TryRead(out _)));
+        var error = await Assert.ThrowsAsync<IOException>(() => ReadAsync(connection));
+        Assert.Equal(SocketError.ConnectionReset, Assert.IsType<SocketException>(error.InnerException).SocketErrorCode);
     }
 
-    private Task<ConnectionContext> ConnectAsync(string from, string to) =>
+    /// <summary>Delivered bytes reach the input on the thread pool, so this gives them a moment.</summary>
+    private static async Task AssertNothingAsync(params Connection[] connections)
+    {
+        await Task.Delay(TimeSpan.FromMilliseconds(20), TimeProvider.System, Cancellation);
+        Assert.All(connections, connection => Assert.False(connection.Input.TryRead(out _)));
+    }
+
+    private Task<Connection> ConnectAsync(string from, string to) =>
         _network.For(from).ConnectAsync(_network.AddressOf(to), Cancellation).AsTask();
 
     private Task<IConnectionListener> ListenAsync(string member) =>

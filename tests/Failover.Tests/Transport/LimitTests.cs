@@ -104,6 +104,22 @@ public sealed class LimitTests
         Assert.Null(next.CloseReason);
     }
 
+    [Fact]
+    public async Task A_closed_stream_frees_its_slot_even_if_nobody_reads_it()
+    {
+        await using var cluster = new PortCluster();
+        var a = await cluster.StartAsync("a", options => options with { MaxConnections = 1 });
+        var b = await cluster.StartAsync("b");
+        var (first, unread) = await b.OpenRaftAsync("a", a);
+        Assert.True(first.TrySend("pending"));
+
+        await first.DisposeAsync();
+
+        await Eventually.TrueAsync(() => a.OpenConnections == 1); // The channel remains, without its connection.
+        await b.OpenRaftAsync("a", a);
+        Assert.Equal(["pending"], await unread.ReadToEndAsync().SoonAsync());
+    }
+
     /// <summary>Null where the port had closed the connection again before this side knew of it.</summary>
     private static async Task<RawPeer?> TryConnectAsync(ClusterPort port)
     {

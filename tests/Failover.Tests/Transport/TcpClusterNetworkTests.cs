@@ -2,7 +2,6 @@ using System.Diagnostics;
 using System.Net;
 using System.Net.Sockets;
 using Failover.Transport;
-using Microsoft.AspNetCore.Connections;
 
 namespace Failover.Tests.Transport;
 
@@ -91,20 +90,23 @@ public sealed class TcpClusterNetworkTests
     {
         await using var listener = await _network.BindAsync(AnyPort, Cancellation);
         var (dialled, accepted) = await ConnectAsync(listener, listener.EndPoint);
-        var closed = accepted.ConnectionClosed.CancelledAsync();
+        var closed = accepted.Closed.CancelledAsync();
         if (abort)
         {
             dialled.Abort();
-            await Assert.ThrowsAsync<ConnectionResetException>(() => accepted.Transport.Input.ReadAsync(Cancellation).SoonAsync());
+            await closed.SoonAsync(); // Without a reader.
+            var error = await Assert.ThrowsAsync<IOException>(() => accepted.Input.ReadAsync(Cancellation).SoonAsync());
+            Assert.Equal(SocketError.ConnectionReset, Assert.IsType<SocketException>(error.InnerException).SocketErrorCode);
         }
         else
         {
-            await dialled.Transport.Output.WriteAsync(new byte[300_000], Cancellation);
+            var reading = accepted.Input.ReadAtLeastAsync(300_000, Cancellation).AsTask();
+            await dialled.WriteAsync(new byte[300_000], Cancellation);
             await dialled.DisposeAsync();
-            var read = await accepted.Transport.Input.ReadAtLeastAsync(300_000, Cancellation).SoonAsync();
+            var read = await reading.SoonAsync();
             Assert.Equal(300_000, read.Buffer.Length);
-            accepted.Transport.Input.AdvanceTo(read.Buffer.End);
-            Assert.True((await accepted.Transport.Input.ReadAsync(Cancellation).SoonAsync()).IsCompleted);
+            accepted.Input.AdvanceTo(read.Buffer.End);
+            Assert.True((await accepted.Input.ReadAsync(Cancellation).SoonAsync()).IsCompleted);
         }
 
         await closed.SoonAsync();
@@ -112,19 +114,28 @@ public sealed class TcpClusterNetworkTests
         await dialled.DisposeAsync();
     }
 
-    [Fact]
-    public async Task An_abort_ends_this_sides_reads_and_writes_and_a_new_buffer_can_still_be_had()
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task A_local_close_ends_a_pending_read_and_write_and_is_reported_as_local(bool abort)
     {
         await using var listener = await _network.BindAsync(AnyPort, Cancellation);
         var (dialled, accepted) = await ConnectAsync(listener, listener.EndPoint);
-        var reading = dialled.Transport.Input.ReadAsync(Cancellation).AsTask();
+        var reading = dialled.Input.ReadAsync(Cancellation).AsTask();
         var writing = WriteForeverAsync(dialled);
 
-        dialled.Abort();
+        if (abort)
+        {
+            dialled.Abort();
+        }
+        else
+        {
+            await dialled.DisposeAsync().AsTask().SoonAsync();
+        }
 
-        await Assert.ThrowsAsync<ConnectionResetException>(() => reading.SoonAsync());
-        await writing.SoonAsync();
-        Assert.NotEqual(0, dialled.Transport.Output.GetSpan().Length); // DotNext's accept loop lives by that.
+        await Assert.ThrowsAsync<ClosedLocallyException>(() => reading.SoonAsync());
+        await Assert.ThrowsAsync<ClosedLocallyException>(() => writing.SoonAsync());
+        await dialled.Closed.CancelledAsync();
         await dialled.DisposeAsync().AsTask().SoonAsync();
         await accepted.DisposeAsync().AsTask().SoonAsync();
     }
@@ -157,21 +168,16 @@ public sealed class TcpClusterNetworkTests
         await session.DisposeAsync();
     }
 
-    private static async Task WriteForeverAsync(ConnectionContext connection)
+    private static async Task WriteForeverAsync(Connection connection)
     {
         var chunk = new byte[64 * 1024];
-        try
+        while (true)
         {
-            while (!(await connection.Transport.Output.WriteAsync(chunk, Cancellation)).IsCompleted)
-            {
-            }
-        }
-        catch (ConnectionResetException)
-        {
+            await connection.WriteAsync(chunk, Cancellation);
         }
     }
 
-    private async Task<(ConnectionContext Dialled, ConnectionContext Accepted)> ConnectAsync(IConnectionListener listener, EndPoint address)
+    private async Task<(Connection Dialled, Connection Accepted)> ConnectAsync(IConnectionListener listener, EndPoint address)
     {
         var accepting = listener.AcceptAsync(Cancellation);
         var dialled = await _network.ConnectAsync(address, Cancellation);

@@ -4,7 +4,6 @@ using System.Net;
 using System.Net.Sockets;
 using System.Threading.Channels;
 using Failover.Transport;
-using Microsoft.AspNetCore.Connections;
 
 namespace Failover.Hosting;
 
@@ -18,7 +17,7 @@ internal sealed class MemoryNetwork : IClusterNetwork
     /// <summary>Makes an address refuse connections, as after a crash.</summary>
     public void Refuse(EndPoint endpoint) => _listeners.TryRemove(endpoint, out _);
 
-    public ValueTask<ConnectionContext> ConnectAsync(EndPoint endpoint, CancellationToken cancellationToken = default)
+    public ValueTask<Connection> ConnectAsync(EndPoint endpoint, CancellationToken cancellationToken = default)
     {
         if (!_listeners.TryGetValue(endpoint, out var listener))
         {
@@ -26,8 +25,8 @@ internal sealed class MemoryNetwork : IClusterNetwork
         }
 
         var (there, back) = (new Pipe(), new Pipe());
-        listener.Offer(new Connection(endpoint, there.Reader, back.Writer));
-        return ValueTask.FromResult<ConnectionContext>(new Connection(endpoint, back.Reader, there.Writer));
+        listener.Offer(new PipeConnection(endpoint, there.Reader, back.Writer));
+        return ValueTask.FromResult<Connection>(new PipeConnection(endpoint, back.Reader, there.Writer));
     }
 
     public ValueTask<IConnectionListener> BindAsync(EndPoint endpoint, CancellationToken cancellationToken = default) =>
@@ -35,59 +34,51 @@ internal sealed class MemoryNetwork : IClusterNetwork
 
     private sealed class Listener(MemoryNetwork network, EndPoint endPoint) : IConnectionListener
     {
-        private readonly Channel<ConnectionContext> _backlog = Channel.CreateUnbounded<ConnectionContext>();
+        private readonly Channel<Connection> _backlog = Channel.CreateUnbounded<Connection>();
 
         public EndPoint EndPoint => endPoint;
 
-        public void Offer(ConnectionContext connection) => _backlog.Writer.TryWrite(connection);
+        public void Offer(Connection connection) => _backlog.Writer.TryWrite(connection);
 
-        public async ValueTask<ConnectionContext?> AcceptAsync(CancellationToken cancellationToken = default) =>
-            await _backlog.Reader.WaitToReadAsync(cancellationToken).ConfigureAwait(false) && _backlog.Reader.TryRead(out var connection) ? connection : null;
+        public async ValueTask<Connection?> AcceptAsync(CancellationToken cancellationToken = default) =>
+            await _backlog.Reader.WaitToReadAsync(cancellationToken).ConfigureAwait(false) && _backlog.Reader.TryRead(out var connection)
+                ? connection
+                : null;
 
-        public ValueTask UnbindAsync(CancellationToken cancellationToken = default)
+        public ValueTask DisposeAsync()
         {
             network.Refuse(endPoint);
             _backlog.Writer.TryComplete();
             return ValueTask.CompletedTask;
         }
-
-        public ValueTask DisposeAsync() => UnbindAsync(CancellationToken.None);
     }
 
-    /// <summary>One end of a connection. It pumps bytes as a socket connection does, so that the same code is JIT-compiled.</summary>
-    private sealed class Connection : PumpedConnection
+    /// <summary>One end of a connection.</summary>
+    private sealed class PipeConnection : Connection
     {
-        private const int MinReceiveBytes = 2_048;
-
         private readonly PipeReader _incoming;
-        private readonly Stream _received;
         private readonly PipeWriter _outgoing;
 
-        public Connection(EndPoint endPoint, PipeReader incoming, PipeWriter outgoing)
-            : base(endPoint, endPoint, MinReceiveBytes, TimeProvider.System)
+        public PipeConnection(EndPoint endPoint, PipeReader incoming, PipeWriter outgoing)
+            : base(endPoint, endPoint)
         {
             _incoming = incoming;
-            _received = incoming.AsStream();
             _outgoing = outgoing;
-            Start();
+            StartReceiving();
         }
 
-        protected override ValueTask<int> ReceiveAsync(Memory<byte> buffer) => _received.ReadAsync(buffer);
+        protected override ValueTask<int> ReceiveAsync(Memory<byte> buffer) => _incoming.AsStream().ReadAsync(buffer);
 
-        protected override async ValueTask SendAsync(ReadOnlyMemory<byte> bytes) => await _outgoing.WriteAsync(bytes).ConfigureAwait(false);
+        protected override async ValueTask SendAsync(ReadOnlyMemory<byte> bytes, CancellationToken cancellationToken) =>
+            await _outgoing.WriteAsync(bytes, cancellationToken).ConfigureAwait(false);
 
-        protected override ValueTask EndAsync() => _outgoing.CompleteAsync();
+        protected override void ShutdownOutput() => _outgoing.Complete();
 
-        protected override void Reset(ConnectionAbortedException reason)
+        protected override void CloseTransport(string? abortReason)
         {
-            _outgoing.Complete(new SocketException((int)SocketError.ConnectionReset));
+            _outgoing.Complete(abortReason is null ? null : new SocketException((int)SocketError.ConnectionReset));
+            _outgoing.CancelPendingFlush();
             _incoming.CancelPendingRead();
-        }
-
-        protected override ValueTask CloseAsync()
-        {
-            _incoming.CancelPendingRead();
-            return _outgoing.CompleteAsync();
         }
     }
 }

@@ -1,5 +1,5 @@
+using System.IO.Pipelines;
 using System.Runtime.CompilerServices;
-using Microsoft.AspNetCore.Connections;
 
 namespace Failover.Transport;
 
@@ -9,7 +9,10 @@ internal sealed class FrameChannel : IFrameChannel
     /// <summary>The number of buffered bytes that triggers a flush.</summary>
     private const int BatchBytes = 32 * 1024;
 
-    private readonly ConnectionContext _connection;
+    /// <summary>How long disposal waits for queued frames to be sent. The limit is reached only if the peer stops reading.</summary>
+    private static readonly TimeSpan DrainTimeout = TimeSpan.FromMilliseconds(500);
+
+    private readonly Connection _connection;
     private readonly FrameLimits _limits;
     private readonly TimeProvider _timeProvider;
     private readonly Action<FrameChannel> _onClosed;
@@ -25,7 +28,7 @@ internal sealed class FrameChannel : IFrameChannel
     /// <param name="timeProvider">Times the drain on disposal.</param>
     /// <param name="onClosed">Called once, on any thread, when the channel closes; must not block or throw.</param>
     public FrameChannel(
-        ConnectionContext connection, PeerIdentity remote, FrameLimits limits, TimeProvider timeProvider, Action<FrameChannel> onClosed)
+        Connection connection, PeerIdentity remote, FrameLimits limits, TimeProvider timeProvider, Action<FrameChannel> onClosed)
     {
         _connection = connection;
         _limits = limits;
@@ -97,7 +100,7 @@ internal sealed class FrameChannel : IFrameChannel
     {
         try
         {
-            var frame = await FrameWire.ReadAsync(_connection.Transport.Input, _limits.MaxFrameBytes, cancellationToken)
+            var frame = await FrameWire.ReadAsync(_connection.Input, _limits.MaxFrameBytes, cancellationToken)
                 .ConfigureAwait(false);
             if (frame is null)
             {
@@ -117,7 +120,7 @@ internal sealed class FrameChannel : IFrameChannel
 
     private async Task WriteAllAsync()
     {
-        var output = _connection.Transport.Output;
+        var output = PipeWriter.Create(_connection);
         try
         {
             while (await _queue.WaitAsync(CancellationToken.None).ConfigureAwait(false))
@@ -127,12 +130,7 @@ internal sealed class FrameChannel : IFrameChannel
                     FrameWire.Write(output, frame.Span);
                 }
 
-                var flushed = await output.FlushAsync().ConfigureAwait(false);
-                if (flushed.IsCompleted || flushed.IsCanceled)
-                {
-                    Close("closed by the peer");
-                    return;
-                }
+                await output.FlushAsync().ConfigureAwait(false);
             }
         }
         catch (IOException exception)
@@ -145,7 +143,7 @@ internal sealed class FrameChannel : IFrameChannel
     private void Close(string reason)
     {
         MarkClosed(reason);
-        _connection.Abort(new ConnectionAbortedException(reason));
+        _connection.Abort(reason);
     }
 
     private void MarkClosed(string reason)
@@ -161,11 +159,11 @@ internal sealed class FrameChannel : IFrameChannel
     {
         try
         {
-            await _writing.WaitAsync(PumpedConnection.DrainLimit, _timeProvider).ConfigureAwait(false);
+            await _writing.WaitAsync(DrainTimeout, _timeProvider).ConfigureAwait(false);
         }
         catch (TimeoutException)
         {
-            _connection.Abort(new ConnectionAbortedException("The peer has stopped reading."));
+            _connection.Abort("The peer has stopped reading.");
             await _writing.ConfigureAwait(false);
         }
 

@@ -1,4 +1,3 @@
-using Microsoft.AspNetCore.Connections;
 using Microsoft.Extensions.Logging;
 
 namespace Failover.Transport;
@@ -25,7 +24,7 @@ internal sealed class SessionTable(ClusterPortOptions options, TimeProvider time
     /// <summary>Creates and tracks a channel over a connection that has completed its handshake.</summary>
     /// <exception cref="IOException">The port is closed. The connection has been closed as well.</exception>
     public async ValueTask<IFrameChannel> CreateAsync(
-        ConnectionContext connection, PeerIdentity remote, StreamKind kind, string? endPoint = null, long roster = 0)
+        Connection connection, PeerIdentity remote, StreamKind kind, string? endPoint = null, long roster = 0)
     {
         var channel = new FrameChannel(connection, remote, _limits, timeProvider, Forget) { EndPoint = endPoint, Roster = roster };
         await TrackAsync(channel, kind).ConfigureAwait(false);

@@ -1,5 +1,4 @@
 using System.Net;
-using Microsoft.AspNetCore.Connections;
 
 namespace Failover.Transport;
 
@@ -10,13 +9,13 @@ namespace Failover.Transport;
 internal static class Route
 {
     /// <summary>Returns the endpoints as the client sees them.</summary>
-    public static string? OfOutbound(ConnectionContext connection) => Describe(connection.LocalEndPoint, connection.RemoteEndPoint);
+    public static string? OfOutbound(Connection connection) => Describe(connection.LocalEndPoint, connection.RemoteEndPoint);
 
     /// <summary>Returns the endpoints as the server sees them.</summary>
-    public static string? OfAccepted(ConnectionContext connection) => Describe(connection.RemoteEndPoint, connection.LocalEndPoint);
+    public static string? OfAccepted(Connection connection) => Describe(connection.RemoteEndPoint, connection.LocalEndPoint);
 
     /// <summary>Whether both sides see the same endpoints.</summary>
-    public static bool IsDirect(ConnectionContext outbound, HandshakeResponse response) =>
+    public static bool IsDirect(Connection outbound, HandshakeResponse response) =>
         response.Route is { } route && route == OfOutbound(outbound);
 
     /// <summary>

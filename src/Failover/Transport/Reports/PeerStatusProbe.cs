@@ -39,8 +39,7 @@ internal sealed class PeerStatusProbe(ClusterPortOptions options, PortDialler di
             var connection = await dialler.OpenAsync(StreamKind.Probe, member, address, ended.Token).ConfigureAwait(false);
             await using var connectionDisposal = connection.ConfigureAwait(false);
             isConnected = true;
-            await dialler.ReadResponseAsync(connection, connection.Transport.Input, StreamKind.Probe, member, ended.Token)
-                .ConfigureAwait(false);
+            await dialler.HandshakeAsync(connection, StreamKind.Probe, member, ended.Token).ConfigureAwait(false);
             return null;
         }
         catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)

@@ -34,7 +34,7 @@ internal sealed class CertificateTrial(
 
         var voters = options.Members.Where(member => member.Key != options.Self).OrderBy(member => member.Key, StringComparer.Ordinal).ToList();
         var others = voters.Concat(Joined()).ToList();
-        var security = new TlsConnections(names, mode, () => credentials, timeProvider);
+        var security = new TlsConnections(names, mode, () => credentials);
         var dialler = new PortDialler(options with { Security = security }, network, epochs, peers, new RefusedMembers(timeProvider));
         var answers = await Task.WhenAll(others.Select(member => AskAsync(dialler, member.Key, member.Value, cancellationToken)))
             .ConfigureAwait(false);

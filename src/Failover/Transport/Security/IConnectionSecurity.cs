@@ -1,5 +1,4 @@
 using System.Net;
-using Microsoft.AspNetCore.Connections;
 
 namespace Failover.Transport;
 
@@ -10,18 +9,18 @@ internal interface IConnectionSecurity
     /// <param name="connection">The connection.</param>
     /// <param name="member">The expected member, or <see cref="HandshakeRequest.AnyMember"/>.</param>
     /// <param name="address">The address that was connected to.</param>
-    ConnectionContext SecureDialled(ConnectionContext connection, string member, EndPoint address);
+    Connection SecureDialled(Connection connection, string member, EndPoint address);
 
     /// <summary>Secures an inbound connection before anything is read.</summary>
-    ValueTask<ConnectionContext> SecureAcceptedAsync(ConnectionContext connection, CancellationToken cancellationToken);
+    ValueTask<Connection> SecureAcceptedAsync(Connection connection, CancellationToken cancellationToken);
 
     /// <summary>Verifies the identity that the peer of an inbound connection claims in its request.</summary>
     /// <exception cref="HandshakeException">The peer has not proved that identity.</exception>
-    void Check(ConnectionContext connection, HandshakeRequest request);
+    void Check(Connection connection, HandshakeRequest request);
 
     /// <summary>The same protection, with certificates checked against another voter set.</summary>
     IConnectionSecurity ForVoters(IReadOnlyDictionary<string, EndPoint> voters) => this;
 
     /// <summary>Records a member's response code, which may show that it requires TLS.</summary>
-    void Note(ConnectionContext connection, string member, ResponseCode answer);
+    void Note(Connection connection, string member, ResponseCode answer);
 }

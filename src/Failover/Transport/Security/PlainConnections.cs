@@ -1,5 +1,4 @@
 using System.Net;
-using Microsoft.AspNetCore.Connections;
 
 namespace Failover.Transport;
 
@@ -8,16 +7,16 @@ internal sealed class PlainConnections : IConnectionSecurity
 {
     public static readonly PlainConnections Instance = new();
 
-    public ConnectionContext SecureDialled(ConnectionContext connection, string member, EndPoint address) => connection;
+    public Connection SecureDialled(Connection connection, string member, EndPoint address) => connection;
 
-    public ValueTask<ConnectionContext> SecureAcceptedAsync(ConnectionContext connection, CancellationToken cancellationToken) =>
+    public ValueTask<Connection> SecureAcceptedAsync(Connection connection, CancellationToken cancellationToken) =>
         ValueTask.FromResult(connection);
 
-    public void Check(ConnectionContext connection, HandshakeRequest request)
+    public void Check(Connection connection, HandshakeRequest request)
     {
     }
 
-    public void Note(ConnectionContext connection, string member, ResponseCode answer)
+    public void Note(Connection connection, string member, ResponseCode answer)
     {
     }
 }

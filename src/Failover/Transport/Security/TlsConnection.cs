@@ -1,30 +1,26 @@
 using System.Net.Security;
+using System.Net.Sockets;
 using System.Security.Authentication;
 using System.Security.Cryptography.X509Certificates;
 using Failover.Shared;
-using Microsoft.AspNetCore.Connections;
-using Microsoft.AspNetCore.Connections.Features;
 
 namespace Failover.Transport;
 
-/// <summary>A TLS connection layered over another connection.</summary>
-/// <remarks>
-/// The pumps wait for the handshake, so the caller may write immediately. A failed handshake surfaces on the next read, like any other
-/// failure.
-/// </remarks>
-internal sealed class TlsConnection : PumpedConnection
+/// <summary>An <see cref="SslStream"/> over another connection. Reads and writes wait for the handshake, and fail with its error.</summary>
+internal sealed class TlsConnection : Connection
 {
     /// <summary>Large enough for a whole TLS record.</summary>
-    private const int MinReceiveBytes = 16 * 1024;
+    private const int BufferBytes = 16 * 1024;
 
     /// <summary>TLS 1.3, or 1.2 if the operating system lacks it. On macOS, .NET uses 1.2.</summary>
     private static readonly SslProtocols Protocols =
         OperatingSystem.IsMacOS() ? SslProtocols.Tls12 : SslProtocols.Tls12 | SslProtocols.Tls13;
 
-    private readonly ConnectionContext _inner;
+    private readonly Connection _inner;
     private readonly Credentials _credentials;
     private readonly Func<X509Certificate2, string?>? _judge;
     private readonly SslStream _stream;
+    private readonly Task _handshake;
 
     /// <param name="inner">The connection to encrypt. This instance owns it.</param>
     /// <param name="credentials">The local certificate and the trusted CAs.</param>
@@ -32,25 +28,17 @@ internal sealed class TlsConnection : PumpedConnection
     /// For a client, returns why a valid certificate does not identify the expected peer, or null. Null for a server, because the peer has
     /// not identified itself yet.
     /// </param>
-    /// <param name="timeProvider">Times the drain on disposal.</param>
-    public TlsConnection(
-        ConnectionContext inner,
-        Credentials credentials,
-        Func<X509Certificate2, string?>? judge,
-        TimeProvider timeProvider)
-        : base(inner.LocalEndPoint, inner.RemoteEndPoint, MinReceiveBytes, timeProvider)
+    /// <param name="onNoTls">Called if the peer fails the handshake for a reason other than its certificate.</param>
+    public TlsConnection(Connection inner, Credentials credentials, Func<X509Certificate2, string?>? judge, Action? onNoTls = null)
+        : base(inner.LocalEndPoint, inner.RemoteEndPoint)
     {
         _inner = inner;
         _credentials = credentials;
         _judge = judge;
-        Features.Set(inner.Features.Get<IConnectionSocketFeature>());
-        _stream = new SslStream(new PipeStream(inner.Transport), leaveInnerStreamOpen: false);
-        Handshake = judge is null ? AcceptAsync() : ConnectAsync();
-        Start();
+        _stream = new SslStream(inner, leaveInnerStreamOpen: false);
+        _handshake = AuthenticateAsync(onNoTls);
+        StartReceiving(BufferBytes, _handshake);
     }
-
-    /// <summary>Completes or fails with the TLS handshake.</summary>
-    public Task Handshake { get; }
 
     /// <summary>The peer's certificate, once the handshake is over.</summary>
     public X509Certificate2? PeerCertificate { get; private set; }
@@ -60,7 +48,7 @@ internal sealed class TlsConnection : PumpedConnection
     /// </summary>
     public string? CertificateProblem { get; private set; }
 
-    protected override Task Opening => Handshake;
+    public override Socket? Socket => _inner.Socket;
 
     public override async ValueTask DisposeAsync()
     {
@@ -70,24 +58,51 @@ internal sealed class TlsConnection : PumpedConnection
 
     protected override ValueTask<int> ReceiveAsync(Memory<byte> buffer) => _stream.ReadAsync(buffer);
 
-    protected override ValueTask SendAsync(ReadOnlyMemory<byte> bytes) => _stream.WriteAsync(bytes);
+    protected override async ValueTask SendAsync(ReadOnlyMemory<byte> bytes, CancellationToken cancellationToken)
+    {
+        await _handshake.WaitAsync(cancellationToken).ConfigureAwait(false);
+        await _stream.WriteAsync(bytes, cancellationToken).ConfigureAwait(false);
+    }
 
     /// <summary>
     /// Closes the inner connection's output without sending close_notify, because sending it during a concurrent read would corrupt process
     /// memory. It is not needed: frames are length-prefixed, and members announce their departure.
     /// </summary>
-    protected override ValueTask EndAsync() => _inner.Transport.Output.CompleteAsync();
+    protected override void ShutdownOutput() => _inner.CompleteOutput();
 
-    protected override void Reset(ConnectionAbortedException reason) => _inner.Abort(reason);
-
-    protected override ValueTask CloseAsync() => _inner.DisposeAsync();
-
-    protected override Exception Explain(Exception exception) => exception switch
+    protected override void CloseTransport(string? abortReason)
     {
-        AuthenticationException when CertificateProblem is { } problem => new HandshakeException(problem, ResponseCode.WrongCertificate),
-        AuthenticationException => new HandshakeException($"the TLS handshake failed: {exception.Message}"),
-        _ => base.Explain(exception),
-    };
+        if (abortReason is null)
+        {
+            _inner.Dispose();
+        }
+        else
+        {
+            _inner.Abort(abortReason);
+        }
+    }
+
+    private async Task AuthenticateAsync(Action? onNoTls)
+    {
+        try
+        {
+            await (_judge is null ? AcceptAsync() : ConnectAsync()).ConfigureAwait(false);
+        }
+        catch (AuthenticationException) when (CertificateProblem is { } problem)
+        {
+            throw new HandshakeException(problem, ResponseCode.WrongCertificate);
+        }
+        catch (AuthenticationException exception)
+        {
+            onNoTls?.Invoke();
+            throw new HandshakeException($"the TLS handshake failed: {exception.Message}");
+        }
+        catch (Exception exception) when (exception is not ClosedLocallyException && CertificateProblem is null)
+        {
+            onNoTls?.Invoke();
+            throw;
+        }
+    }
 
     private Task ConnectAsync() => _stream.AuthenticateAsClientAsync(new SslClientAuthenticationOptions
     {

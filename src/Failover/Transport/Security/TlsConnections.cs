@@ -1,12 +1,10 @@
 using System.Collections.Concurrent;
 using System.Net;
-using Microsoft.AspNetCore.Connections;
 
 namespace Failover.Transport;
 
 /// <summary>Secures connections between members with mutual TLS.</summary>
-internal sealed class TlsConnections(MemberNames names, TlsMode mode, Func<Credentials> certificates, TimeProvider timeProvider)
-    : IConnectionSecurity
+internal sealed class TlsConnections(MemberNames names, TlsMode mode, Func<Credentials> certificates) : IConnectionSecurity
 {
     /// <summary>The first byte of a TLS connection. The cluster protocol starts with a different byte.</summary>
     private const byte TlsHandshake = 0x16;
@@ -20,9 +18,9 @@ internal sealed class TlsConnections(MemberNames names, TlsMode mode, Func<Crede
     private ConcurrentDictionary<string, bool> _plainMembers = new(StringComparer.Ordinal);
 
     public IConnectionSecurity ForVoters(IReadOnlyDictionary<string, EndPoint> voters) =>
-        new TlsConnections(names.ForVoters(voters), mode, certificates, timeProvider) { _plainMembers = _plainMembers };
+        new TlsConnections(names.ForVoters(voters), mode, certificates) { _plainMembers = _plainMembers };
 
-    public ConnectionContext SecureDialled(ConnectionContext connection, string member, EndPoint address)
+    public Connection SecureDialled(Connection connection, string member, EndPoint address)
     {
         var whom = Identify(connection, member);
         if (_plainMembers.ContainsKey(whom))
@@ -30,26 +28,23 @@ internal sealed class TlsConnections(MemberNames names, TlsMode mode, Func<Crede
             return connection;
         }
 
-        var secured = new TlsConnection(
-            connection, certificates(), certificate => names.FindProblem(certificate, member, address), timeProvider);
-        if (mode == TlsMode.Optional)
-        {
-            _ = RememberPlainAsync(secured, whom);
-        }
-
-        return secured;
+        return new TlsConnection(
+            connection,
+            certificates(),
+            certificate => names.FindProblem(certificate, member, address),
+            mode == TlsMode.Optional ? () => RememberPlain(whom) : null);
     }
 
-    public async ValueTask<ConnectionContext> SecureAcceptedAsync(ConnectionContext connection, CancellationToken cancellationToken)
+    public async ValueTask<Connection> SecureAcceptedAsync(Connection connection, CancellationToken cancellationToken)
     {
-        var input = connection.Transport.Input;
+        var input = connection.Input;
         var read = await input.ReadAsync(cancellationToken).ConfigureAwait(false);
         var isTls = !read.Buffer.IsEmpty && read.Buffer.FirstSpan[0] == TlsHandshake;
         input.AdvanceTo(read.Buffer.Start);
-        return isTls ? new TlsConnection(connection, certificates(), judge: null, timeProvider) : connection;
+        return isTls ? new TlsConnection(connection, certificates(), judge: null) : connection;
     }
 
-    public void Check(ConnectionContext connection, HandshakeRequest request)
+    public void Check(Connection connection, HandshakeRequest request)
     {
         if (connection is TlsConnection { PeerCertificate: var certificate } secured)
         {
@@ -69,7 +64,7 @@ internal sealed class TlsConnections(MemberNames names, TlsMode mode, Func<Crede
         }
     }
 
-    public void Note(ConnectionContext connection, string member, ResponseCode answer)
+    public void Note(Connection connection, string member, ResponseCode answer)
     {
         if (answer == ResponseCode.EncryptionRequired)
         {
@@ -78,21 +73,17 @@ internal sealed class TlsConnections(MemberNames names, TlsMode mode, Func<Crede
     }
 
     /// <summary>Returns the cache key. A joining member does not know the peer's name yet, so it uses the address.</summary>
-    private static string Identify(ConnectionContext connection, string member) =>
+    private static string Identify(Connection connection, string member) =>
         member == HandshakeRequest.AnyMember ? $"{member}{connection.RemoteEndPoint}" : member;
 
     /// <summary>Falls back to a plain connection next time if the member does not support TLS yet.</summary>
-    private async Task RememberPlainAsync(TlsConnection connection, string whom)
+    private void RememberPlain(string whom)
     {
-        await connection.Handshake.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-        if (!connection.Handshake.IsCompletedSuccessfully && connection.CertificateProblem is null)
+        if (_plainMembers.Count >= MaxRemembered)
         {
-            if (_plainMembers.Count >= MaxRemembered)
-            {
-                _plainMembers.Clear();
-            }
-
-            _plainMembers[whom] = true;
+            _plainMembers.Clear();
         }
+
+        _plainMembers[whom] = true;
     }
 }

@@ -1,49 +1,50 @@
 using System.Net.Sockets;
-using Microsoft.AspNetCore.Connections;
-using Microsoft.AspNetCore.Connections.Features;
 
 namespace Failover.Transport;
 
 /// <summary>A TCP connection.</summary>
-/// <remarks>Kestrel's equivalent is not used, because a worker should not have to depend on the ASP.NET Core framework.</remarks>
-internal sealed class SocketConnection : PumpedConnection, IConnectionSocketFeature
+internal sealed class SocketConnection : Connection
 {
-    /// <summary>Large enough for a whole small message.</summary>
-    private const int MinReceiveBytes = 2_048;
-
-    private readonly Socket _socket;
-
-    public SocketConnection(Socket socket, TimeProvider timeProvider)
-        : base(socket.LocalEndPoint, socket.RemoteEndPoint, MinReceiveBytes, timeProvider)
+    public SocketConnection(Socket socket)
+        : base(socket.LocalEndPoint, socket.RemoteEndPoint)
     {
-        _socket = socket;
-        Features.Set<IConnectionSocketFeature>(this);
-        Start();
+        Socket = socket;
+        StartReceiving();
     }
 
-    Socket IConnectionSocketFeature.Socket => _socket;
+    public override Socket Socket { get; }
 
-    protected override ValueTask<int> ReceiveAsync(Memory<byte> buffer) => _socket.ReceiveAsync(buffer, SocketFlags.None);
+    protected override ValueTask<int> ReceiveAsync(Memory<byte> buffer) => Socket.ReceiveAsync(buffer);
 
-    protected override async ValueTask SendAsync(ReadOnlyMemory<byte> bytes)
+    protected override async ValueTask SendAsync(ReadOnlyMemory<byte> bytes, CancellationToken cancellationToken)
     {
         while (bytes.Length > 0)
         {
-            bytes = bytes[await _socket.SendAsync(bytes, SocketFlags.None).ConfigureAwait(false)..];
+            bytes = bytes[await Socket.SendAsync(bytes, cancellationToken).ConfigureAwait(false)..];
         }
     }
 
-    protected override ValueTask EndAsync()
+    protected override void ShutdownOutput()
     {
-        _socket.Shutdown(SocketShutdown.Send);
-        return ValueTask.CompletedTask;
+        try
+        {
+            Socket.Shutdown(SocketShutdown.Send);
+        }
+        catch (Exception exception) when (exception is SocketException or ObjectDisposedException)
+        {
+            // The connection is already closed.
+        }
     }
 
-    protected override void Reset(ConnectionAbortedException reason) => _socket.Close(timeout: 0);
-
-    protected override ValueTask CloseAsync()
+    protected override void CloseTransport(string? abortReason)
     {
-        _socket.Dispose();
-        return ValueTask.CompletedTask;
+        if (abortReason is null)
+        {
+            Socket.Dispose();
+        }
+        else
+        {
+            Socket.Close(timeout: 0);
+        }
     }
 }

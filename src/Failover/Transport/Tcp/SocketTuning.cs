@@ -1,8 +1,6 @@
 using System.Buffers.Binary;
 using System.Net.Sockets;
 using System.Runtime.Versioning;
-using Microsoft.AspNetCore.Connections;
-using Microsoft.AspNetCore.Connections.Features;
 
 namespace Failover.Transport;
 
@@ -47,12 +45,11 @@ internal static class SocketTuning
     /// <summary>
     /// Disables keep-alives on an idle connection, because a new owner of the address would reply to one with a reset (rule 6).
     /// </summary>
-    public static void StopKeepAlive(ConnectionContext connection)
+    public static void StopKeepAlive(Connection connection)
     {
         try
         {
-            connection.Features.Get<IConnectionSocketFeature>()?.Socket
-                .SetSocketOption(SocketOptionLevel.Socket, SocketOptionName.KeepAlive, false);
+            connection.Socket?.SetSocketOption(SocketOptionLevel.Socket, SocketOptionName.KeepAlive, false);
         }
         catch (Exception exception) when (exception is SocketException or ObjectDisposedException)
         {

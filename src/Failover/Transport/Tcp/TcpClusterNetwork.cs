@@ -1,11 +1,10 @@
 using System.Net;
 using System.Net.Sockets;
-using Microsoft.AspNetCore.Connections;
 
 namespace Failover.Transport;
 
 /// <summary>The TCP network. Supports <see cref="IPEndPoint"/> and <see cref="DnsEndPoint"/>. Thread-safe.</summary>
-/// <param name="timeProvider">Times the draining of connections.</param>
+/// <param name="timeProvider">Expires cached DNS results.</param>
 /// <param name="lookUp">Resolves a host name. Default: the system resolver.</param>
 internal sealed class TcpClusterNetwork(TimeProvider timeProvider, Func<DnsEndPoint, Task<IPAddress[]>>? lookUp = null) : IClusterNetwork
 {
@@ -15,7 +14,7 @@ internal sealed class TcpClusterNetwork(TimeProvider timeProvider, Func<DnsEndPo
     private readonly DnsCache _addresses = new(lookUp ?? LookUpAsync, timeProvider);
 
     /// <summary>Connects to an endpoint. A name with several addresses counts as refused only if every address refuses.</summary>
-    public async ValueTask<ConnectionContext> ConnectAsync(EndPoint endpoint, CancellationToken cancellationToken = default)
+    public async ValueTask<Connection> ConnectAsync(EndPoint endpoint, CancellationToken cancellationToken = default)
     {
         SocketException? failure = null;
         foreach (var group in await FindAsync(endpoint, cancellationToken).ConfigureAwait(false))
@@ -23,7 +22,7 @@ internal sealed class TcpClusterNetwork(TimeProvider timeProvider, Func<DnsEndPo
             var (socket, refusal) = await TryConnectAsync(endpoint, group, cancellationToken).ConfigureAwait(false);
             if (socket is not null)
             {
-                return new SocketConnection(socket, timeProvider);
+                return new SocketConnection(socket);
             }
 
             failure = Worse(failure, refusal);
@@ -67,7 +66,7 @@ internal sealed class TcpClusterNetwork(TimeProvider timeProvider, Func<DnsEndPo
 
                 socket.Bind(address);
                 socket.Listen(Backlog);
-                return new TcpConnectionListener(socket, timeProvider);
+                return new TcpConnectionListener(socket);
             }
             catch (SocketException exception)
             {

@@ -1,18 +1,17 @@
 using System.Net;
 using System.Net.Sockets;
-using Microsoft.AspNetCore.Connections;
 
 namespace Failover.Transport;
 
 /// <summary>A listening TCP socket.</summary>
-internal sealed class TcpConnectionListener(Socket socket, TimeProvider timeProvider) : IConnectionListener
+internal sealed class TcpConnectionListener(Socket socket) : IConnectionListener
 {
     private volatile bool _closed;
 
     public EndPoint EndPoint { get; } = socket.LocalEndPoint!;
 
     /// <exception cref="SocketException">The operating system could not accept a connection.</exception>
-    public async ValueTask<ConnectionContext?> AcceptAsync(CancellationToken cancellationToken = default)
+    public async ValueTask<Connection?> AcceptAsync(CancellationToken cancellationToken = default)
     {
         while (true)
         {
@@ -38,8 +37,6 @@ internal sealed class TcpConnectionListener(Socket socket, TimeProvider timeProv
         }
     }
 
-    public ValueTask UnbindAsync(CancellationToken cancellationToken = default) => DisposeAsync();
-
     public ValueTask DisposeAsync()
     {
         _closed = true;
@@ -53,7 +50,7 @@ internal sealed class TcpConnectionListener(Socket socket, TimeProvider timeProv
         try
         {
             SocketTuning.Configure(accepted);
-            return new SocketConnection(accepted, timeProvider);
+            return new SocketConnection(accepted);
         }
         catch (SocketException)
         {

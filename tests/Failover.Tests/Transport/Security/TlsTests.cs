@@ -129,6 +129,25 @@ public sealed class TlsTests
         await either.OpenSessionAsync("c", strict);
     }
 
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public async Task Optional_TLS_falls_back_to_plain_only_if_the_peer_ends_the_handshake(bool isEndedByPeer)
+    {
+        await using var cluster = new PortCluster();
+        var credentials = CredentialsFor("a");
+        var security = new TlsConnections(new MemberNames("test", cluster.Addresses), TlsMode.Optional, () => credentials);
+        var (_, a, b) = await MemoryPair.ConnectAsync();
+        await using var secured = security.SecureDialled(a, "b", cluster.Addresses["b"]);
+
+        await (isEndedByPeer ? b : secured).DisposeAsync();
+        await secured.Closed.CancelledAsync();
+
+        var next = await MemoryPair.ConnectAsync();
+        await using var second = security.SecureDialled(next.A, "b", cluster.Addresses["b"]);
+        Assert.Equal(!isEndedByPeer, second is TlsConnection);
+    }
+
     [Fact]
     public async Task New_certificates_are_used_for_new_connections_and_open_ones_stay()
     {
@@ -154,11 +173,11 @@ public sealed class TlsTests
     {
         var pair = await MemoryPair.ConnectAsync();
         var wire = new RecordingConnection(pair.A);
-        await using var a = new TlsConnection(wire, CredentialsFor("a"), _ => null, TimeProvider.System);
-        await using var b = new TlsConnection(pair.B, CredentialsFor("b"), judge: null, TimeProvider.System);
+        await using var a = new TlsConnection(wire, CredentialsFor("a"), _ => null);
+        await using var b = new TlsConnection(pair.B, CredentialsFor("b"), judge: null);
 
-        await a.Transport.Output.WriteAsync("election dispatcher"u8.ToArray(), Cancellation);
-        var read = await b.Transport.Input.ReadAtLeastAsync(19, Cancellation).SoonAsync();
+        await a.WriteAsync("election dispatcher"u8.ToArray(), Cancellation);
+        var read = await b.Input.ReadAtLeastAsync(19, Cancellation).SoonAsync();
 
         Assert.Equal("election dispatcher", Encoding.ASCII.GetString(read.Buffer));
         Assert.True(wire.Sent.Length > 19);
@@ -174,18 +193,18 @@ public sealed class TlsTests
     {
         var pair = await MemoryPair.ConnectAsync();
         var wire = new RecordingConnection(pair.A);
-        await using var a = new TlsConnection(wire, CredentialsFor("a"), _ => null, TimeProvider.System);
-        await using var b = new TlsConnection(pair.B, CredentialsFor("b"), judge: null, TimeProvider.System);
-        await a.Transport.Output.WriteAsync("last words"u8.ToArray(), Cancellation);
-        b.Transport.Input.AdvanceTo((await b.Transport.Input.ReadAtLeastAsync(10, Cancellation).SoonAsync()).Buffer.End);
+        await using var a = new TlsConnection(wire, CredentialsFor("a"), _ => null);
+        await using var b = new TlsConnection(pair.B, CredentialsFor("b"), judge: null);
+        await a.WriteAsync("last words"u8.ToArray(), Cancellation);
+        b.Input.AdvanceTo((await b.Input.ReadAtLeastAsync(10, Cancellation).SoonAsync()).Buffer.End);
         var sent = wire.Sent.Length;
 
-        await a.Transport.Output.CompleteAsync();
+        a.CompleteOutput();
 
-        Assert.True((await b.Transport.Input.ReadAsync(Cancellation).SoonAsync()).IsCompleted);
+        Assert.True((await b.Input.ReadAsync(Cancellation).SoonAsync()).IsCompleted);
         Assert.Equal(sent, wire.Sent.Length);
-        await b.Transport.Output.WriteAsync("answer"u8.ToArray(), Cancellation);
-        Assert.Equal(6, (await a.Transport.Input.ReadAtLeastAsync(6, Cancellation).SoonAsync()).Buffer.Length);
+        await b.WriteAsync("answer"u8.ToArray(), Cancellation);
+        Assert.Equal(6, (await a.Input.ReadAtLeastAsync(6, Cancellation).SoonAsync()).Buffer.Length);
     }
 
     /// <summary>Companies' authorities write where their own certificate can be had.</summary>
@@ -266,14 +285,14 @@ public sealed class TlsTests
     public async Task A_connection_that_was_damaged_on_the_way_is_disposed_of_like_any_other()
     {
         var pair = await MemoryPair.ConnectAsync();
-        await using var a = new TlsConnection(pair.A, CredentialsFor("a"), _ => null, TimeProvider.System);
-        var b = new TlsConnection(pair.B, CredentialsFor("b"), judge: null, TimeProvider.System);
-        await a.Transport.Output.WriteAsync("sound"u8.ToArray(), Cancellation);
-        var read = await b.Transport.Input.ReadAtLeastAsync(5, Cancellation).SoonAsync();
-        b.Transport.Input.AdvanceTo(read.Buffer.End);
+        await using var a = new TlsConnection(pair.A, CredentialsFor("a"), _ => null);
+        var b = new TlsConnection(pair.B, CredentialsFor("b"), judge: null);
+        await a.WriteAsync("sound"u8.ToArray(), Cancellation);
+        var read = await b.Input.ReadAtLeastAsync(5, Cancellation).SoonAsync();
+        b.Input.AdvanceTo(read.Buffer.End);
 
-        await pair.A.Transport.Output.WriteAsync(new byte[] { 23, 3, 3, 0, 20, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16, 17, 18, 19, 20 }, Cancellation);
-        await Assert.ThrowsAnyAsync<IOException>(() => b.Transport.Input.ReadAsync(Cancellation).AsTask().SoonAsync());
+        await pair.A.WriteAsync(new byte[] { 23, 3, 3, 0, 20, 1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 13, 14, 15, 16, 17, 18, 19, 20 }, Cancellation);
+        await Assert.ThrowsAnyAsync<IOException>(() => b.Input.ReadAsync(Cancellation).AsTask().SoonAsync());
 
         await b.DisposeAsync();
     }
@@ -282,10 +301,10 @@ public sealed class TlsTests
     public async Task Whoever_waits_for_a_connection_hears_of_whatever_went_wrong_with_a_certificate()
     {
         var pair = await MemoryPair.ConnectAsync();
-        var a = new TlsConnection(pair.A, CredentialsFor("a"), _ => throw new CryptographicException("It cannot be read."), TimeProvider.System);
-        await using var b = new TlsConnection(pair.B, CredentialsFor("b"), judge: null, TimeProvider.System);
+        var a = new TlsConnection(pair.A, CredentialsFor("a"), _ => throw new CryptographicException("It cannot be read."));
+        await using var b = new TlsConnection(pair.B, CredentialsFor("b"), judge: null);
 
-        var error = await Assert.ThrowsAnyAsync<IOException>(() => a.Transport.Input.ReadAsync(Cancellation).AsTask().SoonAsync());
+        var error = await Assert.ThrowsAnyAsync<IOException>(() => a.Input.ReadAsync(Cancellation).AsTask().SoonAsync());
 
         Assert.Equal("It cannot be read.", error.Message);
         await a.DisposeAsync();
@@ -303,7 +322,7 @@ public sealed class TlsTests
     }
 
     private static ClusterPortOptions Secure(ClusterPortOptions options, CertificateStore store, TlsMode mode) =>
-        options with { Security = new TlsConnections(new MemberNames("test", options.Members), mode, () => store.Current, TimeProvider.System) };
+        options with { Security = new TlsConnections(new MemberNames("test", options.Members), mode, () => store.Current) };
 
     /// <summary>A member whose files can be replaced.</summary>
     private sealed class Renewing(ClusterPort port, CertificateStore store, CertificateTrial trial)

@@ -1,11 +1,10 @@
 using Failover.Testing;
 using Failover.Transport;
-using Microsoft.AspNetCore.Connections;
 
 namespace Failover.Tests.Transport;
 
 /// <summary>A connection in memory from member a to member b.</summary>
-internal sealed record MemoryPair(InMemoryNetwork Network, ConnectionContext A, ConnectionContext B)
+internal sealed record MemoryPair(InMemoryNetwork Network, Connection A, Connection B)
 {
     private static readonly FrameLimits Defaults = new(1024 * 1024, 1024, 8 * 1024 * 1024);
 
@@ -17,6 +16,6 @@ internal sealed record MemoryPair(InMemoryNetwork Network, ConnectionContext A, 
         return new MemoryPair(network, a, (await listener.AcceptAsync(TestContext.Current.CancellationToken))!);
     }
 
-    public static FrameChannel Channel(ConnectionContext connection, FrameLimits? limits = null) =>
+    public static FrameChannel Channel(Connection connection, FrameLimits? limits = null) =>
         new(connection, new PeerIdentity("peer", Guid.Empty), limits ?? Defaults, TimeProvider.System, _ => { });
 }
