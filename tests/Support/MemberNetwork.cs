@@ -91,7 +91,7 @@ internal sealed class MemberNetwork
 
         public bool IsReachable { get; set; } = true;
 
-        public Task<IFrameChannel> DialRaftAsync(string target, CancellationToken cancellationToken, Action? connected = null) =>
+        public Task<IFrameChannel> ConnectRaftAsync(string target, CancellationToken cancellationToken, Action? connected = null) =>
             network.DialAsync(member, target, cancellationToken);
 
         public void Dispose()

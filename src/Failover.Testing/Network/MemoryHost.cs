@@ -17,7 +17,7 @@ internal sealed class MemoryHost(InMemoryNetwork network, string member) : IClus
         set => _isDead = value;
     }
 
-    public bool ListsMayDiffer => false;
+    public bool VoterSetsMayDiffer => false;
 
     public async ValueTask<Connection> ConnectAsync(EndPoint endpoint, CancellationToken cancellationToken = default)
     {

@@ -8,7 +8,7 @@ internal static class FailoverActivity
     public const string SourceName = "Failover";
 
     private static readonly ActivitySource Source = new(SourceName);
-    private static readonly AsyncLocal<bool> IsSilent = new();
+    private static readonly AsyncLocal<bool> IsSuppressed = new();
 
     /// <summary>Starts a span, or returns null if there is no listener.</summary>
     /// <param name="operation">The operation, for example <c>hand_over</c>.</param>
@@ -16,7 +16,7 @@ internal static class FailoverActivity
     /// <param name="term">The term, or null.</param>
     public static Activity? Start(string operation, string election, long? term = null)
     {
-        var activity = IsListenedTo ? Source.StartActivity($"failover.{operation}") : null;
+        var activity = HasListeners ? Source.StartActivity($"failover.{operation}") : null;
         activity?.SetTag("failover.election", election);
         if (term is { } value)
         {
@@ -27,10 +27,10 @@ internal static class FailoverActivity
     }
 
     /// <summary>Whether there is a listener. State that only spans need is kept only while this is true.</summary>
-    public static bool IsListenedTo => Source.HasListeners() && !IsSilent.Value;
+    public static bool HasListeners => Source.HasListeners() && !IsSuppressed.Value;
 
     /// <summary>Disables tracing for the current asynchronous flow and everything that it starts.</summary>
-    public static void SilenceHere() => IsSilent.Value = true;
+    public static void SuppressInCurrentFlow() => IsSuppressed.Value = true;
 
     /// <summary>Records a span for a completed operation, such as <c>renewal</c>, from its wall-clock start and end times.</summary>
     public static void Record(
@@ -39,7 +39,7 @@ internal static class FailoverActivity
         DateTimeOffset to,
         params ReadOnlySpan<(string Name, object? Value)> tags)
     {
-        if (!IsListenedTo)
+        if (!HasListeners)
         {
             return;
         }

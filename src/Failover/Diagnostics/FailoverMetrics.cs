@@ -153,9 +153,9 @@ internal sealed class FailoverMetrics : IDisposable
         _refusedRaftTerms.Add(1, _cluster, new KeyValuePair<string, object?>("failover.member", member));
 
     /// <summary>Initializes a receiver's failure count to 0.</summary>
-    public void AlertsGoTo(string receiver) => _alerts.Add(0, _cluster, Receiver(receiver), AlertResult(isTaken: false));
+    public void AlertReceiverAdded(string receiver) => _alerts.Add(0, _cluster, Receiver(receiver), AlertResult(isDelivered: false));
 
-    public void AlertSent(string receiver, bool isTaken) => _alerts.Add(1, _cluster, Receiver(receiver), AlertResult(isTaken));
+    public void AlertSent(string receiver, bool isDelivered) => _alerts.Add(1, _cluster, Receiver(receiver), AlertResult(isDelivered));
 
     public void SnapshotSized(long bytes) => _snapshotSize.Record(bytes, _cluster);
 
@@ -173,8 +173,8 @@ internal sealed class FailoverMetrics : IDisposable
 
     private static KeyValuePair<string, object?> Receiver(string receiver) => new("failover.receiver", receiver);
 
-    private static KeyValuePair<string, object?> AlertResult(bool isTaken) =>
-        new("failover.alert.result", isTaken ? "taken" : "failed");
+    private static KeyValuePair<string, object?> AlertResult(bool isDelivered) =>
+        new("failover.alert.result", isDelivered ? "taken" : "failed");
 
     private static KeyValuePair<string, object?> Change(string change) => new("failover.request.change", change);
 

@@ -5,7 +5,7 @@ namespace Failover.Diagnostics;
 internal sealed class ManyVacancies(IReadOnlyCollection<VacancyCause> causes)
 {
     /// <summary>The maximum number of vacancies that are logged individually.</summary>
-    public const int Most = 20;
+    public const int MaxIndividual = 20;
 
     private int _isTaken;
 
@@ -24,5 +24,5 @@ internal sealed class ManyVacancies(IReadOnlyCollection<VacancyCause> causes)
     public bool TryTake() => Interlocked.Exchange(ref _isTaken, 1) == 0;
 
     /// <summary>Returns the group of vacancies, or null if they are few enough to log individually.</summary>
-    public static ManyVacancies? Of(IEnumerable<VacancyCause> causes) => causes.ToArray() is { Length: > Most } many ? new ManyVacancies(many) : null;
+    public static ManyVacancies? Of(IEnumerable<VacancyCause> causes) => causes.ToArray() is { Length: > MaxIndividual } many ? new ManyVacancies(many) : null;
 }

@@ -44,7 +44,7 @@ internal sealed class CoordinatorLink(DriverContext context, IClusterPort port, 
         try
         {
             // Restarting a slow TLS handshake only adds load, so a connected attempt gets more time.
-            channel = await port.DialSessionAsync(
+            channel = await port.ConnectSessionAsync(
                 member, timeout.Token, () => timeout.CancelAfter(limit > handshakeLimit ? limit : handshakeLimit)).ConfigureAwait(false);
         }
         catch (Exception error)

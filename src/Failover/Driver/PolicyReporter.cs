@@ -31,16 +31,16 @@ internal sealed class PolicyReporter(MemberSettings member, IReadOnlyCollection<
 
         foreach (var name in state.Elections.FindChanged(_compared).Where(name => IsRegistered(state, name)))
         {
-            if (_waiting.Remove(name) && Compare(state, name, _differences < ManyVacancies.Most ? LogLevel.Warning : LogLevel.Debug))
+            if (_waiting.Remove(name) && Compare(state, name, _differences < ManyVacancies.MaxIndividual ? LogLevel.Warning : LogLevel.Debug))
             {
                 _differences++;
             }
         }
 
         _compared = _waiting.Count > 0 ? state.Elections : ElectionTable.Empty;
-        if (_waiting.Count == 0 && _differences > ManyVacancies.Most)
+        if (_waiting.Count == 0 && _differences > ManyVacancies.MaxIndividual)
         {
-            logger.ManyPoliciesDiffer(_differences - ManyVacancies.Most);
+            logger.ManyPoliciesDiffer(_differences - ManyVacancies.MaxIndividual);
         }
     }
 

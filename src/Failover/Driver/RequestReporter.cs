@@ -20,12 +20,12 @@ internal sealed class RequestReporter(IReadOnlyList<ClusterEvent> events, ILogge
     {
         if (_counts.TryGetValue(changed.Step, out var count))
         {
-            Log(changed, isCounted: count > ManyVacancies.Most);
+            Log(changed, isCounted: count > ManyVacancies.MaxIndividual);
             return;
         }
 
         _counts[changed.Step] = count = events.OfType<ClusterEvent.RequestChanged>().Count(other => other.Step == changed.Step);
-        if (Log(changed, isCounted: false) && count > ManyVacancies.Most)
+        if (Log(changed, isCounted: false) && count > ManyVacancies.MaxIndividual)
         {
             logger.ManyRequestsChanged(count - 1, RequestRules.VerbOf(changed.Step));
         }

@@ -29,7 +29,7 @@ internal sealed class SessionLeaseKeeper(
     /// <summary>Records a renewal that is about to be sent.</summary>
     public void OnRenewalSent()
     {
-        _renewalSentAt = FailoverActivity.IsListenedTo ? timeProvider.GetUtcNow() : null;
+        _renewalSentAt = FailoverActivity.HasListeners ? timeProvider.GetUtcNow() : null;
         _diagnosis.OnRenewalSent();
     }
 

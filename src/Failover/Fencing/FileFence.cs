@@ -17,7 +17,7 @@ public static class FileFence
 {
     // Fixed width, so that each term completely overwrites the previous one.
     private const string Format = "D19";
-    private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(20);
+    private static readonly TimeSpan RetryDelay = TimeSpan.FromMilliseconds(20);
 
     /// <summary>Acquires the fence's lock and admits the writer, unless the fence has seen a higher term.</summary>
     /// <param name="path">
@@ -116,7 +116,7 @@ public static class FileFence
                 return file;
             }
 
-            await Task.Delay(Pause, TimeProvider.System, cancellationToken).ConfigureAwait(false);
+            await Task.Delay(RetryDelay, TimeProvider.System, cancellationToken).ConfigureAwait(false);
         }
     }
 

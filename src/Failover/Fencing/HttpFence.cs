@@ -59,16 +59,16 @@ public static class HttpFence
         writer?.ThrowIfLost();
         request.Headers.Remove(Header);
         request.Headers.Add(Header, term.ToString(CultureInfo.InvariantCulture));
-        var answer = await client.SendAsync(request, cancellationToken).ConfigureAwait(false);
-        if (answer.StatusCode == HttpStatusCode.PreconditionFailed
-            && answer.Headers.TryGetValues(Header, out var values)
+        var response = await client.SendAsync(request, cancellationToken).ConfigureAwait(false);
+        if (response.StatusCode == HttpStatusCode.PreconditionFailed
+            && response.Headers.TryGetValues(Header, out var values)
             && long.TryParse(values.First(), NumberStyles.None, CultureInfo.InvariantCulture, out var highest)
             && highest > term)
         {
-            answer.Dispose();
+            response.Dispose();
             throw new StaleTermException(term, highest, writer);
         }
 
-        return answer;
+        return response;
     }
 }

@@ -15,11 +15,11 @@ public static class SqlFence
 {
     private const string Raise = "UPDATE fence SET term = @term WHERE election = @election AND term <= @term";
     private const string Read = "SELECT term FROM fence WHERE election = @election";
-    private const string Begin = "INSERT INTO fence (election, term) VALUES (@election, @term)";
+    private const string Insert = "INSERT INTO fence (election, term) VALUES (@election, @term)";
     private const string Savepoint = "failover_fence";
 
     // In MySQL, concurrent first writers would deadlock, and a plain SELECT may read a stale snapshot.
-    private const string RaiseInMySql = Begin + " ON DUPLICATE KEY UPDATE term = GREATEST(term, @term)";
+    private const string RaiseInMySql = Insert + " ON DUPLICATE KEY UPDATE term = GREATEST(term, @term)";
     private const string ReadInMySql = Read + " FOR UPDATE";
 
     /// <summary>
@@ -88,13 +88,13 @@ public static class SqlFence
         if (command.GetType().Name == "MySqlCommand")
         {
             await ExecuteAsync(command, RaiseInMySql, cancellationToken).ConfigureAwait(false);
-            await IsThereAsync(command, ReadInMySql, term, writer, cancellationToken).ConfigureAwait(false);
+            await RowExistsAsync(command, ReadInMySql, term, writer, cancellationToken).ConfigureAwait(false);
             return;
         }
 
         if (await ExecuteAsync(command, Raise, cancellationToken).ConfigureAwait(false) > 0
-            || (!await IsThereAsync(command, Read, term, writer, cancellationToken).ConfigureAwait(false)
-                && await TryBeginAsync(command, transaction, cancellationToken).ConfigureAwait(false)))
+            || (!await RowExistsAsync(command, Read, term, writer, cancellationToken).ConfigureAwait(false)
+                && await TryInsertAsync(command, transaction, cancellationToken).ConfigureAwait(false)))
         {
             return;
         }
@@ -102,29 +102,29 @@ public static class SqlFence
         // Another writer has just inserted the row, or the server does not report row counts (SQL Server with NOCOUNT ON). If the row
         // existed before this update and has no higher term after it, this transaction has updated it and holds its lock.
         await ExecuteAsync(command, Raise, cancellationToken).ConfigureAwait(false);
-        if (!await IsThereAsync(command, Read, term, writer, cancellationToken).ConfigureAwait(false))
+        if (!await RowExistsAsync(command, Read, term, writer, cancellationToken).ConfigureAwait(false))
         {
-            await ExecuteAsync(command, Begin, cancellationToken).ConfigureAwait(false);
+            await ExecuteAsync(command, Insert, cancellationToken).ConfigureAwait(false);
         }
     }
 
     /// <summary>Returns whether the election has a row.</summary>
     /// <exception cref="StaleTermException">The row has a higher term.</exception>
-    private static async Task<bool> IsThereAsync(
+    private static async Task<bool> RowExistsAsync(
         DbCommand command, string read, long term, Leadership? writer, CancellationToken cancellationToken)
     {
         command.CommandText = read;
-        if (await command.ExecuteScalarAsync(cancellationToken).ConfigureAwait(false) is not { } answer)
+        if (await command.ExecuteScalarAsync(cancellationToken).ConfigureAwait(false) is not { } value)
         {
             return false;
         }
 
-        var highest = Convert.ToInt64(answer, CultureInfo.InvariantCulture);
+        var highest = Convert.ToInt64(value, CultureInfo.InvariantCulture);
         return highest <= term ? true : throw new StaleTermException(term, highest, writer);
     }
 
     /// <summary>Inserts the election's row. Returns false if that fails, for example because another writer inserted it first.</summary>
-    private static async Task<bool> TryBeginAsync(DbCommand command, DbTransaction transaction, CancellationToken cancellationToken)
+    private static async Task<bool> TryInsertAsync(DbCommand command, DbTransaction transaction, CancellationToken cancellationToken)
     {
         // Use a savepoint, because in databases such as PostgreSQL an error aborts the transaction.
         if (transaction.SupportsSavepoints)
@@ -134,7 +134,7 @@ public static class SqlFence
 
         try
         {
-            await ExecuteAsync(command, Begin, cancellationToken).ConfigureAwait(false);
+            await ExecuteAsync(command, Insert, cancellationToken).ConfigureAwait(false);
             return true;
         }
         catch (DbException) when (transaction.Connection is not null)

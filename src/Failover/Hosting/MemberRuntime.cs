@@ -31,7 +31,7 @@ internal sealed class MemberRuntime : IAsyncDisposable
     private readonly ClusterPort _port;
     private readonly VoterParts? _voter;
     private readonly IReplicatedLog _log;
-    private readonly CertificateTrial _trial;
+    private readonly CertificateCheck _trial;
     private readonly OutageMonitor _outages;
     private readonly BackgroundLoop _checks;
     private BackgroundLoop? _formerVoterProbes;
@@ -54,7 +54,7 @@ internal sealed class MemberRuntime : IAsyncDisposable
         var names = MemberNames.Create(settings, voters);
         if (settings.Tls is { } tls)
         {
-            var loader = new CertificateLoader(tls, names.JudgeOf(settings.Self, settings.IsJoined, settings.CanVote));
+            var loader = new CertificateLoader(tls, names.CreateValidator(settings.Self, settings.IsJoined, settings.CanVote));
             var store = new CertificateStore(loader.Load, _timeProvider, Logger(LogCategories.CertificateStore));
             metrics.Certificates = _certificates = store;
             options = options with { Security = new TlsConnections(names, tls.Mode, () => store.Current) };
@@ -68,7 +68,7 @@ internal sealed class MemberRuntime : IAsyncDisposable
         };
         var epochs = !settings.CanVote ? null : new EpochRegistry(_timeProvider, Logger(LogCategories.EpochRegistry))
         {
-            ListsMayDiffer = network.ListsMayDiffer,
+            VoterSetsMayDiffer = network.VoterSetsMayDiffer,
             FindGeneration = () => voters.Value.Generation,
         };
         var portEpochs = epochs ?? (IEpochRegistry)new NullEpochRegistry();
@@ -81,7 +81,7 @@ internal sealed class MemberRuntime : IAsyncDisposable
         Driver = new MemberDriver(context, machine, _port, watchdog, lease, metrics, policies, Logger(LogCategories.MemberDriver));
         _voter = epochs is not null && machine.Recent is { } recent ? CreateVoterParts(epochs, machine, recent) : null;
         _log = _voter?.Log ?? (IReplicatedLog)CreateNonVoterLog(machine, state: null);
-        _trial = new CertificateTrial(
+        _trial = new CertificateCheck(
             _port.Options, network, portEpochs, _port.Peers, names, settings.Tls?.Mode ?? TlsMode.Required, _timeProvider)
         {
             Joined = () => settings.CanVote ? FindNonVoters(_feed.State) : [],
@@ -89,7 +89,7 @@ internal sealed class MemberRuntime : IAsyncDisposable
         _outages = new OutageMonitor(
             _port.Options, _feed, lease, _timeProvider, Logger(settings.CanVote ? LogCategories.ClusterPort : LogCategories.NonVoterLog))
         {
-            ProbeOthers = _port.Survey.ProbeAllAsync,
+            ProbeOthers = _port.StatusProbe.ProbeAllAsync,
             Probe = _port.ProbeAsync,
             Awaited = () => epochs?.Awaited ?? [],
             OwnProblem = () => _voter?.Disk.Problem,
@@ -119,7 +119,7 @@ internal sealed class MemberRuntime : IAsyncDisposable
             await _log.StartAsync(cancellationToken).ConfigureAwait(false);
             if (_voter is not null)
             {
-                _ = _voter.States.RunAsync(_port.AcceptedFollowers);
+                _ = _voter.States.RunAsync(_port.AcceptedState);
                 _formerVoterProbes = new BackgroundLoop(_voter.FormerVoters.RunAsync);
                 _metrics.LogSize = MeasureLog;
             }
@@ -160,7 +160,7 @@ internal sealed class MemberRuntime : IAsyncDisposable
 
     private NonVoterLog CreateNonVoterLog(IReplicatedStateMachine machine, ClusterState? state) => new(
         _voters,
-        new VoterConnector(_voters, _network, _port.DialStateAsync, _settings.Timing.Lease, _timeProvider),
+        new VoterConnector(_voters, _network, _port.ConnectStateAsync, _settings.Timing.Lease, _timeProvider),
         machine,
         Driver,
         _port.Options.History,
@@ -184,7 +184,7 @@ internal sealed class MemberRuntime : IAsyncDisposable
             },
             CreateNonVoterLog = CreateNonVoterLog,
             CatchUp = new CatchUp(
-                _settings, _voters, options.Process, history, machine, _port.DialStateAsync, _timeProvider,
+                _settings, _voters, options.Process, history, machine, _port.ConnectStateAsync, _timeProvider,
                 Logger(LogCategories.ReconfigurableLog)),
             Recovery = new Recovery(recoveries, new PresenceProbe(_network, _timeProvider), _timeProvider),
             EndSession = Driver.EndSession,
@@ -198,13 +198,13 @@ internal sealed class MemberRuntime : IAsyncDisposable
         // Handshakes use these, and none takes place before the port starts.
         epochs.Senders = new SenderCheck(_port.ProbeAsync);
         _port.FindRaftTerm = () => log.RaftTerm;
-        _port.LaterListSeen = log.OnLaterListSeen;
+        _port.NewerVoterSetSeen = log.OnLaterListSeen;
         return new VoterParts(
             log,
             disk,
             new StateServer(recent, _feed, _voters, history, _timeProvider),
             new VoterLocator(_voters, _port, _network, _feed, _timeProvider, Logger(LogCategories.MemberRuntime)),
-            new FormerVoterProbe(recoveries, _voters, _port.DialStateAsync, _timeProvider),
+            new FormerVoterProbe(recoveries, _voters, _port.ConnectStateAsync, _timeProvider),
             _settings.Tls is null ? null : new FormerHostFile(_settings.DataDirectory, _voters),
             new ApplicationReporter(
                 options, _port.Peers, () => _feed.State.Elections.Values.Select(election => election.Candidates.Keys),
@@ -218,7 +218,7 @@ internal sealed class MemberRuntime : IAsyncDisposable
         _voter?.Disk.Check(isAlone: _lease.Value is null);
         if (_certificates is not null)
         {
-            await _certificates.RefreshWhenDueAsync(_trial.FindRefusalAsync, cancellationToken).ConfigureAwait(false);
+            await _certificates.RefreshWhenDueAsync(_trial.FindRejectionAsync, cancellationToken).ConfigureAwait(false);
         }
 
         if (_voter is not null && _voters.Value.HasVote)

@@ -24,7 +24,7 @@ internal sealed class Recovery(RecoveryStore store, PresenceProbe probe, TimePro
             .ConfigureAwait(false);
         KeyValuePair<string, EndPoint>[] others =
             [.. consensus.Members.Concat(FindProposed(state, generation)).Where(voter => voter.Key != self)];
-        var alive = string.Join(", ", await probe.FindPresentAsync(others, cancellationToken).ConfigureAwait(false));
+        var alive = string.Join(", ", await probe.FindListeningAsync(others, cancellationToken).ConfigureAwait(false));
         if (alive.Length > 0 && !request.IsForced)
         {
             throw store.Reject(

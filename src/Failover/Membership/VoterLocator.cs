@@ -78,7 +78,7 @@ internal sealed class VoterLocator(
     {
         try
         {
-            var channel = await port.DialStateAsync(address, cancellationToken).ConfigureAwait(false);
+            var channel = await port.ConnectStateAsync(address, cancellationToken).ConfigureAwait(false);
             var connection = new VoterConnection(channel, port.Options.HandshakeTimeout, timeProvider)
             {
                 Address = address,

@@ -4,20 +4,20 @@ using System.Threading.Channels;
 namespace Failover.Transport;
 
 /// <summary>Routes accepted streams to their consumers: Raft, sessions or state replication.</summary>
-internal sealed class AcceptedStreams(ClusterPortOptions options, SessionTable sessions, RefusedMembers refused)
+internal sealed class AcceptedStreams(ClusterPortOptions options, SessionTable sessions, RejectionBackoff backoff)
 {
-    private readonly Channel<IFrameChannel> _accepted = Channel.CreateUnbounded<IFrameChannel>();
+    private readonly Channel<IFrameChannel> _sessions = Channel.CreateUnbounded<IFrameChannel>();
     private readonly Channel<IFrameChannel> _raft = Channel.CreateUnbounded<IFrameChannel>();
-    private readonly Channel<IFrameChannel> _followers = Channel.CreateUnbounded<IFrameChannel>();
+    private readonly Channel<IFrameChannel> _state = Channel.CreateUnbounded<IFrameChannel>();
     private readonly ConnectionTable _connections = new(options.MaxConnections);
     private readonly WatcherTable _watchers = new();
     private volatile bool _closing;
 
-    public ChannelReader<IFrameChannel> Sessions => _accepted.Reader;
+    public ChannelReader<IFrameChannel> Sessions => _sessions.Reader;
 
     public ChannelReader<IFrameChannel> Raft => _raft.Reader;
 
-    public ChannelReader<IFrameChannel> Followers => _followers.Reader;
+    public ChannelReader<IFrameChannel> State => _state.Reader;
 
     public int Count => _connections.Count + _watchers.Count;
 
@@ -44,7 +44,7 @@ internal sealed class AcceptedStreams(ClusterPortOptions options, SessionTable s
     /// </summary>
     public async ValueTask<bool> TryTakeAsync(HandshakeRequest request, Connection connection)
     {
-        refused.Forget(request.Sender.Member);
+        backoff.Forget(request.Sender.Member);
         if (request.Kind == StreamKind.Idle)
         {
             return _watchers.TryAdd(request.Sender.Member, connection);
@@ -53,8 +53,8 @@ internal sealed class AcceptedStreams(ClusterPortOptions options, SessionTable s
         var accepted = request.Kind switch
         {
             StreamKind.Raft => _raft,
-            StreamKind.State => _followers,
-            _ => _accepted,
+            StreamKind.State => _state,
+            _ => _sessions,
         };
         var channel = await sessions.CreateAsync(connection, request.Sender, request.Kind, FindEndPoint(request, connection), request.VoterSetHash).ConfigureAwait(false);
         if (!accepted.Writer.TryWrite(channel))
@@ -66,15 +66,15 @@ internal sealed class AcceptedStreams(ClusterPortOptions options, SessionTable s
     }
 
     /// <summary>Takes ownership of an in-process channel.</summary>
-    public bool TryTake(IFrameChannel channel) => _accepted.Writer.TryWrite(channel);
+    public bool TryTake(IFrameChannel channel) => _sessions.Writer.TryWrite(channel);
 
     /// <summary>Stops accepting streams.</summary>
     public void Stop()
     {
         _closing = true;
-        _accepted.Writer.TryComplete();
+        _sessions.Writer.TryComplete();
         _raft.Writer.TryComplete();
-        _followers.Writer.TryComplete();
+        _state.Writer.TryComplete();
     }
 
     /// <summary>Closes all streams except idle connections, whose closure would signal that this process has stopped acting.</summary>

@@ -27,11 +27,11 @@ internal sealed class ClusterPort : IClusterPort
     private readonly LogThrottle _throttle;
     private readonly SessionTable _sessions;
     private readonly AcceptedStreams _streams;
-    private readonly PortDialler _dialler;
+    private readonly PortConnector _connector;
     private readonly Prober _prober;
     private readonly TaskCompletionSource<Exception> _listenerFailed = new(TaskCreationOptions.RunContinuationsAsynchronously);
-    private readonly OneRun _closing;
-    private readonly OneRun _disposal;
+    private readonly AsyncOnce _closing;
+    private readonly AsyncOnce _disposal;
     private PortListener? _listener;
     private int _started;
 
@@ -54,13 +54,13 @@ internal sealed class ClusterPort : IClusterPort
         _logger = logger;
         _throttle = new LogThrottle(timeProvider, MaxLoggedRejections);
         _sessions = new SessionTable(options, timeProvider, logger);
-        var refused = new RefusedMembers(timeProvider);
-        _streams = new AcceptedStreams(options, _sessions, refused);
-        _dialler = new PortDialler(options, network, epochs, Peers, refused);
-        Survey = new PeerStatusProbe(options, _dialler, Peers, timeProvider);
-        _prober = new Prober(options, _dialler, timeProvider, _throttle, logger);
-        _closing = new OneRun(CloseStreamsAsync);
-        _disposal = new OneRun(DisposeOnceAsync);
+        var backoff = new RejectionBackoff(timeProvider);
+        _streams = new AcceptedStreams(options, _sessions, backoff);
+        _connector = new PortConnector(options, network, epochs, Peers, backoff);
+        StatusProbe = new PeerStatusProbe(options, _connector, Peers, timeProvider);
+        _prober = new Prober(options, _connector, timeProvider, _throttle, logger);
+        _closing = new AsyncOnce(CloseStreamsAsync);
+        _disposal = new AsyncOnce(DisposeOnceAsync);
     }
 
     public ClusterPortOptions Options => _options;
@@ -69,26 +69,26 @@ internal sealed class ClusterPort : IClusterPort
     public PeerRegistry Peers { get; } = new();
 
     /// <summary>Probes all other members for diagnostic messages.</summary>
-    public PeerStatusProbe Survey { get; }
+    public PeerStatusProbe StatusProbe { get; }
 
     public ChannelReader<IFrameChannel> AcceptedSessions => _streams.Sessions;
 
     public ChannelReader<IFrameChannel> AcceptedRaft => _streams.Raft;
 
     /// <summary>The channels on which non-voting members replicate the state.</summary>
-    public ChannelReader<IFrameChannel> AcceptedFollowers => _streams.Followers;
+    public ChannelReader<IFrameChannel> AcceptedState => _streams.State;
 
     /// <inheritdoc />
-    public long Roster => _options.Voters.Value.Hash;
+    public long VoterSetHash => _options.Voters.Value.Hash;
 
     /// <summary>
     /// Called with the address of a member that has a newer voter set. May be called repeatedly and on any thread, and must not block or
     /// throw. Set it before starting the port.
     /// </summary>
-    public Action<EndPoint>? LaterListSeen
+    public Action<EndPoint>? NewerVoterSetSeen
     {
-        get => _dialler.LaterListSeen;
-        set => _dialler.LaterListSeen = value;
+        get => _connector.NewerVoterSetSeen;
+        set => _connector.NewerVoterSetSeen = value;
     }
 
     /// <summary>
@@ -106,7 +106,7 @@ internal sealed class ClusterPort : IClusterPort
     public EndPoint? LocalEndPoint { get; private set; }
 
     /// <summary>The number of open connections and session channels, including pending handshakes.</summary>
-    public int OpenConnections => _streams.Count + _dialler.Count + _sessions.Count + (_listener?.PendingHandshakes ?? 0);
+    public int OpenConnections => _streams.Count + _connector.Count + _sessions.Count + (_listener?.PendingHandshakes ?? 0);
 
     /// <exception cref="SocketException">
     /// The address is in use or does not belong to this host. The message names the setting and the fix.
@@ -122,23 +122,23 @@ internal sealed class ClusterPort : IClusterPort
         var address = _options.ListenEndPoint ?? _options.Members[_options.Self];
         var listener = await BindAsync(address, cancellationToken).ConfigureAwait(false);
         LocalEndPoint = listener.EndPoint;
-        _dialler.Port = (listener.EndPoint as IPEndPoint)?.Port ?? 0;
+        _connector.Port = (listener.EndPoint as IPEndPoint)?.Port ?? 0;
         _listener = new PortListener(listener, _streams, _options, FindRaftTerm, _epochs, Peers, _timeProvider, _throttle, _logger)
         {
-            LaterListSeen = LaterListSeen,
+            NewerVoterSetSeen = NewerVoterSetSeen,
         };
         _logger.Listening(_options.Self, listener.EndPoint, _options.Process);
         _ = ForwardFailureAsync(_listener.Failed);
     }
 
-    public async Task<IFrameChannel> DialSessionAsync(string member, CancellationToken cancellationToken, Action? connected = null) =>
-        member == _options.Self ? await DialSelfAsync().ConfigureAwait(false) : await DialAsync(StreamKind.Session, member, connected, cancellationToken).ConfigureAwait(false);
+    public async Task<IFrameChannel> ConnectSessionAsync(string member, CancellationToken cancellationToken, Action? connected = null) =>
+        member == _options.Self ? await ConnectSelfAsync().ConfigureAwait(false) : await ConnectAsync(StreamKind.Session, member, connected, cancellationToken).ConfigureAwait(false);
 
-    public async Task<IFrameChannel> DialRaftAsync(string member, CancellationToken cancellationToken, Action? connected = null)
+    public async Task<IFrameChannel> ConnectRaftAsync(string member, CancellationToken cancellationToken, Action? connected = null)
     {
         try
         {
-            return await DialAsync(StreamKind.Raft, member, connected, cancellationToken).ConfigureAwait(false);
+            return await ConnectAsync(StreamKind.Raft, member, connected, cancellationToken).ConfigureAwait(false);
         }
         catch (IOException exception) when (exception.InnerException is HandshakeException { Code: not ResponseCode.NotServing } reason)
         {
@@ -149,8 +149,8 @@ internal sealed class ClusterPort : IClusterPort
 
     /// <summary>Opens a state replication channel to whichever voter listens at an address.</summary>
     /// <exception cref="IOException">No voter is reachable there, or it rejected the connection.</exception>
-    public Task<IFrameChannel> DialStateAsync(EndPoint address, CancellationToken cancellationToken) =>
-        DialAsync(StreamKind.State, HandshakeRequest.AnyMember, address, connected: null, cancellationToken);
+    public Task<IFrameChannel> ConnectStateAsync(EndPoint address, CancellationToken cancellationToken) =>
+        ConnectAsync(StreamKind.State, HandshakeRequest.AnyMember, address, connected: null, cancellationToken);
 
     public Task<ProbeResult> ProbeAsync(string member, CancellationToken cancellationToken) =>
         ProbeAsync(member, endPoint: null, cancellationToken);
@@ -163,11 +163,11 @@ internal sealed class ClusterPort : IClusterPort
     /// <exception cref="IOException">The peer is not a cluster port, or its certificate was rejected.</exception>
     public Task<HandshakeResponse> ProbeVoterAsync(
         string member, IReadOnlyDictionary<string, EndPoint> voters, CancellationToken cancellationToken) =>
-        _dialler.AskAsync(member, voters[member], cancellationToken, _options.Security.ForVoters(voters));
+        _connector.ProbeAsync(member, voters[member], cancellationToken, _options.Security.ForVoters(voters));
 
     public Task WatchAsync(PeerIdentity process, string endPoint, Action ended, CancellationToken cancellationToken) =>
         IPEndPoint.TryParse(endPoint, out var known)
-            ? new IdleConnection(_options, _dialler, process, known, ended, _timeProvider, _logger).HoldAsync(cancellationToken)
+            ? new IdleConnection(_options, _connector, process, known, ended, _timeProvider, _logger).HoldAsync(cancellationToken)
             : Task.CompletedTask;
 
     /// <summary>
@@ -182,11 +182,11 @@ internal sealed class ClusterPort : IClusterPort
     /// <summary>Binds the port, waiting for an earlier process of this member to release it if necessary.</summary>
     private async Task<IConnectionListener> BindAsync(EndPoint address, CancellationToken cancellationToken)
     {
-        var failure = new ListenFailure(_options, _dialler, _timeProvider);
+        var failure = new ListenFailure(_options, _connector, _timeProvider);
         var started = _timeProvider.GetTimestamp();
 
         // A process that is closing its listener no longer responds to probes, so wait briefly even for an unidentified owner.
-        var patience = _options.PreviousProcessTimeout < ClosingTimeout ? _options.PreviousProcessTimeout : ClosingTimeout;
+        var timeout = _options.PreviousProcessTimeout < ClosingTimeout ? _options.PreviousProcessTimeout : ClosingTimeout;
         while (true)
         {
             try
@@ -195,34 +195,34 @@ internal sealed class ClusterPort : IClusterPort
             }
             catch (SocketException error)
             {
-                if (error.SocketErrorCode != SocketError.AddressAlreadyInUse || _timeProvider.GetElapsedTime(started) >= patience)
+                if (error.SocketErrorCode != SocketError.AddressAlreadyInUse || _timeProvider.GetElapsedTime(started) >= timeout)
                 {
                     throw await failure.ExplainAsync(error, address, cancellationToken).ConfigureAwait(false);
                 }
             }
 
-            if (patience < _options.PreviousProcessTimeout && await failure.IsPreviousProcessAsync(address, cancellationToken).ConfigureAwait(false))
+            if (timeout < _options.PreviousProcessTimeout && await failure.IsPreviousProcessAsync(address, cancellationToken).ConfigureAwait(false))
             {
-                patience = _options.PreviousProcessTimeout;
+                timeout = _options.PreviousProcessTimeout;
                 _logger.WaitsForEarlierProcess(
-                    $"port {EndPointText.Format(address)}", $"member '{_options.Self}'", patience.TotalSeconds);
+                    $"port {EndPointText.Format(address)}", $"member '{_options.Self}'", timeout.TotalSeconds);
             }
 
             await Task.Delay(BindInterval, _timeProvider, cancellationToken).ConfigureAwait(false);
         }
     }
 
-    private Task<IFrameChannel> DialAsync(StreamKind kind, string member, Action? connected, CancellationToken cancellationToken) =>
+    private Task<IFrameChannel> ConnectAsync(StreamKind kind, string member, Action? connected, CancellationToken cancellationToken) =>
         _options.Members.TryGetValue(member, out var address)
-            ? DialAsync(kind, member, address, connected, cancellationToken)
+            ? ConnectAsync(kind, member, address, connected, cancellationToken)
             : throw new IOException($"There is no member named '{member}'.");
 
-    private async Task<IFrameChannel> DialAsync(
+    private async Task<IFrameChannel> ConnectAsync(
         StreamKind kind, string member, EndPoint address, Action? connected, CancellationToken cancellationToken)
     {
         using var deadline = new CancellationTokenSource(_options.HandshakeTimeout, _timeProvider);
         using var ended = CancellationTokenSource.CreateLinkedTokenSource(deadline.Token, cancellationToken);
-        var whom = member == HandshakeRequest.AnyMember
+        var peer = member == HandshakeRequest.AnyMember
             ? $"The member at {EndPointText.Format(address)}"
             : $"Member '{member}' at {address}";
         try
@@ -231,27 +231,27 @@ internal sealed class ClusterPort : IClusterPort
         }
         catch (OperationCanceledException exception) when (!cancellationToken.IsCancellationRequested)
         {
-            throw new IOException($"{whom} did not respond within {_options.HandshakeTimeout.TotalSeconds} s.", exception);
+            throw new IOException($"{peer} did not respond within {_options.HandshakeTimeout.TotalSeconds} s.", exception);
         }
         catch (SocketException exception)
         {
-            throw new IOException($"{whom} could not be reached: {exception.Message}.", exception);
+            throw new IOException($"{peer} could not be reached: {exception.Message}.", exception);
         }
         catch (HandshakeException exception)
         {
-            throw new IOException($"{whom} rejected the connection: {exception.Message}.", exception);
+            throw new IOException($"{peer} rejected the connection: {exception.Message}.", exception);
         }
     }
 
     private async Task<IFrameChannel> OpenAsync(
         StreamKind kind, string member, EndPoint address, Action? connected, CancellationToken cancellationToken)
     {
-        var connection = await _dialler.OpenAsync(kind, member, address, cancellationToken).ConfigureAwait(false);
+        var connection = await _connector.OpenAsync(kind, member, address, cancellationToken).ConfigureAwait(false);
         try
         {
             connected?.Invoke();
-            var answer = await _dialler.HandshakeAsync(connection, kind, member, cancellationToken).ConfigureAwait(false);
-            return await _sessions.CreateAsync(connection, answer.Identity, kind).ConfigureAwait(false);
+            var response = await _connector.HandshakeAsync(connection, kind, member, cancellationToken).ConfigureAwait(false);
+            return await _sessions.CreateAsync(connection, response.Identity, kind).ConfigureAwait(false);
         }
         catch
         {
@@ -260,15 +260,15 @@ internal sealed class ClusterPort : IClusterPort
         }
     }
 
-    private async Task<IFrameChannel> DialSelfAsync()
+    private async Task<IFrameChannel> ConnectSelfAsync()
     {
-        var (dialled, accepted) = await _sessions.CreateLocalPairAsync().ConfigureAwait(false);
+        var (outbound, accepted) = await _sessions.CreateLocalPairAsync().ConfigureAwait(false);
         if (_streams.TryTake(accepted))
         {
-            return dialled;
+            return outbound;
         }
 
-        await dialled.DisposeAsync().ConfigureAwait(false);
+        await outbound.DisposeAsync().ConfigureAwait(false);
         throw new IOException("The cluster port is closed.");
     }
 
@@ -282,7 +282,7 @@ internal sealed class ClusterPort : IClusterPort
     private async Task DisposeOnceAsync()
     {
         await CloseSessionsAsync().ConfigureAwait(false);
-        await _dialler.CloseAsync().ConfigureAwait(false);
+        await _connector.CloseAsync().ConfigureAwait(false);
         await _streams.CloseIdleAsync().ConfigureAwait(false);
         if (_listener is not null)
         {

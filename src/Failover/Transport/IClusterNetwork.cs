@@ -9,7 +9,7 @@ internal interface IClusterNetwork
     /// Whether members may be started with different voter sets. False in a test cluster, where a majority bootstraps without the remaining
     /// members.
     /// </summary>
-    bool ListsMayDiffer => true;
+    bool VoterSetsMayDiffer => true;
 
     /// <exception cref="System.Net.Sockets.SocketException">
     /// The connection failed. The error is <see cref="System.Net.Sockets.SocketError.ConnectionRefused"/> if and only if the host refused.
@@ -20,14 +20,14 @@ internal interface IClusterNetwork
 
     /// <summary>The addresses behind a host name, for a caller that connects to each of them separately.</summary>
     /// <param name="name">The host name and port.</param>
-    /// <param name="useCache">Whether an earlier DNS answer, of any age, is acceptable.</param>
+    /// <param name="useCache">Whether an earlier DNS result, of any age, is acceptable.</param>
     /// <param name="cancellationToken">Ends the wait.</param>
     /// <exception cref="System.Net.Sockets.SocketException">The name could not be resolved.</exception>
     Task<IReadOnlyList<EndPoint>> ResolveAsync(DnsEndPoint name, bool useCache, CancellationToken cancellationToken) =>
         Task.FromResult<IReadOnlyList<EndPoint>>([name]);
 
     /// <summary>Records whether the expected member responded at an address, and which of a host name's IP addresses was used.</summary>
-    void Learn(EndPoint dialled, EndPoint? answering, bool isRight)
+    void RecordResult(EndPoint configured, EndPoint? remote, bool isExpectedPeer)
     {
     }
 }

@@ -16,7 +16,7 @@ internal interface IClusterPort : IRaftPort, IAsyncDisposable
     /// <param name="cancellationToken">Cancels the attempt.</param>
     /// <param name="connected">Called when the peer has accepted the connection, before the handshake.</param>
     /// <exception cref="IOException">The member could not be reached, or the handshake failed.</exception>
-    Task<IFrameChannel> DialSessionAsync(string member, CancellationToken cancellationToken, Action? connected = null);
+    Task<IFrameChannel> ConnectSessionAsync(string member, CancellationToken cancellationToken, Action? connected = null);
 
     /// <summary>Identifies the process at a member's configured address, as it currently resolves. Throws only on cancellation.</summary>
     Task<ProbeResult> ProbeAsync(string member, CancellationToken cancellationToken);

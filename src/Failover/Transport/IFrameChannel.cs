@@ -10,7 +10,7 @@ internal interface IFrameChannel : IAsyncDisposable
     string? EndPoint => null;
 
     /// <summary>The hash of the voter set that the peer used when it opened the channel.</summary>
-    long Roster => 0;
+    long VoterSetHash => 0;
 
     /// <summary>
     /// Queues a frame without blocking or copying, so the caller must not modify it afterwards. Returns false if the channel is closed. A

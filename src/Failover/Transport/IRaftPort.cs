@@ -9,7 +9,7 @@ internal interface IRaftPort
     ChannelReader<IFrameChannel> AcceptedRaft { get; }
 
     /// <summary>The hash of this member's current voter set.</summary>
-    long Roster => 0;
+    long VoterSetHash => 0;
 
     /// <summary>Whether other members can open channels to this one. An unreachable member must not be the coordinator.</summary>
     bool IsReachable => true;
@@ -19,5 +19,5 @@ internal interface IRaftPort
     /// <param name="cancellationToken">Cancels the attempt.</param>
     /// <param name="connected">Called when the peer has accepted the connection, before the handshake.</param>
     /// <exception cref="IOException">The member could not be reached, or the handshake failed.</exception>
-    Task<IFrameChannel> DialRaftAsync(string member, CancellationToken cancellationToken, Action? connected = null);
+    Task<IFrameChannel> ConnectRaftAsync(string member, CancellationToken cancellationToken, Action? connected = null);
 }

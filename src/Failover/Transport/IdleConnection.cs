@@ -11,7 +11,7 @@ namespace Failover.Transport;
 /// </summary>
 internal sealed class IdleConnection(
     ClusterPortOptions options,
-    PortDialler dialler,
+    PortConnector connector,
     PeerIdentity process,
     IPEndPoint endPoint,
     Action ended,
@@ -69,10 +69,10 @@ internal sealed class IdleConnection(
         Connection? connection = null;
         try
         {
-            connection = await dialler.OpenAsync(StreamKind.Idle, process.Member, endPoint, stopped.Token).ConfigureAwait(false);
-            var answer = await dialler.HandshakeAsync(connection, StreamKind.Idle, process.Member, stopped.Token, isProbe: true)
+            connection = await connector.OpenAsync(StreamKind.Idle, process.Member, endPoint, stopped.Token).ConfigureAwait(false);
+            var response = await connector.HandshakeAsync(connection, StreamKind.Idle, process.Member, stopped.Token, isProbe: true)
                 .ConfigureAwait(false);
-            if (answer.Identity == process && (options.TrustsProxies || Route.IsDirect(connection, answer)))
+            if (response.Identity == process && (options.TrustsProxies || Route.IsDirect(connection, response)))
             {
                 await WaitAsync(SettlingTime, connection, cancellationToken).ConfigureAwait(false);
                 if (!connection.Closed.IsCancellationRequested)
@@ -110,7 +110,7 @@ internal sealed class IdleConnection(
 
     private async Task ReportEndAsync(Connection connection)
     {
-        if (await EndsThereAsync(connection.Input).ConfigureAwait(false))
+        if (await IsClosedByPeerAsync(connection.Input).ConfigureAwait(false))
         {
             ended(); // Before logging, because failover waits for this call.
             logger.WatchEnded(process.Member, process.Process);
@@ -120,7 +120,7 @@ internal sealed class IdleConnection(
     /// <summary>
     /// Waits for the connection to close. Returns false for a local close or timeout, which proves nothing about the peer.
     /// </summary>
-    private static async Task<bool> EndsThereAsync(PipeReader input)
+    private static async Task<bool> IsClosedByPeerAsync(PipeReader input)
     {
         try
         {

@@ -5,10 +5,10 @@ using Failover.Configuration;
 namespace Failover.Transport;
 
 /// <summary>Explains why a member cannot listen, naming the address, the setting that it comes from and the fix.</summary>
-internal sealed class ListenFailure(ClusterPortOptions options, PortDialler dialler, TimeProvider timeProvider)
+internal sealed class ListenFailure(ClusterPortOptions options, PortConnector connector, TimeProvider timeProvider)
 {
     /// <summary>How long the process that holds the port may take to identify itself.</summary>
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan ProbeTimeout = TimeSpan.FromSeconds(1);
 
     /// <summary>Returns the same socket error with an actionable message.</summary>
     public async Task<SocketException> ExplainAsync(SocketException error, EndPoint address, CancellationToken cancellationToken)
@@ -41,30 +41,30 @@ internal sealed class ListenFailure(ClusterPortOptions options, PortDialler dial
 
     /// <summary>Whether the port is still held by an earlier process of this member, which is being replaced.</summary>
     public async Task<bool> IsPreviousProcessAsync(EndPoint address, CancellationToken cancellationToken) =>
-        await AskOwnerAsync(address, cancellationToken).ConfigureAwait(false) is { } answer
-        && answer.Identity.Member == options.Self
-        && answer.Code != ResponseCode.WrongCluster;
+        await ProbeOwnerAsync(address, cancellationToken).ConfigureAwait(false) is { } response
+        && response.Identity.Member == options.Self
+        && response.Code != ResponseCode.WrongCluster;
 
     private async Task<string> FindOwnerAsync(EndPoint address, CancellationToken cancellationToken)
     {
-        if (await AskOwnerAsync(address, cancellationToken).ConfigureAwait(false) is not { } answer)
+        if (await ProbeOwnerAsync(address, cancellationToken).ConfigureAwait(false) is not { } response)
         {
             return "another process";
         }
 
-        var application = answer.Configuration is { Application.Length: > 0 } said ? $" of the application '{said.Application}'" : "";
-        var cluster = answer.Code == ResponseCode.WrongCluster ? ", which belongs to another cluster" : "";
-        return $"member '{answer.Identity.Member}'{application}{cluster}";
+        var application = response.Configuration is { Application.Length: > 0 } reported ? $" of the application '{reported.Application}'" : "";
+        var cluster = response.Code == ResponseCode.WrongCluster ? ", which belongs to another cluster" : "";
+        return $"member '{response.Identity.Member}'{application}{cluster}";
     }
 
     /// <summary>Probes the process that holds the port. Returns null if it is not a member or does not respond.</summary>
-    private async Task<HandshakeResponse?> AskOwnerAsync(EndPoint address, CancellationToken cancellationToken)
+    private async Task<HandshakeResponse?> ProbeOwnerAsync(EndPoint address, CancellationToken cancellationToken)
     {
-        using var deadline = new CancellationTokenSource(Patience, timeProvider);
+        using var deadline = new CancellationTokenSource(ProbeTimeout, timeProvider);
         using var ended = CancellationTokenSource.CreateLinkedTokenSource(deadline.Token, cancellationToken);
         try
         {
-            return await dialler.AskAsync(options.Self, Reachable(address), ended.Token).ConfigureAwait(false);
+            return await connector.ProbeAsync(options.Self, Reachable(address), ended.Token).ConfigureAwait(false);
         }
         catch (Exception error) when (error is IOException or SocketException or OperationCanceledException)
         {

@@ -58,8 +58,8 @@ internal sealed class PortListener : IAsyncDisposable
         _accepting = AcceptAllAsync();
     }
 
-    /// <summary>See <see cref="ClusterPort.LaterListSeen"/>.</summary>
-    public Action<EndPoint>? LaterListSeen { get; init; }
+    /// <summary>See <see cref="ClusterPort.NewerVoterSetSeen"/>.</summary>
+    public Action<EndPoint>? NewerVoterSetSeen { get; init; }
 
     /// <summary>Completes with the error when the listener fails.</summary>
     public Task<Exception> Failed => _failed.Task;
@@ -139,7 +139,7 @@ internal sealed class PortListener : IAsyncDisposable
 
         if (evicted is not null)
         {
-            LogRefusal(evicted, $"more than {_options.MaxHandshakes} handshakes are pending, and this one is the oldest");
+            LogRejection(evicted, $"more than {_options.MaxHandshakes} handshakes are pending, and this one is the oldest");
             evicted.Abort();
         }
     }
@@ -158,7 +158,7 @@ internal sealed class PortListener : IAsyncDisposable
         {
             if (!_stopping.IsCancellationRequested)
             {
-                LogRefusal(connection, $"its handshake took longer than {_options.HandshakeTimeout.TotalSeconds} s");
+                LogRejection(connection, $"its handshake took longer than {_options.HandshakeTimeout.TotalSeconds} s");
             }
         }
         catch (IOException exception)
@@ -192,8 +192,8 @@ internal sealed class PortListener : IAsyncDisposable
                 .ConfigureAwait(false);
             _options.Security.Check(connection, request);
             var voters = _options.Voters.Value;
-            var history = JudgeHistory(request, voters);
-            Follow(request, connection, voters.Generation);
+            var history = CheckHistory(request, voters);
+            ReportNewerVoterSet(request, connection, voters.Generation);
             if (HistoryRules.FindRejection(history, request.Kind) is { } rejection)
             {
                 throw rejection;
@@ -230,7 +230,7 @@ internal sealed class PortListener : IAsyncDisposable
             }
 
             var epochs = sender == SenderCheckResult.Verified ? HistoryRules.Filter(_epochs.For(request.Sender.Member), history) : default;
-            await AnswerAsync(connection, code, request.Sender.Member, epochs, cancellationToken).ConfigureAwait(false);
+            await RespondAsync(connection, code, request.Sender.Member, epochs, cancellationToken).ConfigureAwait(false);
             if (request.Kind != StreamKind.Probe)
             {
                 return await _streams.TryTakeAsync(request, connection).ConfigureAwait(false);
@@ -245,7 +245,7 @@ internal sealed class PortListener : IAsyncDisposable
             }
             else
             {
-                LogRefusal(connection, exception.Message);
+                LogRejection(connection, exception.Message);
             }
 
             if (exception.Code is not { } code)
@@ -253,14 +253,14 @@ internal sealed class PortListener : IAsyncDisposable
                 return false;
             }
 
-            await AnswerAsync(connection, code, "", default, cancellationToken).ConfigureAwait(false);
+            await RespondAsync(connection, code, "", default, cancellationToken).ConfigureAwait(false);
         }
 
         await WaitForEndAsync(connection.Input, cancellationToken).ConfigureAwait(false);
         return false;
     }
 
-    private HistoryVerdict JudgeHistory(HandshakeRequest request, VoterConfiguration voters)
+    private HistoryVerdict CheckHistory(HandshakeRequest request, VoterConfiguration voters)
     {
         // Only a sender that claims a voter's name has had to present a voter's certificate.
         var isVoter = request.JoinedPort is null && voters.Members.ContainsKey(request.Sender.Member);
@@ -273,7 +273,7 @@ internal sealed class PortListener : IAsyncDisposable
     /// Reports the address of a peer with a newer voter set, which this member may have missed. The host is taken from the connection,
     /// because the host that the peer reports is not trusted.
     /// </summary>
-    private void Follow(HandshakeRequest request, Connection connection, long generation)
+    private void ReportNewerVoterSet(HandshakeRequest request, Connection connection, long generation)
     {
         if (request.Generation > generation
             && connection.RemoteEndPoint is IPEndPoint { Address: var machine }
@@ -281,22 +281,22 @@ internal sealed class PortListener : IAsyncDisposable
             && int.TryParse(own.AsSpan(own.LastIndexOf(':') + 1), NumberStyles.None, CultureInfo.InvariantCulture, out var port)
             && port is > 0 and <= IPEndPoint.MaxPort)
         {
-            LaterListSeen?.Invoke(new IPEndPoint(machine, port));
+            NewerVoterSetSeen?.Invoke(new IPEndPoint(machine, port));
         }
     }
 
-    private async Task AnswerAsync(
+    private async Task RespondAsync(
         Connection connection, ResponseCode code, string peer, EpochExchange epochs, CancellationToken cancellationToken)
     {
         var voters = _options.Voters.Value;
-        var answer = new HandshakeResponse(
+        var response = new HandshakeResponse(
             _options.Versions, code, _options.Identity, _raftTerm(), epochs, Route.OfAccepted(connection),
             _options.ConfigurationFor(peer, voters))
         {
             Generation = voters.Generation,
             History = _options.History.Reported,
         };
-        await connection.WriteAsync(answer.Encode(), cancellationToken).ConfigureAwait(false);
+        await connection.WriteAsync(response.Encode(), cancellationToken).ConfigureAwait(false);
     }
 
     /// <summary>
@@ -313,7 +313,7 @@ internal sealed class PortListener : IAsyncDisposable
         while (!read.IsCompleted);
     }
 
-    private void LogRefusal(Connection connection, string reason)
+    private void LogRejection(Connection connection, string reason)
     {
         var remote = connection.RemoteEndPoint;
         if (_throttle.Allows($"{(remote as IPEndPoint)?.Address} {reason}", out var suppressed))

@@ -18,16 +18,16 @@ internal sealed class PresenceProbe(IClusterNetwork network, TimeProvider timePr
     private static readonly TimeSpan RetryDelay = TimeSpan.FromMilliseconds(250);
 
     /// <summary>Returns the names of the members whose addresses accepted a connection within <see cref="Duration"/>.</summary>
-    public async Task<string[]> FindPresentAsync(IEnumerable<KeyValuePair<string, EndPoint>> members, CancellationToken cancellationToken)
+    public async Task<string[]> FindListeningAsync(IEnumerable<KeyValuePair<string, EndPoint>> members, CancellationToken cancellationToken)
     {
         using var deadline = new CancellationTokenSource(Duration, timeProvider);
         using var ended = CancellationTokenSource.CreateLinkedTokenSource(deadline.Token, cancellationToken);
-        var present = await Task.WhenAll(members.Select(async member => await IsPresentAsync(member.Value, ended.Token).ConfigureAwait(false) ? member.Key : null)).ConfigureAwait(false);
+        var listening = await Task.WhenAll(members.Select(async member => await IsListeningAsync(member.Value, ended.Token).ConfigureAwait(false) ? member.Key : null)).ConfigureAwait(false);
         cancellationToken.ThrowIfCancellationRequested();
-        return [.. present.OfType<string>().Distinct().Order(StringComparer.Ordinal)];
+        return [.. listening.OfType<string>().Distinct().Order(StringComparer.Ordinal)];
     }
 
-    private async Task<bool> IsPresentAsync(EndPoint address, CancellationToken ended)
+    private async Task<bool> IsListeningAsync(EndPoint address, CancellationToken ended)
     {
         while (!ended.IsCancellationRequested)
         {

@@ -11,7 +11,7 @@ namespace Failover.Transport;
 /// closure of that process's idle connection.
 /// </remarks>
 internal sealed class Prober(
-    ClusterPortOptions options, PortDialler dialler, TimeProvider timeProvider, LogThrottle throttle, ILogger logger)
+    ClusterPortOptions options, PortConnector connector, TimeProvider timeProvider, LogThrottle throttle, ILogger logger)
 {
     private static readonly ProbeResult Silent = new(ProbeOutcome.Silent);
 
@@ -65,10 +65,10 @@ internal sealed class Prober(
     /// Returns the address at which a later refused connection would prove that the responder has exited. Returns null behind an
     /// intermediary that could refuse on its behalf, and for a host name that resolves to loopback only on this host.
     /// </summary>
-    private string? FindEndPoint(EndPoint dialled, Connection connection, HandshakeResponse answer)
+    private string? FindEndPoint(EndPoint target, Connection connection, HandshakeResponse response)
     {
-        var isDirect = options.TrustsProxies || Route.IsDirect(connection, answer);
-        var isLocalName = dialled is DnsEndPoint name && !name.Host.Equals("localhost", StringComparison.OrdinalIgnoreCase)
+        var isDirect = options.TrustsProxies || Route.IsDirect(connection, response);
+        var isLocalName = target is DnsEndPoint name && !name.Host.Equals("localhost", StringComparison.OrdinalIgnoreCase)
             && connection.RemoteEndPoint is IPEndPoint { Address: var address } && IPAddress.IsLoopback(address);
         return isDirect && !isLocalName ? Route.Describe(connection.RemoteEndPoint) : null;
     }
@@ -76,7 +76,7 @@ internal sealed class Prober(
     /// <summary>Makes one attempt. Returns null if the connection closed while connecting or before the response.</summary>
     private async Task<ProbeResult?> TryProbeAsync(string member, EndPoint address, CancellationToken cancellationToken)
     {
-        var opening = dialler.OpenAsync(StreamKind.Probe, member, address, cancellationToken).AsTask();
+        var opening = connector.OpenAsync(StreamKind.Probe, member, address, cancellationToken).AsTask();
         await ((Task)opening).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
         switch (opening.Exception?.InnerException)
         {
@@ -90,7 +90,7 @@ internal sealed class Prober(
             case SocketException:
                 return Silent;
             case IOException:
-                return dialler.IsClosed ? Silent : null;
+                return connector.IsClosed ? Silent : null;
             case not null:
                 return Silent;
         }
@@ -100,11 +100,11 @@ internal sealed class Prober(
         {
             try
             {
-                var answer = await dialler.HandshakeAsync(connection, StreamKind.Probe, member, cancellationToken, isProbe: true)
+                var response = await connector.HandshakeAsync(connection, StreamKind.Probe, member, cancellationToken, isProbe: true)
                     .ConfigureAwait(false);
-                return new ProbeResult(ProbeOutcome.Answered, answer.Identity, answer.RaftTerm, FindEndPoint(address, connection, answer))
+                return new ProbeResult(ProbeOutcome.Answered, response.Identity, response.RaftTerm, FindEndPoint(address, connection, response))
                 {
-                    IsOlderRelease = !answer.Versions.Overlaps(ProtocolVersions.WithFormat3),
+                    IsOlderRelease = !response.Versions.Overlaps(ProtocolVersions.WithFormat3),
                 };
             }
             catch (HandshakeException exception) when (exception.Code == ResponseCode.NotServing)

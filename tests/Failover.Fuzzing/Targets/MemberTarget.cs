@@ -122,7 +122,7 @@ internal sealed class MemberTarget : FuzzTarget
 
             try
             {
-                return await _peer.DialRaftAsync(Member, CancellationToken.None);
+                return await _peer.ConnectRaftAsync(Member, CancellationToken.None);
             }
             catch (IOException) when (TimeProvider.System.GetElapsedTime(began) < HangTimeout)
             {

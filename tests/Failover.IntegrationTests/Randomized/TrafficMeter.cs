@@ -13,7 +13,7 @@ internal sealed class TrafficMeter(IClusterNetwork network) : IClusterNetwork
 
     public long Writes => Interlocked.Read(ref _writes);
 
-    public bool ListsMayDiffer => network.ListsMayDiffer;
+    public bool VoterSetsMayDiffer => network.VoterSetsMayDiffer;
 
     public async ValueTask<Connection> ConnectAsync(EndPoint endpoint, CancellationToken cancellationToken = default)
     {

@@ -81,7 +81,7 @@ public sealed class VoterConnectorTests
         await using var fresh = await ConnectAsync(connector, RequireFresh);
 
         _dns = [];
-        time.Advance(DnsCache.Fresh);
+        time.Advance(DnsCache.TimeToLive);
         await using var cached = await ConnectAsync(connector, RequireFresh);
 
         Assert.NotNull(fresh);

@@ -33,7 +33,7 @@ internal sealed class SilentPort : IClusterPort
 
     public Task StartAsync(CancellationToken cancellationToken) => Task.CompletedTask;
 
-    public async Task<IFrameChannel> DialSessionAsync(string member, CancellationToken cancellationToken, Action? connected = null)
+    public async Task<IFrameChannel> ConnectSessionAsync(string member, CancellationToken cancellationToken, Action? connected = null)
     {
         if (Answer is { } channel)
         {
@@ -55,7 +55,7 @@ internal sealed class SilentPort : IClusterPort
         throw new NotSupportedException();
     }
 
-    public Task<IFrameChannel> DialRaftAsync(string member, CancellationToken cancellationToken, Action? connected = null) =>
+    public Task<IFrameChannel> ConnectRaftAsync(string member, CancellationToken cancellationToken, Action? connected = null) =>
         throw new NotSupportedException();
 
     public Task<ProbeResult> ProbeAsync(string member, CancellationToken cancellationToken) => Task.FromResult(Probed);

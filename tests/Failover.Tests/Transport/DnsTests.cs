@@ -39,7 +39,7 @@ public sealed class DnsTests
         Assert.Equal([One], await FindAsync(book));
 
         var slow = _answer = new TaskCompletionSource<IPAddress[]>();
-        _clock.Advance(DnsCache.Fresh);
+        _clock.Advance(DnsCache.TimeToLive);
         Assert.Equal([One], await FindAsync(book));
 
         slow.SetException(new SocketException((int)SocketError.TryAgain));
@@ -50,7 +50,7 @@ public sealed class DnsTests
         for (var tries = 0; !(await FindAsync(book)).SequenceEqual([Other]); tries++)
         {
             Assert.True(tries < 10_000, "The new answer was never used.");
-            _clock.Advance(DnsCache.Fresh);
+            _clock.Advance(DnsCache.TimeToLive);
             await Task.Yield();
         }
     }
@@ -75,7 +75,7 @@ public sealed class DnsTests
         _answer.SetResult([One]);
 
         await Assert.ThrowsAsync<SocketException>(() => FindAsync(book));
-        _clock.Advance(DnsCache.Fresh);
+        _clock.Advance(DnsCache.TimeToLive);
 
         Assert.Equal([One], await FindAsync(book));
     }
@@ -87,14 +87,14 @@ public sealed class DnsTests
         _answer.SetResult([One, Other]);
         Assert.Equal([[One, Other]], await GroupsAsync());
 
-        book.Learn(Name, One, isRight: false);
+        book.RecordResult(Name, One, isExpectedPeer: false);
         Assert.Equal([[Other], [One]], await GroupsAsync());
 
-        book.Learn(Name, Other, isRight: true);
+        book.RecordResult(Name, Other, isExpectedPeer: true);
         Assert.Equal([[Other], [One]], await GroupsAsync());
 
-        book.Learn(Name, Other, isRight: false);
-        book.Learn(Name, One, isRight: false);
+        book.RecordResult(Name, Other, isExpectedPeer: false);
+        book.RecordResult(Name, One, isExpectedPeer: false);
         Assert.Equal([[One, Other]], await GroupsAsync());
 
         async Task<IEnumerable<IEnumerable<IPAddress>>> GroupsAsync() =>
@@ -117,7 +117,7 @@ public sealed class DnsTests
         {
             try
             {
-                channel = await a.DialSessionAsync("b", Cancellation);
+                channel = await a.ConnectSessionAsync("b", Cancellation);
             }
             catch (IOException)
             {

@@ -19,7 +19,7 @@ public sealed class DuplicateNameTests
         var addressOfB = cluster.Addresses["b"];
         var second = cluster.Create("b");
 
-        var error = await Assert.ThrowsAsync<IOException>(() => second.DialRaftAsync("a", Cancellation));
+        var error = await Assert.ThrowsAsync<IOException>(() => second.ConnectRaftAsync("a", Cancellation));
 
         Assert.Contains($"another process named 'b' is running at {addressOfB}", error.Message, StringComparison.Ordinal);
         Assert.Equal(ResponseCode.DuplicateMember, Assert.IsType<HandshakeException>(error.InnerException).Code);

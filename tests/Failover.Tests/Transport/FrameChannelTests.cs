@@ -208,16 +208,16 @@ public sealed class FrameChannelTests
         await using var cluster = new PortCluster();
         var port = cluster.Create("a");
 
-        var (dialled, accepted) = await port.OpenSessionAsync("a", port);
-        Assert.True(dialled.TrySend("ping"));
+        var (outbound, accepted) = await port.OpenSessionAsync("a", port);
+        Assert.True(outbound.TrySend("ping"));
         Assert.Equal("ping", await accepted.ReadOneAsync().SoonAsync());
         Assert.True(accepted.TrySend("pong"));
         await accepted.DisposeAsync();
 
-        Assert.Equal(["pong"], await dialled.ReadToEndAsync().SoonAsync());
-        Assert.False(dialled.TrySend("too late"));
-        Assert.Equal("a", dialled.Remote.Member);
-        Assert.Equal("closed by this process", dialled.CloseReason);
+        Assert.Equal(["pong"], await outbound.ReadToEndAsync().SoonAsync());
+        Assert.False(outbound.TrySend("too late"));
+        Assert.Equal("a", outbound.Remote.Member);
+        Assert.Equal("closed by this process", outbound.CloseReason);
     }
 
     private static byte[] Frame(string text)

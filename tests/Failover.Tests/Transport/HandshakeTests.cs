@@ -15,14 +15,14 @@ public sealed class HandshakeTests
         var a = await cluster.StartAsync("a", options => options with { Process = processA });
         var b = await cluster.StartAsync("b", options => options with { Process = processB });
 
-        var (dialled, accepted) = await a.OpenSessionAsync("b", b);
+        var (outbound, accepted) = await a.OpenSessionAsync("b", b);
 
-        Assert.Equal(new PeerIdentity("b", processB), dialled.Remote);
+        Assert.Equal(new PeerIdentity("b", processB), outbound.Remote);
         Assert.Equal(new PeerIdentity("a", processA), accepted.Remote);
-        Assert.True(dialled.TrySend("to b"));
+        Assert.True(outbound.TrySend("to b"));
         Assert.Equal("to b", await accepted.ReadOneAsync().SoonAsync());
         Assert.True(accepted.TrySend("to a"));
-        Assert.Equal("to a", await dialled.ReadOneAsync().SoonAsync());
+        Assert.Equal("to a", await outbound.ReadOneAsync().SoonAsync());
     }
 
     [Theory]
@@ -115,7 +115,7 @@ public sealed class HandshakeTests
         var a = await cluster.StartAsync("a");
         await cluster.StartAsync("b", options => options with { Versions = new(4, 5) });
 
-        var error = await Assert.ThrowsAsync<IOException>(() => a.DialSessionAsync("b", Cancellation));
+        var error = await Assert.ThrowsAsync<IOException>(() => a.ConnectSessionAsync("b", Cancellation));
 
         Assert.Contains("Member 'b'", error.Message, StringComparison.Ordinal);
         Assert.Contains("the peer uses protocol versions 4 to 5, but this process uses versions 2 to 3", error.Message, StringComparison.Ordinal);
@@ -133,7 +133,7 @@ public sealed class HandshakeTests
 
         Volatile.Write(ref format, 3);
 
-        await Assert.ThrowsAsync<IOException>(() => b.DialSessionAsync("a", Cancellation));
+        await Assert.ThrowsAsync<IOException>(() => b.ConnectSessionAsync("a", Cancellation));
         await cluster.Log.WaitForAsync(3010, "The cluster uses data format 3, so upgrade the peer");
     }
 
@@ -144,9 +144,9 @@ public sealed class HandshakeTests
         var a = await cluster.StartAsync("a", options => options with { Versions = new(1, 2) });
         var b = await cluster.StartAsync("b", options => options with { Versions = new(2, 3) });
 
-        var (dialled, _) = await a.OpenSessionAsync("b", b);
+        var (outbound, _) = await a.OpenSessionAsync("b", b);
 
-        Assert.Null(dialled.CloseReason);
+        Assert.Null(outbound.CloseReason);
     }
 
     [Fact]
@@ -158,9 +158,9 @@ public sealed class HandshakeTests
         cluster.Move("c", cluster.Addresses["b"]);
         var c = cluster.Create("a");
 
-        var wrongCluster = await Assert.ThrowsAsync<IOException>(() => a.DialSessionAsync("b", Cancellation));
-        var wrongTarget = await Assert.ThrowsAsync<IOException>(() => c.DialSessionAsync("c", Cancellation));
-        var unknown = await Assert.ThrowsAsync<IOException>(() => c.DialSessionAsync("nobody", Cancellation));
+        var wrongCluster = await Assert.ThrowsAsync<IOException>(() => a.ConnectSessionAsync("b", Cancellation));
+        var wrongTarget = await Assert.ThrowsAsync<IOException>(() => c.ConnectSessionAsync("c", Cancellation));
+        var unknown = await Assert.ThrowsAsync<IOException>(() => c.ConnectSessionAsync("nobody", Cancellation));
 
         Assert.Contains("a cluster other than 'other'", wrongCluster.Message, StringComparison.Ordinal);
         Assert.Contains("belongs to member 'b', not to 'c'", wrongTarget.Message, StringComparison.Ordinal);
@@ -175,7 +175,7 @@ public sealed class HandshakeTests
         var b = await cluster.StartAsync("b");
         await b.DisposeAsync();
 
-        var error = await Assert.ThrowsAsync<IOException>(() => a.DialSessionAsync("b", Cancellation));
+        var error = await Assert.ThrowsAsync<IOException>(() => a.ConnectSessionAsync("b", Cancellation));
 
         Assert.IsType<System.Net.Sockets.SocketException>(error.InnerException);
         Assert.Contains("could not be reached", error.Message, StringComparison.Ordinal);

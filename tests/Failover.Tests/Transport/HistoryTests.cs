@@ -23,7 +23,7 @@ public sealed class HistoryTests : IAsyncDisposable
         var a = await StartAsync("a", first);
         await StartAsync("b", second);
 
-        await using var channel = await a.DialRaftAsync("b", Cancellation);
+        await using var channel = await a.ConnectRaftAsync("b", Cancellation);
 
         Assert.Equal("b", channel.Remote.Member);
     }
@@ -36,8 +36,8 @@ public sealed class HistoryTests : IAsyncDisposable
         _cluster.Epochs["a"].Says = _cluster.Epochs["b"].Says = new EpochExchange(
             new StorageEpoch(7, Guid.NewGuid()), new StorageEpoch(9, Guid.NewGuid()), default);
 
-        await Assert.ThrowsAsync<IOException>(() => a.DialRaftAsync("b", Cancellation));
-        var error = await Assert.ThrowsAsync<IOException>(() => a.DialSessionAsync("b", Cancellation));
+        await Assert.ThrowsAsync<IOException>(() => a.ConnectRaftAsync("b", Cancellation));
+        var error = await Assert.ThrowsAsync<IOException>(() => a.ConnectSessionAsync("b", Cancellation));
         await a.ProbeAsync("b", Cancellation);
 
         Assert.Contains("another history", error.Message, StringComparison.Ordinal);
@@ -55,8 +55,8 @@ public sealed class HistoryTests : IAsyncDisposable
         var b = await StartAsync("b", "root");
         var c = await StartAsync("c", "root");
 
-        await Assert.ThrowsAsync<IOException>(() => olderConnects ? b.DialRaftAsync("a", Cancellation) : a.DialRaftAsync("b", Cancellation));
-        await Assert.ThrowsAsync<IOException>(() => c.DialStateAsync(b.LocalEndPoint!, Cancellation));
+        await Assert.ThrowsAsync<IOException>(() => olderConnects ? b.ConnectRaftAsync("a", Cancellation) : a.ConnectRaftAsync("b", Cancellation));
+        await Assert.ThrowsAsync<IOException>(() => c.ConnectStateAsync(b.LocalEndPoint!, Cancellation));
 
         Assert.Null(a.Options.History.Abandonment);
         Assert.Equal(new Abandonment(ClusterHistory.Of(Recovered)!.Value, "a"), b.Options.History.Abandonment);
@@ -71,7 +71,7 @@ public sealed class HistoryTests : IAsyncDisposable
         var a = await _cluster.StartAsync("a", options => options with { History = In("root"), TrustsNonVoters = isTrusted });
         var joined = await _cluster.JoinAsync("joined", options => options with { History = In(Recovered) });
 
-        await Assert.ThrowsAsync<IOException>(() => joined.DialSessionAsync("a", Cancellation));
+        await Assert.ThrowsAsync<IOException>(() => joined.ConnectSessionAsync("a", Cancellation));
 
         Assert.Equal(isTrusted, a.Options.History.Abandonment is not null);
     }
@@ -83,10 +83,10 @@ public sealed class HistoryTests : IAsyncDisposable
         var b = await StartAsync("b", origin: null);
         b.Options.History.IsLoading = true;
 
-        await Assert.ThrowsAsync<IOException>(() => a.DialRaftAsync("b", Cancellation));
+        await Assert.ThrowsAsync<IOException>(() => a.ConnectRaftAsync("b", Cancellation));
 
         b.Options.History.IsLoading = false;
-        await using var channel = await a.DialRaftAsync("b", Cancellation);
+        await using var channel = await a.ConnectRaftAsync("b", Cancellation);
     }
 
     [Fact]

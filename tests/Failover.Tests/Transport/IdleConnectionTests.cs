@@ -149,9 +149,9 @@ public sealed class IdleConnectionTests
     {
         var network = new TcpClusterNetwork(TimeProvider.System);
         await using var listener = await network.BindAsync(new IPEndPoint(IPAddress.Loopback, 0), Cancellation);
-        var dialled = await network.ConnectAsync(listener.EndPoint, Cancellation);
+        var outbound = await network.ConnectAsync(listener.EndPoint, Cancellation);
         await using var cluster = new PortCluster();
-        await using var secured = Secure(cluster.OptionsOf("a")).SecureDialled(dialled, "b", cluster.Addresses["b"]);
+        await using var secured = Secure(cluster.OptionsOf("a")).SecureOutbound(outbound, "b", cluster.Addresses["b"]);
         var socket = secured.Socket!;
         Assert.NotEqual(0, (int)socket.GetSocketOption(SocketOptionLevel.Socket, SocketOptionName.KeepAlive)!);
 

@@ -45,8 +45,8 @@ public sealed class LimitTests
 
         Assert.Equal(3, a.OpenConnections);
         Assert.Equal(ProbeOutcome.Answered, (await b.ProbeAsync("a", Cancellation)).Outcome);
-        var (dialled, _) = await b.OpenSessionAsync("a", a);
-        Assert.Null(dialled.CloseReason);
+        var (outbound, _) = await b.OpenSessionAsync("a", a);
+        Assert.Null(outbound.CloseReason);
         Assert.Single(cluster.Log.Entries, entry => entry.Id == 3010);
         idle.ForEach(peer => peer.Dispose());
     }
@@ -57,14 +57,14 @@ public sealed class LimitTests
         await using var cluster = new PortCluster();
         var a = await cluster.StartAsync("a");
         var b = await cluster.StartAsync("b");
-        var (dialled, accepted) = await b.OpenSessionAsync("a", a);
+        var (outbound, accepted) = await b.OpenSessionAsync("a", a);
 
         var idle = (await Task.WhenAll(Enumerable.Range(0, 2_000).Select(_ => TryConnectAsync(a)))).OfType<RawPeer>().ToArray();
-        Assert.True(dialled.TrySend("still here"));
+        Assert.True(outbound.TrySend("still here"));
         Assert.Equal("still here", await accepted.ReadOneAsync().SoonAsync());
         await Task.WhenAll(idle.Select(peer => peer.ReadEndAsync()));
 
-        Assert.Null(dialled.CloseReason);
+        Assert.Null(outbound.CloseReason);
         Assert.Equal(ProbeOutcome.Answered, (await b.ProbeAsync("a", Cancellation)).Outcome);
         Array.ForEach(idle, peer => peer.Dispose());
     }
@@ -79,9 +79,9 @@ public sealed class LimitTests
         await stranger.SendAsync(new HandshakeRequest(ProtocolVersions.Current, StreamKind.Idle, "test", new("b", Guid.NewGuid()), "a"));
         Assert.Equal(ResponseCode.Accepted, (await stranger.ReadResponseAsync()).Code);
 
-        var (dialled, _) = await b.OpenSessionAsync("a", a);
+        var (outbound, _) = await b.OpenSessionAsync("a", a);
 
-        Assert.Null(dialled.CloseReason);
+        Assert.Null(outbound.CloseReason);
     }
 
     [Fact]
@@ -93,7 +93,7 @@ public sealed class LimitTests
         var (first, accepted) = await b.OpenSessionAsync("a", a);
         var reading = accepted.ReadToEndAsync();
 
-        var error = await Assert.ThrowsAsync<IOException>(() => b.DialSessionAsync("a", Cancellation));
+        var error = await Assert.ThrowsAsync<IOException>(() => b.ConnectSessionAsync("a", Cancellation));
         Assert.Contains("reached its connection limit", error.Message, StringComparison.Ordinal);
         Assert.Equal(ProbeOutcome.Answered, (await b.ProbeAsync("a", Cancellation)).Outcome);
 

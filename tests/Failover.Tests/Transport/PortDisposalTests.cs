@@ -17,19 +17,19 @@ public sealed class PortDisposalTests
         await using var cluster = new PortCluster(memory ? new InMemoryNetwork() : null);
         var a = await cluster.StartAsync("a");
         var b = await cluster.StartAsync("b");
-        var (dialled, accepted) = await a.OpenSessionAsync("b", b);
+        var (outbound, accepted) = await a.OpenSessionAsync("b", b);
         var (raft, served) = await a.OpenRaftAsync("b", b);
         Assert.True(accepted.TrySend("goodbye"));
 
         await b.CloseSessionsAsync().SoonAsync();
 
-        Assert.Equal(["goodbye"], await dialled.ReadToEndAsync().SoonAsync());
+        Assert.Equal(["goodbye"], await outbound.ReadToEndAsync().SoonAsync());
         Assert.Equal("closed by this side", accepted.CloseReason);
         Assert.Empty(await raft.ReadToEndAsync().SoonAsync());
         Assert.Equal("closed by this side", served.CloseReason);
         Assert.True(b.AcceptedRaft.Completion.IsCompleted);
         Assert.Equal(ProbeOutcome.Answered, (await a.ProbeAsync("b", Cancellation)).Outcome);
-        var refused = await Assert.ThrowsAsync<IOException>(() => a.DialSessionAsync("b", Cancellation));
+        var refused = await Assert.ThrowsAsync<IOException>(() => a.ConnectSessionAsync("b", Cancellation));
         Assert.Contains("not currently accepting this kind of stream", refused.Message, StringComparison.Ordinal);
 
         await b.DisposeAsync().AsTask().SoonAsync();
@@ -52,7 +52,7 @@ public sealed class PortDisposalTests
         await a.OpenRaftAsync("b", b);
         var unfinished = await network.For("c").ConnectAsync(cluster.Addresses["b"], Cancellation);
         network.Pause("b");
-        var hanging = a.DialSessionAsync("b", Cancellation);
+        var hanging = a.ConnectSessionAsync("b", Cancellation);
         network.Resume("b");
         await Task.WhenAll(a.DisposeAsync().AsTask(), b.DisposeAsync().AsTask()).SoonAsync();
         await cluster.DisposeAsync();
@@ -75,8 +75,8 @@ public sealed class PortDisposalTests
         await a.DisposeAsync();
         await a.DisposeAsync();
 
-        await Assert.ThrowsAsync<IOException>(() => a.DialSessionAsync("a", Cancellation));
-        await Assert.ThrowsAsync<IOException>(() => a.DialSessionAsync("b", Cancellation));
+        await Assert.ThrowsAsync<IOException>(() => a.ConnectSessionAsync("a", Cancellation));
+        await Assert.ThrowsAsync<IOException>(() => a.ConnectSessionAsync("b", Cancellation));
         Assert.Equal(ProbeOutcome.Silent, (await a.ProbeAsync("b", Cancellation)).Outcome);
         await Assert.ThrowsAsync<InvalidOperationException>(() => a.StartAsync(Cancellation));
     }
@@ -88,14 +88,14 @@ public sealed class PortDisposalTests
         await using var cluster = new PortCluster(network);
         var a = await cluster.StartAsync("a", PortCluster.ProbeBriefly);
         var b = await cluster.StartAsync("b");
-        var (dialled, _) = await a.OpenSessionAsync("b", b);
+        var (outbound, _) = await a.OpenSessionAsync("b", b);
 
         network.FailListener("b");
 
         var error = Assert.IsType<SocketException>(await b.ListenerFailed.SoonAsync());
         Assert.Equal(SocketError.NetworkDown, error.SocketErrorCode);
         Assert.Equal(ProbeOutcome.Silent, (await a.ProbeAsync("b", Cancellation)).Outcome);
-        Assert.Null(dialled.CloseReason);
+        Assert.Null(outbound.CloseReason);
         await cluster.Log.WaitForAsync(3001, "listener failed");
     }
 }

@@ -22,13 +22,13 @@ public sealed class RaftStreamTests
 
         await a.OpenSessionAsync("b", b);
         await a.ProbeAsync("b", Cancellation);
-        var (dialled, accepted) = await a.OpenRaftAsync("b", b);
-        dialled.TrySend("question");
+        var (outbound, accepted) = await a.OpenRaftAsync("b", b);
+        outbound.TrySend("question");
         Assert.Equal("question", await accepted.ReadOneAsync().SoonAsync());
         accepted.TrySend("answer");
-        Assert.Equal("answer", await dialled.ReadOneAsync().SoonAsync());
+        Assert.Equal("answer", await outbound.ReadOneAsync().SoonAsync());
 
-        Assert.Equal(("b", "a"), (dialled.Remote.Member, accepted.Remote.Member));
+        Assert.Equal(("b", "a"), (outbound.Remote.Member, accepted.Remote.Member));
         Assert.False(b.AcceptedSessions.TryRead(out _));
         Assert.False(b.AcceptedRaft.TryRead(out _));
     }
@@ -40,7 +40,7 @@ public sealed class RaftStreamTests
         var a = await cluster.StartAsync("a");
         await cluster.StartAsync("b", options => options with { ClusterId = "other" });
 
-        var refused = await Assert.ThrowsAsync<IOException>(() => a.DialRaftAsync("b", Cancellation).SoonAsync());
+        var refused = await Assert.ThrowsAsync<IOException>(() => a.ConnectRaftAsync("b", Cancellation).SoonAsync());
 
         Assert.Equal(ResponseCode.WrongCluster, Assert.IsType<HandshakeException>(refused.InnerException).Code);
         await cluster.Log.WaitForAsync(3011, "a cluster other than");
@@ -57,7 +57,7 @@ public sealed class RaftStreamTests
         await cluster.StartAsync("b", options => options with { Voters = Under(other, "another") });
         var a = await cluster.StartAsync("a", options => options with { Voters = Under(list, "one") });
 
-        var refused = await Assert.ThrowsAsync<IOException>(() => a.DialRaftAsync("b", Cancellation).SoonAsync());
+        var refused = await Assert.ThrowsAsync<IOException>(() => a.ConnectRaftAsync("b", Cancellation).SoonAsync());
 
         var code = Assert.IsType<HandshakeException>(refused.InnerException).Code;
         Assert.Equal(list == other ? ResponseCode.WrongMembers : ResponseCode.NotServing, code);
@@ -79,13 +79,13 @@ public sealed class RaftStreamTests
         var a = await cluster.StartAsync("a");
         var old = await cluster.StartAsync("b", options => options with { Versions = new ProtocolVersions(1, 1) });
 
-        var refused = await Assert.ThrowsAsync<IOException>(() => a.DialRaftAsync("b", Cancellation).SoonAsync());
+        var refused = await Assert.ThrowsAsync<IOException>(() => a.ConnectRaftAsync("b", Cancellation).SoonAsync());
         Assert.Contains("protocol version 1, but this process uses versions 2 to 3", refused.Message, StringComparison.Ordinal);
         Assert.Contains("docs/operations/upgrading.md", refused.Message, StringComparison.Ordinal);
         await cluster.Log.WaitForAsync(3011, "docs/operations/upgrading.md");
 
         // What it is answered names the protocol for the other side, too.
-        var answered = await Assert.ThrowsAsync<IOException>(() => old.DialSessionAsync("a", Cancellation).SoonAsync());
+        var answered = await Assert.ThrowsAsync<IOException>(() => old.ConnectSessionAsync("a", Cancellation).SoonAsync());
         Assert.Contains("protocol versions 2 to 3, but this process uses version 1", answered.Message, StringComparison.Ordinal);
     }
 
@@ -95,6 +95,6 @@ public sealed class RaftStreamTests
         await using var cluster = new PortCluster();
         var a = await cluster.StartAsync("a");
 
-        await Assert.ThrowsAsync<IOException>(() => a.DialRaftAsync("d", Cancellation));
+        await Assert.ThrowsAsync<IOException>(() => a.ConnectRaftAsync("d", Cancellation));
     }
 }

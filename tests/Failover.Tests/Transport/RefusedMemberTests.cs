@@ -43,7 +43,7 @@ public sealed class RefusedMemberTests
     {
         for (var waited = TimeSpan.Zero; waited < time; waited += RetryDelay)
         {
-            var error = await Assert.ThrowsAsync<IOException>(() => port.DialSessionAsync(member, TestContext.Current.CancellationToken).SoonAsync());
+            var error = await Assert.ThrowsAsync<IOException>(() => port.ConnectSessionAsync(member, TestContext.Current.CancellationToken).SoonAsync());
             Assert.Contains("it belongs to a cluster other than", error.Message, StringComparison.Ordinal);
             _clock.Advance(RetryDelay);
         }

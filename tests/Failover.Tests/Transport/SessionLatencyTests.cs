@@ -12,22 +12,22 @@ public sealed class SessionLatencyTests
         await using var cluster = new PortCluster();
         var a = await cluster.StartAsync("a");
         var b = await cluster.StartAsync("b");
-        var (dialled, accepted) = await a.OpenSessionAsync("b", b);
+        var (outbound, accepted) = await a.OpenSessionAsync("b", b);
         var echo = EchoAsync(accepted);
         var frame = new byte[100];
         var times = new List<TimeSpan>();
 
-        await using var answers = dialled.ReadAllAsync(TestContext.Current.CancellationToken)
+        await using var answers = outbound.ReadAllAsync(TestContext.Current.CancellationToken)
             .GetAsyncEnumerator(TestContext.Current.CancellationToken);
         for (var i = 0; i < 6_000; i++)
         {
             var start = Stopwatch.GetTimestamp();
-            Assert.True(dialled.TrySend(frame));
+            Assert.True(outbound.TrySend(frame));
             Assert.True(await answers.MoveNextAsync());
             times.Add(Stopwatch.GetElapsedTime(start));
         }
 
-        await dialled.DisposeAsync();
+        await outbound.DisposeAsync();
         await echo.SoonAsync();
         var sorted = times.Skip(1_000).Order().ToList();
         TestContext.Current.TestOutputHelper?.WriteLine(

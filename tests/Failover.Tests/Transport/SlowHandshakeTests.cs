@@ -57,7 +57,7 @@ public sealed class SlowHandshakeTests
         var b = await cluster.StartAsync(
             "b", options => options with { Voters = new(options.Voters.Value with { HasVote = false, Generation = generation }) });
 
-        var error = await Assert.ThrowsAsync<IOException>(() => b.DialSessionAsync("a", TestContext.Current.CancellationToken));
+        var error = await Assert.ThrowsAsync<IOException>(() => b.ConnectSessionAsync("a", TestContext.Current.CancellationToken));
 
         Assert.Equal((ResponseCode)expected, Assert.IsType<HandshakeException>(error.InnerException).Code);
     }
@@ -80,10 +80,10 @@ public sealed class SlowHandshakeTests
 
         public ChannelReader<IFrameChannel> AcceptedRaft => port.AcceptedRaft;
 
-        public Task<IFrameChannel> DialRaftAsync(string member, CancellationToken cancellationToken, Action? connected = null)
+        public Task<IFrameChannel> ConnectRaftAsync(string member, CancellationToken cancellationToken, Action? connected = null)
         {
             Interlocked.Increment(ref _attempts);
-            return port.DialRaftAsync(member, cancellationToken, () =>
+            return port.ConnectRaftAsync(member, cancellationToken, () =>
             {
                 connected?.Invoke();
                 Interlocked.Increment(ref _connects);

@@ -35,7 +35,7 @@ public sealed class StorageEpochTests
         await cluster.StartAsync("b");
         cluster.Epochs["a"].IsOutdated = true;
 
-        var error = await Assert.ThrowsAsync<IOException>(() => a.DialSessionAsync("b", Cancellation));
+        var error = await Assert.ThrowsAsync<IOException>(() => a.ConnectSessionAsync("b", Cancellation));
 
         Assert.Contains("this member's data directory has been rolled back", error.Message, StringComparison.Ordinal);
     }
@@ -48,7 +48,7 @@ public sealed class StorageEpochTests
         var b = await cluster.StartAsync("b");
         cluster.Epochs["b"].IsOutdated = true;
 
-        await Assert.ThrowsAsync<IOException>(() => a.DialSessionAsync("b", Cancellation));
+        await Assert.ThrowsAsync<IOException>(() => a.ConnectSessionAsync("b", Cancellation));
 
         Assert.False(b.AcceptedSessions.TryRead(out _));
         Assert.Equal(ProbeOutcome.Answered, (await a.ProbeAsync("b", Cancellation)).Outcome);

@@ -18,13 +18,13 @@ public sealed class TcpClusterNetworkTests
     public async Task Both_ends_know_both_addresses()
     {
         await using var listener = await _network.BindAsync(AnyPort, Cancellation);
-        var (dialled, accepted) = await ConnectAsync(listener, listener.EndPoint);
-        await using (dialled)
+        var (outbound, accepted) = await ConnectAsync(listener, listener.EndPoint);
+        await using (outbound)
         await using (accepted)
         {
-            Assert.Equal(listener.EndPoint, dialled.RemoteEndPoint);
+            Assert.Equal(listener.EndPoint, outbound.RemoteEndPoint);
             Assert.Equal(listener.EndPoint, accepted.LocalEndPoint);
-            Assert.Equal(dialled.LocalEndPoint, accepted.RemoteEndPoint);
+            Assert.Equal(outbound.LocalEndPoint, accepted.RemoteEndPoint);
         }
     }
 
@@ -32,9 +32,9 @@ public sealed class TcpClusterNetworkTests
     public async Task A_host_name_will_do_on_both_sides()
     {
         await using var listener = await _network.BindAsync(new DnsEndPoint("localhost", 0), Cancellation);
-        var (dialled, accepted) = await ConnectAsync(
+        var (outbound, accepted) = await ConnectAsync(
             listener, new DnsEndPoint("localhost", ((IPEndPoint)listener.EndPoint).Port));
-        await dialled.DisposeAsync();
+        await outbound.DisposeAsync();
         await accepted.DisposeAsync();
         Assert.True(IPAddress.IsLoopback(((IPEndPoint)listener.EndPoint).Address));
     }
@@ -44,8 +44,8 @@ public sealed class TcpClusterNetworkTests
     {
         await using var listener = await _network.BindAsync(new DnsEndPoint("this-host.invalid", 0), Cancellation);
         var port = ((IPEndPoint)listener.EndPoint).Port;
-        var (dialled, accepted) = await ConnectAsync(listener, new IPEndPoint(IPAddress.Loopback, port));
-        await dialled.DisposeAsync();
+        var (outbound, accepted) = await ConnectAsync(listener, new IPEndPoint(IPAddress.Loopback, port));
+        await outbound.DisposeAsync();
         await accepted.DisposeAsync();
     }
 
@@ -60,9 +60,9 @@ public sealed class TcpClusterNetworkTests
             Assert.Equal(SocketError.AddressAlreadyInUse, inUse.SocketErrorCode);
 
             // The accepting side closes first, so that TIME_WAIT is at the listener's port.
-            var (dialled, accepted) = await ConnectAsync(listener, address);
+            var (outbound, accepted) = await ConnectAsync(listener, address);
             await accepted.DisposeAsync();
-            await dialled.DisposeAsync();
+            await outbound.DisposeAsync();
             await listener.DisposeAsync();
             listener = await _network.BindAsync(address, Cancellation);
         }
@@ -89,11 +89,11 @@ public sealed class TcpClusterNetworkTests
     public async Task The_peer_sees_a_close_at_once_and_all_that_was_sent_before_a_disposal(bool abort)
     {
         await using var listener = await _network.BindAsync(AnyPort, Cancellation);
-        var (dialled, accepted) = await ConnectAsync(listener, listener.EndPoint);
+        var (outbound, accepted) = await ConnectAsync(listener, listener.EndPoint);
         var closed = accepted.Closed.CancelledAsync();
         if (abort)
         {
-            dialled.Abort();
+            outbound.Abort();
             await closed.SoonAsync(); // Without a reader.
             var error = await Assert.ThrowsAsync<IOException>(() => accepted.Input.ReadAsync(Cancellation).SoonAsync());
             Assert.Equal(SocketError.ConnectionReset, Assert.IsType<SocketException>(error.InnerException).SocketErrorCode);
@@ -101,8 +101,8 @@ public sealed class TcpClusterNetworkTests
         else
         {
             var reading = accepted.Input.ReadAtLeastAsync(300_000, Cancellation).AsTask();
-            await dialled.WriteAsync(new byte[300_000], Cancellation);
-            await dialled.DisposeAsync();
+            await outbound.WriteAsync(new byte[300_000], Cancellation);
+            await outbound.DisposeAsync();
             var read = await reading.SoonAsync();
             Assert.Equal(300_000, read.Buffer.Length);
             accepted.Input.AdvanceTo(read.Buffer.End);
@@ -111,7 +111,7 @@ public sealed class TcpClusterNetworkTests
 
         await closed.SoonAsync();
         await accepted.DisposeAsync();
-        await dialled.DisposeAsync();
+        await outbound.DisposeAsync();
     }
 
     [Theory]
@@ -120,23 +120,23 @@ public sealed class TcpClusterNetworkTests
     public async Task A_local_close_ends_a_pending_read_and_write_and_is_reported_as_local(bool abort)
     {
         await using var listener = await _network.BindAsync(AnyPort, Cancellation);
-        var (dialled, accepted) = await ConnectAsync(listener, listener.EndPoint);
-        var reading = dialled.Input.ReadAsync(Cancellation).AsTask();
-        var writing = WriteForeverAsync(dialled);
+        var (outbound, accepted) = await ConnectAsync(listener, listener.EndPoint);
+        var reading = outbound.Input.ReadAsync(Cancellation).AsTask();
+        var writing = WriteForeverAsync(outbound);
 
         if (abort)
         {
-            dialled.Abort();
+            outbound.Abort();
         }
         else
         {
-            await dialled.DisposeAsync().AsTask().SoonAsync();
+            await outbound.DisposeAsync().AsTask().SoonAsync();
         }
 
         await Assert.ThrowsAsync<ClosedLocallyException>(() => reading.SoonAsync());
         await Assert.ThrowsAsync<ClosedLocallyException>(() => writing.SoonAsync());
-        await dialled.Closed.CancelledAsync();
-        await dialled.DisposeAsync().AsTask().SoonAsync();
+        await outbound.Closed.CancelledAsync();
+        await outbound.DisposeAsync().AsTask().SoonAsync();
         await accepted.DisposeAsync().AsTask().SoonAsync();
     }
 
@@ -177,10 +177,10 @@ public sealed class TcpClusterNetworkTests
         }
     }
 
-    private async Task<(Connection Dialled, Connection Accepted)> ConnectAsync(IConnectionListener listener, EndPoint address)
+    private async Task<(Connection Outbound, Connection Accepted)> ConnectAsync(IConnectionListener listener, EndPoint address)
     {
         var accepting = listener.AcceptAsync(Cancellation);
-        var dialled = await _network.ConnectAsync(address, Cancellation);
-        return (dialled, (await accepting.SoonAsync())!);
+        var outbound = await _network.ConnectAsync(address, Cancellation);
+        return (outbound, (await accepting.SoonAsync())!);
     }
 }

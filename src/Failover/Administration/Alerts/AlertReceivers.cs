@@ -29,7 +29,7 @@ internal sealed class AlertReceivers : IDisposable
         All = [.. new IAlertReceiver?[] { _webhook, command }.OfType<IAlertReceiver>()];
         foreach (var receiver in All)
         {
-            metrics.AlertsGoTo(receiver.Kind);
+            metrics.AlertReceiverAdded(receiver.Kind);
         }
     }
 
@@ -44,7 +44,7 @@ internal sealed class AlertReceivers : IDisposable
     public async Task<AlertProblem?> SendAsync(IAlertReceiver receiver, Alert alert, CancellationToken cancellationToken)
     {
         var problem = await WithTimeoutAsync(token => receiver.SendAsync(alert, token), cancellationToken).ConfigureAwait(false);
-        _metrics.AlertSent(receiver.Kind, isTaken: problem is null);
+        _metrics.AlertSent(receiver.Kind, isDelivered: problem is null);
         return problem;
     }
 

@@ -44,7 +44,7 @@ internal static class TlsRules
         {
             new CertificateLoader(
                 options.Tls,
-                names.JudgeOf(
+                names.CreateValidator(
                     options.Member ?? ClusterSettings.StandaloneMember,
                     options.Join.Count > 0,
                     canVote: options.Join.Count == 0 || options.DataDirectory is not null)).Load();

@@ -12,7 +12,7 @@ internal sealed class MemoryNetwork : IClusterNetwork
 {
     private readonly ConcurrentDictionary<EndPoint, Listener> _listeners = new();
 
-    public bool ListsMayDiffer => false;
+    public bool VoterSetsMayDiffer => false;
 
     /// <summary>Makes an address refuse connections, as after a crash.</summary>
     public void Refuse(EndPoint endpoint) => _listeners.TryRemove(endpoint, out _);

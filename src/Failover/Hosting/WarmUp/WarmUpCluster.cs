@@ -38,7 +38,7 @@ internal sealed class WarmUpCluster : IAsyncDisposable
     /// <summary>Runs both scenarios, and waits for a successor after each.</summary>
     public async Task RunAsync(CancellationToken cancellationToken)
     {
-        FailoverActivity.SilenceHere();
+        FailoverActivity.SuppressInCurrentFlow();
         foreach (var address in Voters.Concat(Candidates))
         {
             cancellationToken.ThrowIfCancellationRequested();

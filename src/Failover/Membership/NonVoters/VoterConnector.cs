@@ -53,7 +53,7 @@ internal sealed class VoterConnector(
         Problem = connection is null ? string.Join(" ", search.Errors.Select(error => error.Message).Distinct().Order()) : null;
 
         // A rejected certificate or name stays rejected until an operator changes it.
-        Backoff = !search.Errors.IsEmpty && search.Errors.All(IsRejection) ? RefusedMembers.MaxDelay : RetryDelay;
+        Backoff = !search.Errors.IsEmpty && search.Errors.All(IsRejection) ? RejectionBackoff.MaxDelay : RetryDelay;
         return connection;
     }
 
@@ -89,7 +89,7 @@ internal sealed class VoterConnector(
                 return last.Lookup;
             }
 
-            if (timeProvider.GetElapsedTime(last.StartedAt) < DnsCache.Fresh)
+            if (timeProvider.GetElapsedTime(last.StartedAt) < DnsCache.TimeToLive)
             {
                 return Task.FromResult<IReadOnlyList<EndPoint>>([]);
             }
@@ -147,7 +147,7 @@ internal sealed class VoterConnector(
             if (target is ResolvedEndPoint resolved)
             {
                 // A session with this voter may use the same name, and should not begin with an address that hangs.
-                network.Learn(address, resolved.Target, isRight: true);
+                network.RecordResult(address, resolved.Target, isExpectedPeer: true);
             }
 
             (var opened, connection) = (connection, null);

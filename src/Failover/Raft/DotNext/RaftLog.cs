@@ -21,7 +21,7 @@ internal sealed class RaftLog : IReplicatedLog
     private readonly TimeProvider _time;
     private readonly ElectionBackoff _backoff;
     private readonly FatalError _failure;
-    private readonly OneRun _disposal;
+    private readonly AsyncOnce _disposal;
     private readonly Stack<IAsyncDisposable> _parts = new();
     private OpenLog? _log;
     private volatile Member? _member;
@@ -46,7 +46,7 @@ internal sealed class RaftLog : IReplicatedLog
         _time = time;
         _backoff = new ElectionBackoff(settings.Timing);
         _failure = new FatalError(observer, logger);
-        _disposal = new OneRun(CloseAsync);
+        _disposal = new AsyncOnce(CloseAsync);
     }
 
     /// <inheritdoc />

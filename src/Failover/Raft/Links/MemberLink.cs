@@ -233,7 +233,7 @@ internal sealed class MemberLink : IAsyncDisposable
         try
         {
             // The short limit is for a lost SYN. Restarting a slow TLS handshake only adds load, so the port's own timeout bounds that.
-            return await _port.DialRaftAsync(Member, either.Token, () => deadline.CancelAfter(Timeout.InfiniteTimeSpan))
+            return await _port.ConnectRaftAsync(Member, either.Token, () => deadline.CancelAfter(Timeout.InfiniteTimeSpan))
                 .ConfigureAwait(false);
         }
         catch (OperationCanceledException error) when (!_stopping.IsCancellationRequested)

@@ -41,11 +41,11 @@ internal sealed class RaftServer : IAsyncDisposable
 
     private async Task AcceptAsync(IRaftPort port)
     {
-        var roster = port.Roster;
+        var voterSetHash = port.VoterSetHash;
         await foreach (var channel in port.AcceptedRaft.ReadAllAsync(_stopping.Token).ConfigureAwait(false))
         {
             // Close channels that were opened under a different voter set.
-            Track(channel.Roster == roster ? ServeAsync(channel) : channel.DisposeAsync().AsTask());
+            Track(channel.VoterSetHash == voterSetHash ? ServeAsync(channel) : channel.DisposeAsync().AsTask());
         }
     }
 

@@ -33,7 +33,7 @@ internal sealed class EpochRegistry(TimeProvider time, ILogger logger) : IEpochR
     public SenderCheck? Senders { get; set; }
 
     /// <summary>Whether member lists may differ, in which case a new cluster bootstraps only after all members have reported.</summary>
-    public bool ListsMayDiffer { get; init; } = true;
+    public bool VoterSetsMayDiffer { get; init; } = true;
 
     /// <summary>Returns the generation of the voter set that this member uses. It changes before the log of the next set opens.</summary>
     public Func<long> FindGeneration { get; init; } = () => VoterList.First;
@@ -136,7 +136,7 @@ internal sealed class EpochRegistry(TimeProvider time, ILogger logger) : IEpochR
             _recorded = Read(directory.PeersPath);
             _fail = fail;
             _directory = directory;
-            _bootstrap = new ClusterBootstrap(directory, waitsForPeers: Senders is not null && ListsMayDiffer);
+            _bootstrap = new ClusterBootstrap(directory, waitsForPeers: Senders is not null && VoterSetsMayDiffer);
             foreach (var (member, received) in _receivedBeforeOpen.Where(pair => pair.Value.Generation == FindGeneration()))
             {
                 Receive(member, received.Epochs);

@@ -18,7 +18,7 @@ internal sealed class FrameChannel : IFrameChannel
     private readonly Action<FrameChannel> _onClosed;
     private readonly FrameQueue _queue;
     private readonly Task _writing;
-    private readonly OneRun _disposal;
+    private readonly AsyncOnce _disposal;
     private string? _closeReason;
     private int _readers;
 
@@ -37,14 +37,14 @@ internal sealed class FrameChannel : IFrameChannel
         _queue = new FrameQueue(limits);
         Remote = remote;
         _writing = WriteAllAsync();
-        _disposal = new OneRun(DrainAndDisposeAsync);
+        _disposal = new AsyncOnce(DrainAndDisposeAsync);
     }
 
     public PeerIdentity Remote { get; }
 
     public string? EndPoint { get; init; }
 
-    public long Roster { get; init; }
+    public long VoterSetHash { get; init; }
 
     public string? CloseReason => Volatile.Read(ref _closeReason);
 

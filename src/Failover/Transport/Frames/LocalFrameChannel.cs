@@ -21,20 +21,20 @@ internal sealed class LocalFrameChannel : IFrameChannel
     public string? CloseReason => _pair.CloseReason;
 
     /// <summary>Creates both ends of a channel. The callback is invoked once, when either end closes.</summary>
-    public static (LocalFrameChannel Dialled, LocalFrameChannel Accepted) CreatePair(
+    public static (LocalFrameChannel Outbound, LocalFrameChannel Accepted) CreatePair(
         PeerIdentity self, FrameLimits limits, Action<LocalFrameChannel> onClosed)
     {
         var pair = new LocalPair();
-        var dialled = new LocalFrameChannel(self, limits, pair);
+        var outbound = new LocalFrameChannel(self, limits, pair);
         var accepted = new LocalFrameChannel(self, limits, pair);
-        (dialled._other, accepted._other) = (accepted, dialled);
+        (outbound._other, accepted._other) = (accepted, outbound);
         pair.OnClosed = () =>
         {
-            dialled._incoming.Complete();
+            outbound._incoming.Complete();
             accepted._incoming.Complete();
-            onClosed(dialled);
+            onClosed(outbound);
         };
-        return (dialled, accepted);
+        return (outbound, accepted);
     }
 
     /// <inheritdoc cref="FrameChannel.TrySend"/>

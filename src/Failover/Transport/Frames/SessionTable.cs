@@ -24,19 +24,19 @@ internal sealed class SessionTable(ClusterPortOptions options, TimeProvider time
     /// <summary>Creates and tracks a channel over a connection that has completed its handshake.</summary>
     /// <exception cref="IOException">The port is closed. The connection has been closed as well.</exception>
     public async ValueTask<IFrameChannel> CreateAsync(
-        Connection connection, PeerIdentity remote, StreamKind kind, string? endPoint = null, long roster = 0)
+        Connection connection, PeerIdentity remote, StreamKind kind, string? endPoint = null, long voterSetHash = 0)
     {
-        var channel = new FrameChannel(connection, remote, _limits, timeProvider, Forget) { EndPoint = endPoint, Roster = roster };
+        var channel = new FrameChannel(connection, remote, _limits, timeProvider, Forget) { EndPoint = endPoint, VoterSetHash = voterSetHash };
         await TrackAsync(channel, kind).ConfigureAwait(false);
         return channel;
     }
 
     /// <exception cref="IOException">The port is closed.</exception>
-    public async ValueTask<(IFrameChannel Dialled, IFrameChannel Accepted)> CreateLocalPairAsync()
+    public async ValueTask<(IFrameChannel Outbound, IFrameChannel Accepted)> CreateLocalPairAsync()
     {
-        var (dialled, accepted) = LocalFrameChannel.CreatePair(options.Identity, _limits, Forget);
-        await TrackAsync(dialled, StreamKind.Session).ConfigureAwait(false);
-        return (dialled, accepted);
+        var (outbound, accepted) = LocalFrameChannel.CreatePair(options.Identity, _limits, Forget);
+        await TrackAsync(outbound, StreamKind.Session).ConfigureAwait(false);
+        return (outbound, accepted);
     }
 
     /// <summary>Drains each channel for at most half a second, closes it, and accepts no new channels.</summary>

@@ -8,7 +8,7 @@ namespace Failover.Transport;
 /// <summary>
 /// Probes the other members and describes the results. For diagnostics only; <see cref="Prober"/> does failure detection.
 /// </summary>
-internal sealed class PeerStatusProbe(ClusterPortOptions options, PortDialler dialler, PeerRegistry peers, TimeProvider timeProvider)
+internal sealed class PeerStatusProbe(ClusterPortOptions options, PortConnector connector, PeerRegistry peers, TimeProvider timeProvider)
 {
     /// <summary>Probes all members concurrently, each with the handshake timeout.</summary>
     public async Task<IReadOnlyList<PeerFinding>> ProbeAllAsync(CancellationToken cancellationToken)
@@ -36,10 +36,10 @@ internal sealed class PeerStatusProbe(ClusterPortOptions options, PortDialler di
         var isConnected = false;
         try
         {
-            var connection = await dialler.OpenAsync(StreamKind.Probe, member, address, ended.Token).ConfigureAwait(false);
+            var connection = await connector.OpenAsync(StreamKind.Probe, member, address, ended.Token).ConfigureAwait(false);
             await using var connectionDisposal = connection.ConfigureAwait(false);
             isConnected = true;
-            await dialler.HandshakeAsync(connection, StreamKind.Probe, member, ended.Token).ConfigureAwait(false);
+            await connector.HandshakeAsync(connection, StreamKind.Probe, member, ended.Token).ConfigureAwait(false);
             return null;
         }
         catch (OperationCanceledException) when (!cancellationToken.IsCancellationRequested)

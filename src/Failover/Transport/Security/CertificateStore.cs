@@ -29,7 +29,7 @@ internal sealed class CertificateStore : ICertificateValidity
         _logger = logger;
         _accepted = _current = load();
         _refreshedAt = timeProvider.GetTimestamp();
-        WarnOfEnd();
+        WarnIfExpiring();
     }
 
     /// <summary>The credentials for the next connection.</summary>
@@ -47,24 +47,24 @@ internal sealed class CertificateStore : ICertificateValidity
     /// <summary>Checks for new certificates once a minute.</summary>
     /// <inheritdoc cref="RefreshAsync"/>
     public async Task RefreshWhenDueAsync(
-        Func<Credentials, CancellationToken, Task<string?>> findRefusal, CancellationToken cancellationToken)
+        Func<Credentials, CancellationToken, Task<string?>> findRejection, CancellationToken cancellationToken)
     {
         if (_timeProvider.GetElapsedTime(_refreshedAt) >= Period)
         {
             _refreshedAt = _timeProvider.GetTimestamp();
-            await RefreshAsync(findRefusal, cancellationToken).ConfigureAwait(false);
+            await RefreshAsync(findRejection, cancellationToken).ConfigureAwait(false);
         }
     }
 
     /// <summary>Switches to new certificates if they are usable, and warns if the current one expires soon.</summary>
-    /// <param name="findRefusal">Returns why a new certificate cannot be used yet, or null if the other members accept it.</param>
+    /// <param name="findRejection">Returns why a new certificate cannot be used yet, or null if the other members accept it.</param>
     /// <param name="cancellationToken">Cancels the wait for the other members.</param>
-    public async Task RefreshAsync(Func<Credentials, CancellationToken, Task<string?>> findRefusal, CancellationToken cancellationToken)
+    public async Task RefreshAsync(Func<Credentials, CancellationToken, Task<string?>> findRejection, CancellationToken cancellationToken)
     {
         string? problem;
         try
         {
-            problem = await TakeAsync(_load(), findRefusal, cancellationToken).ConfigureAwait(false);
+            problem = await TryApplyAsync(_load(), findRejection, cancellationToken).ConfigureAwait(false);
         }
         catch (Exception error) when (!cancellationToken.IsCancellationRequested)
         {
@@ -78,12 +78,12 @@ internal sealed class CertificateStore : ICertificateValidity
         }
 
         _hadProblem = problem is not null;
-        WarnOfEnd();
+        WarnIfExpiring();
     }
 
     /// <summary>Switches to the new certificates and returns null, or returns why they cannot be used.</summary>
-    private async Task<string?> TakeAsync(
-        Credentials next, Func<Credentials, CancellationToken, Task<string?>> findRefusal, CancellationToken cancellationToken)
+    private async Task<string?> TryApplyAsync(
+        Credentials next, Func<Credentials, CancellationToken, Task<string?>> findRejection, CancellationToken cancellationToken)
     {
         if (next.IsSameAs(_accepted))
         {
@@ -92,16 +92,16 @@ internal sealed class CertificateStore : ICertificateValidity
         }
 
         var used = next;
-        if (!next.ShowsSameAs(_accepted))
+        if (!next.HasSameChainAs(_accepted))
         {
             // If all members get a new CA at once, each must trust both CAs until its next refresh, so that the others can catch up.
-            used = next.Believing(_accepted);
+            used = next.AlsoTrusting(_accepted);
             if (Remaining > TimeSpan.Zero)
             {
-                _current = _accepted.Believing(next);
-                if (await findRefusal(used, cancellationToken).ConfigureAwait(false) is { } refusal)
+                _current = _accepted.AlsoTrusting(next);
+                if (await findRejection(used, cancellationToken).ConfigureAwait(false) is { } rejection)
                 {
-                    return refusal;
+                    return rejection;
                 }
             }
         }
@@ -111,7 +111,7 @@ internal sealed class CertificateStore : ICertificateValidity
         return null;
     }
 
-    private void WarnOfEnd()
+    private void WarnIfExpiring()
     {
         var due = CertificateLife.CountWarnings(Begins, Expires, _timeProvider.GetUtcNow());
         if (due > _warningsGiven)

@@ -33,13 +33,13 @@ internal sealed class Credentials
     public SslStreamCertificateContext Context { get; }
 
     /// <summary>Whether both present the same certificate and intermediates.</summary>
-    public bool ShowsSameAs(Credentials other) =>
+    public bool HasSameChainAs(Credentials other) =>
         Certificate.Thumbprint == other.Certificate.Thumbprint
         && Intermediates.Select(one => one.Thumbprint).SequenceEqual(other.Intermediates.Select(one => one.Thumbprint));
 
     /// <summary>Whether both hold the same certificates.</summary>
-    public bool IsSameAs(Credentials other) => ShowsSameAs(other) && Authorities.IsSameAs(other.Authorities);
+    public bool IsSameAs(Credentials other) => HasSameChainAs(other) && Authorities.IsSameAs(other.Authorities);
 
     /// <summary>Returns a copy that also trusts the CAs of the other credentials.</summary>
-    public Credentials Believing(Credentials others) => new(Certificate, Intermediates, Authorities.And(others.Authorities));
+    public Credentials AlsoTrusting(Credentials others) => new(Certificate, Intermediates, Authorities.And(others.Authorities));
 }

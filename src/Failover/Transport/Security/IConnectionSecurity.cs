@@ -9,7 +9,7 @@ internal interface IConnectionSecurity
     /// <param name="connection">The connection.</param>
     /// <param name="member">The expected member, or <see cref="HandshakeRequest.AnyMember"/>.</param>
     /// <param name="address">The address that was connected to.</param>
-    Connection SecureDialled(Connection connection, string member, EndPoint address);
+    Connection SecureOutbound(Connection connection, string member, EndPoint address);
 
     /// <summary>Secures an inbound connection before anything is read.</summary>
     ValueTask<Connection> SecureAcceptedAsync(Connection connection, CancellationToken cancellationToken);
@@ -22,5 +22,5 @@ internal interface IConnectionSecurity
     IConnectionSecurity ForVoters(IReadOnlyDictionary<string, EndPoint> voters) => this;
 
     /// <summary>Records a member's response code, which may show that it requires TLS.</summary>
-    void Note(Connection connection, string member, ResponseCode answer);
+    void RecordResponse(Connection connection, string member, ResponseCode code);
 }

@@ -25,7 +25,7 @@ internal sealed class MemberNames(string clusterId, CurrentVoters current)
     public Func<string, string?> FindKnownHost { get; init; } = static _ => null;
 
     /// <summary>The name in a certificate shared by non-voting members. Its last segment is not a valid member name.</summary>
-    private string Joined => $"{Cluster}~joined";
+    private string NonVoterName => $"{Cluster}~joined";
 
     private string Cluster => $"failover://{clusterId}/";
 
@@ -48,19 +48,19 @@ internal sealed class MemberNames(string clusterId, CurrentVoters current)
 
     /// <summary>Returns why a certificate does not identify the target of an outbound connection, or null if it does.</summary>
     /// <param name="certificate">The peer's certificate.</param>
-    /// <param name="dialled">The name of a voter or non-voting member, or <see cref="HandshakeRequest.AnyMember"/> for any voter.</param>
+    /// <param name="target">The name of a voter or non-voting member, or <see cref="HandshakeRequest.AnyMember"/> for any voter.</param>
     /// <param name="address">The address that was connected to.</param>
-    public string? FindProblem(X509Certificate2 certificate, string dialled, EndPoint address) =>
-        dialled == HandshakeRequest.AnyMember ? FindProblemOfAny(certificate, address)
-        : IsVoter(dialled) ? FindProblem(certificate, dialled)
-        : FindProblemOfJoined(certificate, dialled);
+    public string? FindProblem(X509Certificate2 certificate, string target, EndPoint address) =>
+        target == HandshakeRequest.AnyMember ? FindProblemOfAny(certificate, address)
+        : IsVoter(target) ? FindProblem(certificate, target)
+        : FindNonVoterProblem(certificate, target);
 
     /// <summary>Returns a function that explains why other members would reject a member's certificate, or returns null.</summary>
     /// <param name="member">The member's name.</param>
     /// <param name="isJoined">Whether it starts as a non-voting member.</param>
     /// <param name="canVote">Whether it is a voter or can become one.</param>
-    public Func<X509Certificate2, string?> JudgeOf(string member, bool isJoined, bool canVote) => certificate =>
-        !isJoined || canVote ? FindProblem(certificate, member) : FindProblemOfJoined(certificate, member);
+    public Func<X509Certificate2, string?> CreateValidator(string member, bool isJoined, bool canVote) => certificate =>
+        !isJoined || canVote ? FindProblem(certificate, member) : FindNonVoterProblem(certificate, member);
 
     /// <summary>Returns why a certificate does not identify the given voter, or null if it does.</summary>
     public string? FindProblem(X509Certificate2 certificate, string member)
@@ -78,13 +78,13 @@ internal sealed class MemberNames(string clusterId, CurrentVoters current)
 
     /// <summary>Returns why a certificate does not identify the given non-voting member, or null if it does.</summary>
     /// <remarks>A future or former voter has an individual certificate.</remarks>
-    public string? FindProblemOfJoined(X509Certificate2 certificate, string member) =>
+    public string? FindNonVoterProblem(X509Certificate2 certificate, string member) =>
         (IsVoter(member) || FindKnownHost(member) is not null) && FindProblem(certificate, member) is null
             ? null
             : FindProblem(
                 certificate,
-                name => name.Equals(Joined, StringComparison.OrdinalIgnoreCase) || IsOwn(name, member),
-                $"a non-voting member's certificate must be for {Joined} or {Cluster}{member}, unless the voters list that member in " +
+                name => name.Equals(NonVoterName, StringComparison.OrdinalIgnoreCase) || IsOwn(name, member),
+                $"a non-voting member's certificate must be for {NonVoterName} or {Cluster}{member}, unless the voters list that member in " +
                     "Tls:JoiningMembers",
                 isVoter: false);
 
@@ -118,7 +118,7 @@ internal sealed class MemberNames(string clusterId, CurrentVoters current)
             return error.Message;
         }
 
-        return names.Any(isWanted) && !(isVoter && names.Contains(Joined, StringComparer.OrdinalIgnoreCase))
+        return names.Any(isWanted) && !(isVoter && names.Contains(NonVoterName, StringComparer.OrdinalIgnoreCase))
             ? null
             : $"the certificate is for {PlainText.Masked(string.Join(", ", names))}; {rule}";
     }

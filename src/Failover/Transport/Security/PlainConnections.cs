@@ -7,7 +7,7 @@ internal sealed class PlainConnections : IConnectionSecurity
 {
     public static readonly PlainConnections Instance = new();
 
-    public Connection SecureDialled(Connection connection, string member, EndPoint address) => connection;
+    public Connection SecureOutbound(Connection connection, string member, EndPoint address) => connection;
 
     public ValueTask<Connection> SecureAcceptedAsync(Connection connection, CancellationToken cancellationToken) =>
         ValueTask.FromResult(connection);
@@ -16,7 +16,7 @@ internal sealed class PlainConnections : IConnectionSecurity
     {
     }
 
-    public void Note(Connection connection, string member, ResponseCode answer)
+    public void RecordResponse(Connection connection, string member, ResponseCode code)
     {
     }
 }

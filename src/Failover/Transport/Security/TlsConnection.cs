@@ -18,23 +18,23 @@ internal sealed class TlsConnection : Connection
 
     private readonly Connection _inner;
     private readonly Credentials _credentials;
-    private readonly Func<X509Certificate2, string?>? _judge;
+    private readonly Func<X509Certificate2, string?>? _findProblem;
     private readonly SslStream _stream;
     private readonly Task _handshake;
 
     /// <param name="inner">The connection to encrypt. This instance owns it.</param>
     /// <param name="credentials">The local certificate and the trusted CAs.</param>
-    /// <param name="judge">
+    /// <param name="findProblem">
     /// For a client, returns why a valid certificate does not identify the expected peer, or null. Null for a server, because the peer has
     /// not identified itself yet.
     /// </param>
     /// <param name="onNoTls">Called if the peer fails the handshake for a reason other than its certificate.</param>
-    public TlsConnection(Connection inner, Credentials credentials, Func<X509Certificate2, string?>? judge, Action? onNoTls = null)
+    public TlsConnection(Connection inner, Credentials credentials, Func<X509Certificate2, string?>? findProblem, Action? onNoTls = null)
         : base(inner.LocalEndPoint, inner.RemoteEndPoint)
     {
         _inner = inner;
         _credentials = credentials;
-        _judge = judge;
+        _findProblem = findProblem;
         _stream = new SslStream(inner, leaveInnerStreamOpen: false);
         _handshake = AuthenticateAsync(onNoTls);
         StartReceiving(BufferBytes, _handshake);
@@ -86,7 +86,7 @@ internal sealed class TlsConnection : Connection
     {
         try
         {
-            await (_judge is null ? AcceptAsync() : ConnectAsync()).ConfigureAwait(false);
+            await (_findProblem is null ? AcceptAsync() : ConnectAsync()).ConfigureAwait(false);
         }
         catch (AuthenticationException) when (CertificateProblem is { } problem)
         {
@@ -128,8 +128,8 @@ internal sealed class TlsConnection : Connection
     {
         PeerCertificate = certificate as X509Certificate2;
         CertificateProblem = PeerCertificate is { } peer
-            ? _credentials.Authorities.FindProblem(peer, chain?.ChainPolicy.ExtraStore ?? []) ?? _judge?.Invoke(peer)
+            ? _credentials.Authorities.FindProblem(peer, chain?.ChainPolicy.ExtraStore ?? []) ?? _findProblem?.Invoke(peer)
             : "it sent no certificate";
-        return _judge is null || CertificateProblem is null;
+        return _findProblem is null || CertificateProblem is null;
     }
 }

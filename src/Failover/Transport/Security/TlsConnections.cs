@@ -20,10 +20,10 @@ internal sealed class TlsConnections(MemberNames names, TlsMode mode, Func<Crede
     public IConnectionSecurity ForVoters(IReadOnlyDictionary<string, EndPoint> voters) =>
         new TlsConnections(names.ForVoters(voters), mode, certificates) { _plainMembers = _plainMembers };
 
-    public Connection SecureDialled(Connection connection, string member, EndPoint address)
+    public Connection SecureOutbound(Connection connection, string member, EndPoint address)
     {
-        var whom = Identify(connection, member);
-        if (_plainMembers.ContainsKey(whom))
+        var key = KeyOf(connection, member);
+        if (_plainMembers.ContainsKey(key))
         {
             return connection;
         }
@@ -32,7 +32,7 @@ internal sealed class TlsConnections(MemberNames names, TlsMode mode, Func<Crede
             connection,
             certificates(),
             certificate => names.FindProblem(certificate, member, address),
-            mode == TlsMode.Optional ? () => RememberPlain(whom) : null);
+            mode == TlsMode.Optional ? () => RememberPlain(key) : null);
     }
 
     public async ValueTask<Connection> SecureAcceptedAsync(Connection connection, CancellationToken cancellationToken)
@@ -41,7 +41,7 @@ internal sealed class TlsConnections(MemberNames names, TlsMode mode, Func<Crede
         var read = await input.ReadAsync(cancellationToken).ConfigureAwait(false);
         var isTls = !read.Buffer.IsEmpty && read.Buffer.FirstSpan[0] == TlsHandshake;
         input.AdvanceTo(read.Buffer.Start);
-        return isTls ? new TlsConnection(connection, certificates(), judge: null) : connection;
+        return isTls ? new TlsConnection(connection, certificates(), findProblem: null) : connection;
     }
 
     public void Check(Connection connection, HandshakeRequest request)
@@ -50,7 +50,7 @@ internal sealed class TlsConnections(MemberNames names, TlsMode mode, Func<Crede
         {
             var problem = secured.CertificateProblem ?? (request.JoinedPort is null && names.IsVoter(request.Sender.Member)
                 ? names.FindProblem(certificate!, request.Sender.Member)
-                : names.FindProblemOfJoined(certificate!, request.Sender.Member));
+                : names.FindNonVoterProblem(certificate!, request.Sender.Member));
             if (problem is not null)
             {
                 throw new HandshakeException($"it claims to be '{request.Sender.Member}', but {problem}", ResponseCode.WrongCertificate);
@@ -64,26 +64,26 @@ internal sealed class TlsConnections(MemberNames names, TlsMode mode, Func<Crede
         }
     }
 
-    public void Note(Connection connection, string member, ResponseCode answer)
+    public void RecordResponse(Connection connection, string member, ResponseCode code)
     {
-        if (answer == ResponseCode.EncryptionRequired)
+        if (code == ResponseCode.EncryptionRequired)
         {
-            _plainMembers.TryRemove(Identify(connection, member), out _);
+            _plainMembers.TryRemove(KeyOf(connection, member), out _);
         }
     }
 
     /// <summary>Returns the cache key. A joining member does not know the peer's name yet, so it uses the address.</summary>
-    private static string Identify(Connection connection, string member) =>
+    private static string KeyOf(Connection connection, string member) =>
         member == HandshakeRequest.AnyMember ? $"{member}{connection.RemoteEndPoint}" : member;
 
     /// <summary>Falls back to a plain connection next time if the member does not support TLS yet.</summary>
-    private void RememberPlain(string whom)
+    private void RememberPlain(string key)
     {
         if (_plainMembers.Count >= MaxRemembered)
         {
             _plainMembers.Clear();
         }
 
-        _plainMembers[whom] = true;
+        _plainMembers[key] = true;
     }
 }

@@ -13,7 +13,7 @@ namespace Failover.Transport;
 internal sealed class DnsCache(Func<DnsEndPoint, Task<IPAddress[]>> lookUp, TimeProvider timeProvider)
 {
     /// <summary>How long a lookup result is used before it is refreshed.</summary>
-    public static readonly TimeSpan Fresh = TimeSpan.FromSeconds(1);
+    public static readonly TimeSpan TimeToLive = TimeSpan.FromSeconds(1);
 
     /// <summary>The number of addresses that are tried concurrently.</summary>
     private const int GroupSize = 8;
@@ -28,33 +28,33 @@ internal sealed class DnsCache(Func<DnsEndPoint, Task<IPAddress[]>> lookUp, Time
     public async ValueTask<IEnumerable<IPEndPoint[]>> FindAsync(DnsEndPoint name, CancellationToken cancellationToken)
     {
         var entry = _entries.GetOrAdd(name, _ => new Entry());
-        Task<Answer> asking;
+        Task<LookupResult> pending;
         IPAddress[]? known;
         lock (entry)
         {
             // Failures are cached as well, because Raft retries a connection many times per second.
-            if (entry.Asking.IsCompleted && (entry.AskedAt is not { } askedAt || timeProvider.GetElapsedTime(askedAt) >= Fresh))
+            if (entry.Lookup.IsCompleted && (entry.StartedAt is not { } startedAt || timeProvider.GetElapsedTime(startedAt) >= TimeToLive))
             {
-                entry.AskedAt = timeProvider.GetTimestamp();
-                entry.Asking = Task.Run(() => AskAsync(name, entry), CancellationToken.None);
+                entry.StartedAt = timeProvider.GetTimestamp();
+                entry.Lookup = Task.Run(() => RefreshAsync(name, entry), CancellationToken.None);
             }
 
-            (asking, known) = (entry.Asking, entry.Known);
+            (pending, known) = (entry.Lookup, entry.Known);
         }
 
-        var addresses = known ?? (await asking.WaitAsync(cancellationToken).ConfigureAwait(false)).GetOrThrow();
+        var addresses = known ?? (await pending.WaitAsync(cancellationToken).ConfigureAwait(false)).GetOrThrow();
         lock (entry)
         {
-            var right = addresses.Where(address => address.Equals(entry.Right));
-            var untried = addresses.Where(address => !address.Equals(entry.Right) && !entry.Wrong.Contains(address));
-            var wrong = addresses.Where(address => !address.Equals(entry.Right) && entry.Wrong.Contains(address));
-            return [.. new[] { right, untried, wrong }.SelectMany(group => group.Chunk(GroupSize))
+            var lastGood = addresses.Where(address => address.Equals(entry.LastGood));
+            var untried = addresses.Where(address => !address.Equals(entry.LastGood) && !entry.Failed.Contains(address));
+            var failed = addresses.Where(address => !address.Equals(entry.LastGood) && entry.Failed.Contains(address));
+            return [.. new[] { lastGood, untried, failed }.SelectMany(group => group.Chunk(GroupSize))
                 .Select(group => group.Select(address => new IPEndPoint(address, name.Port)).ToArray())];
         }
     }
 
     /// <summary>Records whether the expected member responded at an address. Addresses where it did not are tried last next time.</summary>
-    public void Learn(DnsEndPoint name, IPAddress address, bool isRight)
+    public void RecordResult(DnsEndPoint name, IPAddress address, bool isExpectedPeer)
     {
         if (!_entries.TryGetValue(name, out var entry))
         {
@@ -63,23 +63,23 @@ internal sealed class DnsCache(Func<DnsEndPoint, Task<IPAddress[]>> lookUp, Time
 
         lock (entry)
         {
-            if (isRight)
+            if (isExpectedPeer)
             {
-                entry.Right = address;
-                entry.Wrong.Clear();
+                entry.LastGood = address;
+                entry.Failed.Clear();
                 return;
             }
 
-            entry.Right = address.Equals(entry.Right) ? null : entry.Right;
-            entry.Wrong.Add(address);
-            if (entry.Known is { } known && known.All(entry.Wrong.Contains))
+            entry.LastGood = address.Equals(entry.LastGood) ? null : entry.LastGood;
+            entry.Failed.Add(address);
+            if (entry.Known is { } known && known.All(entry.Failed.Contains))
             {
-                entry.Wrong.Clear(); // Every address has failed, so start over.
+                entry.Failed.Clear(); // Every address has failed, so start over.
             }
         }
     }
 
-    private async Task<Answer> AskAsync(DnsEndPoint name, Entry entry)
+    private async Task<LookupResult> RefreshAsync(DnsEndPoint name, Entry entry)
     {
         try
         {
@@ -89,16 +89,16 @@ internal sealed class DnsCache(Func<DnsEndPoint, Task<IPAddress[]>> lookUp, Time
                 entry.Known = addresses.Length > 0 ? addresses : entry.Known;
             }
 
-            return new Answer(addresses, null);
+            return new LookupResult(addresses, null);
         }
         catch (Exception error)
         {
             // Return the error instead of throwing, because the task may no longer be awaited.
-            return new Answer([], error as SocketException ?? new SocketException((int)SocketError.HostNotFound));
+            return new LookupResult([], error as SocketException ?? new SocketException((int)SocketError.HostNotFound));
         }
     }
 
-    private readonly record struct Answer(IPAddress[] Addresses, SocketException? Error)
+    private readonly record struct LookupResult(IPAddress[] Addresses, SocketException? Error)
     {
         public IPAddress[] GetOrThrow() => Error is null ? Addresses : throw new SocketException((int)Error.SocketErrorCode);
     }
@@ -108,14 +108,14 @@ internal sealed class DnsCache(Func<DnsEndPoint, Task<IPAddress[]>> lookUp, Time
         /// <summary>The last successful lookup result.</summary>
         public IPAddress[]? Known { get; set; }
 
-        public Task<Answer> Asking { get; set; } = Task.FromResult(default(Answer));
+        public Task<LookupResult> Lookup { get; set; } = Task.FromResult(default(LookupResult));
 
-        public long? AskedAt { get; set; }
+        public long? StartedAt { get; set; }
 
         /// <summary>The address at which the member last responded.</summary>
-        public IPAddress? Right { get; set; }
+        public IPAddress? LastGood { get; set; }
 
         /// <summary>The addresses that have failed since then.</summary>
-        public HashSet<IPAddress> Wrong { get; } = [];
+        public HashSet<IPAddress> Failed { get; } = [];
     }
 }

@@ -19,13 +19,13 @@ internal sealed class TcpClusterNetwork(TimeProvider timeProvider, Func<DnsEndPo
         SocketException? failure = null;
         foreach (var group in await FindAsync(endpoint, cancellationToken).ConfigureAwait(false))
         {
-            var (socket, refusal) = await TryConnectAsync(endpoint, group, cancellationToken).ConfigureAwait(false);
+            var (socket, error) = await TryConnectAsync(endpoint, group, cancellationToken).ConfigureAwait(false);
             if (socket is not null)
             {
                 return new SocketConnection(socket);
             }
 
-            failure = Worse(failure, refusal);
+            failure = PreferNonRefusal(failure, error);
         }
 
         throw failure ?? new SocketException((int)SocketError.HostNotFound);
@@ -39,11 +39,11 @@ internal sealed class TcpClusterNetwork(TimeProvider timeProvider, Func<DnsEndPo
         return [.. addresses.Select(address => new ResolvedEndPoint(name, address))];
     }
 
-    public void Learn(EndPoint dialled, EndPoint? answering, bool isRight)
+    public void RecordResult(EndPoint configured, EndPoint? remote, bool isExpectedPeer)
     {
-        if (dialled is DnsEndPoint name && answering is IPEndPoint { Address: var address })
+        if (configured is DnsEndPoint name && remote is IPEndPoint { Address: var address })
         {
-            _addresses.Learn(name, address, isRight);
+            _addresses.RecordResult(name, address, isExpectedPeer);
         }
     }
 
@@ -89,8 +89,8 @@ internal sealed class TcpClusterNetwork(TimeProvider timeProvider, Func<DnsEndPo
     private static Task<IPAddress[]> LookUpAsync(DnsEndPoint name) =>
         Dns.GetHostAddressesAsync(name.Host, name.AddressFamily, CancellationToken.None);
 
-    private async Task<(Socket? Socket, SocketException? Refusal)> TryConnectAsync(
-        EndPoint dialled, IPEndPoint[] group, CancellationToken cancellationToken)
+    private async Task<(Socket? Socket, SocketException? Error)> TryConnectAsync(
+        EndPoint configured, IPEndPoint[] group, CancellationToken cancellationToken)
     {
         try
         {
@@ -102,7 +102,7 @@ internal sealed class TcpClusterNetwork(TimeProvider timeProvider, Func<DnsEndPo
             // Try the name's other addresses first next time.
             foreach (var silent in group)
             {
-                Learn(dialled, silent, isRight: false);
+                RecordResult(configured, silent, isExpectedPeer: false);
             }
 
             throw;
@@ -110,7 +110,7 @@ internal sealed class TcpClusterNetwork(TimeProvider timeProvider, Func<DnsEndPo
     }
 
     /// <summary>Connects to all addresses concurrently, and keeps the first connection that succeeds.</summary>
-    private static async Task<(Socket? Socket, SocketException? Refusal)> TryConnectAsync(
+    private static async Task<(Socket? Socket, SocketException? Error)> TryConnectAsync(
         IPEndPoint[] addresses,
         CancellationToken cancellationToken)
     {
@@ -124,8 +124,8 @@ internal sealed class TcpClusterNetwork(TimeProvider timeProvider, Func<DnsEndPo
                 continue;
             }
 
-            var (socket, refusal) = await attempt.ConfigureAwait(false);
-            failure = Worse(failure, refusal);
+            var (socket, error) = await attempt.ConfigureAwait(false);
+            failure = PreferNonRefusal(failure, error);
             if (first is null && socket is not null)
             {
                 first = socket;
@@ -146,13 +146,13 @@ internal sealed class TcpClusterNetwork(TimeProvider timeProvider, Func<DnsEndPo
     }
 
     /// <summary>Prefers any other error to "connection refused", which may be reported only if every address refuses.</summary>
-    private static SocketException? Worse(SocketException? one, SocketException? other) =>
+    private static SocketException? PreferNonRefusal(SocketException? one, SocketException? other) =>
         one is null || (other is not null && one.SocketErrorCode == SocketError.ConnectionRefused) ? other : one;
 
     /// <summary>
     /// Returns the socket or the error. The error is not thrown, because exceptions are slow and failover waits for this result.
     /// </summary>
-    private static async Task<(Socket? Socket, SocketException? Refusal)> TryConnectAsync(
+    private static async Task<(Socket? Socket, SocketException? Error)> TryConnectAsync(
         IPEndPoint address,
         CancellationToken cancellationToken)
     {
@@ -163,24 +163,24 @@ internal sealed class TcpClusterNetwork(TimeProvider timeProvider, Func<DnsEndPo
             SocketTuning.ReportRefusalAtOnce(socket);
             var connecting = socket.ConnectAsync(address, cancellationToken).AsTask();
             await connecting.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-            var refusal = connecting.Exception?.InnerException as SocketException;
-            if (refusal is null)
+            var error = connecting.Exception?.InnerException as SocketException;
+            if (error is null)
             {
                 await connecting.ConfigureAwait(false); // Throws if it was cancelled.
 
                 // If nothing listens on a port, a socket that is assigned the same ephemeral port can connect to itself.
-                refusal = Equals(socket.LocalEndPoint, socket.RemoteEndPoint)
+                error = Equals(socket.LocalEndPoint, socket.RemoteEndPoint)
                     ? new SocketException((int)SocketError.ConnectionRefused)
                     : null;
             }
 
-            if (refusal is null)
+            if (error is null)
             {
                 return (socket, null);
             }
 
             socket.Close(timeout: 0);
-            return (null, refusal);
+            return (null, error);
         }
         catch
         {

@@ -18,7 +18,7 @@ public sealed class PeerStatusProbeTests
         var c = await cluster.StartAsync("c");
         await c.DisposeAsync();
 
-        var findings = await a.Survey.ProbeAllAsync(Cancellation);
+        var findings = await a.StatusProbe.ProbeAllAsync(Cancellation);
 
         Assert.Collection(
             findings,
@@ -42,9 +42,9 @@ public sealed class PeerStatusProbeTests
         b.Options.Voters.Update(voters => new(voters.Members.SetItem("b", right)));
         Assert.Equal(ProbeOutcome.Answered, (await a.ProbeAsync("b", Cancellation)).Outcome);
 
-        var whoHasIt = Assert.Single(await a.Survey.ProbeAllAsync(Cancellation), finding => finding.Member == "b");
+        var whoHasIt = Assert.Single(await a.StatusProbe.ProbeAllAsync(Cancellation), finding => finding.Member == "b");
         cluster.Move("b", new IPEndPoint(IPAddress.Loopback, 1));
-        var whoIsElsewhere = Assert.Single(await a.Survey.ProbeAllAsync(Cancellation), finding => finding.Member == "b");
+        var whoIsElsewhere = Assert.Single(await a.StatusProbe.ProbeAllAsync(Cancellation), finding => finding.Member == "b");
 
         Assert.Contains(
             $"; it expects this member at old-host.test:7101, but this member is configured as {cluster.Addresses["a"]})",
@@ -66,7 +66,7 @@ public sealed class PeerStatusProbeTests
         await cluster.StartAsync("b", options => options with { ClusterId = "other" });
         cluster.Move("c", silent.LocalEndpoint);
 
-        var findings = await a.Survey.ProbeAllAsync(Cancellation);
+        var findings = await a.StatusProbe.ProbeAllAsync(Cancellation);
 
         Assert.All(findings, finding => Assert.False(finding.Responds));
         Assert.Contains("it belongs to a cluster other than 'test'", findings[0].Description, StringComparison.Ordinal);

@@ -31,11 +31,11 @@ public sealed class MemberNamesTests
     {
         var joined = Authority.Issue("failover://shop/~joined", "n1");
 
-        Assert.Null(_names.FindProblemOfJoined(joined, "x"));
+        Assert.Null(_names.FindNonVoterProblem(joined, "x"));
         Assert.NotNull(_names.FindProblem(joined, "n1"));
         Assert.NotNull(_names.FindProblem(joined, HandshakeRequest.AnyMember, new DnsEndPoint("n1", 7101)));
-        Assert.NotNull(_names.FindProblemOfJoined(Authority.Issue("n9"), "n9"));
-        Assert.NotNull(_names.FindProblemOfJoined(Authority.Issue("failover://other/~joined"), "x"));
+        Assert.NotNull(_names.FindNonVoterProblem(Authority.Issue("n9"), "n9"));
+        Assert.NotNull(_names.FindNonVoterProblem(Authority.Issue("failover://other/~joined"), "x"));
     }
 
     [Fact]
@@ -43,13 +43,13 @@ public sealed class MemberNamesTests
     {
         var own = Authority.Issue("failover://shop/n4");
 
-        Assert.Null(_names.JudgeOf("n4", isJoined: true, canVote: true)(own));
-        Assert.Null(_names.FindProblemOfJoined(own, "n4"));
-        Assert.NotNull(_names.FindProblemOfJoined(own, "n5"));
+        Assert.Null(_names.CreateValidator("n4", isJoined: true, canVote: true)(own));
+        Assert.Null(_names.FindNonVoterProblem(own, "n4"));
+        Assert.NotNull(_names.FindNonVoterProblem(own, "n5"));
         Assert.Null(_names.FindProblem(own, "n4"));
         Assert.Contains(
             "a certificate of member 'n4' must be for n4 or failover://shop/n4",
-            _names.JudgeOf("n4", isJoined: true, canVote: true)(Authority.Issue("failover://shop/~joined")),
+            _names.CreateValidator("n4", isJoined: true, canVote: true)(Authority.Issue("failover://shop/~joined")),
             StringComparison.Ordinal);
     }
 
@@ -62,7 +62,7 @@ public sealed class MemberNamesTests
     {
         var names = new MemberNames("shop", new Dictionary<string, EndPoint>()) { FindKnownHost = known => known == "n9" ? "shop9.example" : null };
 
-        Assert.Equal(isAccepted, names.FindProblemOfJoined(Authority.Issue(name), member) is null);
+        Assert.Equal(isAccepted, names.FindNonVoterProblem(Authority.Issue(name), member) is null);
     }
 
     [Theory]

@@ -20,14 +20,14 @@ public sealed class TlsTests
         var a = await StartAsync(cluster, "a", CredentialsFor("a"));
         var b = await StartAsync(cluster, "b", CredentialsFor("failover://test/b"));
 
-        var (dialled, accepted) = await a.OpenSessionAsync("b", b);
+        var (outbound, accepted) = await a.OpenSessionAsync("b", b);
 
-        Assert.True(dialled.TrySend("to b"));
+        Assert.True(outbound.TrySend("to b"));
         Assert.Equal("to b", await accepted.ReadOneAsync().SoonAsync());
         Assert.True(accepted.TrySend(new string('x', 300_000)));
-        Assert.Equal(300_000, (await dialled.ReadOneAsync().SoonAsync()).Length);
+        Assert.Equal(300_000, (await outbound.ReadOneAsync().SoonAsync()).Length);
         Assert.Equal(ProbeOutcome.Answered, (await b.ProbeAsync("a", Cancellation).SoonAsync()).Outcome);
-        await dialled.DisposeAsync();
+        await outbound.DisposeAsync();
         Assert.Empty(await accepted.ReadToEndAsync().SoonAsync());
     }
 
@@ -38,7 +38,7 @@ public sealed class TlsTests
         var a = await StartAsync(cluster, "a", CredentialsFor("c"));
         await StartAsync(cluster, "b", CredentialsFor("b"));
 
-        var error = await Assert.ThrowsAsync<IOException>(() => a.DialSessionAsync("b", Cancellation).SoonAsync());
+        var error = await Assert.ThrowsAsync<IOException>(() => a.ConnectSessionAsync("b", Cancellation).SoonAsync());
 
         Assert.Contains("does not accept this member's certificate", error.Message, StringComparison.Ordinal);
         await cluster.Log.WaitForAsync(
@@ -56,7 +56,7 @@ public sealed class TlsTests
         var store = new CertificateStore(() => CredentialsFor(name), TimeProvider.System, cluster.Log);
         var gone = await cluster.StartAsync("c", options => Secure(options, store, TlsMode.Required) with { Self = "gone" });
 
-        var dial = gone.DialStateAsync(cluster.Addresses["b"], Cancellation).SoonAsync();
+        var dial = gone.ConnectStateAsync(cluster.Addresses["b"], Cancellation).SoonAsync();
 
         if (isTold)
         {
@@ -76,7 +76,7 @@ public sealed class TlsTests
         var a = await StartAsync(cluster, "a", CredentialsFor("a"));
         await StartAsync(cluster, "b", CredentialsFor("c"));
 
-        var error = await Assert.ThrowsAsync<IOException>(() => a.DialSessionAsync("b", Cancellation).SoonAsync());
+        var error = await Assert.ThrowsAsync<IOException>(() => a.ConnectSessionAsync("b", Cancellation).SoonAsync());
 
         Assert.Contains("the certificate is for c", error.Message, StringComparison.Ordinal);
     }
@@ -91,7 +91,7 @@ public sealed class TlsTests
         var a = await StartAsync(cluster, "a", new Credentials(issuer.Issue(TimeSpan.FromDays(days), "a"), [], [_authority.Root]));
         await StartAsync(cluster, "b", CredentialsFor("b"));
 
-        var error = await Assert.ThrowsAsync<IOException>(() => a.DialSessionAsync("b", Cancellation).SoonAsync());
+        var error = await Assert.ThrowsAsync<IOException>(() => a.ConnectSessionAsync("b", Cancellation).SoonAsync());
 
         Assert.Contains("does not accept this member's certificate", error.Message, StringComparison.Ordinal);
         await cluster.Log.WaitForAsync(3010, "it claims to be 'a', but");
@@ -104,7 +104,7 @@ public sealed class TlsTests
         var a = await cluster.StartAsync("a");
         await StartAsync(cluster, "b", CredentialsFor("b"));
 
-        var error = await Assert.ThrowsAsync<IOException>(() => a.DialSessionAsync("b", Cancellation).SoonAsync());
+        var error = await Assert.ThrowsAsync<IOException>(() => a.ConnectSessionAsync("b", Cancellation).SoonAsync());
 
         Assert.Contains("it requires TLS", error.Message, StringComparison.Ordinal);
         await cluster.Log.WaitForAsync(3010, "'a' does not use TLS");
@@ -138,13 +138,13 @@ public sealed class TlsTests
         var credentials = CredentialsFor("a");
         var security = new TlsConnections(new MemberNames("test", cluster.Addresses), TlsMode.Optional, () => credentials);
         var (_, a, b) = await MemoryPair.ConnectAsync();
-        await using var secured = security.SecureDialled(a, "b", cluster.Addresses["b"]);
+        await using var secured = security.SecureOutbound(a, "b", cluster.Addresses["b"]);
 
         await (isEndedByPeer ? b : secured).DisposeAsync();
         await secured.Closed.CancelledAsync();
 
         var next = await MemoryPair.ConnectAsync();
-        await using var second = security.SecureDialled(next.A, "b", cluster.Addresses["b"]);
+        await using var second = security.SecureOutbound(next.A, "b", cluster.Addresses["b"]);
         Assert.Equal(!isEndedByPeer, second is TlsConnection);
     }
 
@@ -157,14 +157,14 @@ public sealed class TlsTests
         var store = new CertificateStore(() => present, TimeProvider.System, cluster.Log);
         var a = await cluster.StartAsync("a", options => Secure(options, store, TlsMode.Required));
         var b = await StartAsync(cluster, "b", new Credentials(_authority.Issue("b"), [], [_authority.Root, next.Root]));
-        var (dialled, accepted) = await a.OpenSessionAsync("b", b);
+        var (outbound, accepted) = await a.OpenSessionAsync("b", b);
 
         present = new Credentials(next.Issue("a"), [], [_authority.Root, next.Root]);
-        await store.RefreshAsync(NobodyRefuses, Cancellation);
+        await store.RefreshAsync(AcceptAll, Cancellation);
         await a.OpenSessionAsync("b", b);
 
         await cluster.Log.WaitForAsync(3050, "CN=a");
-        Assert.True(dialled.TrySend("still here"));
+        Assert.True(outbound.TrySend("still here"));
         Assert.Equal("still here", await accepted.ReadOneAsync().SoonAsync());
     }
 
@@ -174,7 +174,7 @@ public sealed class TlsTests
         var pair = await MemoryPair.ConnectAsync();
         var wire = new RecordingConnection(pair.A);
         await using var a = new TlsConnection(wire, CredentialsFor("a"), _ => null);
-        await using var b = new TlsConnection(pair.B, CredentialsFor("b"), judge: null);
+        await using var b = new TlsConnection(pair.B, CredentialsFor("b"), findProblem: null);
 
         await a.WriteAsync("election dispatcher"u8.ToArray(), Cancellation);
         var read = await b.Input.ReadAtLeastAsync(19, Cancellation).SoonAsync();
@@ -194,7 +194,7 @@ public sealed class TlsTests
         var pair = await MemoryPair.ConnectAsync();
         var wire = new RecordingConnection(pair.A);
         await using var a = new TlsConnection(wire, CredentialsFor("a"), _ => null);
-        await using var b = new TlsConnection(pair.B, CredentialsFor("b"), judge: null);
+        await using var b = new TlsConnection(pair.B, CredentialsFor("b"), findProblem: null);
         await a.WriteAsync("last words"u8.ToArray(), Cancellation);
         b.Input.AdvanceTo((await b.Input.ReadAtLeastAsync(10, Cancellation).SoonAsync()).Buffer.End);
         var sent = wire.Sent.Length;
@@ -220,7 +220,7 @@ public sealed class TlsTests
         var stranger = await StartAsync(cluster, "c", new Credentials(authority.Issue("c"), [], [_authority.Root]));
 
         await a.OpenSessionAsync("b", b);
-        await Assert.ThrowsAsync<IOException>(() => stranger.DialSessionAsync("a", Cancellation).SoonAsync());
+        await Assert.ThrowsAsync<IOException>(() => stranger.ConnectSessionAsync("a", Cancellation).SoonAsync());
 
         Assert.False(publisher.Pending());
     }
@@ -286,7 +286,7 @@ public sealed class TlsTests
     {
         var pair = await MemoryPair.ConnectAsync();
         await using var a = new TlsConnection(pair.A, CredentialsFor("a"), _ => null);
-        var b = new TlsConnection(pair.B, CredentialsFor("b"), judge: null);
+        var b = new TlsConnection(pair.B, CredentialsFor("b"), findProblem: null);
         await a.WriteAsync("sound"u8.ToArray(), Cancellation);
         var read = await b.Input.ReadAtLeastAsync(5, Cancellation).SoonAsync();
         b.Input.AdvanceTo(read.Buffer.End);
@@ -302,7 +302,7 @@ public sealed class TlsTests
     {
         var pair = await MemoryPair.ConnectAsync();
         var a = new TlsConnection(pair.A, CredentialsFor("a"), _ => throw new CryptographicException("It cannot be read."));
-        await using var b = new TlsConnection(pair.B, CredentialsFor("b"), judge: null);
+        await using var b = new TlsConnection(pair.B, CredentialsFor("b"), findProblem: null);
 
         var error = await Assert.ThrowsAnyAsync<IOException>(() => a.Input.ReadAsync(Cancellation).AsTask().SoonAsync());
 
@@ -310,7 +310,7 @@ public sealed class TlsTests
         await a.DisposeAsync();
     }
 
-    private static Task<string?> NobodyRefuses(Credentials credentials, CancellationToken cancellationToken) =>
+    private static Task<string?> AcceptAll(Credentials credentials, CancellationToken cancellationToken) =>
         Task.FromResult<string?>(null);
 
     private Credentials CredentialsFor(string name) => new(_authority.Issue(name), [], [_authority.Root]);
@@ -325,7 +325,7 @@ public sealed class TlsTests
         options with { Security = new TlsConnections(new MemberNames("test", options.Members), mode, () => store.Current) };
 
     /// <summary>A member whose files can be replaced.</summary>
-    private sealed class Renewing(ClusterPort port, CertificateStore store, CertificateTrial trial)
+    private sealed class Renewing(ClusterPort port, CertificateStore store, CertificateCheck check)
     {
         public ClusterPort Port => port;
 
@@ -344,7 +344,7 @@ public sealed class TlsTests
                 ? await cluster.JoinAsync(member, options => Secure(options, store, TlsMode.Required))
                 : await cluster.StartAsync(member, options => Secure(options, store, TlsMode.Required));
             var names = new MemberNames("test", cluster.Addresses);
-            var trial = new CertificateTrial(
+            var check = new CertificateCheck(
                 port.Options,
                 new TcpClusterNetwork(TimeProvider.System),
                 cluster.Epochs[member],
@@ -355,9 +355,9 @@ public sealed class TlsTests
             {
                 Joined = () => renewing!.Joined,
             };
-            return renewing = new Renewing(port, store, trial);
+            return renewing = new Renewing(port, store, check);
         }
 
-        public Task RefreshAsync() => store.RefreshAsync(trial.FindRefusalAsync, Cancellation);
+        public Task RefreshAsync() => store.RefreshAsync(check.FindRejectionAsync, Cancellation);
     }
 }

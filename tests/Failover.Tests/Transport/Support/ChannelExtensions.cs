@@ -30,17 +30,17 @@ internal static class ChannelExtensions
     }
 
     /// <summary>Dials a channel for Raft and takes it at the other side.</summary>
-    public static async Task<(IFrameChannel Dialled, IFrameChannel Accepted)> OpenRaftAsync(this ClusterPort from, string member, ClusterPort to)
+    public static async Task<(IFrameChannel Outbound, IFrameChannel Accepted)> OpenRaftAsync(this ClusterPort from, string member, ClusterPort to)
     {
-        var dialled = await from.DialRaftAsync(member, TestContext.Current.CancellationToken).SoonAsync();
-        return (dialled, await to.AcceptedRaft.ReadAsync(TestContext.Current.CancellationToken).SoonAsync());
+        var outbound = await from.ConnectRaftAsync(member, TestContext.Current.CancellationToken).SoonAsync();
+        return (outbound, await to.AcceptedRaft.ReadAsync(TestContext.Current.CancellationToken).SoonAsync());
     }
 
     /// <summary>Dials a session and takes it at the other side.</summary>
-    public static async Task<(IFrameChannel Dialled, IFrameChannel Accepted)> OpenSessionAsync(
+    public static async Task<(IFrameChannel Outbound, IFrameChannel Accepted)> OpenSessionAsync(
         this ClusterPort from, string member, ClusterPort to)
     {
-        var dialled = await from.DialSessionAsync(member, TestContext.Current.CancellationToken).SoonAsync();
-        return (dialled, await to.AcceptedSessions.ReadAsync(TestContext.Current.CancellationToken).SoonAsync());
+        var outbound = await from.ConnectSessionAsync(member, TestContext.Current.CancellationToken).SoonAsync();
+        return (outbound, await to.AcceptedSessions.ReadAsync(TestContext.Current.CancellationToken).SoonAsync());
     }
 }

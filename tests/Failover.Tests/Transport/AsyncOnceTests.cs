@@ -3,14 +3,14 @@ using Failover.Transport;
 namespace Failover.Tests.Transport;
 
 /// <summary>Work that many may ask for.</summary>
-public sealed class OneRunTests
+public sealed class AsyncOnceTests
 {
     [Fact]
     public async Task It_runs_once_and_everybody_learns_of_its_end_or_failure()
     {
         var runs = 0;
         var end = new TaskCompletionSource();
-        var run = new OneRun(() =>
+        var run = new AsyncOnce(() =>
         {
             runs++;
             return end.Task;
@@ -31,9 +31,9 @@ public sealed class OneRunTests
     [Fact]
     public async Task Who_asks_while_it_starts_does_not_wait_for_the_start()
     {
-        OneRun? run = null;
+        AsyncOnce? run = null;
         var isAsked = false;
-        run = new OneRun(() =>
+        run = new AsyncOnce(() =>
         {
             isAsked = Threads.Finishes(() => _ = run!.StartAsync());
             return Task.CompletedTask;

@@ -10,18 +10,18 @@ namespace Failover.Transport;
 /// The first rejection causes no delay, because it can result from a restart. Probes are never delayed, because crash detection depends on
 /// them.
 /// </remarks>
-internal sealed class RefusedMembers(TimeProvider timeProvider)
+internal sealed class RejectionBackoff(TimeProvider timeProvider)
 {
     public static readonly TimeSpan MaxDelay = TimeSpan.FromSeconds(1);
 
     private static readonly TimeSpan FirstDelay = TimeSpan.FromMilliseconds(50);
 
-    private readonly ConcurrentDictionary<(string Member, StreamKind Kind), Refusal> _refusals = new();
+    private readonly ConcurrentDictionary<(string Member, StreamKind Kind), Rejection> _rejections = new();
 
     /// <summary>Returns the last rejection while its backoff is in effect; otherwise null.</summary>
     public HandshakeException? FindReason(string member, StreamKind kind) =>
-        _refusals.TryGetValue((member, kind), out var refusal) && timeProvider.GetElapsedTime(refusal.At) < refusal.Delay
-            ? new HandshakeException(refusal.Reason.Message, refusal.Reason.Code)
+        _rejections.TryGetValue((member, kind), out var rejection) && timeProvider.GetElapsedTime(rejection.At) < rejection.Delay
+            ? new HandshakeException(rejection.Reason.Message, rejection.Reason.Code)
             : null;
 
     /// <summary>Records a failed handshake. Transient failures are ignored.</summary>
@@ -33,10 +33,10 @@ internal sealed class RefusedMembers(TimeProvider timeProvider)
         }
 
         var now = timeProvider.GetTimestamp();
-        _refusals.AddOrUpdate(
+        _rejections.AddOrUpdate(
             (member, kind),
-            _ => new Refusal(reason, now, TimeSpan.Zero),
-            (_, before) => new Refusal(reason, now, before.Delay == TimeSpan.Zero ? FirstDelay : Shorter(2 * before.Delay, MaxDelay)));
+            _ => new Rejection(reason, now, TimeSpan.Zero),
+            (_, before) => new Rejection(reason, now, before.Delay == TimeSpan.Zero ? FirstDelay : Min(2 * before.Delay, MaxDelay)));
     }
 
     /// <summary>
@@ -46,14 +46,14 @@ internal sealed class RefusedMembers(TimeProvider timeProvider)
     {
         foreach (var kind in (ReadOnlySpan<StreamKind>)[StreamKind.Raft, StreamKind.Session, StreamKind.State, StreamKind.Idle])
         {
-            _refusals.TryRemove((member, kind), out _);
+            _rejections.TryRemove((member, kind), out _);
         }
     }
 
     /// <summary>Clears the backoff for one kind of stream after the member has accepted it.</summary>
-    public void Forget(string member, StreamKind kind) => _refusals.TryRemove((member, kind), out _);
+    public void Forget(string member, StreamKind kind) => _rejections.TryRemove((member, kind), out _);
 
-    private static TimeSpan Shorter(TimeSpan one, TimeSpan other) => one < other ? one : other;
+    private static TimeSpan Min(TimeSpan one, TimeSpan other) => one < other ? one : other;
 
-    private readonly record struct Refusal(HandshakeException Reason, long At, TimeSpan Delay);
+    private readonly record struct Rejection(HandshakeException Reason, long At, TimeSpan Delay);
 }

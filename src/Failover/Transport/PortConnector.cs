@@ -4,12 +4,12 @@ using Failover.Elections;
 namespace Failover.Transport;
 
 /// <summary>Opens connections to other members' ports. Thread-safe.</summary>
-internal sealed class PortDialler(
+internal sealed class PortConnector(
     ClusterPortOptions options,
     IClusterNetwork network,
     IEpochRegistry epochs,
     PeerRegistry peers,
-    RefusedMembers refused)
+    RejectionBackoff backoff)
 {
     private readonly ConnectionTable _connections = new(int.MaxValue);
 
@@ -21,7 +21,7 @@ internal sealed class PortDialler(
     public int Port { get; set; }
 
     /// <summary>Called with the address of a member that has a newer voter set.</summary>
-    public Action<EndPoint>? LaterListSeen { get; set; }
+    public Action<EndPoint>? NewerVoterSetSeen { get; set; }
 
     /// <summary>Connects, without waiting for TLS or sending the handshake request.</summary>
     /// <exception cref="System.Net.Sockets.SocketException">The connection failed.</exception>
@@ -30,13 +30,13 @@ internal sealed class PortDialler(
     public async ValueTask<Connection> OpenAsync(
         StreamKind kind, string target, EndPoint address, CancellationToken cancellationToken, IConnectionSecurity? security = null)
     {
-        if (refused.FindReason(target, kind) is { } reason)
+        if (backoff.FindReason(target, kind) is { } reason)
         {
             throw reason;
         }
 
         var connection = await network.ConnectAsync(address, cancellationToken).ConfigureAwait(false);
-        connection = (security ?? options.Security).SecureDialled(connection, target, address);
+        connection = (security ?? options.Security).SecureOutbound(connection, target, address);
         if (kind == StreamKind.Idle)
         {
             SocketTuning.StopKeepAlive(connection);
@@ -64,15 +64,15 @@ internal sealed class PortDialler(
     {
         try
         {
-            var answer = await ExchangeAndValidateAsync(connection, kind, target, isProbe, cancellationToken).ConfigureAwait(false);
-            refused.Forget(target, kind);
-            return answer;
+            var response = await ExchangeAndValidateAsync(connection, kind, target, isProbe, cancellationToken).ConfigureAwait(false);
+            backoff.Forget(target, kind);
+            return response;
         }
         catch (HandshakeException exception)
         {
             if (options.Members.ContainsKey(target))
             {
-                refused.Add(target, kind, exception);
+                backoff.Add(target, kind, exception);
             }
 
             throw;
@@ -82,7 +82,7 @@ internal sealed class PortDialler(
     /// <summary>Probes an address and returns the response, even if it is a rejection or comes from a different member.</summary>
     /// <exception cref="System.Net.Sockets.SocketException">The connection failed.</exception>
     /// <exception cref="IOException">The peer is not a cluster port.</exception>
-    public async Task<HandshakeResponse> AskAsync(
+    public async Task<HandshakeResponse> ProbeAsync(
         string target, EndPoint address, CancellationToken cancellationToken, IConnectionSecurity? security = null)
     {
         var connection = await OpenAsync(StreamKind.Probe, target, address, cancellationToken, security).ConfigureAwait(false);
@@ -92,12 +92,12 @@ internal sealed class PortDialler(
 
     public Task CloseAsync() => _connections.CloseAsync();
 
-    private HistoryVerdict JudgeHistory(HandshakeResponse answer, string target)
+    private HistoryVerdict CheckHistory(HandshakeResponse response, string target)
     {
         var isVoter = target == HandshakeRequest.AnyMember || options.Members.ContainsKey(target);
-        return answer.Code == ResponseCode.WrongCluster
+        return response.Code == ResponseCode.WrongCluster
             ? HistoryVerdict.Unrelated
-            : options.History.Judge(answer.History, answer.Identity.Member, isVoter || options.TrustsNonVoters);
+            : options.History.Judge(response.History, response.Identity.Member, isVoter || options.TrustsNonVoters);
     }
 
     private async ValueTask<HandshakeResponse> ExchangeAsync(
@@ -125,34 +125,34 @@ internal sealed class PortDialler(
     private async ValueTask<HandshakeResponse> ExchangeAndValidateAsync(
         Connection connection, StreamKind kind, string target, bool isProbe, CancellationToken cancellationToken)
     {
-        HandshakeResponse answer;
+        HandshakeResponse response;
         try
         {
-            answer = await ExchangeAsync(connection, kind, target, cancellationToken).ConfigureAwait(false);
+            response = await ExchangeAsync(connection, kind, target, cancellationToken).ConfigureAwait(false);
         }
         catch
         {
-            Learn(isRight: false);
+            RecordResult(isExpectedPeer: false);
             throw;
         }
 
-        var history = JudgeHistory(answer, target);
-        if (answer.Generation > options.Voters.Value.Generation && connection.RemoteEndPoint is { } there)
+        var history = CheckHistory(response, target);
+        if (response.Generation > options.Voters.Value.Generation && connection.RemoteEndPoint is { } there)
         {
-            LaterListSeen?.Invoke(there);
+            NewerVoterSetSeen?.Invoke(there);
         }
 
-        var isRight = answer.Identity.Member == target || target == HandshakeRequest.AnyMember;
-        Learn(isRight && history != HistoryVerdict.Unrelated);
-        options.Security.Note(connection, target, answer.Code);
+        var isExpectedPeer = response.Identity.Member == target || target == HandshakeRequest.AnyMember;
+        RecordResult(isExpectedPeer && history != HistoryVerdict.Unrelated);
+        options.Security.RecordResponse(connection, target, response.Code);
         if (options.Members.ContainsKey(target))
         {
-            peers.Note(answer.Identity, answer.Configuration);
+            peers.Note(response.Identity, response.Configuration);
         }
 
-        if (answer.Code != ResponseCode.Accepted || !isRight)
+        if (response.Code != ResponseCode.Accepted || !isExpectedPeer)
         {
-            throw new HandshakeException(HandshakeRules.Explain(answer, target, options), answer.Code);
+            throw new HandshakeException(HandshakeRules.Explain(response, target, options), response.Code);
         }
 
         if (history != HistoryVerdict.Compatible && !isProbe && kind != StreamKind.State)
@@ -163,17 +163,17 @@ internal sealed class PortDialler(
         // A non-voting member has no persisted Raft state and records no epochs. An epoch recorded before a membership change does not
         // apply to this member's current data directory.
         var voters = options.Voters.Value;
-        var heard = answer.Generation == voters.Generation ? HistoryRules.Filter(answer.Epochs, history) : default;
-        var verdict = voters.Members.ContainsKey(target) ? epochs.Receive(target, heard) : EpochVerdict.Accepted;
+        var received = response.Generation == voters.Generation ? HistoryRules.Filter(response.Epochs, history) : default;
+        var verdict = voters.Members.ContainsKey(target) ? epochs.Receive(target, received) : EpochVerdict.Accepted;
         return verdict == EpochVerdict.Accepted || (isProbe && verdict == EpochVerdict.Undecided)
-            ? answer
+            ? response
             : throw new HandshakeException(HandshakeRules.Explain(verdict), ResponseCode.NotServing);
 
-        void Learn(bool isRight)
+        void RecordResult(bool isExpectedPeer)
         {
             if (options.Members.TryGetValue(target, out var address))
             {
-                network.Learn(address, connection.RemoteEndPoint, isRight);
+                network.RecordResult(address, connection.RemoteEndPoint, isExpectedPeer);
             }
         }
     }

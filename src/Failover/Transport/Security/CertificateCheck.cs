@@ -8,7 +8,7 @@ namespace Failover.Transport;
 /// Tests new certificates against the other members before they are used, because a valid certificate may come from a CA that those members
 /// do not trust yet. The test is skipped if TLS is optional.
 /// </summary>
-internal sealed class CertificateTrial(
+internal sealed class CertificateCheck(
     ClusterPortOptions options,
     IClusterNetwork network,
     IEpochRegistry epochs,
@@ -25,7 +25,7 @@ internal sealed class CertificateTrial(
     /// <summary>
     /// Returns why the certificates cannot be used yet: a member rejects them, or no other voter responds. Otherwise null.
     /// </summary>
-    public async Task<string?> FindRefusalAsync(Credentials credentials, CancellationToken cancellationToken)
+    public async Task<string?> FindRejectionAsync(Credentials credentials, CancellationToken cancellationToken)
     {
         if (mode == TlsMode.Optional)
         {
@@ -35,29 +35,29 @@ internal sealed class CertificateTrial(
         var voters = options.Members.Where(member => member.Key != options.Self).OrderBy(member => member.Key, StringComparer.Ordinal).ToList();
         var others = voters.Concat(Joined()).ToList();
         var security = new TlsConnections(names, mode, () => credentials);
-        var dialler = new PortDialler(options with { Security = security }, network, epochs, peers, new RefusedMembers(timeProvider));
-        var answers = await Task.WhenAll(others.Select(member => AskAsync(dialler, member.Key, member.Value, cancellationToken)))
+        var connector = new PortConnector(options with { Security = security }, network, epochs, peers, new RejectionBackoff(timeProvider));
+        var codes = await Task.WhenAll(others.Select(member => ProbeAsync(connector, member.Key, member.Value, cancellationToken)))
             .ConfigureAwait(false);
-        var refusing = others.Where((_, index) => answers[index] == ResponseCode.WrongCertificate).Select(member => member.Key).ToList();
-        if (refusing.Count > 0)
+        var rejecting = others.Where((_, index) => codes[index] == ResponseCode.WrongCertificate).Select(member => member.Key).ToList();
+        if (rejecting.Count > 0)
         {
-            return $"{string.Join(" and ", refusing.Take(MaxNamed))}{(refusing.Count > MaxNamed ? " …" : "")} " +
+            return $"{string.Join(" and ", rejecting.Take(MaxNamed))}{(rejecting.Count > MaxNamed ? " …" : "")} " +
                 "would reject the new certificate; see the logs there for the reason. " +
                 $"If its CA is new, first add the CA to Tls:Authority there: {PlainText.Masked(credentials.Certificate.Issuer)}.";
         }
 
-        return voters.Count > 0 && answers.Take(voters.Count).All(answer => answer is null)
+        return voters.Count > 0 && codes.Take(voters.Count).All(code => code is null)
             ? "No other member responded, so the new certificate could not be verified."
             : null;
     }
 
-    private async Task<ResponseCode?> AskAsync(PortDialler dialler, string member, EndPoint address, CancellationToken cancellationToken)
+    private async Task<ResponseCode?> ProbeAsync(PortConnector connector, string member, EndPoint address, CancellationToken cancellationToken)
     {
         using var deadline = new CancellationTokenSource(options.HandshakeTimeout, timeProvider);
         using var ended = CancellationTokenSource.CreateLinkedTokenSource(deadline.Token, cancellationToken);
         try
         {
-            return (await dialler.AskAsync(member, address, ended.Token).ConfigureAwait(false)).Code;
+            return (await connector.ProbeAsync(member, address, ended.Token).ConfigureAwait(false)).Code;
         }
         catch (Exception error) when (error is SocketException or IOException
             || (error is OperationCanceledException && !cancellationToken.IsCancellationRequested))

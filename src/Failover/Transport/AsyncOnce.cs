@@ -5,7 +5,7 @@ namespace Failover.Transport;
 /// A <see cref="Lazy{T}"/> of a task would hold a lock until the operation's first await. That could deadlock, because closing a connection
 /// runs its reader's code inline, which may take other locks.
 /// </remarks>
-internal sealed class OneRun(Func<Task> work)
+internal sealed class AsyncOnce(Func<Task> work)
 {
     private TaskCompletionSource? _done;
 
