@@ -10,10 +10,7 @@ internal static class FailoverActivity
     private static readonly ActivitySource Source = new(SourceName);
     private static readonly AsyncLocal<bool> IsSuppressed = new();
 
-    /// <summary>Starts a span, or returns null if there is no listener.</summary>
-    /// <param name="operation">The operation, for example <c>hand_over</c>.</param>
-    /// <param name="election">The name of the election.</param>
-    /// <param name="term">The term, or null.</param>
+    /// <summary>Starts a span for an operation such as <c>hand_over</c>, or returns null if there is no listener.</summary>
     public static Activity? Start(string operation, string election, long? term = null)
     {
         var activity = HasListeners ? Source.StartActivity($"failover.{operation}") : null;

@@ -1,7 +1,6 @@
 namespace Failover.Diagnostics;
 
 /// <summary>Elections that lost their leaders together, as after a crash or a host shutdown. They are logged as one event.</summary>
-/// <param name="causes">The cause of each vacancy.</param>
 internal sealed class ManyVacancies(IReadOnlyCollection<VacancyCause> causes)
 {
     /// <summary>The maximum number of vacancies that are logged individually.</summary>
@@ -24,5 +23,6 @@ internal sealed class ManyVacancies(IReadOnlyCollection<VacancyCause> causes)
     public bool TryTake() => Interlocked.Exchange(ref _isTaken, 1) == 0;
 
     /// <summary>Returns the group of vacancies, or null if they are few enough to log individually.</summary>
-    public static ManyVacancies? Of(IEnumerable<VacancyCause> causes) => causes.ToArray() is { Length: > MaxIndividual } many ? new ManyVacancies(many) : null;
+    public static ManyVacancies? Of(IEnumerable<VacancyCause> causes) =>
+        causes.ToArray() is { Length: > MaxIndividual } many ? new ManyVacancies(many) : null;
 }

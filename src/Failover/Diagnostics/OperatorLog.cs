@@ -22,7 +22,8 @@ internal static partial class OperatorLog
 
     [LoggerMessage(EventId = 1501, Message =
         "Election {Election}: promotion request {Request} was revised (revision {Revision}) and now proposes {Candidate}.")]
-    public static partial void RequestRevised(this ILogger logger, LogLevel level, string election, long request, int revision, string candidate);
+    public static partial void RequestRevised(
+        this ILogger logger, LogLevel level, string election, long request, int revision, string candidate);
 
     [LoggerMessage(1502, LogLevel.Information,
         "Election {Election}: promotion request {Request}, revision {Revision}, has {Given} of {Needed} approvals.")]
@@ -48,7 +49,8 @@ internal static partial class OperatorLog
 
     [LoggerMessage(EventId = 1511, Message =
         "Election {Election}: this member is configured with the policy {Configured}, but the cluster uses {Replicated}. {Why}.")]
-    public static partial void PolicyDiffers(this ILogger logger, LogLevel level, string election, string configured, string replicated, string why);
+    public static partial void PolicyDiffers(
+        this ILogger logger, LogLevel level, string election, string configured, string replicated, string why);
 
     [LoggerMessage(1512, LogLevel.Error, "Election {Election}: the promotion policy {Policy} failed: {Problem}. An operator must decide.")]
     public static partial void PolicyFailed(this ILogger logger, Exception? error, string election, string policy, string problem);

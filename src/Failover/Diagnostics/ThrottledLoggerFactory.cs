@@ -36,11 +36,13 @@ internal sealed class ThrottledLoggerFactory(ILoggerFactory inner, TimeProvider 
             (int Repeats, int) suppressed = default;
             if (logLevel <= LogLevel.Debug || throttle.Allows($"{eventId.Id} {formatter(state, exception)}", out suppressed))
             {
-                inner.Log(logLevel, eventId, state, exception, suppressed.Repeats == 0 ? formatter : WithCount(formatter, suppressed.Repeats));
+                inner.Log(logLevel, eventId, state, exception, WithCount(formatter, suppressed.Repeats));
             }
         }
 
         private static Func<TState, Exception?, string> WithCount<TState>(Func<TState, Exception?, string> formatter, int repeats) =>
-            (state, exception) => $"{formatter(state, exception)} (Repeated {repeats} more times since it was last logged.)";
+            repeats == 0
+                ? formatter
+                : (state, exception) => $"{formatter(state, exception)} (Repeated {repeats} more times since it was last logged.)";
     }
 }

@@ -31,7 +31,8 @@ internal sealed class PolicyReporter(MemberSettings member, IReadOnlyCollection<
 
         foreach (var name in state.Elections.FindChanged(_compared).Where(name => IsRegistered(state, name)))
         {
-            if (_waiting.Remove(name) && Compare(state, name, _differences < ManyVacancies.MaxIndividual ? LogLevel.Warning : LogLevel.Debug))
+            if (_waiting.Remove(name)
+                && Compare(state, name, _differences < ManyVacancies.MaxIndividual ? LogLevel.Warning : LogLevel.Debug))
             {
                 _differences++;
             }

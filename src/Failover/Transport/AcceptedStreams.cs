@@ -56,7 +56,9 @@ internal sealed class AcceptedStreams(ClusterPortOptions options, SessionTable s
             StreamKind.State => _state,
             _ => _sessions,
         };
-        var channel = await sessions.CreateAsync(connection, request.Sender, request.Kind, FindEndPoint(request, connection), request.VoterSetHash).ConfigureAwait(false);
+        var endPoint = FindEndPoint(request, connection);
+        var channel = await sessions.CreateAsync(connection, request.Sender, request.Kind, endPoint, request.VoterSetHash)
+            .ConfigureAwait(false);
         if (!accepted.Writer.TryWrite(channel))
         {
             await channel.DisposeAsync().ConfigureAwait(false);

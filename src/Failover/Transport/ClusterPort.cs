@@ -35,11 +35,6 @@ internal sealed class ClusterPort : IClusterPort
     private PortListener? _listener;
     private int _started;
 
-    /// <param name="options">Names, addresses and limits.</param>
-    /// <param name="network">TCP or an in-memory network. Not disposed by this class.</param>
-    /// <param name="epochs">Supplies and records the storage epochs exchanged in handshakes.</param>
-    /// <param name="timeProvider">Times handshakes and probes.</param>
-    /// <param name="logger">Receives event ids 3000 to 3099.</param>
     public ClusterPort(
         ClusterPortOptions options,
         IClusterNetwork network,
@@ -132,7 +127,8 @@ internal sealed class ClusterPort : IClusterPort
     }
 
     public async Task<IFrameChannel> ConnectSessionAsync(string member, CancellationToken cancellationToken, Action? connected = null) =>
-        member == _options.Self ? await ConnectSelfAsync().ConfigureAwait(false) : await ConnectAsync(StreamKind.Session, member, connected, cancellationToken).ConfigureAwait(false);
+        await (member == _options.Self ? ConnectSelfAsync() : ConnectAsync(StreamKind.Session, member, connected, cancellationToken))
+            .ConfigureAwait(false);
 
     public async Task<IFrameChannel> ConnectRaftAsync(string member, CancellationToken cancellationToken, Action? connected = null)
     {
@@ -201,7 +197,8 @@ internal sealed class ClusterPort : IClusterPort
                 }
             }
 
-            if (timeout < _options.PreviousProcessTimeout && await failure.IsPreviousProcessAsync(address, cancellationToken).ConfigureAwait(false))
+            if (timeout < _options.PreviousProcessTimeout
+                && await failure.IsPreviousProcessAsync(address, cancellationToken).ConfigureAwait(false))
             {
                 timeout = _options.PreviousProcessTimeout;
                 _logger.WaitsForEarlierProcess(

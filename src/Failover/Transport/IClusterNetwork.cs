@@ -19,9 +19,7 @@ internal interface IClusterNetwork
     ValueTask<IConnectionListener> BindAsync(EndPoint endpoint, CancellationToken cancellationToken = default);
 
     /// <summary>The addresses behind a host name, for a caller that connects to each of them separately.</summary>
-    /// <param name="name">The host name and port.</param>
-    /// <param name="useCache">Whether an earlier DNS result, of any age, is acceptable.</param>
-    /// <param name="cancellationToken">Ends the wait.</param>
+    /// <remarks>With <paramref name="useCache"/>, an earlier result of any age is acceptable.</remarks>
     /// <exception cref="System.Net.Sockets.SocketException">The name could not be resolved.</exception>
     Task<IReadOnlyList<EndPoint>> ResolveAsync(DnsEndPoint name, bool useCache, CancellationToken cancellationToken) =>
         Task.FromResult<IReadOnlyList<EndPoint>>([name]);

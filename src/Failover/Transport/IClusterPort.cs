@@ -12,29 +12,21 @@ internal interface IClusterPort : IRaftPort, IAsyncDisposable
     ChannelReader<IFrameChannel> AcceptedSessions { get; }
 
     /// <summary>Opens a session channel to a member. A channel to this member bypasses the network.</summary>
-    /// <param name="member">The member's name.</param>
-    /// <param name="cancellationToken">Cancels the attempt.</param>
-    /// <param name="connected">Called when the peer has accepted the connection, before the handshake.</param>
+    /// <remarks><paramref name="connected"/> is called when the peer has accepted the connection, before the handshake.</remarks>
     /// <exception cref="IOException">The member could not be reached, or the handshake failed.</exception>
     Task<IFrameChannel> ConnectSessionAsync(string member, CancellationToken cancellationToken, Action? connected = null);
 
     /// <summary>Identifies the process at a member's configured address, as it currently resolves. Throws only on cancellation.</summary>
     Task<ProbeResult> ProbeAsync(string member, CancellationToken cancellationToken);
 
-    /// <summary>Identifies the process at a specific address. Throws only on cancellation.</summary>
-    /// <param name="member">The member's name.</param>
-    /// <param name="endPoint">The IP address and port at which it previously responded; null for its configured address.</param>
-    /// <param name="cancellationToken">Cancels the wait.</param>
+    /// <summary>Identifies the process at an IP endpoint; null means the configured address. Throws only on cancellation.</summary>
     Task<ProbeResult> ProbeAsync(string member, string? endPoint, CancellationToken cancellationToken);
 
     /// <summary>
     /// Holds an idle connection to a process until cancelled (rule 6). Does not throw. No connection is held if the process does not
     /// respond, or if an intermediary could respond on its behalf.
     /// </summary>
-    /// <param name="process">The process that must respond.</param>
-    /// <param name="endPoint">The IP address and port at which it previously responded.</param>
-    /// <param name="ended">Called on any thread each time the peer closes the connection.</param>
-    /// <param name="cancellationToken">Closes the connection.</param>
+    /// <remarks><paramref name="ended"/> is called on any thread each time the peer closes the connection.</remarks>
     Task WatchAsync(PeerIdentity process, string endPoint, Action ended, CancellationToken cancellationToken);
 
     /// <summary>Completes with the error when the listener fails: the member must then end its session (rule 6).</summary>

@@ -12,9 +12,6 @@ internal interface IEpochRegistry
     /// <summary>
     /// Checks whether a process is the one at its claimed member's address. Only that process may exchange epochs and take part in Raft.
     /// </summary>
-    /// <param name="sender">The claimed identity.</param>
-    /// <param name="wait">Whether to wait for the result.</param>
-    /// <param name="cancellationToken">Cancels the wait.</param>
     ValueTask<SenderCheckResult> CheckSenderAsync(PeerIdentity sender, bool wait, CancellationToken cancellationToken);
 
     /// <summary>Records the epochs that a member sent, and returns whether Raft and session streams with it are allowed.</summary>

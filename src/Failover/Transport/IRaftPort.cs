@@ -15,9 +15,7 @@ internal interface IRaftPort
     bool IsReachable => true;
 
     /// <summary>Opens a channel to another member.</summary>
-    /// <param name="member">The member's name.</param>
-    /// <param name="cancellationToken">Cancels the attempt.</param>
-    /// <param name="connected">Called when the peer has accepted the connection, before the handshake.</param>
+    /// <remarks><paramref name="connected"/> is called when the peer has accepted the connection, before the handshake.</remarks>
     /// <exception cref="IOException">The member could not be reached, or the handshake failed.</exception>
     Task<IFrameChannel> ConnectRaftAsync(string member, CancellationToken cancellationToken, Action? connected = null);
 }

@@ -17,7 +17,8 @@ internal sealed class ListenFailure(ClusterPortOptions options, PortConnector co
         var reason = error.SocketErrorCode switch
         {
             SocketError.AddressAlreadyInUse =>
-                $"the port is in use by {await FindOwnerAsync(address, cancellationToken).ConfigureAwait(false)}. Stop that process, or choose another port",
+                $"the port is in use by {await FindOwnerAsync(address, cancellationToken).ConfigureAwait(false)}. " +
+                "Stop that process, or choose another port",
             SocketError.AddressNotAvailable =>
                 "that is not an address of this machine. If other members reach this one through a published container port or " +
                 $"NAT, set Failover:ListenAddress to '*:{PortOf(address)}'; otherwise correct the address",
@@ -52,7 +53,9 @@ internal sealed class ListenFailure(ClusterPortOptions options, PortConnector co
             return "another process";
         }
 
-        var application = response.Configuration is { Application.Length: > 0 } reported ? $" of the application '{reported.Application}'" : "";
+        var application = response.Configuration is { Application.Length: > 0 } reported
+            ? $" of the application '{reported.Application}'"
+            : "";
         var cluster = response.Code == ResponseCode.WrongCluster ? ", which belongs to another cluster" : "";
         return $"member '{response.Identity.Member}'{application}{cluster}";
     }

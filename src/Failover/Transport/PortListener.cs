@@ -202,7 +202,8 @@ internal sealed class PortListener : IAsyncDisposable
             var code = HandshakeRules.Judge(request, _options, voters);
             var isVoter = request.JoinedPort is null && voters.HasVote && request.Generation == voters.Generation;
             var sender = code == ResponseCode.Accepted && isVoter
-                ? await _epochs.CheckSenderAsync(request.Sender, wait: request.Kind == StreamKind.Raft, cancellationToken).ConfigureAwait(false)
+                ? await _epochs.CheckSenderAsync(request.Sender, wait: request.Kind == StreamKind.Raft, cancellationToken)
+                    .ConfigureAwait(false)
                 : SenderCheckResult.Unknown;
             if (_options.Voters.Value.Generation != voters.Generation)
             {
@@ -211,7 +212,8 @@ internal sealed class PortListener : IAsyncDisposable
             }
 
             if (sender == SenderCheckResult.Verified
-                && _epochs.Receive(request.Sender.Member, HistoryRules.Filter(request.Epochs, history)) is not EpochVerdict.Accepted and var verdict
+                && _epochs.Receive(request.Sender.Member, HistoryRules.Filter(request.Epochs, history))
+                    is not EpochVerdict.Accepted and var verdict
                 && request.Kind != StreamKind.Probe)
             {
                 throw new HandshakeException(HandshakeRules.Explain(verdict), ResponseCode.NotServing);

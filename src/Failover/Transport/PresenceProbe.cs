@@ -8,8 +8,6 @@ namespace Failover.Transport;
 /// No handshake is sent. A process that is paused, overloaded or has an incompatible certificate completes none, but it is alive and may
 /// lead. Only a connect that is refused or times out for the whole duration counts as absent.
 /// </remarks>
-/// <param name="network">Opens the connections.</param>
-/// <param name="timeProvider">Measures the duration.</param>
 internal sealed class PresenceProbe(IClusterNetwork network, TimeProvider timeProvider)
 {
     /// <summary>Long enough for two retransmissions of a lost SYN, and for a peer that starts at the same moment.</summary>
@@ -22,7 +20,9 @@ internal sealed class PresenceProbe(IClusterNetwork network, TimeProvider timePr
     {
         using var deadline = new CancellationTokenSource(Duration, timeProvider);
         using var ended = CancellationTokenSource.CreateLinkedTokenSource(deadline.Token, cancellationToken);
-        var listening = await Task.WhenAll(members.Select(async member => await IsListeningAsync(member.Value, ended.Token).ConfigureAwait(false) ? member.Key : null)).ConfigureAwait(false);
+        var listening = await Task.WhenAll(members.Select(
+            async member => await IsListeningAsync(member.Value, ended.Token).ConfigureAwait(false) ? member.Key : null))
+            .ConfigureAwait(false);
         cancellationToken.ThrowIfCancellationRequested();
         return [.. listening.OfType<string>().Distinct().Order(StringComparer.Ordinal)];
     }

@@ -24,9 +24,7 @@ internal sealed class Prober(
     /// <summary>The delay before each further retry.</summary>
     private static readonly TimeSpan RetryDelay = TimeSpan.FromMilliseconds(5);
 
-    /// <param name="member">The member to probe.</param>
-    /// <param name="endPoint">The address at which it previously responded; null for its configured address.</param>
-    /// <param name="cancellationToken">Cancels the wait.</param>
+    /// <inheritdoc cref="IClusterPort.ProbeAsync(string, string?, CancellationToken)"/>
     /// <exception cref="OperationCanceledException">The caller cancelled.</exception>
     public async Task<ProbeResult> ProbeAsync(string member, string? endPoint, CancellationToken cancellationToken)
     {
@@ -102,7 +100,8 @@ internal sealed class Prober(
             {
                 var response = await connector.HandshakeAsync(connection, StreamKind.Probe, member, cancellationToken, isProbe: true)
                     .ConfigureAwait(false);
-                return new ProbeResult(ProbeOutcome.Answered, response.Identity, response.RaftTerm, FindEndPoint(address, connection, response))
+                var endPoint = FindEndPoint(address, connection, response);
+                return new ProbeResult(ProbeOutcome.Answered, response.Identity, response.RaftTerm, endPoint)
                 {
                     IsOlderRelease = !response.Versions.Overlaps(ProtocolVersions.WithFormat3),
                 };

@@ -22,11 +22,10 @@ internal sealed class FrameChannel : IFrameChannel
     private string? _closeReason;
     private int _readers;
 
-    /// <param name="connection">A connection that has completed its handshake. The channel owns it.</param>
-    /// <param name="remote">The peer's identity.</param>
-    /// <param name="limits">The frame and queue size limits.</param>
-    /// <param name="timeProvider">Times the drain on disposal.</param>
-    /// <param name="onClosed">Called once, on any thread, when the channel closes; must not block or throw.</param>
+    /// <summary>
+    /// Takes ownership of a connection that has completed its handshake. <paramref name="onClosed"/> is called once, on any thread, and
+    /// must not block or throw.
+    /// </summary>
     public FrameChannel(
         Connection connection, PeerIdentity remote, FrameLimits limits, TimeProvider timeProvider, Action<FrameChannel> onClosed)
     {

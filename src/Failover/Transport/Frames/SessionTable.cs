@@ -26,7 +26,11 @@ internal sealed class SessionTable(ClusterPortOptions options, TimeProvider time
     public async ValueTask<IFrameChannel> CreateAsync(
         Connection connection, PeerIdentity remote, StreamKind kind, string? endPoint = null, long voterSetHash = 0)
     {
-        var channel = new FrameChannel(connection, remote, _limits, timeProvider, Forget) { EndPoint = endPoint, VoterSetHash = voterSetHash };
+        var channel = new FrameChannel(connection, remote, _limits, timeProvider, Forget)
+        {
+            EndPoint = endPoint,
+            VoterSetHash = voterSetHash,
+        };
         await TrackAsync(channel, kind).ConfigureAwait(false);
         return channel;
     }

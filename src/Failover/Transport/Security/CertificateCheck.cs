@@ -32,7 +32,8 @@ internal sealed class CertificateCheck(
             return null;
         }
 
-        var voters = options.Members.Where(member => member.Key != options.Self).OrderBy(member => member.Key, StringComparer.Ordinal).ToList();
+        var voters = options.Members.Where(member => member.Key != options.Self)
+            .OrderBy(member => member.Key, StringComparer.Ordinal).ToList();
         var others = voters.Concat(Joined()).ToList();
         var security = new TlsConnections(names, mode, () => credentials);
         var connector = new PortConnector(options with { Security = security }, network, epochs, peers, new RejectionBackoff(timeProvider));
@@ -51,7 +52,8 @@ internal sealed class CertificateCheck(
             : null;
     }
 
-    private async Task<ResponseCode?> ProbeAsync(PortConnector connector, string member, EndPoint address, CancellationToken cancellationToken)
+    private async Task<ResponseCode?> ProbeAsync(
+        PortConnector connector, string member, EndPoint address, CancellationToken cancellationToken)
     {
         using var deadline = new CancellationTokenSource(options.HandshakeTimeout, timeProvider);
         using var ended = CancellationTokenSource.CreateLinkedTokenSource(deadline.Token, cancellationToken);

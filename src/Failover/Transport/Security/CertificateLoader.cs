@@ -5,8 +5,6 @@ using Failover.Shared;
 namespace Failover.Transport;
 
 /// <summary>Loads the configured certificates and validates them as the other members will.</summary>
-/// <param name="options">The certificate locations.</param>
-/// <param name="findProblem">Returns why other members would reject a certificate from this member, or null.</param>
 internal sealed class CertificateLoader(TlsOptions options, Func<X509Certificate2, string?> findProblem)
 {
     private const string Certificate = "Tls:Certificate";

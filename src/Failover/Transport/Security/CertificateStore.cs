@@ -19,9 +19,7 @@ internal sealed class CertificateStore : ICertificateValidity
     private int _warningsGiven;
     private long _refreshedAt;
 
-    /// <param name="load">Loads the certificates; throws if they cannot be used.</param>
-    /// <param name="timeProvider">Provides the current date.</param>
-    /// <param name="logger">Receives event ids 3050 to 3059.</param>
+    /// <summary>Loads the certificates. <paramref name="load"/> throws if they cannot be used.</summary>
     public CertificateStore(Func<Credentials> load, TimeProvider timeProvider, ILogger logger)
     {
         _load = load;

@@ -7,9 +7,6 @@ namespace Failover.Transport;
 /// <summary>A member's certificate and the CAs that it trusts. Immutable.</summary>
 internal sealed class Credentials
 {
-    /// <param name="certificate">This member's certificate, with its private key.</param>
-    /// <param name="intermediates">The intermediate certificates to send to peers.</param>
-    /// <param name="authorities">The trusted CAs.</param>
     public Credentials(X509Certificate2 certificate, X509Certificate2Collection intermediates, X509Certificate2Collection authorities)
         : this(certificate, intermediates, new TrustedAuthorities(authorities))
     {

@@ -3,10 +3,7 @@ using Failover.Configuration;
 namespace Failover.Transport;
 
 /// <summary>This member's certificates cannot be used. The message names the setting to correct.</summary>
-/// <param name="setting">The configuration key, relative to the cluster's section.</param>
-/// <param name="value">The configured value.</param>
-/// <param name="problem">What is wrong with the value.</param>
-/// <param name="inner">The underlying exception, if any.</param>
+/// <remarks>The setting is a configuration key, relative to the cluster's section.</remarks>
 internal sealed class CredentialsException(string setting, string? value, string problem, Exception? inner = null)
     : Exception($"{setting} = {ConfigurationProblems.Show(value)}: {problem}", inner)
 {

@@ -6,9 +6,7 @@ namespace Failover.Transport;
 internal interface IConnectionSecurity
 {
     /// <summary>Secures an outbound connection before anything is sent. Does not wait for the peer.</summary>
-    /// <param name="connection">The connection.</param>
-    /// <param name="member">The expected member, or <see cref="HandshakeRequest.AnyMember"/>.</param>
-    /// <param name="address">The address that was connected to.</param>
+    /// <remarks>The expected member may be <see cref="HandshakeRequest.AnyMember"/>.</remarks>
     Connection SecureOutbound(Connection connection, string member, EndPoint address);
 
     /// <summary>Secures an inbound connection before anything is read.</summary>

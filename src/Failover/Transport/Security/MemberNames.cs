@@ -47,9 +47,7 @@ internal sealed class MemberNames(string clusterId, CurrentVoters current)
     public MemberNames ForVoters(IReadOnlyDictionary<string, EndPoint> voters) => new(clusterId, voters) { FindKnownHost = FindKnownHost };
 
     /// <summary>Returns why a certificate does not identify the target of an outbound connection, or null if it does.</summary>
-    /// <param name="certificate">The peer's certificate.</param>
-    /// <param name="target">The name of a voter or non-voting member, or <see cref="HandshakeRequest.AnyMember"/> for any voter.</param>
-    /// <param name="address">The address that was connected to.</param>
+    /// <remarks>The target is a member's name, or <see cref="HandshakeRequest.AnyMember"/> for any voter.</remarks>
     public string? FindProblem(X509Certificate2 certificate, string target, EndPoint address) =>
         target == HandshakeRequest.AnyMember ? FindProblemOfAny(certificate, address)
         : IsVoter(target) ? FindProblem(certificate, target)
@@ -84,8 +82,8 @@ internal sealed class MemberNames(string clusterId, CurrentVoters current)
             : FindProblem(
                 certificate,
                 name => name.Equals(NonVoterName, StringComparison.OrdinalIgnoreCase) || IsOwn(name, member),
-                $"a non-voting member's certificate must be for {NonVoterName} or {Cluster}{member}, unless the voters list that member in " +
-                    "Tls:JoiningMembers",
+                $"a non-voting member's certificate must be for {NonVoterName} or {Cluster}{member}, unless the voters list that " +
+                    "member in Tls:JoiningMembers",
                 isVoter: false);
 
     private bool IsOwn(string name, string member) => name.Equals($"{Cluster}{member}", StringComparison.OrdinalIgnoreCase);

@@ -4,8 +4,7 @@ using System.Net.Sockets;
 namespace Failover.Transport;
 
 /// <summary>The TCP network. Supports <see cref="IPEndPoint"/> and <see cref="DnsEndPoint"/>. Thread-safe.</summary>
-/// <param name="timeProvider">Expires cached DNS results.</param>
-/// <param name="lookUp">Resolves a host name. Default: the system resolver.</param>
+/// <remarks><paramref name="lookUp"/> replaces the system resolver in tests.</remarks>
 internal sealed class TcpClusterNetwork(TimeProvider timeProvider, Func<DnsEndPoint, Task<IPAddress[]>>? lookUp = null) : IClusterNetwork
 {
     /// <summary>Large enough for a burst, because a client whose SYN is dropped retries only after a second.</summary>
@@ -34,7 +33,8 @@ internal sealed class TcpClusterNetwork(TimeProvider timeProvider, Func<DnsEndPo
     public async Task<IReadOnlyList<EndPoint>> ResolveAsync(DnsEndPoint name, bool useCache, CancellationToken cancellationToken)
     {
         var addresses = useCache
-            ? (await _addresses.FindAsync(name, cancellationToken).ConfigureAwait(false)).SelectMany(group => group).Select(target => target.Address)
+            ? (await _addresses.FindAsync(name, cancellationToken).ConfigureAwait(false))
+                .SelectMany(group => group).Select(target => target.Address)
             : await (lookUp ?? LookUpAsync)(name).WaitAsync(cancellationToken).ConfigureAwait(false);
         return [.. addresses.Select(address => new ResolvedEndPoint(name, address))];
     }
