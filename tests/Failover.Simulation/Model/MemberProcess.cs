@@ -67,7 +67,7 @@ internal sealed class MemberProcess
 
     public TimeSpan Now => Host.Clock.Read(World.Agenda.Now);
 
-    private bool ElectsEarly => World.Settings.ElectsEarly && Log.HasVote;
+    private bool ElectsEarly => (World.Settings.ElectsEarly || World.IsHealed) && Log.HasVote;
 
     /// <summary>Hands an input to the loop: at once, or when the process goes on.</summary>
     public void Post(Action<TimeSpan> input)
