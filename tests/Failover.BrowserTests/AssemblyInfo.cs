@@ -1,8 +1,8 @@
 using System.Runtime.Versioning;
 
-// Each test has a cluster of real processes and a browser, which would disturb the others' on a small machine.
+// Each test runs a browser and a cluster of real processes. Parallel tests would disturb each other on a small machine.
 [assembly: Xunit.v3.Parallelization(Mode = Xunit.Sdk.ParallelMode.None)]
 [assembly: AssemblyFixture(typeof(Failover.BrowserTests.Support.Chromium))]
 
-// The members are real processes, which get signals.
+// The tests send POSIX signals to member processes.
 [assembly: UnsupportedOSPlatform("windows")]

@@ -5,7 +5,7 @@ using static Microsoft.Playwright.Assertions;
 
 namespace Failover.BrowserTests;
 
-/// <summary>Each command by a click: its dialog, what comes of it, how it is refused, and what the audit trail says of it.</summary>
+/// <summary>Runs each command from the dashboard, and checks its dialog, result, rejection and audit record.</summary>
 [Collection<AutomaticCluster>]
 public sealed class CommandTests(Chromium chromium, AutomaticCluster shared) : IAsyncLifetime
 {
@@ -68,7 +68,7 @@ public sealed class CommandTests(Chromium chromium, AutomaticCluster shared) : I
         await Expect(page.Audit("hand-over-began").First).ToContainTextAsync("by force");
         Assert.Equal(candidate, await _cluster.LeaderAsync());
 
-        // Who was promoted by force stays, whatever speaks against it: that would touch the tests that follow.
+        // A member promoted by force stays the leader even if it is ineligible, which would affect later tests.
         await _cluster.ActAsync(candidate, "elections/dispatcher/hand-over", new { });
     }
 
@@ -131,7 +131,7 @@ public sealed class CommandTests(Chromium chromium, AutomaticCluster shared) : I
         await page.ReasonAsync("the release is out");
         await page.DoAsync("Resume", "dispatcher is resumed");
 
-        // In the next term, so nobody was promoted before; and the trail has the order.
+        // The next term proves that there was no earlier promotion. The audit trail shows the order.
         await Expect(page.Election).ToContainTextAsync($"term {term + 1}");
         await Expect(page.Audit("resumed").First).ToContainTextAsync("anonymous · the release is out");
         Assert.True(await OperatorPage.NumberAsync(page.Audit("resumed")) < await OperatorPage.NumberAsync(page.Audit("promoted")));
@@ -164,7 +164,7 @@ public sealed class CommandTests(Chromium chromium, AutomaticCluster shared) : I
     [MoreFact]
     public async Task Drill()
     {
-        // A coordinator that leads yields to another, and then the gaps are not measured: it is left out.
+        // Exclude the coordinator: as the leader it would transfer coordination, and the gaps would not be measured.
         var leader = await _cluster.LeaderAsync();
         var status = await _cluster.StatusAsync(leader);
         var term = await _cluster.TermAsync();
@@ -184,7 +184,7 @@ public sealed class CommandTests(Chromium chromium, AutomaticCluster shared) : I
         Assert.Equal(leader, await _cluster.LeaderAsync());
         view.AssertClean();
 
-        // Another, of which the way there is done and the way back refused.
+        // A second drill, whose handover succeeds and whose handover back is rejected.
         await page.AskAsync("drill");
         await page.ChooseAsync("Successor", target);
         await view.Page.RouteAsync("**/drill", route => route.FulfillAsync(new RouteFulfillOptions

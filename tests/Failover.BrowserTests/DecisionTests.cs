@@ -5,7 +5,7 @@ using static Microsoft.Playwright.Assertions;
 
 namespace Failover.BrowserTests;
 
-/// <summary>Operators decide on promotion requests: against a candidate, too late, and two at once.</summary>
+/// <summary>Tests operator decisions on promotion requests: rejections, late approvals and concurrent approvals.</summary>
 [Collection<ApprovedCluster>]
 public sealed class DecisionTests(Chromium chromium, ApprovedCluster shared) : IAsyncLifetime
 {
@@ -13,7 +13,7 @@ public sealed class DecisionTests(Chromium chromium, ApprovedCluster shared) : I
     private string[] _candidates = [];
     private long _request;
 
-    /// <summary>The next leader's.</summary>
+    /// <summary>The term of the next leader.</summary>
     private long _term;
 
     public async ValueTask InitializeAsync()
@@ -21,7 +21,7 @@ public sealed class DecisionTests(Chromium chromium, ApprovedCluster shared) : I
         chromium.Require();
         _cluster = await shared.ReadyAsync();
 
-        // The leader lives on, and is no candidate while it is drained.
+        // The leader keeps running, but is not a candidate while it is drained.
         var leader = await _cluster.LeaderAsync();
         _term = await _cluster.TermAsync() + 1;
         _candidates = [.. _cluster.Running.Where(name => name != leader)];
@@ -63,7 +63,7 @@ public sealed class DecisionTests(Chromium chromium, ApprovedCluster shared) : I
         await page.AskAsync("approve");
         var revision = Regex.Match(await page.Dialog.InnerTextAsync(), $@"Request {_request}, revision (\d+)\.").Groups[1].Value;
 
-        // Who else could lead is part of the evidence; the proposed one still can.
+        // The other candidates are part of the evidence. The proposed candidate remains eligible.
         await _cluster.ActAsync(first, $"members/{second}/drain", new { reason = "its disk is worn" });
 
         await Expect(page.Warning).ToContainTextAsync(new Regex(@"^The request has changed: it is now at revision \d+\. Close this dialog and review it\.$"));
@@ -101,7 +101,10 @@ public sealed class DecisionTests(Chromium chromium, ApprovedCluster shared) : I
         await Expect(late.Audit("promoted", $"term {_term}")).ToHaveCountAsync(1);
     }
 
-    /// <summary>Each for its own candidate; says whose approval was the first. Nobody's is where the request has just changed, as it may on a busy machine.</summary>
+    /// <summary>
+    /// Approves a different candidate on each page at once, and reports whose approval came first. None succeeds if the request has
+    /// just been revised, which can happen on a busy machine.
+    /// </summary>
     private async Task<int[]> ApproveAtOnceAsync(OperatorPage[] pages)
     {
         for (var i = 0; i < pages.Length; i++)

@@ -5,7 +5,7 @@ using static Microsoft.Playwright.Assertions;
 
 namespace Failover.BrowserTests;
 
-/// <summary>Failures and decisions, on a cluster whose policy asks an operator.</summary>
+/// <summary>Tests failures and decisions on a cluster that requires operator approval.</summary>
 [Collection<ApprovedCluster>]
 public sealed class FailureTests(Chromium chromium, ApprovedCluster shared) : IAsyncLifetime
 {
@@ -82,7 +82,7 @@ public sealed class FailureTests(Chromium chromium, ApprovedCluster shared) : IA
         await Expect(view.Page.GetByLabel("Filter by election")).ToHaveValueAsync("dispatcher");
         Assert.DoesNotContain(_cluster.Address(own), view.Page.Url, StringComparison.Ordinal);
 
-        // Events and commands go there now.
+        // Events and commands now use that member.
         await view.Role(AriaRole.Button, "Hand over: dispatcher").ClickAsync();
         await view.Page.Locator("dialog button[value=go]").ClickAsync();
         await Expect(new OperatorPage(view).Election).ToContainTextAsync($"term {term + 1}");
@@ -112,7 +112,7 @@ public sealed class FailureTests(Chromium chromium, ApprovedCluster shared) : IA
         view.Page.RequestFailed += (_, _) => failures.Release();
         var connection = view.Page.Locator("#connection");
 
-        // The question that is under way when it begins, and five more: longer than the page waits for a member that has died.
+        // The request in flight and five more: longer than the page waits for a dead member.
         await view.Page.Context.SetOfflineAsync(true);
         for (var failed = 0; failed < 6; failed++)
         {
@@ -147,7 +147,7 @@ public sealed class FailureTests(Chromium chromium, ApprovedCluster shared) : IA
             keys.Add(route.Request.Headers["idempotency-key"]);
             if (keys.Count == 1)
             {
-                // It is done, and the answer is lost.
+                // The command succeeds, but its response is lost.
                 await route.FetchAsync();
                 await route.AbortAsync();
             }

@@ -3,7 +3,7 @@ using static Microsoft.Playwright.Assertions;
 
 namespace Failover.BrowserTests;
 
-/// <summary>A cluster that is forgotten: its records and tasks would mislead the tests that follow, so it is this one's own.</summary>
+/// <summary>Reinitializes a cluster. The cluster is not shared, because its old records and tasks would mislead later tests.</summary>
 public sealed class NewClusterTests(Chromium chromium)
 {
     [MoreFact]
@@ -16,7 +16,7 @@ public sealed class NewClusterTests(Chromium chromium)
         await view.GoAsync(cluster.Address("n1"));
         for (var times = 0; times < 10; times++)
         {
-            // More records than the new cluster will have soon.
+            // Write more records than the new cluster will have at first.
             await cluster.ActAsync("n1", "elections/dispatcher/pause", new { reason = "the old cluster" });
             await cluster.ActAsync("n1", "elections/dispatcher/resume", new { });
         }
@@ -25,7 +25,7 @@ public sealed class NewClusterTests(Chromium chromium)
         await Expect(trail).ToContainTextAsync("the old cluster");
         await cluster.ForgetAsync();
 
-        // Within the page, which offers it for 2 s; and nobody is there yet, so it does offer it.
+        // Run inside the page, which offers the choice for only 2 s. It offers it because no member is running yet.
         await view.Page.WaitForFunctionAsync("() => { const stay = document.querySelector('[data-stay]'); stay?.click(); return stay !== null; }");
         cluster.StartAll();
 

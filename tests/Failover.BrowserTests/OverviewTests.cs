@@ -6,7 +6,7 @@ using static Microsoft.Playwright.Assertions;
 
 namespace Failover.BrowserTests;
 
-/// <summary>What the page shows of a healthy cluster, and to whom.</summary>
+/// <summary>Tests what the dashboard shows for a healthy cluster, and who can see it.</summary>
 [Collection<ApprovedCluster>]
 public sealed class OverviewTests(Chromium chromium, ApprovedCluster shared) : IAsyncLifetime
 {
@@ -54,7 +54,7 @@ public sealed class OverviewTests(Chromium chromium, ApprovedCluster shared) : I
         await _cluster.ActAsync("n1", $"members/{_cluster.Running.Last(name => name != leader)}/drain", new { reason = Hostile });
         await using var view = await chromium.OpenAsync();
 
-        // A name can not be hostile; the page does not rely on it.
+        // Member names are validated, but the page must not rely on that.
         await view.Page.RouteAsync(new Regex(@"/overview\?"), async route =>
         {
             var response = await route.FetchAsync(new RouteFetchOptions { Url = $"{_cluster.Address("n1")}/failover/overview" });
@@ -86,7 +86,7 @@ public sealed class OverviewTests(Chromium chromium, ApprovedCluster shared) : I
         await Expect(view.Role(AriaRole.Link, "Skip to the content")).ToBeFocusedAsync();
         await view.Page.Keyboard.PressAsync("Enter");
 
-        // The page is redrawn all the time meanwhile; what has the focus keeps it.
+        // The page is redrawn continuously, and must preserve the focus.
         var pause = view.Role(AriaRole.Button, "Pause: dispatcher");
         for (var tabs = 0; tabs < 40 && !await pause.EvaluateAsync<bool>("element => element === document.activeElement"); tabs++)
         {

@@ -3,7 +3,9 @@ using static Microsoft.Playwright.Assertions;
 
 namespace Failover.BrowserTests;
 
-/// <summary>A leader that resigns is not a candidate for a while, which would disturb other tests: the cluster is this one's own.</summary>
+/// <summary>
+/// Uses a dedicated cluster, because a leader that resigns is not a candidate for a while, which would disturb other tests.
+/// </summary>
 public sealed class ResignationTests(Chromium chromium) : IAsyncLifetime
 {
     private readonly Cluster _cluster = new("--Failover:Quarantine:AfterResignation=00:10:00");

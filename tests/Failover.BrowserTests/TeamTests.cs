@@ -13,7 +13,7 @@ using static Microsoft.Playwright.Assertions;
 
 namespace Failover.BrowserTests;
 
-/// <summary>What the page shows to a team that may see two of three elections, and operate one.</summary>
+/// <summary>Tests the dashboard for a team that can view two of three elections and operate one.</summary>
 public sealed class TeamTests(Chromium chromium)
 {
     [Fact]
@@ -65,7 +65,7 @@ public sealed class TeamTests(Chromium chromium)
             view.Page.Locator($"article.facts button[data-act={act}][data-election={election}]");
     }
 
-    /// <summary>A claim of that type names the election.</summary>
+    /// <summary>Requires a claim of the given type whose value is the election's name.</summary>
     private sealed class Named(string claim) : AuthorizationHandler<Named, ElectionResource>, IAuthorizationRequirement
     {
         private readonly string _claim = claim;

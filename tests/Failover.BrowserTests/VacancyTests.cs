@@ -5,7 +5,7 @@ using static Microsoft.Playwright.Assertions;
 
 namespace Failover.BrowserTests;
 
-/// <summary>Nobody leads, and the page says so first: what is wrong, for how long, and what to do.</summary>
+/// <summary>Tests that the dashboard shows a vacancy first, with its cause, duration and fix.</summary>
 [Collection<ApprovedCluster>]
 public sealed class VacancyTests(Chromium chromium, ApprovedCluster shared) : IAsyncLifetime
 {

@@ -4,7 +4,7 @@ using static Microsoft.Playwright.Assertions;
 
 namespace Failover.BrowserTests;
 
-/// <summary>Members get votes, lose them and are replaced by clicks, and the audit trail says so in words.</summary>
+/// <summary>Adds, removes and replaces voters from the dashboard, and checks the audit trail.</summary>
 public sealed class VoterTests(Chromium chromium)
 {
     private const string Election = "orders";

@@ -1,5 +1,5 @@
-// Each test has a cluster of real processes, which would disturb the others' on a small machine.
+// Each test runs a cluster of real processes. Parallel tests would disturb each other on a small machine.
 [assembly: Xunit.v3.Parallelization(Mode = Xunit.Sdk.ParallelMode.None)]
 
-// Signals, namespaces, mounts. The program says so, and the tests are not run there.
+// Faults use signals, namespaces and mounts. On Windows, the program reports an error and the tests are skipped.
 [assembly: System.Runtime.Versioning.UnsupportedOSPlatform("windows")]

@@ -6,16 +6,14 @@ using Failover.Diagnostics;
 
 namespace Failover.Chaos;
 
-/// <summary>
-/// The invariants (docs/design/leases.md) on real processes under real faults, for as long as <c>FAILOVER_CHAOS_MINUTES</c> says.
-/// </summary>
+/// <summary>Checks the invariants (docs/design/leases.md) on real processes under real faults for <c>FAILOVER_CHAOS_MINUTES</c>.</summary>
 public sealed class ChaosTests(ITestOutputHelper output)
 {
-    /// <summary>These need no members of their own kind.</summary>
+    /// <summary>Groups that need no special member setup.</summary>
     private static readonly FaultGroup[] OnOneCluster =
         [FaultGroup.Signals, FaultGroup.Directories, FaultGroup.Processors, FaultGroup.Operations, FaultGroup.Members, FaultGroup.Steps];
 
-    /// <summary>These need members with a surrounding of their own. The others wait for a campaign that has the time.</summary>
+    /// <summary>Groups that need a dedicated environment. The remaining groups are left to longer runs.</summary>
     private static readonly FaultGroup[] OnTheirOwn = [FaultGroup.Network, FaultGroup.Disks];
 
     public static TheoryData<string> Groups => ChaosSettings.IsShort

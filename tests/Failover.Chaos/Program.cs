@@ -9,9 +9,9 @@ using Xunit.Runner.InProc.SystemConsole;
 namespace Failover.Chaos;
 
 /// <summary>
-/// <c>--minutes 45 [--seed 7] [--group Signals] [--report path] [--go-on]</c> runs a campaign. Anything else goes to the tests. Ends with 1
-/// after a violation (at once, without <c>--go-on</c>), with 3 if rounds were cut short by faults of the test itself, otherwise with 0.
-/// The report is written anew after each round.
+/// <c>--minutes 45 [--seed 7] [--group Signals] [--report path] [--go-on]</c> starts a chaos run. Other arguments go to the test
+/// runner. Exits with 1 after a violation (immediately, without <c>--go-on</c>), with 3 if harness errors aborted rounds, and otherwise
+/// with 0. The report is rewritten after each round.
 /// </summary>
 internal static class Program
 {
@@ -40,7 +40,7 @@ internal static class Program
         return summary.Violations.Count > 0 ? 1 : summary.TestFaults.Count > 0 ? 3 : 0;
     }
 
-    /// <summary>As the entry point does that xunit generates where a project has none.</summary>
+    /// <summary>Equivalent to the entry point that xunit generates.</summary>
     private static Task<int> RunTests(string[] args) => args.Contains("--server") || args.Contains("--internal-msbuild-node")
         ? TestPlatformTestFramework.RunAsync(args, SelfRegisteredExtensions.AddSelfRegisteredExtensions)
         : ConsoleRunner.Run(args);

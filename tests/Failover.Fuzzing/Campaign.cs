@@ -4,24 +4,22 @@ using Failover.Fuzzing.Targets;
 
 namespace Failover.Fuzzing;
 
-/// <summary>Gives one target its inputs, block by block. Each block can be repeated alone: it depends on the seed and on its number only.</summary>
-/// <param name="target">What is tested.</param>
-/// <param name="seed">Where chance begins.</param>
+/// <summary>Feeds inputs to one target in blocks. A block depends only on the seed and its number, so it can be repeated alone.</summary>
 internal sealed class Campaign(FuzzTarget target, int seed)
 {
     private const int BlockSize = 20;
 
-    /// <summary>Only something that hangs takes so long for a block.</summary>
+    /// <summary>Reached only by a hang.</summary>
     private static readonly TimeSpan HangTimeout = TimeSpan.FromMinutes(10);
 
-    /// <summary>How many inputs were understood.</summary>
     public long Understood { get; private set; }
 
-    /// <summary>How many inputs were refused.</summary>
     public long Refused { get; private set; }
 
-    /// <summary>Runs the blocks that so many inputs need.</summary>
-    /// <exception cref="FuzzException">The target failed; the message has the command that repeats it.</exception>
+    /// <summary>
+    /// Runs enough blocks for the given number of inputs. A failure throws <see cref="FuzzException"/> with the command that reproduces
+    /// it.
+    /// </summary>
     public async Task RunAsync(long inputs)
     {
         for (var block = 0; block < (inputs + BlockSize - 1) / BlockSize; block++)
@@ -45,10 +43,10 @@ internal sealed class Campaign(FuzzTarget target, int seed)
         }
     }
 
-    /// <summary>What the process has on its managed heap, without garbage.</summary>
+    /// <summary>Returns the size of the managed heap after a full GC.</summary>
     public static double MeasureMegabytes() => GC.GetTotalMemory(forceFullCollection: true) / 1e6;
 
-    /// <summary>What the process has from the operating system.</summary>
+    /// <summary>Returns the working set of the process.</summary>
     public static double MeasureResidentMegabytes()
     {
         using var process = Process.GetCurrentProcess();

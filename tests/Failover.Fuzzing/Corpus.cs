@@ -6,12 +6,11 @@ namespace Failover.Fuzzing;
 /// <summary>Recorded text inputs, one per line. Binary inputs come from <see cref="WireSamples"/>.</summary>
 internal static class Corpus
 {
-    /// <summary>Where the files are.</summary>
     public static string Folder { get; } = typeof(Corpus).Assembly
         .GetCustomAttributes<AssemblyMetadataAttribute>()
         .Single(attribute => attribute.Key == "CorpusFolder").Value!;
 
-    /// <summary>Requests of operators: method, path, and a body if there is one.</summary>
+    /// <summary>Management API requests: method, path and optional body.</summary>
     public static IReadOnlyList<string> Http { get; } = Lines("http");
 
     /// <summary>Session messages, written by <see cref="Recording.CorpusRecorder"/>.</summary>

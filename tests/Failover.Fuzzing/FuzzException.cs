@@ -1,6 +1,4 @@
 namespace Failover.Fuzzing;
 
-/// <summary>An input did harm.</summary>
-/// <param name="message">Which target, and how to repeat it.</param>
-/// <param name="inner">What happened.</param>
+/// <summary>An input caused a failure. The message names the target and the command that reproduces it.</summary>
 internal sealed class FuzzException(string message, Exception inner) : Exception(message, inner);

@@ -5,8 +5,8 @@ using Failover.Raft;
 namespace Failover.Fuzzing;
 
 /// <summary>
-/// Whatever comes from outside is understood or refused; nothing else happens. Runs as many inputs as <c>FAILOVER_FUZZ_RUNS</c> says (20,000 by
-/// default), from <c>FAILOVER_FUZZ_SEED</c> (1 by default).
+/// Checks that every external input is either accepted or rejected cleanly. <c>FAILOVER_FUZZ_RUNS</c> sets the number of inputs
+/// (default: 20,000), and <c>FAILOVER_FUZZ_SEED</c> the seed (default: 1).
 /// </summary>
 public sealed class FuzzTests(ITestOutputHelper output)
 {

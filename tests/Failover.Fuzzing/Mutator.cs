@@ -3,7 +3,7 @@ using System.Text;
 
 namespace Failover.Fuzzing;
 
-/// <summary>Changes what was recorded, as chance has it: bytes, lengths, and the words of JSON.</summary>
+/// <summary>Randomly mutates the bytes, lengths and JSON values of an input.</summary>
 internal static class Mutator
 {
     private const int MostChanges = 4;
@@ -17,10 +17,7 @@ internal static class Mutator
 
     private static readonly long[] Numbers = [0, -1, 1, int.MaxValue, int.MinValue, long.MaxValue, long.MinValue, 1 << 20, 1 << 30];
 
-    /// <summary>A changed copy; now and then one that is as it was.</summary>
-    /// <param name="random">The chance.</param>
-    /// <param name="original">What was recorded.</param>
-    /// <param name="other">Something else that was recorded, of which parts may be taken.</param>
+    /// <summary>Returns a copy that is usually mutated, and may contain parts of <paramref name="other"/>.</summary>
     public static byte[] Mutate(Random random, ReadOnlySpan<byte> original, ReadOnlySpan<byte> other)
     {
         var bytes = original.ToArray();
@@ -73,7 +70,7 @@ internal static class Mutator
         }
     }
 
-    /// <summary>Puts another value into the place of the next one that follows a colon.</summary>
+    /// <summary>Replaces the value after the next colon.</summary>
     private static byte[] ReplaceWord(Random random, byte[] bytes, int at)
     {
         var colon = Array.IndexOf(bytes, (byte)':', at);

@@ -8,8 +8,8 @@ using Xunit.Runner.InProc.SystemConsole;
 namespace Failover.Fuzzing;
 
 /// <summary>
-/// <c>--inputs 10000000</c> gives the targets so many inputs, <c>--target http --seed 7 --block 12</c> repeats one block, and <c>--record</c> writes the
-/// corpus again. Anything else goes to the tests.
+/// <c>--inputs 10000000</c> runs that many inputs, <c>--target http --seed 7 --block 12</c> repeats one block, and <c>--record</c>
+/// regenerates the corpus. Other arguments go to the test runner.
 /// </summary>
 internal static class Program
 {
@@ -52,7 +52,7 @@ internal static class Program
         return 0;
     }
 
-    /// <summary>As the entry point does that xunit generates where a project has none.</summary>
+    /// <summary>Equivalent to the entry point that xunit generates.</summary>
     private static Task<int> RunTests(string[] args) => args.Contains("--server") || args.Contains("--internal-msbuild-node")
         ? TestPlatformTestFramework.RunAsync(args, SelfRegisteredExtensions.AddSelfRegisteredExtensions)
         : ConsoleRunner.Run(args);

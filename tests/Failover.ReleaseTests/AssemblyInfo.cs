@@ -1,2 +1,2 @@
-// Ports that are reserved for a process, and signals to it, need Linux or macOS.
+// Port reservations and signals require Linux or macOS.
 [assembly: System.Runtime.Versioning.UnsupportedOSPlatform("windows")]

@@ -1,6 +1,6 @@
 namespace Failover.BrowserTests.Support;
 
-/// <summary>Promotes nobody without an operator. Its members have a label that must not become a part of the page.</summary>
+/// <summary>A cluster that requires operator approval. Its members have a label that the page must not parse as markup.</summary>
 [CollectionDefinition]
 public sealed class ApprovedCluster() : SharedCluster("--Failover:Elections:dispatcher:Promotion:Policy=operator-approved", $"--Failover:Labels:zone={Label}"), ICollectionFixture<ApprovedCluster>
 {

@@ -1,5 +1,5 @@
 namespace Failover.BrowserTests.Support;
 
-/// <summary>Promotes by itself.</summary>
+/// <summary>A cluster with automatic promotion.</summary>
 [CollectionDefinition]
 public sealed class AutomaticCluster : SharedCluster, ICollectionFixture<AutomaticCluster>;

@@ -2,10 +2,10 @@ using Microsoft.Playwright;
 
 namespace Failover.BrowserTests.Support;
 
-/// <summary>The machine's own Chromium, without a window. Where there is none, the tests are skipped.</summary>
+/// <summary>The installed Chromium, in headless mode. The tests are skipped if it is missing.</summary>
 public sealed class Chromium : IAsyncLifetime
 {
-    /// <summary>How long a test waits for the page to show something; generous, because the machine may be busy.</summary>
+    /// <summary>Generous, because the machine may be busy.</summary>
     public const float PatienceMs = 60_000;
 
     private const string PathVariable = "FAILOVER_TEST_CHROMIUM";
@@ -34,7 +34,7 @@ public sealed class Chromium : IAsyncLifetime
                 "--no-sandbox", "--disable-gpu", "--disable-quic", "--no-first-run", "--disable-background-networking",
                 "--disable-component-update", "--disable-sync",
 
-                // Each window would get a process of its own for the address bar, which nobody sees. The others are as Playwright has them.
+                // Avoids an extra process per window for the invisible address bar. The other features are Playwright's defaults.
                 "--disable-features=WebUIOmniboxPopup,WebUIOmniboxFullPopup,WebUIOmniboxAimPopup,"
                     + "HttpsUpgrades,MediaRouter,NetworkTimeServiceQuerying,OptimizationHints,PaintHolding,Translate",
             ],
@@ -51,11 +51,11 @@ public sealed class Chromium : IAsyncLifetime
         _playwright?.Dispose();
     }
 
-    /// <summary>Skips the test where there is no browser.</summary>
+    /// <summary>Skips the test if no browser is installed.</summary>
     public void Require() =>
         Assert.SkipWhen(_browser is null, $"No Chromium was found at {string.Join(", ", Places)}; {PathVariable} may say where it is.");
 
-    /// <summary>A page in a profile of its own.</summary>
+    /// <summary>Opens a page in a new browser profile.</summary>
     public async Task<WatchedPage> OpenAsync(int width = 1280, int height = 900)
     {
         Require();

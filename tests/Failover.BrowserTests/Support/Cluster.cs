@@ -20,7 +20,7 @@ internal sealed class Cluster : IAsyncDisposable
     private readonly FaultInjector _faults;
     private JsonNode? _policy;
 
-    /// <param name="settings">More settings of the members. The timings are longer than usual, so that a busy machine ends no session.</param>
+    /// <summary>Takes additional member settings. Timeouts are longer than the defaults, so that sessions survive a busy machine.</summary>
     public Cluster(params string[] settings)
     {
         _processes = new DispatchCluster(
@@ -43,7 +43,7 @@ internal sealed class Cluster : IAsyncDisposable
         _policy = (await StatusAsync("n1"))["elections"]![0]!["policy"];
     }
 
-    /// <summary>Mends what was done to the members, so that all have joined, may lead, and somebody does.</summary>
+    /// <summary>Undoes all faults, and waits until all members have joined and are eligible, and the election has a leader.</summary>
     public async Task RestoreAsync()
     {
         foreach (var name in Running)
@@ -54,8 +54,8 @@ internal sealed class Cluster : IAsyncDisposable
         var (alive, all) = (Running.ToArray(), _processes.Names.ToArray());
         foreach (var dead in all.Except(alive))
         {
-            // Started at once it would be taken for the process that is gone, until the lease of that one has run out.
-            // Without a majority nobody ends its session.
+            // Until the old lease expires, a restarted member would be mistaken for its old process. Without a majority, the old
+            // session never ends.
             while (alive.Length > all.Length / 2 && await HasSessionAsync(alive[0], dead))
             {
                 await PauseAsync();
@@ -72,7 +72,7 @@ internal sealed class Cluster : IAsyncDisposable
         await WaitUntilAllKnowAsync();
     }
 
-    /// <summary>Approves the open request as another operator does, again when the evidence has changed in that moment.</summary>
+    /// <summary>Approves the open request as another operator, and retries if the evidence has just changed.</summary>
     public async Task ApproveAsync(string via)
     {
         while ((await StatusAsync(via))["elections"]![0]!["request"] is { } request)
@@ -82,7 +82,7 @@ internal sealed class Cluster : IAsyncDisposable
         }
     }
 
-    /// <summary>The number of the open request; waits for one.</summary>
+    /// <summary>Waits for an open request, and returns its number.</summary>
     public async Task<long> RequestAsync(string via)
     {
         while (true)
@@ -96,19 +96,17 @@ internal sealed class Cluster : IAsyncDisposable
         }
     }
 
-    /// <summary>The present term.</summary>
     public async Task<long> TermAsync() => (long)(await StatusAsync(await LeaderAsync()))["elections"]![0]!["term"]!;
 
     public async Task<string> LeaderAsync() => (await _faults.LeaderAsync()).Member;
 
-    /// <summary>Ends a process without a word.</summary>
     public async Task KillAsync(string member)
     {
         _processes.Member(member).Send(ProcessSignal.Kill);
         await _processes.Member(member).Exited;
     }
 
-    /// <summary>Ends all processes, and removes their data directories. Started again they are another cluster.</summary>
+    /// <summary>Stops all processes and deletes their data directories, so that a restart bootstraps a new cluster.</summary>
     public async Task ForgetAsync()
     {
         await Task.WhenAll(_processes.Names.Select(KillAsync));
@@ -120,7 +118,7 @@ internal sealed class Cluster : IAsyncDisposable
 
     public void StartAll() => _processes.StartAll();
 
-    /// <summary>Freezes a process: its connections stay open, and nothing answers.</summary>
+    /// <summary>Freezes a process: its connections stay open, but it does not respond.</summary>
     public void Freeze(string member) => _processes.Member(member).Send(ProcessSignal.Stop);
 
     public async Task<JsonNode> StatusAsync(string member) =>
@@ -129,7 +127,7 @@ internal sealed class Cluster : IAsyncDisposable
     private async Task<bool> HasSessionAsync(string via, string member) =>
         (await StatusAsync(via))["members"]!.AsArray().Any(one => (string?)one!["name"] == member && one["session"] is not null);
 
-    /// <summary>Waits until every member says the same of who leads: a page shows what its own member has heard.</summary>
+    /// <summary>Waits until all members report the same leader, because a page shows the view of a single member.</summary>
     private async Task WaitUntilAllKnowAsync()
     {
         while (true)
@@ -144,7 +142,7 @@ internal sealed class Cluster : IAsyncDisposable
         }
     }
 
-    /// <summary>Who leads in which term, as one member has it; null where it knows of nobody, or does not answer yet.</summary>
+    /// <summary>Returns the leader and term that a member reports, or null if it knows no leader or does not respond yet.</summary>
     private async Task<string?> LeaderAsSeenByAsync(string member)
     {
         try
@@ -159,7 +157,9 @@ internal sealed class Cluster : IAsyncDisposable
 
     private static Task PauseAsync() => Task.Delay(Glance, TimeProvider.System, TestContext.Current.CancellationToken);
 
-    /// <summary>Whether nothing is left to mend; does the next step of it where something is. A step that comes too late is refused, which is as good.</summary>
+    /// <summary>
+    /// Returns true if the cluster is healthy, and otherwise takes the next repair step. An obsolete step is harmlessly rejected.
+    /// </summary>
     private async Task<bool> IsRestoredAsync()
     {
         JsonNode status;
@@ -169,7 +169,7 @@ internal sealed class Cluster : IAsyncDisposable
         }
         catch (HttpRequestException)
         {
-            // It starts.
+            // The member is still starting.
             return false;
         }
 
@@ -193,7 +193,7 @@ internal sealed class Cluster : IAsyncDisposable
         return election["leader"] is not null;
     }
 
-    /// <summary>Commands as another operator's program does.</summary>
+    /// <summary>Sends a command as another operator.</summary>
     public async Task ActAsync(string member, string path, object body)
     {
         using var response = await PostAsync(member, path, body);
@@ -208,7 +208,7 @@ internal sealed class Cluster : IAsyncDisposable
         _http.Dispose();
         if (TestContext.Current.TestState?.Result == TestResult.Failed)
         {
-            // What the members said of it.
+            // Keep the members' logs for diagnosis.
             _processes.KeepFiles = true;
             TestContext.Current.TestOutputHelper?.WriteLine($"The members' files are in {_processes.Directory}.");
         }

@@ -5,7 +5,7 @@ using Failover.Testing;
 
 namespace Failover.BrowserTests.Support;
 
-/// <summary>The comparison as a user starts it: one program, which starts two clusters of three processes and serves the page.</summary>
+/// <summary>Runs the comparison program as a user does. It starts two clusters of three processes and serves the page.</summary>
 [CollectionDefinition]
 public sealed partial class ComparisonProgram : IAsyncDisposable, ICollectionFixture<ComparisonProgram>
 {
@@ -17,7 +17,7 @@ public sealed partial class ComparisonProgram : IAsyncDisposable, ICollectionFix
     private readonly HttpClient _http = new();
     private MemberProcess? _process;
 
-    /// <summary>Where its page is, once the lesson can begin; starts the program when asked first.</summary>
+    /// <summary>Starts the program on the first call, and returns the URL of its page once the lesson can begin.</summary>
     public async Task<string> AddressAsync()
     {
         _process ??= MemberProcess.Start("comparison", Path.Combine(AppContext.BaseDirectory, "Comparison.dll"), ["--port", "0", "--phones", "0", "--end-with-input"], Read);
@@ -25,14 +25,13 @@ public sealed partial class ComparisonProgram : IAsyncDisposable, ICollectionFix
         return _address.Task.IsCompleted ? await _address.Task : throw new InvalidOperationException($"The comparison ended: {Output}");
     }
 
-    /// <summary>What it has printed so far.</summary>
     public string Output => string.Join(Environment.NewLine, _output);
 
     /// <summary>The loopback URL of the phones' page, and the join code.</summary>
     public (string Address, string Code) Phones =>
         (PhoneLine().Match(Output).Result("http://127.0.0.1:$1/"), PhoneLine().Match(Output).Groups[2].Value);
 
-    /// <summary>What the page is told now.</summary>
+    /// <summary>Returns the snapshot that the page currently receives.</summary>
     public async Task<JsonNode> SnapshotAsync()
     {
         await using var events = await _http.GetStreamAsync(new Uri($"{await AddressAsync()}/events"), TestContext.Current.CancellationToken);
@@ -49,7 +48,7 @@ public sealed partial class ComparisonProgram : IAsyncDisposable, ICollectionFix
             return;
         }
 
-        // Asked to stop it removes its files; what it started ends with it in any case.
+        // On SIGTERM the program deletes its files. Its child processes always exit with it.
         _process.Send(ProcessSignal.Terminate);
         await Task.WhenAny(_process.Exited, Task.Delay(HangTimeout, TimeProvider.System));
         await _process.DisposeAsync();

@@ -4,7 +4,6 @@ using static Microsoft.Playwright.Assertions;
 
 namespace Failover.BrowserTests.Support;
 
-/// <summary>The comparison's page in a browser.</summary>
 internal sealed class ComparisonView(WatchedPage view)
 {
     public static readonly object Landmarks = new { main = 1, h1 = 1 };
@@ -39,9 +38,10 @@ internal sealed class ComparisonView(WatchedPage view)
     /// <summary>Returns the text that overlaps other text or a plot, or is cut off.</summary>
     public Task<string[]> LayoutProblemsAsync() => Page.EvaluateAsync<string[]>(Layout);
 
-    /// <summary>Selects an experiment, enters a prediction of 3 s for each cluster, and waits until the page shows that it runs.</summary>
-    /// <param name="key">The fault's key.</param>
-    /// <param name="seconds">The duration to select, for a fault that has a choice.</param>
+    /// <summary>
+    /// Selects an experiment, enters a prediction of 3 s for each cluster, and waits until the page shows that it runs. Selects a
+    /// duration, if one is given.
+    /// </summary>
     public async Task RunAsync(string key, int? seconds = null)
     {
         var button = Page.Locator($"#faults button[value={key}]");

@@ -4,7 +4,7 @@ using static Microsoft.Playwright.Assertions;
 
 namespace Failover.BrowserTests.Support;
 
-/// <summary>The dashboard in the hands of an operator: commands through their dialogs, and what is seen of them afterwards.</summary>
+/// <summary>A page object for the dashboard: runs commands through their dialogs, and locates their results.</summary>
 internal sealed class OperatorPage(WatchedPage view)
 {
     public const string DoesNotFit = "The command conflicts with the current state. Nothing was done.";
@@ -20,10 +20,10 @@ internal sealed class OperatorPage(WatchedPage view)
 
     public ILocator Dialog => Page.Locator("#dialog");
 
-    /// <summary>What the dialog says came of a command that was not done.</summary>
+    /// <summary>The dialog's explanation of a command that did not succeed.</summary>
     public ILocator Answer => Dialog.Locator(".answer");
 
-    /// <summary>What the dialog says has changed since it was opened.</summary>
+    /// <summary>The dialog's notice of changes since it was opened.</summary>
     public ILocator Warning => Dialog.Locator(".warning");
 
     public ILocator Toasts => Page.Locator("#toasts");
@@ -34,17 +34,16 @@ internal sealed class OperatorPage(WatchedPage view)
 
     public ILocator Member(string name) => Page.Locator($"#members tr[data-key='{name}']");
 
-    /// <summary>The records of the audit trail with a verb, newest first.</summary>
+    /// <summary>The audit records with a verb, newest first.</summary>
     public ILocator Audit(string verb) => Page.Locator($"#audit-list tr[data-verb={verb}]");
 
-    /// <summary>Those of them about one thing, such as <c>term 3</c> or <c>request 2</c>.</summary>
+    /// <summary>The audit records with a verb and a subject, such as <c>term 3</c> or <c>request 2</c>.</summary>
     public ILocator Audit(string verb, string about) => Audit(verb).Filter(new LocatorFilterOptions { HasTextRegex = new Regex($"{about}(?!\\d)") });
 
-    /// <summary>The number of a record of the audit trail.</summary>
     public static async Task<int> NumberAsync(ILocator record) =>
         int.Parse(await record.First.Locator("td").First.InnerTextAsync(), System.Globalization.CultureInfo.InvariantCulture);
 
-    /// <summary>Opens the dialog of a command about the election, or about a member, and checks it.</summary>
+    /// <summary>Opens and checks the dialog of a command for the election or for a member.</summary>
     public async Task AskAsync(string act, string? member = null)
     {
         await Page.Locator($"button[data-act={act}]{(member is null ? "" : $"[data-member={member}]")}").First.ClickAsync();
@@ -56,7 +55,7 @@ internal sealed class OperatorPage(WatchedPage view)
 
     public Task ChooseAsync(string label, string value) => Dialog.GetByLabel(label, new LocatorGetByLabelOptions { Exact = true }).SelectOptionAsync(value);
 
-    /// <summary>Asks what would happen; nothing may.</summary>
+    /// <summary>Performs a dry run, which must have no effect.</summary>
     public async Task TryAsync(string would)
     {
         await Dialog.Locator("button[value=try]").ClickAsync();
@@ -65,7 +64,7 @@ internal sealed class OperatorPage(WatchedPage view)
 
     public Task SendAsync() => Dialog.Locator("button[value=go]").ClickAsync();
 
-    /// <summary>Sends, and waits until the page says that it was done.</summary>
+    /// <summary>Submits the command, and waits until the page reports success.</summary>
     public async Task DoAsync(string done, string outcome)
     {
         await SendAsync();
@@ -73,7 +72,7 @@ internal sealed class OperatorPage(WatchedPage view)
         await Expect(Dialog).ToBeHiddenAsync();
     }
 
-    /// <summary>Sends, and waits until the dialog says, in words, why it was not done.</summary>
+    /// <summary>Submits the command, and waits until the dialog explains the rejection.</summary>
     public async Task RefusedAsync(string headline, string detail)
     {
         await SendAsync();

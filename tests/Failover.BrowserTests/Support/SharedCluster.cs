@@ -1,6 +1,9 @@
 namespace Failover.BrowserTests.Support;
 
-/// <summary>A cluster that the tests of a collection use one after the other. Each finds all members running and somebody leading; the history goes on.</summary>
+/// <summary>
+/// A cluster that the tests of a collection use in sequence. Each test starts with all members running and a leader, but the history is
+/// not reset.
+/// </summary>
 public abstract class SharedCluster : IAsyncDisposable
 {
     private readonly Cluster _cluster;
@@ -8,7 +11,7 @@ public abstract class SharedCluster : IAsyncDisposable
 
     private protected SharedCluster(params string[] settings) => _cluster = new Cluster(settings);
 
-    /// <summary>The cluster, in good order whatever the test before did to it.</summary>
+    /// <summary>Returns the cluster after undoing the faults of the previous test.</summary>
     internal async Task<Cluster> ReadyAsync()
     {
         await (_isStarted ? _cluster.RestoreAsync() : _cluster.StartAsync());

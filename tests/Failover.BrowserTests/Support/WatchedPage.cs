@@ -3,7 +3,7 @@ using Microsoft.Playwright;
 
 namespace Failover.BrowserTests.Support;
 
-/// <summary>A page, and what goes wrong on it.</summary>
+/// <summary>A page that records its errors and requests.</summary>
 public sealed class WatchedPage : IAsyncDisposable
 {
     private const string PicturesVariable = "FAILOVER_TEST_PICTURES";
@@ -34,10 +34,10 @@ public sealed class WatchedPage : IAsyncDisposable
 
     public IPage Page { get; }
 
-    /// <summary>The addresses that the page asked for.</summary>
+    /// <summary>The URLs that the page requested.</summary>
     public ConcurrentQueue<string> Requested { get; } = new();
 
-    /// <summary>A part of the page, by its role and accessible name.</summary>
+    /// <summary>Locates an element by its role and accessible name.</summary>
     public ILocator Role(AriaRole role, string name) => Page.GetByRole(role, new PageGetByRoleOptions { Name = name });
 
     /// <summary>Opens a member's dashboard, and waits until it is live.</summary>
@@ -47,16 +47,14 @@ public sealed class WatchedPage : IAsyncDisposable
         await Assertions.Expect(Page.Locator("#connection")).ToContainTextAsync("Live from");
     }
 
-    /// <summary>Changes the screen, and the theme that its owner prefers.</summary>
+    /// <summary>Sets the viewport size and the preferred color scheme.</summary>
     public async Task ShowOnAsync(int width, int height, ColorScheme scheme)
     {
         await Page.SetViewportSizeAsync(width, height);
         await Page.EmulateMediaAsync(new PageEmulateMediaOptions { ColorScheme = scheme });
     }
 
-    /// <summary>Takes a picture of the page, for people to look at, if the variable says in which directory.</summary>
-    /// <param name="name">The picture's name.</param>
-    /// <param name="isWhole">Whether of the whole page, or of what is in the view.</param>
+    /// <summary>Saves a screenshot for manual review, if <see cref="PicturesVariable"/> names a directory.</summary>
     public async Task PictureAsync(string name, bool isWhole = true)
     {
         if (Environment.GetEnvironmentVariable(PicturesVariable) is { Length: > 0 } directory)
@@ -65,10 +63,12 @@ public sealed class WatchedPage : IAsyncDisposable
         }
     }
 
-    /// <summary>Nothing was thrown, and no script from outside ran. A lost member leaves errors of the network in the console.</summary>
+    /// <summary>
+    /// Asserts that no exception was thrown and no injected script ran. Console errors are allowed, because a lost member causes them.
+    /// </summary>
     public void AssertNoFault() => Assert.Empty(_faults);
 
-    /// <summary>Neither that, nor anything in the console.</summary>
+    /// <summary>Like <see cref="AssertNoFault"/>, but also requires an empty console.</summary>
     public void AssertClean()
     {
         AssertNoFault();

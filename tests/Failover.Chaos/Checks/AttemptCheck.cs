@@ -1,8 +1,8 @@
 namespace Failover.Chaos.Checks;
 
 /// <summary>
-/// Checks what the database accepted, by nothing but its own order of commits: terms never fall, a task gets one result, and the
-/// right one. Says the same as the members' records, and trusts no member and no clock.
+/// Checks the accepted writes using only the database's commit order: terms never decrease, and each task gets one correct result.
+/// Unlike the check of the members' records, it trusts no member and no clock.
 /// </summary>
 internal static class AttemptCheck
 {

@@ -3,7 +3,7 @@ using TaskDispatch.Working;
 
 namespace Failover.Chaos.Checks;
 
-/// <summary>Reads the database's own log of results, past the service.</summary>
+/// <summary>Reads the result log directly from the database, bypassing the service.</summary>
 internal static class AttemptLog
 {
     public static async Task<IReadOnlyList<Attempt>> ReadAsync(string connectionString)

@@ -4,15 +4,15 @@ using Failover.Chaos.Operators;
 namespace Failover.Chaos.Checks;
 
 /// <summary>
-/// Replays the audit trail against what operators were answered: approval, at most once, nothing lost, terms rise, nobody is promoted
-/// in a pause. Knows what operators asked from themselves, not from the trail.
+/// Replays the audit trail against the operators' own record of commands and responses. Checks that promotions are approved, commands
+/// apply at most once, nothing is lost, terms increase, and no promotion occurs during a pause.
 /// </summary>
 internal sealed class AuditCheck
 {
     private static readonly string[] Returns = ["CrashConfirmed", "LeaseExpired", "SessionReplaced", "Goodbye"];
     private static readonly string[] Planned = ["HandedOver", "Resigned", "Operator"];
 
-    /// <summary>Verbs that have an effect exactly where they are answered with "done".</summary>
+    /// <summary>Verbs that take effect if and only if the response is "done".</summary>
     private static readonly ReadOnlyDictionary<string, string> Effects = new Dictionary<string, string>
     {
         ["pause"] = "paused",
@@ -35,14 +35,12 @@ internal sealed class AuditCheck
     private bool _isPaused;
     private bool _wasHeldUp;
 
-    /// <param name="lines">The audit trail, in order.</param>
-    /// <param name="calls">What operators have asked.</param>
     public AuditCheck(IReadOnlyList<AuditLine> lines, IReadOnlyCollection<OperatorCall> calls)
     {
         _calls = calls.ToDictionary(call => call.Key);
         foreach (var (line, next) in lines.Zip(lines.Skip(1)))
         {
-            // What was not read before it was dropped is no fault; but nothing follows from a trail with holes.
+            // Records may be dropped before they are read. That is not a violation, but a trail with gaps cannot be checked.
             IsWhole &= line.Number + 1 == next.Number;
         }
 
@@ -60,24 +58,23 @@ internal sealed class AuditCheck
         CheckEffects(lines);
     }
 
-    /// <summary>Whether the trail was read as a whole; if not, nothing was checked.</summary>
+    /// <summary>Whether the trail was read without gaps. If not, nothing was checked.</summary>
     public bool IsWhole { get; } = true;
 
     public IReadOnlyList<string> Violations => _violations;
 
-    /// <summary>How many comparisons were made.</summary>
     public int Comparisons { get; private set; }
 
-    /// <summary>How many promotions needed approvals, and had them.</summary>
+    /// <summary>The number of promotions that required approvals and had them.</summary>
     public int Approved { get; private set; }
 
-    /// <summary>Whether operators moved the leadership to this term, or held it up.</summary>
+    /// <summary>Whether operators caused or delayed the promotion of this term.</summary>
     public bool IsByOperators(long term) => _byOperators.Contains(term);
 
-    /// <summary>Whether the leadership before this term was ended on purpose.</summary>
+    /// <summary>Whether the leadership before this term was ended deliberately.</summary>
     public bool IsPlanned(long term) => CauseOf(term) is { } cause && Planned.Contains(cause);
 
-    /// <summary>Why the seat was vacant before this term, or null where that is not known.</summary>
+    /// <summary>Returns the cause of the vacancy before this term, or null if it is unknown.</summary>
     public string? CauseOf(long term) => _causes.GetValueOrDefault(term);
 
     private void Replay(AuditLine line)

@@ -2,25 +2,26 @@ using TaskDispatch.Records;
 
 namespace Failover.Chaos.Checks;
 
-/// <summary>Who leads, as far as the members' records tell. Not thread-safe.</summary>
+/// <summary>The current leader according to the members' records. Not thread-safe.</summary>
 internal sealed class ClusterView
 {
     private readonly HashSet<long> _ended = [];
     private readonly Dictionary<string, RecordLine> _lives = [];
     private readonly Dictionary<string, RecordLine> _seen = [];
 
-    /// <summary>The beginning of the newest leadership.</summary>
+    /// <summary>The first record of the newest leadership.</summary>
     public RecordLine? Newest { get; private set; }
 
-    /// <summary>The latest act of the newest leadership.</summary>
+    /// <summary>The latest action of the newest leadership.</summary>
     public RecordLine? LastAct { get; private set; }
 
     /// <summary>Whether the newest leadership was ended by its own service.</summary>
     public bool HasEnded => Newest is null || _ended.Contains(Newest.Term!.Value);
 
-    /// <summary>Why members do not agree about a leader that has acted after an instant; null when they do.</summary>
-    /// <param name="processes">All members, each with its process, or null when it does not run.</param>
-    /// <param name="afterNanoseconds">The instant.</param>
+    /// <summary>
+    /// Returns null if all members agree on a leader that has acted after the given time, and otherwise the reason.
+    /// <paramref name="processes"/> maps each member to its process id, or to null if it is not running.
+    /// </summary>
     public string? Disagreement(IReadOnlyDictionary<string, int?> processes, long afterNanoseconds)
     {
         if (Newest is not { } newest)
@@ -47,7 +48,6 @@ internal sealed class ClusterView
     public bool Agrees(string member, int? processId) =>
         Newest is { } newest && processId is { } id && Seen(member, id) is { } seen && seen.Term == newest.Term && seen.Leader == newest.Member;
 
-    /// <summary>Takes the next line of any member.</summary>
     public void Take(RecordLine line)
     {
         switch (line.Kind)
@@ -71,7 +71,7 @@ internal sealed class ClusterView
         }
     }
 
-    /// <summary>What a process of a member saw last of the election, or null.</summary>
+    /// <summary>Returns the last election state that a member's process observed, or null.</summary>
     private RecordLine? Seen(string member, int processId) =>
         _lives.TryGetValue(member, out var life) && life.Process.EndsWith($"-{processId}", StringComparison.Ordinal)
             ? _seen.GetValueOrDefault(life.Process)

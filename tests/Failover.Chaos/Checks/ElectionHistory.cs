@@ -2,11 +2,10 @@ using TaskDispatch.Records;
 
 namespace Failover.Chaos.Checks;
 
-/// <summary>Makes one history of what clients were answered and what members have seen.</summary>
+/// <summary>Merges client responses and members' observations into one history.</summary>
 internal static class ElectionHistory
 {
-    /// <param name="answers">What clients were answered; a promotion among them is a hand-over.</param>
-    /// <param name="lines">The members' records.</param>
+    /// <summary>A promotion among the client responses is a handover.</summary>
     public static IEnumerable<LeadershipOperation> Of(IReadOnlyCollection<LeadershipOperation> answers, IEnumerable<RecordLine> lines)
     {
         var seen = lines.Where(line => line.Kind is RecordKind.LeadershipBegan or RecordKind.LeaderSeen && line.Term > 0)
@@ -18,7 +17,7 @@ internal static class ElectionHistory
             .GroupBy(sight => sight.Result);
         foreach (var sights in seen)
         {
-            // A hand-over that was answered took place after its call; of other promotions only the end is known.
+            // An acknowledged handover took effect after its invocation. For other promotions, only the end time is known.
             var handOver = answers.FirstOrDefault(answer => answer.IsPromotion && answer.Result == sights.Key);
             yield return new LeadershipOperation(true, sights.Key, handOver?.InvokedNanoseconds ?? 0, sights.Min(sight => sight.First));
         }

@@ -2,12 +2,10 @@ using TaskDispatch.Records;
 
 namespace Failover.Chaos.Checks;
 
-/// <summary>Joins what the records say with the faults that were done.</summary>
+/// <summary>Correlates the members' records with the injected faults.</summary>
 internal sealed class HistoryCheck
 {
-    /// <param name="report">What the records say.</param>
-    /// <param name="faults">The faults, in the order in which they were done.</param>
-    /// <param name="audit">What operators have done, or null where there were none.</param>
+    /// <summary>The faults must be in injection order. The audit check is null in a round without operators.</summary>
     public HistoryCheck(RecordReport report, IReadOnlyList<FaultWindow> faults, AuditCheck? audit = null)
     {
         Violations = report.Violations;
@@ -27,12 +25,10 @@ internal sealed class HistoryCheck
         }
     }
 
-    /// <summary>What went against the promises.</summary>
     public IReadOnlyList<string> Violations { get; }
 
-    /// <summary>How long nobody led, from each leadership to the next.</summary>
+    /// <summary>The time without a leader between consecutive leaderships.</summary>
     public List<Vacancy> Vacancies { get; } = [];
 
-    /// <summary>Leaders that were replaced though nothing was wrong, or nothing that could cost a leadership.</summary>
     public List<FalseFailover> FalseFailovers { get; } = [];
 }

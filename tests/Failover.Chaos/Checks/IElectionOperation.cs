@@ -1,17 +1,17 @@
 namespace Failover.Chaos.Checks;
 
-/// <summary>An operation from its call to its answer. It takes effect at one instant between the two.</summary>
+/// <summary>An operation that takes effect at one instant between its invocation and its response.</summary>
 internal interface IElectionOperation
 {
-    /// <summary>What it reads or changes. Operations about something else do not matter to it.</summary>
+    /// <summary>The state that the operation reads or changes. Operations on other state are independent of it.</summary>
     string About { get; }
 
-    /// <summary>When it began; 0 where that is not known.</summary>
+    /// <summary>The invocation time, or 0 if it is unknown.</summary>
     long InvokedNanoseconds { get; }
 
-    /// <summary>When it was answered, or its effect was seen.</summary>
+    /// <summary>When the response arrived or the effect was observed.</summary>
     long ReturnedNanoseconds { get; }
 
-    /// <summary>The state after it, or null when it can not take effect in this state.</summary>
+    /// <summary>Returns the next state, or null if the operation is impossible in this state.</summary>
     ElectionModel? ApplyTo(ElectionModel state);
 }

@@ -4,20 +4,19 @@ using System.Text;
 namespace Failover.Chaos.Checks;
 
 /// <summary>
-/// Looks for one order of operations that fits their answers and the times of their calls: the search of Wing and Gong, with the
-/// memory of Lowe (which sets of operations, in which state, have led nowhere). Linearizability is local (Herlihy and Wing): a history
-/// has an order when the operations about each thing have one, so each is looked at by itself.
+/// Searches for an order of operations that is consistent with their responses and timing, using the algorithm of Wing and Gong with
+/// Lowe's memoization. Linearizability is local (Herlihy and Wing), so each object is checked separately.
 /// </summary>
 /// <remarks>
-/// Operations without an answer are left out by the caller: a confirmation without one says nothing, and whether a hand-over took
-/// place is known from the promotions that members have seen. A command of an operator that was not answered in time is repeated under
-/// its key until it is, and is an operation from the first call to the last answer; one that never was goes on to the end of time.
+/// The caller omits leadership operations without a response: such a confirmation proves nothing, and the members' records show whether
+/// a handover took place. An operator command that times out is retried with the same key, and spans from the first attempt to the last
+/// response. If no response ever arrives, it stays open forever.
 /// </remarks>
 internal static class LinearizabilityCheck
 {
     private const long Never = long.MaxValue;
 
-    /// <summary>The operation at which every order fails, in words, or null when there is an order.</summary>
+    /// <summary>Describes the operation that no order explains, or returns null if the history is linearizable.</summary>
     public static string? Violation(IEnumerable<IElectionOperation> operations) => operations
         .GroupBy(operation => operation.About)
         .Select(about => Search([.. about.OrderBy(operation => operation.ReturnedNanoseconds).ThenBy(operation => operation.InvokedNanoseconds)]))
@@ -33,13 +32,13 @@ internal static class LinearizabilityCheck
             var first = Array.IndexOf(at.Done, false);
             if (first < 0 || calls[first].ReturnedNanoseconds == Never)
             {
-                // What is left was never answered, and may never have taken effect.
+                // The remaining operations have no response, and may never have taken effect.
                 return null;
             }
 
             furthest = Math.Max(furthest, first);
 
-            // The one that returned first must take effect before any that was called later.
+            // The operation that returned first must take effect before any that was invoked later.
             for (var i = calls.Length - 1; i >= first; i--)
             {
                 if (!at.Done[i] && calls[i].InvokedNanoseconds <= calls[first].ReturnedNanoseconds && calls[i].ApplyTo(at.State) is { } next
@@ -58,12 +57,14 @@ internal static class LinearizabilityCheck
         return $"Not linearizable: no order of {calls.Length} operations on {calls[furthest].About} explains the {calls[furthest]}.";
     }
 
-    /// <summary>Of operations that were never answered only one that changes something is tried, and of those that do the same the earliest.</summary>
+    /// <summary>
+    /// Prunes operations without a response: tries only those that change the state, and only the earliest of equivalent ones.
+    /// </summary>
     private static bool IsNeedless(IElectionOperation[] calls, (bool[] Done, ElectionModel State) at, int i, ElectionModel next) => calls[i].ReturnedNanoseconds == Never
         && (next == at.State
             || Enumerable.Range(0, i).Any(j => !at.Done[j] && calls[j].ReturnedNanoseconds == Never && calls[j].ApplyTo(at.State) == next));
 
-    /// <summary>How many from the start are done, and which beyond.</summary>
+    /// <summary>Encodes the length of the completed prefix and the completed operations after it.</summary>
     private static string Key(bool[] done)
     {
         var first = Array.IndexOf(done, false);

@@ -2,12 +2,12 @@ using Failover.Chaos.Plans;
 
 namespace Failover.Chaos.Checks;
 
-/// <summary>How long nobody led.</summary>
-/// <param name="Fault">The fault it belongs to, or null where nothing was wrong.</param>
+/// <summary>A period without a leader.</summary>
+/// <param name="Fault">The fault that caused it, or null.</param>
 /// <param name="ToTerm">The term that ended it.</param>
-/// <param name="Milliseconds">From the last certain act before, or the fault if that was later, to the next leadership.</param>
+/// <param name="Milliseconds">From the last confirmed action, or the fault if that was later, to the next leadership.</param>
 internal sealed record Vacancy(FaultKind? Fault, long ToTerm, double Milliseconds)
 {
-    /// <summary>Whether operators have moved the leadership, or held the promotion up: then its length says nothing of the cluster.</summary>
+    /// <summary>Whether operators caused or delayed the promotion. If so, the duration does not measure the cluster.</summary>
     public bool IsByOperators { get; init; }
 }

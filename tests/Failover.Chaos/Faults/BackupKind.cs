@@ -1,14 +1,14 @@
 namespace Failover.Chaos.Faults;
 
-/// <summary>What takes the place of a data directory.</summary>
+/// <summary>What replaces a data directory.</summary>
 internal enum BackupKind
 {
-    /// <summary>A copy that was made while the member was stopped.</summary>
+    /// <summary>A copy taken while the member was stopped.</summary>
     WhileStopped,
 
-    /// <summary>A copy that was made between two instants of the running member.</summary>
+    /// <summary>A point-in-time copy of a running member's directory.</summary>
     WhileRunning,
 
-    /// <summary>Nothing: the directory was emptied.</summary>
+    /// <summary>An empty directory.</summary>
     None,
 }

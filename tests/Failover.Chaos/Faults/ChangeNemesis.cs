@@ -8,14 +8,14 @@ using TaskDispatch.Cluster;
 namespace Failover.Chaos.Faults;
 
 /// <summary>
-/// Changes who votes, and lets members die exactly at a named step of it: the coordinator, another that votes, and the one that gets a vote.
+/// Changes the voter set, and kills members at a failpoint of the change: the coordinator, another voter, or the new voter.
 /// </summary>
 internal sealed class ChangeNemesis : INemesis
 {
     /// <summary>Up to this many faults are injected to reach every step, even after the round's time is up.</summary>
     private const int MaxFaults = 24;
 
-    /// <summary>Faults last for up to five leases, and the dead are missed for up to one.</summary>
+    /// <summary>Faults last up to five leases, and detecting a dead member takes up to one.</summary>
     private const int LeasesPerFault = 5;
 
     private static readonly TimeSpan StepBound = TimeSpan.FromSeconds(15);
@@ -41,12 +41,12 @@ internal sealed class ChangeNemesis : INemesis
 
     public MemberPlace? Place(string name, string directory) => null;
 
-    /// <summary>Whether at some step nobody has died yet: a round wants all of them.</summary>
+    /// <summary>Whether a failpoint remains at which no member has died. A round must cover all of them.</summary>
     public bool HasMore(Arena arena) => _next < _steps.Length || (_next < MaxFaults && _steps.Any(IsMissing));
 
     public async Task InjectAsync(Arena arena, Injection injection)
     {
-        // First each in turn, then those at which nobody has died.
+        // Try each failpoint once, then repeat those at which no member has died.
         var step = _next < _steps.Length ? _steps[_next] : _steps.FirstOrDefault(IsMissing, _steps[_next % _steps.Length]);
         _next++;
         var (leader, coordinator) = await arena.RolesAsync();
@@ -63,7 +63,7 @@ internal sealed class ChangeNemesis : INemesis
         string[] others = [.. arena.Names.Except([subject, coordinator])];
         await ChangeAsync(arena, injection, step, "add", subject, step switch
         {
-            // Of two that vote nobody may be away.
+            // With two voters, both must stay available.
             Failpoint.LaterListReceived => others.Length > 1 ? [others[0]] : [],
             Failpoint.VotersProposing => [coordinator],
             Failpoint.VotersSettling => [.. arena.Names],
@@ -80,7 +80,7 @@ internal sealed class ChangeNemesis : INemesis
 
     private async Task ChangeAsync(Arena arena, Injection injection, Failpoint step, string verb, string subject, string[] victims)
     {
-        // Who is to hear of the change from others must have been away.
+        // A member learns of the change from its peers only if it was unavailable during the change.
         var sleeps = step == Failpoint.LaterListReceived;
         foreach (var victim in victims)
         {
@@ -99,12 +99,12 @@ internal sealed class ChangeNemesis : INemesis
             await arena.StartAgainAsync(victims);
         }
 
-        // Only one coordinator says that the change is done, and nobody knows yet which.
+        // Only one coordinator completes the change, and it is not yet known which.
         var expected = step == Failpoint.VotersSettling ? 1 : victims.Length;
         await arena.WaitAsync(() => HaveDied() || (change.IsCompleted && !sleeps), LoadAdjustedTimeout.Of(StepBound));
         if (!HaveDied() && !sleeps)
         {
-            // It was refused; or it is done, and the last one is late.
+            // Either the change was rejected, or it is complete and the last victim is late.
             await arena.WaitAsync(HaveDied, Lateness);
         }
 

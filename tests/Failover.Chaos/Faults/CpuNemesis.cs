@@ -6,10 +6,10 @@ using TaskDispatch.Cluster;
 
 namespace Failover.Chaos.Faults;
 
-/// <summary>Takes processor time away from members.</summary>
+/// <summary>Starves members of CPU time.</summary>
 internal sealed class CpuNemesis : INemesis
 {
-    /// <summary>The safety margin: only after it may another member act.</summary>
+    /// <summary>The safety margin, after which another member may act.</summary>
     private static readonly TimeSpan TokenBound = TimeSpan.FromMilliseconds(200) * ChaosSettings.Pace;
 
     private readonly SortedDictionary<string, long> _events = new(StringComparer.Ordinal);
@@ -50,7 +50,7 @@ internal sealed class CpuNemesis : INemesis
         await arena.PassAsync(injection.Fault.Length);
     }
 
-    /// <summary>Rule 5: whoever cannot renew because of it must be told in time that its lease is over.</summary>
+    /// <summary>Safety rule 5: a leader that cannot renew its lease must be notified of the expiry in time.</summary>
     private async Task BlockAsync(Arena arena, Injection injection, params string[] members)
     {
         var controls = members.Select(member => (Member: member, Control: arena.Hooks[member])).ToArray();

@@ -3,10 +3,7 @@ using System.Globalization;
 
 namespace Failover.Chaos.Faults;
 
-/// <summary>
-/// Leaves processes a twentieth of a processor: by a control group where this process may make one, otherwise by others that want all
-/// processors. Undone when disposed of.
-/// </summary>
+/// <summary>Limits processes to 5 % of a core until disposed. Uses a cgroup if permitted, and otherwise competing busy processes.</summary>
 internal sealed class CpuQuota : IAsyncDisposable
 {
     private const string Root = "/sys/fs/cgroup";
@@ -26,12 +23,12 @@ internal sealed class CpuQuota : IAsyncDisposable
         _group = group;
     }
 
-    /// <summary>How it is done here.</summary>
+    /// <summary>The mechanism in use.</summary>
     public string Means => _group is null ? "busy processes" : "a control group";
 
     public static CpuQuota Impose(params int[] processes)
     {
-        // Version 1 has a hierarchy for processor time alone, version 2 one for everything.
+        // cgroup v1 has a separate CPU hierarchy; v2 has a unified one.
         foreach (var parent in new[] { $"{Root}/cpu", Root })
         {
             var group = string.Create(CultureInfo.InvariantCulture, $"{parent}/failover-chaos-{Environment.ProcessId}");
@@ -79,11 +76,11 @@ internal sealed class CpuQuota : IAsyncDisposable
             }
             catch (IOException)
             {
-                // It has ended.
+                // The process has exited.
             }
         }
 
-        // The kernel may still be busy with the last process that ended in it.
+        // The kernel may still be cleaning up the last process of the cgroup.
         using var timer = new PeriodicTimer(TimeSpan.FromMilliseconds(20));
         for (var tries = 0; tries < 100; tries++)
         {

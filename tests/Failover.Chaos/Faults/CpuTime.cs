@@ -2,19 +2,17 @@ using System.Globalization;
 
 namespace Failover.Chaos.Faults;
 
-/// <summary>What the processors of this machine have done since it started, in ticks, all processors together.</summary>
-/// <param name="Busy">Time in which they worked, or had to wait for the machine below.</param>
-/// <param name="All">All time.</param>
+/// <summary>The CPU time of all cores since boot, in ticks. <c>Busy</c> includes steal time.</summary>
 internal readonly record struct CpuTime(long Busy, long All)
 {
     private const string Source = "/proc/stat";
     private const int IdleField = 3;
     private const int WaitsForDiskField = 4;
 
-    /// <summary>user, nice, system, idle, waiting for a disk, two kinds of interrupts, stolen; guests are in user.</summary>
+    /// <summary>user, nice, system, idle, iowait, irq, softirq and steal. Guest time is included in user.</summary>
     private const int Fields = 8;
 
-    /// <summary>Why it can not be told here, or null when it can.</summary>
+    /// <summary>Returns why CPU time cannot be measured here, or null if it can.</summary>
     public static string? WhyNot() => File.Exists(Source) ? null : $"How busy the machine is can not be told: there is no {Source}.";
 
     public static CpuTime Now()
@@ -27,6 +25,6 @@ internal readonly record struct CpuTime(long Busy, long All)
         return new CpuTime(ticks.Sum() - ticks[IdleField] - ticks[WaitsForDiskField], ticks.Sum());
     }
 
-    /// <summary>Which share of the time since was busy, from 0 to 1.</summary>
+    /// <summary>Returns the CPU utilization since an earlier sample, from 0 to 1.</summary>
     public double ShareSince(CpuTime since) => All == since.All ? 0 : (double)(Busy - since.Busy) / (All - since.All);
 }

@@ -1,15 +1,12 @@
 namespace Failover.Chaos.Faults;
 
-/// <summary>A file of a data directory, and what happens to it.</summary>
-/// <param name="Path">Relative to the directory.</param>
-/// <param name="Damage">What happens.</param>
+/// <summary>A kind of damage to a file, whose path is relative to the data directory.</summary>
 internal sealed record DamagedFile(string Path, FileDamage Damage)
 {
     private const int RegionBytes = 16;
 
     public override string ToString() => $"{Path} {Damage}";
 
-    /// <summary>Chooses a file of a directory, and what happens to it.</summary>
     public static DamagedFile Choose(string directory, Random random)
     {
         string[] files = [.. Directory.EnumerateFiles(directory, "*", SearchOption.AllDirectories).Order(StringComparer.Ordinal)];
@@ -17,7 +14,6 @@ internal sealed record DamagedFile(string Path, FileDamage Damage)
         return new DamagedFile(System.IO.Path.GetRelativePath(directory, files[random.Next(files.Length)]), damages[random.Next(damages.Length)]);
     }
 
-    /// <summary>Does it.</summary>
     public void Apply(string directory)
     {
         var file = System.IO.Path.Combine(directory, Path);
@@ -32,7 +28,7 @@ internal sealed record DamagedFile(string Path, FileDamage Damage)
 
     private byte[] Apply(byte[] content)
     {
-        // Files are longer than what is in them; damage beyond would be none.
+        // Files are padded with zeros, and damage to the padding would have no effect.
         var used = content.AsSpan().TrimEnd((byte)0).Length;
         switch (Damage)
         {

@@ -8,7 +8,7 @@ using TaskDispatch.Records;
 
 namespace Failover.Chaos.Faults;
 
-/// <summary>Damage to data directories, and members that are set up wrongly.</summary>
+/// <summary>Damages data directories and misconfigures members.</summary>
 internal sealed class DirectoryNemesis : INemesis
 {
     private const int CopiesPerFault = 3;
@@ -52,8 +52,8 @@ internal sealed class DirectoryNemesis : INemesis
     public ValueTask DisposeAsync() => ValueTask.CompletedTask;
 
     /// <summary>
-    /// Alone, a member shows what it starts with: among others it would be told the rest at once. It must refuse, naming the file, or
-    /// hold everything that it had promised.
+    /// Starts the member in isolation, because peers would repair its state at once. It must either fail with an error that names the
+    /// file, or still have all of its persisted Raft state.
     /// </summary>
     private async Task DamageCopiesAsync(Arena arena, Injection injection, string member)
     {
@@ -84,7 +84,7 @@ internal sealed class DirectoryNemesis : INemesis
             return;
         }
 
-        // For whatever it does once it runs.
+        // Give the member time to act after startup.
         await arena.PassAsync(TimeSpan.FromMilliseconds(300));
         await alone.KillAsync();
         Count("damaged copy: started with all that was promised");
@@ -96,7 +96,7 @@ internal sealed class DirectoryNemesis : INemesis
             $"{damage}: it saw a leadership that never was.");
     }
 
-    /// <summary>It must refuse, or take part as ever. When it refuses, the documented way back must lead back.</summary>
+    /// <summary>The member must fail to start or work normally. If it fails, the documented recovery procedure must succeed.</summary>
     private async Task DamageInPlaceAsync(Arena arena, Injection injection, string member)
     {
         await arena.KillAndWaitAsync(member);
@@ -121,8 +121,8 @@ internal sealed class DirectoryNemesis : INemesis
     }
 
     /// <summary>
-    /// An older copy of a directory is as sound as it was; only the others can tell. They must, at every start, and the documented way back
-    /// must lead back.
+    /// An old backup is internally consistent, so only peers can detect the rollback. They must do so at every start, and the
+    /// documented recovery procedure must succeed.
     /// </summary>
     private async Task RestoreBackupAsync(Arena arena, Injection injection, string member)
     {
@@ -134,7 +134,7 @@ internal sealed class DirectoryNemesis : INemesis
         var backup = await BackUpAsync(arena, member, how, $"{directory}-backup-{injection.Fault.Number}");
         var marks = StoredEpochs.Own(backup);
 
-        // The next Raft term is a promise of every member, and whoever coordinates in it is told.
+        // Every member persists the next Raft term, and reports its storage epoch to the new coordinator.
         await arena.KillAndWaitAsync((await arena.RolesAsync()).Coordinator);
         var others = arena.Names.Where(name => name != member).ToArray();
         await arena.StartAgainAsync([.. arena.Names.Except(arena.Cluster.Running)]);
@@ -177,7 +177,7 @@ internal sealed class DirectoryNemesis : INemesis
         }
         else
         {
-            // As a snapshot of its volume takes it.
+            // Simulate a volume snapshot.
             arena.Send(member, ProcessSignal.Stop);
         }
 
@@ -194,7 +194,7 @@ internal sealed class DirectoryNemesis : INemesis
         return backup;
     }
 
-    /// <summary>The way back, as docs/operations/disaster-recovery.md describes it.</summary>
+    /// <summary>Runs the recovery procedure of docs/operations/disaster-recovery.md.</summary>
     private static async Task GoTheWayBackAsync(Arena arena, Injection injection, string member)
     {
         var directory = arena.Cluster.DataDirectory(member);
@@ -206,10 +206,10 @@ internal sealed class DirectoryNemesis : INemesis
         await arena.StartAgainAsync(member);
     }
 
-    /// <summary>A hand-over among the other members, seen by all of them.</summary>
+    /// <summary>Performs a handover among the other members, and waits until all of them observe it.</summary>
     private static async Task<bool> CommitAmongOthersAsync(Arena arena, string without)
     {
-        // As long as operators pause, drain or ask for approvals, nobody owes a hand-over.
+        // A handover is not guaranteed while operators pause, drain or require approvals.
         await arena.Operators.LeaveAsync();
         string[] others = [.. arena.Names.Where(name => name != without)];
         var from = BootClock.NowNanoseconds;
@@ -258,7 +258,9 @@ internal sealed class DirectoryNemesis : INemesis
         Count("unknown self: refused");
     }
 
-    /// <summary>Whether or not it can take part, it must do no harm. One missing leaves every two majorities a member in common.</summary>
+    /// <summary>
+    /// The member may fail to join, but must not violate safety. With one voter missing, any two majorities still intersect.
+    /// </summary>
     private async Task StartWithOtherListAsync(Arena arena, Injection injection, string member, bool tooMany)
     {
         await arena.KillAndWaitAsync(member);
@@ -274,7 +276,7 @@ internal sealed class DirectoryNemesis : INemesis
             Count(wrong.HasExited ? "other list of members: refused" : "other list of members: did no harm");
         }
 
-        // The others may have followed it, or elected anew because of it.
+        // The other members may have followed it, or held a new election because of it.
         injection.MayEndLeadership = true;
         arena.Cluster.Start(member);
     }
@@ -287,7 +289,7 @@ internal sealed class DirectoryNemesis : INemesis
         var answer = await RawPeer.AskAsync(IPEndPoint.Parse(arena.Cluster.Place(member).ClusterAddress), RawPeer.LaterProtocol);
         injection.Check(RawPeer.IsUnsupportedVersion(answer), $"the answer to a later protocol was {Convert.ToHexString(answer)}.");
 
-        // After much gibberish its log is silent about refusals for a while.
+        // After many invalid connections, the member suppresses rejection logs for a while.
         var isLogged = false;
         for (var attempt = 0; !isLogged && attempt < 20; attempt++)
         {
@@ -325,7 +327,7 @@ internal sealed class DirectoryNemesis : INemesis
         return reader.ReadToEnd();
     }
 
-    /// <summary>Copies all but the lock, which says nothing, and which nobody else may read while it is held.</summary>
+    /// <summary>Copies everything except the lock file, which holds no state and cannot be read while it is locked.</summary>
     private static string Copy(string directory, string copy)
     {
         foreach (var file in Directory.EnumerateFiles(directory, "*", SearchOption.AllDirectories).Where(file => Path.GetFileName(file) != "lock"))

@@ -1,6 +1,6 @@
 namespace Failover.Chaos.Faults;
 
-/// <summary>How a disk is; the values are those of <c>disk-shim.c</c>.</summary>
+/// <summary>The values match those in <c>disk-shim.c</c>.</summary>
 internal enum DiskMode
 {
     Sound = 0,

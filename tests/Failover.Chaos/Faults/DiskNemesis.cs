@@ -6,7 +6,7 @@ using TaskDispatch.Cluster;
 
 namespace Failover.Chaos.Faults;
 
-/// <summary>Faults of the disks that members keep their logs on. A full one is a small file system of its own, for root only.</summary>
+/// <summary>Injects faults into the disks that hold the members' logs. A full disk is a small tmpfs, which requires root.</summary>
 internal sealed class DiskNemesis : INemesis
 {
     private const string MountPrefix = "failover-chaos";
@@ -29,7 +29,7 @@ internal sealed class DiskNemesis : INemesis
 
     private static bool CanMount => OperatingSystem.IsLinux() && Environment.IsPrivilegedProcess && Shell.Has("mount");
 
-    /// <summary>Why disks can not be made to fail here, or null.</summary>
+    /// <summary>Returns why disk faults are unavailable here, or null.</summary>
     public static string? WhyNot() => DiskShim.WhyNot();
 
     public static async Task<DiskNemesis> CreateAsync(int size)
@@ -68,7 +68,7 @@ internal sealed class DiskNemesis : INemesis
         injection.Begin($"{victim}, while {leader} led and {coordinator} coordinated");
         await SetAsync(victim, injection.Fault);
 
-        // Something to write.
+        // Cause a write.
         await arena.TryHandOverAsync(leader);
         await arena.PassAsync(injection.Fault.Length);
         await HealAsync(victim);
@@ -84,7 +84,7 @@ internal sealed class DiskNemesis : INemesis
             }
         }
 
-        // A member whose disk was full may end yet: whoever ends before all agree again is started again.
+        // A member whose disk was full may still exit, so restart any that exits before the cluster settles.
         arena.RestartsEnded = true;
         if (failures > 0)
         {
@@ -108,7 +108,7 @@ internal sealed class DiskNemesis : INemesis
         Directory.Delete(_directory, recursive: true);
     }
 
-    /// <summary>Unmounts what processes left behind that were killed.</summary>
+    /// <summary>Removes the mounts that killed test processes left behind.</summary>
     private static async Task SweepAsync()
     {
         if (!CanMount)
@@ -186,7 +186,7 @@ internal sealed class DiskNemesis : INemesis
         }
         catch (IOException)
         {
-            // Full.
+            // The disk is full.
         }
     }
 

@@ -3,7 +3,7 @@ using Failover.Testing;
 
 namespace Failover.Chaos.Faults;
 
-/// <summary>What stands between a member and its disk; see <c>disk-shim.c</c>.</summary>
+/// <summary>Intercepts a member's disk I/O; see <c>disk-shim.c</c>.</summary>
 internal sealed class DiskShim : IDisposable
 {
     private const int ControlBytes = 3 * sizeof(int);
@@ -11,9 +11,7 @@ internal sealed class DiskShim : IDisposable
     private readonly MemoryMappedFile _file;
     private readonly MemoryMappedViewAccessor _control;
 
-    /// <param name="library">The compiled shim.</param>
-    /// <param name="control">A path for the control file.</param>
-    /// <param name="directory">The directory whose files it is about.</param>
+    /// <summary>Takes the paths of the compiled shim, of its control file, and of the directory to intercept.</summary>
     public DiskShim(string library, string control, string directory)
     {
         File.WriteAllBytes(control, new byte[ControlBytes]);
@@ -30,17 +28,16 @@ internal sealed class DiskShim : IDisposable
         };
     }
 
-    /// <summary>What a process must be started in.</summary>
+    /// <summary>The environment that loads the shim into a process.</summary>
     public ProcessSurroundings Surroundings { get; }
 
-    /// <summary>How many calls have failed since the fault was set.</summary>
+    /// <summary>The number of calls that have failed since the fault was set.</summary>
     public int Failures => _control.ReadInt32(2 * sizeof(int));
 
-    /// <summary>Why it can not be compiled here, or null.</summary>
+    /// <summary>Returns why the shim cannot be compiled here, or null.</summary>
     public static string? WhyNot() =>
         OperatingSystem.IsLinux() && Shell.Has("cc") ? null : "A disk that fails needs Linux and a C compiler (package gcc).";
 
-    /// <summary>Compiles it.</summary>
     public static async Task<string> CompileAsync(string directory)
     {
         var library = Path.Combine(directory, "disk-shim.so");
@@ -48,9 +45,9 @@ internal sealed class DiskShim : IDisposable
         return library;
     }
 
-    /// <summary>Begins a fault.</summary>
-    /// <param name="mode">Which.</param>
-    /// <param name="number">The delay in milliseconds, or how many calls are let through before the one that fails.</param>
+    /// <summary>
+    /// Starts a fault. <paramref name="number"/> is the delay in milliseconds, or the number of calls that succeed before one fails.
+    /// </summary>
     public void Set(DiskMode mode, int number = 0)
     {
         _control.Write(2 * sizeof(int), 0);
@@ -58,7 +55,7 @@ internal sealed class DiskShim : IDisposable
         _control.Write(0, (int)mode);
     }
 
-    /// <summary>Ends it. <see cref="Failures"/> stays, so that none is missed that happened meanwhile.</summary>
+    /// <summary>Ends the fault. <see cref="Failures"/> is not reset, so that no concurrent failure is missed.</summary>
     public void Heal() => _control.Write(0, (int)DiskMode.Sound);
 
     public void Dispose()

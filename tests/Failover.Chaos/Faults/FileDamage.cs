@@ -1,6 +1,5 @@
 namespace Failover.Chaos.Faults;
 
-/// <summary>What can happen to a file.</summary>
 internal enum FileDamage
 {
     Deleted,

@@ -4,24 +4,24 @@ using TaskDispatch.Cluster;
 
 namespace Failover.Chaos.Faults;
 
-/// <summary>Does the faults of one group. One per round, and one fault at a time.</summary>
+/// <summary>Injects the faults of one group, one at a time. Each round has its own instance.</summary>
 internal interface INemesis : IAsyncDisposable
 {
-    /// <summary>What it can do here.</summary>
+    /// <summary>The faults that are available on this machine.</summary>
     IReadOnlyList<FaultKind> Kinds { get; }
 
-    /// <summary>Settings that the members need for it.</summary>
+    /// <summary>The member settings that the faults require.</summary>
     IReadOnlyList<string> Settings { get; }
 
-    /// <summary>What happened that is worth counting, by name.</summary>
+    /// <summary>Event counts, by name.</summary>
     IReadOnlyDictionary<string, long> Events { get; }
 
-    /// <summary>Where a member has to live for it, or null for anywhere.</summary>
+    /// <summary>Returns the environment that a member requires, or null for the default.</summary>
     MemberPlace? Place(string name, string directory);
 
-    /// <summary>Whether there is something that it must have done, however short the round is.</summary>
+    /// <summary>Whether required faults remain, which are injected even after the round's time is up.</summary>
     bool HasMore(Arena arena) => false;
 
-    /// <summary>Does harm, waits, and undoes it. Members that ended are started again.</summary>
+    /// <summary>Injects a fault, waits, and heals it. Restarts members that exited.</summary>
     Task InjectAsync(Arena arena, Injection injection);
 }

@@ -2,9 +2,9 @@ using Failover.Chaos.Checks;
 
 namespace Failover.Chaos.Faults;
 
-/// <summary>Somebody who has called operations.</summary>
+/// <summary>A client that records its operations.</summary>
 internal interface IOperationHistory
 {
-    /// <summary>What was answered: confirmations, and hand-overs as promotions.</summary>
+    /// <summary>The operations that got a response: confirmations, and handovers as promotions.</summary>
     IReadOnlyCollection<LeadershipOperation> Answers { get; }
 }

@@ -5,10 +5,10 @@ using TaskDispatch.Records;
 
 namespace Failover.Chaos.Faults;
 
-/// <summary>A process that says it is a member, on some data directory, and can reach no member.</summary>
+/// <summary>A process that runs under a member's name on a given data directory, and cannot reach any peer.</summary>
 internal sealed class IsolatedProcess : IAsyncDisposable
 {
-    /// <summary>What a member logs once it has checked its directory and promises to go by it.</summary>
+    /// <summary>The message that a member logs once it has validated and accepted its data directory.</summary>
     private const string LogIsOpen = "The log is open";
 
     private static readonly TimeSpan StartBound = TimeSpan.FromSeconds(60);
@@ -18,11 +18,9 @@ internal sealed class IsolatedProcess : IAsyncDisposable
     private readonly MemberProcess _process;
     private readonly string _name;
 
-    /// <param name="cluster">The cluster that it knows of.</param>
-    /// <param name="member">Who it says it is.</param>
-    /// <param name="directory">Its data directory.</param>
-    /// <param name="name">A name for its own files.</param>
-    /// <param name="settings">More settings.</param>
+    /// <summary>
+    /// <paramref name="member"/> is the member name to run under, and <paramref name="name"/> names the process's own files.
+    /// </summary>
     public IsolatedProcess(DispatchCluster cluster, string member, string directory, string name, params string[] settings)
     {
         _cluster = cluster;
@@ -42,10 +40,8 @@ internal sealed class IsolatedProcess : IAsyncDisposable
             ]);
     }
 
-    /// <summary>Whether it ended with an error.</summary>
     public bool Failed => _process.HasExited && _process.ExitCode != 0;
 
-    /// <summary>What it printed.</summary>
     public string Output
     {
         get
@@ -56,12 +52,12 @@ internal sealed class IsolatedProcess : IAsyncDisposable
         }
     }
 
-    /// <summary>What it put on the record.</summary>
+    /// <summary>The records that the process wrote.</summary>
     public IReadOnlyList<RecordLine> Lines => Directory.Exists(RecordDirectory) ? MemberRecordReader.ReadDirectory(RecordDirectory) : [];
 
     private string RecordDirectory => Path.Combine(_cluster.Directory, $"{_name}-records");
 
-    /// <summary>Waits until it has opened its log or has ended; false when it does neither.</summary>
+    /// <summary>Waits until the process has opened its log or exited. Returns false on timeout.</summary>
     public async Task<bool> StartsOrEndsAsync()
     {
         using var timer = new PeriodicTimer(TimeSpan.FromMilliseconds(50));
@@ -70,7 +66,7 @@ internal sealed class IsolatedProcess : IAsyncDisposable
         {
             if (_process.HasExited)
             {
-                // So that what it printed last is there, too.
+                // Wait for the remaining output.
                 await _process.Exited;
                 return true;
             }
@@ -84,7 +80,6 @@ internal sealed class IsolatedProcess : IAsyncDisposable
         return false;
     }
 
-    /// <summary>Ends it at once.</summary>
     public async Task KillAsync()
     {
         _process.Send(ProcessSignal.Kill);

@@ -4,14 +4,13 @@ using TaskDispatch.Cluster;
 
 namespace Failover.Chaos.Faults;
 
-/// <summary>A busy machine. Nobody does any harm: a leader that is replaced was replaced for nothing.</summary>
-/// <param name="longest">How long it is busy at the most.</param>
+/// <summary>Loads the machine's CPUs without injecting any other fault, so every failover is a false one.</summary>
 internal sealed class LoadNemesis(TimeSpan longest) : INemesis
 {
     private const double Share = 0.8;
     private const double Tolerance = 0.05;
 
-    /// <summary>Longer than other faults: it is nothing but time.</summary>
+    /// <summary>The load lasts longer than other faults, because only its duration matters.</summary>
     private const int Times = 5;
 
     private readonly SortedDictionary<string, long> _events = new(StringComparer.Ordinal);

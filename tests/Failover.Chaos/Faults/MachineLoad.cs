@@ -1,8 +1,8 @@
 namespace Failover.Chaos.Faults;
 
 /// <summary>
-/// Keeps all processors of the machine together as busy as is wanted: a thread for each works for a part of every slice of time, which
-/// is made longer or shorter as the machine turns out to be less or more busy.
+/// Holds the machine at a target CPU utilization. One thread per core spins for part of each time slice, and a feedback loop adjusts
+/// that part.
 /// </summary>
 internal sealed class MachineLoad : IAsyncDisposable
 {
@@ -16,19 +16,19 @@ internal sealed class MachineLoad : IAsyncDisposable
     private readonly Task _steering;
     private double _part;
 
-    /// <param name="wanted">Which share of the machine's processor time, from 0 to 1.</param>
+    /// <summary>The target utilization is between 0 and 1.</summary>
     public MachineLoad(double wanted)
     {
         _wanted = wanted;
 
-        // The rest is likely to be somebody's already; the steering finds out how much.
+        // Other processes probably use some CPU already. The feedback loop corrects this estimate.
         _part = wanted / 2;
         _workers = [.. Enumerable.Range(0, Environment.ProcessorCount).Select(_ => new Thread(Work) { IsBackground = true })];
         Array.ForEach(_workers, worker => worker.Start());
         _steering = SteerAsync();
     }
 
-    /// <summary>Which share of the time was busy since it began.</summary>
+    /// <summary>The CPU utilization since the start.</summary>
     public double Share => CpuTime.Now().ShareSince(_began);
 
     public async ValueTask DisposeAsync()

@@ -5,7 +5,7 @@ using TaskDispatch.Cluster;
 
 namespace Failover.Chaos.Faults;
 
-/// <summary>The tests' hands in the members: each starts with the hook of <c>Failover.Chaos.Hook</c> and a file of its own to obey.</summary>
+/// <summary>Starts each member with the startup hook <c>Failover.Chaos.Hook</c>, and controls it through a dedicated file.</summary>
 internal sealed class MemberHooks(int entriesPerSnapshot) : IDisposable
 {
     private readonly Dictionary<string, MemberControl> _controls = [];
@@ -13,16 +13,13 @@ internal sealed class MemberHooks(int entriesPerSnapshot) : IDisposable
 
     public MemberControl this[string member] => _controls[member];
 
-    /// <summary>How often each step was reached, in all members and all their lives.</summary>
+    /// <summary>How often each failpoint was reached, over all members and restarts.</summary>
     public IReadOnlyDictionary<string, long> Reached =>
         Enum.GetValues<Failpoint>().ToDictionary(step => $"{step}", CountOf);
 
     public long CountOf(Failpoint step) => _controls.Values.Sum(control => (long)Volatile.Read(ref control.Reached(step)));
 
-    /// <summary>A member's place, with the hook in it.</summary>
-    /// <param name="name">The member.</param>
-    /// <param name="directory">The cluster's directory.</param>
-    /// <param name="place">Where it lives, or null for anywhere.</param>
+    /// <summary>Adds the hook to a member's environment, or to the default environment if none is given.</summary>
     public MemberPlace Equip(string name, string directory, MemberPlace? place)
     {
         place ??= new MemberPlace($"127.0.0.1:{Reserve()}", $"http://127.0.0.1:{Reserve()}");
@@ -37,7 +34,7 @@ internal sealed class MemberHooks(int entriesPerSnapshot) : IDisposable
         return place with { Surroundings = place.Surroundings with { Environment = environment } };
     }
 
-    /// <summary>Lets a member die or stall when it reaches a step for the n-th time from now on.</summary>
+    /// <summary>Makes a member die or stall the n-th time it reaches a failpoint from now on.</summary>
     public void Arm(string member, Failpoint step, FailpointAction action, int times, TimeSpan stall)
     {
         var control = _controls[member];
@@ -50,7 +47,7 @@ internal sealed class MemberHooks(int entriesPerSnapshot) : IDisposable
 
     public void Disarm(string member) => Volatile.Write(ref _controls[member][MemberControl.Action], (int)FailpointAction.Pass);
 
-    /// <summary>Whether what a member was armed for has happened.</summary>
+    /// <summary>Whether the armed failpoint has fired.</summary>
     public bool IsDone(string member) => Volatile.Read(ref _controls[member][MemberControl.Done]) > 0;
 
     public void Dispose()

@@ -6,10 +6,10 @@ using TaskDispatch.Cluster;
 
 namespace Failover.Chaos.Faults;
 
-/// <summary>Changes who votes while the cluster works, and kills or freezes members at any moment of it.</summary>
+/// <summary>Changes the voter set under load, and kills or freezes members at random points of the change.</summary>
 internal sealed class MemberNemesis : INemesis
 {
-    /// <summary>Where nothing fails a change takes about as long, so that a kill may come at each of its steps.</summary>
+    /// <summary>About the duration of an undisturbed change, so that a kill can hit any of its steps.</summary>
     private static readonly TimeSpan LongestChange = TimeSpan.FromMilliseconds(800);
 
     private readonly SortedDictionary<string, long> _events = new(StringComparer.Ordinal);
@@ -41,7 +41,7 @@ internal sealed class MemberNemesis : INemesis
             _ => [],
         };
 
-        // Of three members only the one that loses its vote may sleep: both of the others are needed.
+        // With three members, only the one being removed may be frozen, because the other two are needed for a majority.
         string[] frozen = fault.Kind != FaultKind.ChangeVotersWhileFrozen ? []
             : arena.Names.Count == 3 ? [subject]
             : [arena.Names.First(name => name != subject && name != leader)];

@@ -5,8 +5,8 @@ using System.Net.Sockets;
 namespace Failover.Chaos.Faults;
 
 /// <summary>
-/// A network namespace for each member, joined by a bridge in another: nothing in it reaches, or is reached by, anything else. Root on
-/// Linux only. Not thread-safe. Members have names, which each host looks up in a hosts file of its own.
+/// A network namespace for each member, connected by a bridge in another namespace and isolated from all other networks. Each namespace
+/// resolves member names through its own hosts file. Requires root on Linux. Not thread-safe.
 /// </summary>
 internal sealed class MemberNetwork : IAsyncDisposable
 {
@@ -34,7 +34,7 @@ internal sealed class MemberNetwork : IAsyncDisposable
         _members = members;
     }
 
-    /// <summary>Why there can be none here, or null.</summary>
+    /// <summary>Returns why network namespaces are unavailable here, or null.</summary>
     public static string? WhyNot()
     {
         if (!OperatingSystem.IsLinux() || !Environment.IsPrivilegedProcess)
@@ -47,7 +47,7 @@ internal sealed class MemberNetwork : IAsyncDisposable
             : null;
     }
 
-    /// <summary>Makes the network, and removes what processes left behind that were killed.</summary>
+    /// <summary>Creates the network, and removes the namespaces that killed test processes left behind.</summary>
     public static async Task<MemberNetwork> CreateAsync(int size)
     {
         await SweepAsync();
@@ -67,15 +67,12 @@ internal sealed class MemberNetwork : IAsyncDisposable
 
     public static string AddressOf(string member) => $"{Subnet}.{member[1..]}";
 
-    /// <summary>The name under which members dial a member.</summary>
+    /// <summary>The host name that peers use to connect to a member.</summary>
     public static string HostOf(string member) => $"{member}.chaos.test";
 
     public string NamespaceOf(string member) => $"{_prefix}-{member}";
 
-    /// <summary>
-    /// Sets what a member's host does with packets: lines of an nftables chain for what comes in, and for what goes out. Replaces
-    /// what was set before.
-    /// </summary>
+    /// <summary>Replaces the nftables rules for the incoming and outgoing packets of a member's host.</summary>
     public Task FilterAsync(string member, string incoming, string outgoing) => Shell.RunAsync(
         $"ip netns exec {NamespaceOf(member)} nft -f -",
         $$"""
@@ -94,14 +91,13 @@ internal sealed class MemberNetwork : IAsyncDisposable
 
         """);
 
-    /// <summary>Lets a member's host send so much per second only.</summary>
+    /// <summary>Limits the outgoing bandwidth of a member's host.</summary>
     public Task SlowDownAsync(string member, int kilobits) => Shell.RunAsync(
         $"tc -n {NamespaceOf(member)} qdisc replace dev eth0 root tbf rate {kilobits}kbit burst 4kb latency 400ms");
 
-    /// <summary>Lets a member's name lead to an address that refuses every connection, on all hosts but its own.</summary>
+    /// <summary>Makes a member's name resolve, on all other hosts, to an address that refuses connections.</summary>
     public Task MoveNameAsync(string member) => WriteHostsAsync(moved: member);
 
-    /// <summary>Takes all faults back.</summary>
     public async Task HealAsync()
     {
         await WriteHostsAsync();
@@ -112,7 +108,7 @@ internal sealed class MemberNetwork : IAsyncDisposable
         }
     }
 
-    /// <summary>Connects to a member's HTTP port from its own host, whatever is wrong with the network.</summary>
+    /// <summary>Connects to a member's HTTP port from its own host, bypassing network faults.</summary>
     public async ValueTask<Socket> ConnectAsync(string member, CancellationToken cancellationToken)
     {
         var socket = await CreateSocketAsync(NamespaceOf(member));
@@ -160,7 +156,7 @@ internal sealed class MemberNetwork : IAsyncDisposable
         }
     }
 
-    /// <summary>A socket belongs to the namespace of the thread that creates it; so a thread of its own goes there.</summary>
+    /// <summary>Uses a dedicated thread, because a socket belongs to the namespace of the thread that creates it.</summary>
     private static Task<Socket> CreateSocketAsync(string name)
     {
         var created = new TaskCompletionSource<Socket>(TaskCreationOptions.RunContinuationsAsynchronously);
@@ -201,7 +197,7 @@ internal sealed class MemberNetwork : IAsyncDisposable
         }
     }
 
-    /// <summary>Written in place: a process that runs already goes on reading the same file.</summary>
+    /// <summary>Writes in place, because running processes keep reading the same file.</summary>
     private async Task WriteHostsAsync(string? moved = null)
     {
         foreach (var host in _members)

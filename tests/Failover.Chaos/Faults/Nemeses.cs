@@ -3,7 +3,7 @@ using Failover.Chaos.Rounds;
 
 namespace Failover.Chaos.Faults;
 
-/// <summary>Who does the faults of a group, and where that is not possible.</summary>
+/// <summary>Creates the nemesis for each fault group.</summary>
 internal static class Nemeses
 {
     public static async Task<INemesis> CreateAsync(RoundSettings round, int size, Random random) => round.Group switch
@@ -22,7 +22,7 @@ internal static class Nemeses
         _ => throw new ArgumentOutOfRangeException(nameof(round), round.Group, "not a group"),
     };
 
-    /// <summary>Why a group can not be run here, or null when it can.</summary>
+    /// <summary>Returns why a group cannot run here, or null if it can.</summary>
     public static string? WhyNot(FaultGroup group) => group switch
     {
         FaultGroup.Network => MemberNetwork.WhyNot(),

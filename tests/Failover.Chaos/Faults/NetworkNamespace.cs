@@ -9,8 +9,9 @@ internal static partial class NetworkNamespace
 {
     private const int CloneNewNet = 0x40000000;
 
-    /// <summary>Moves the calling thread into a namespace, for the rest of its life.</summary>
-    /// <exception cref="Win32Exception">Not allowed.</exception>
+    /// <summary>
+    /// Moves the calling thread into a namespace permanently. Throws <see cref="Win32Exception"/> if that is not permitted.
+    /// </summary>
     public static void Enter(SafeFileHandle name)
     {
         if (SetNamespace(name, CloneNewNet) != 0)

@@ -6,7 +6,8 @@ using TaskDispatch.Cluster;
 namespace Failover.Chaos.Faults;
 
 /// <summary>
-/// Faults of a network, each member on a host of its own. In half of the rounds crashes are confirmed, in the others leases alone decide.
+/// Injects network faults, with each member on a separate host. Half of the rounds use crash confirmation, and the others rely on lease
+/// expiry alone.
 /// </summary>
 internal sealed class NetworkNemesis(MemberNetwork network, bool leaseExpiryOnly) : INemesis
 {
@@ -128,8 +129,8 @@ internal sealed class NetworkNemesis(MemberNetwork network, bool leaseExpiryOnly
         network.FilterAsync(member, $"ip saddr {Set(others)} drop", $"ip daddr {Set(others)} drop");
 
     /// <summary>
-    /// Whatever is sent to the cluster port is answered with a reset, as by a host without such a process. Nothing is sent on an idle
-    /// connection, so it goes on, and nobody takes the member for dead (rule 6).
+    /// Resets all traffic to the cluster port, as if the process were gone. An idle connection carries no traffic and stays open, so
+    /// the member must not be declared dead (safety rule 6).
     /// </summary>
     private Task RefuseAsync(Injection injection, string member, params string[] others)
     {

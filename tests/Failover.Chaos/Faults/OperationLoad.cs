@@ -8,8 +8,8 @@ using TaskDispatch.Records;
 namespace Failover.Chaos.Faults;
 
 /// <summary>
-/// Clients that confirm and hand over the leadership at random members. What was not answered in time is counted as unknown. Commands
-/// of operators come from <see cref="Operators.OperatorTeam"/>.
+/// Clients that confirm and hand over the leadership through random members. A timeout counts as an unknown outcome. Operator commands
+/// come from <see cref="Operators.OperatorTeam"/>.
 /// </summary>
 internal sealed class OperationLoad : IAsyncDisposable
 {
@@ -22,7 +22,7 @@ internal sealed class OperationLoad : IAsyncDisposable
 
     public IReadOnlyCollection<LeadershipOperation> Answers => _answers;
 
-    /// <summary>How often operations were answered in which way.</summary>
+    /// <summary>The number of operations with each outcome.</summary>
     public IReadOnlyDictionary<string, long> Outcomes => new SortedDictionary<string, long>(_outcomes, StringComparer.Ordinal);
 
     public void Start(Arena arena, int seed)

@@ -35,7 +35,7 @@ internal sealed class OperationNemesis : INemesis, IOperationHistory
         }
         finally
         {
-            // A new leader, or a member that is no candidate yet, may be what a client has asked for.
+            // A client may have requested a new leader, or a member that is not yet a candidate.
             injection.MayEndLeadership = true;
             await _load.StopAsync();
         }

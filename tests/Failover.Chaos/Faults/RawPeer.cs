@@ -3,7 +3,7 @@ using System.Net.Sockets;
 
 namespace Failover.Chaos.Faults;
 
-/// <summary>Speaks to a cluster port byte by byte, as a process of another version or purpose might.</summary>
+/// <summary>Sends raw bytes to a cluster port, like a different version or an unrelated program.</summary>
 internal static class RawPeer
 {
     private const int HeaderBytes = 8;
@@ -12,10 +12,10 @@ internal static class RawPeer
 
     private static readonly TimeSpan HangTimeout = TimeSpan.FromSeconds(15);
 
-    /// <summary>The head of a request: "FOV?", lowest and highest version, length of what follows.</summary>
+    /// <summary>A request header: "FOV?", the lowest and highest version, and the payload length.</summary>
     public static byte[] LaterProtocol { get; } = [(byte)'F', (byte)'O', (byte)'V', (byte)'?', 200, 201, 4, 0, 1, 2, 3, 4];
 
-    /// <summary>Sends bytes, and returns what comes back: an answer, or what there is when the connection is closed or time is up.</summary>
+    /// <summary>Sends bytes, and returns the response, or whatever was received before the connection closed or timed out.</summary>
     public static async Task<byte[]> AskAsync(IPEndPoint address, byte[] bytes)
     {
         using var patience = new CancellationTokenSource(HangTimeout);
@@ -33,7 +33,7 @@ internal static class RawPeer
         }
         catch (Exception error) when (error is SocketException or OperationCanceledException)
         {
-            // Closed with a reset, or not answered: what came until then is the answer.
+            // On a reset or timeout, return the bytes received so far.
         }
 
         return answer.ToArray();

@@ -7,7 +7,7 @@ using TaskDispatch.Records;
 
 namespace Failover.Chaos.Faults;
 
-/// <summary>Members whose settings differ from those of the others: a rolling update half-way, and a name given twice.</summary>
+/// <summary>Runs members with inconsistent settings: a partial rolling restart, and a duplicate member name.</summary>
 internal sealed class RolloutNemesis : INemesis
 {
     private const int LongestLeaseFactor = 4;
@@ -32,8 +32,8 @@ internal sealed class RolloutNemesis : INemesis
     public ValueTask DisposeAsync() => ValueTask.CompletedTask;
 
     /// <summary>
-    /// Whoever follows the frozen leader has to wait for the lease that this leader has, not for its own. Some coordinators die before, so
-    /// that the next one knows it only from what members say when they open their sessions.
+    /// The successor of the frozen leader must wait for that leader's lease duration, not its own. Sometimes the coordinator is killed
+    /// first, so that the next one learns the duration only when members open their sessions.
     /// </summary>
     private async Task ChangeLeaseAsync(Arena arena, Injection injection)
     {
@@ -78,7 +78,7 @@ internal sealed class RolloutNemesis : INemesis
         arena.Send(leader, ProcessSignal.Continue);
     }
 
-    /// <summary>The member whose name it has must go on, whatever becomes of the process at the wrong address.</summary>
+    /// <summary>The legitimate member must keep running, whatever happens to the duplicate at the wrong address.</summary>
     private async Task StartTwinAsync(Arena arena, Injection injection)
     {
         var place = injection.Fault.Choose(arena.Names);

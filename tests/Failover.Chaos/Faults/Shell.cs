@@ -3,11 +3,10 @@ using System.Diagnostics;
 
 namespace Failover.Chaos.Faults;
 
-/// <summary>Runs commands of the operating system.</summary>
+/// <summary>Runs operating system commands.</summary>
 internal static class Shell
 {
-    /// <summary>Runs a command to its end.</summary>
-    /// <exception cref="InvalidOperationException">It failed; the message has what it printed.</exception>
+    /// <summary>Runs a command. If it fails, throws <see cref="InvalidOperationException"/> with its output.</summary>
     public static async Task RunAsync(string command, string? input = null)
     {
         var (code, text) = await TryAsync(command, input);
@@ -17,7 +16,7 @@ internal static class Shell
         }
     }
 
-    /// <summary>Runs a command to its end, and returns its exit code and what it printed.</summary>
+    /// <summary>Runs a command, and returns its exit code and output.</summary>
     public static async Task<(int Code, string Text)> TryAsync(string command, string? input = null)
     {
         var words = command.Split(' ');
@@ -43,7 +42,6 @@ internal static class Shell
         }
     }
 
-    /// <summary>Whether there is such a command.</summary>
     public static bool Has(string command) =>
         (Environment.GetEnvironmentVariable("PATH") ?? "").Split(':').Append("/usr/sbin").Append("/sbin")
             .Any(directory => File.Exists(Path.Combine(directory, command)));

@@ -5,10 +5,10 @@ using TaskDispatch.Cluster;
 
 namespace Failover.Chaos.Faults;
 
-/// <summary>Signals to processes.</summary>
+/// <summary>Injects faults by sending signals to member processes.</summary>
 internal sealed class SignalNemesis : INemesis
 {
-    /// <summary>A pause this short costs nobody the lease: what is left of it is for the renewal that was under way.</summary>
+    /// <summary>A pause this short must not expire a lease. The remainder of the lease covers the renewal in flight.</summary>
     private const double HarmlessPauseInLeases = 0.6;
 
     public IReadOnlyList<FaultKind> Kinds { get; } =
@@ -130,7 +130,7 @@ internal sealed class SignalNemesis : INemesis
         }
     }
 
-    /// <summary>A majority of the members.</summary>
+    /// <summary>Chooses a majority of the members.</summary>
     private static string[] Some(Arena arena, Fault fault)
     {
         var names = arena.Names.ToArray();

@@ -3,7 +3,7 @@ using System.Net.Sockets;
 
 namespace Failover.Chaos.Faults;
 
-/// <summary>Accepts connections at the address of a member that is gone, and never answers.</summary>
+/// <summary>Accepts connections at the address of a dead member, and never responds.</summary>
 internal sealed class SilentListener : IAsyncDisposable
 {
     private readonly Socket _listener;
@@ -16,7 +16,7 @@ internal sealed class SilentListener : IAsyncDisposable
         _accepting = AcceptAsync();
     }
 
-    /// <summary>Takes an address over; the member must have ended, or be about to.</summary>
+    /// <summary>Takes over the address of a member that has exited or is about to.</summary>
     public static async Task<SilentListener> OccupyAsync(string address)
     {
         var endPoint = IPEndPoint.Parse(address);

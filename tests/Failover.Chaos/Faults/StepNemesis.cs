@@ -6,7 +6,7 @@ using TaskDispatch.Cluster;
 
 namespace Failover.Chaos.Faults;
 
-/// <summary>Members that die or stall exactly at a named step, of those that do it, and with something to do.</summary>
+/// <summary>Kills or stalls a member at a failpoint, after giving it work that reaches the failpoint.</summary>
 internal sealed class StepNemesis : INemesis
 {
     private const int MostTimes = 3;
@@ -14,7 +14,7 @@ internal sealed class StepNemesis : INemesis
     /// <summary>Up to this many faults are injected to reach every step, even after the round's time is up.</summary>
     private const int MaxFaults = 30;
 
-    /// <summary>A member may have to be behind by so many snapshots before it is sent one.</summary>
+    /// <summary>A member may need to lag by this many snapshots before it is sent one.</summary>
     private const int SnapshotsAhead = 3;
 
     private static readonly TimeSpan StepBound = TimeSpan.FromSeconds(15);
@@ -23,12 +23,12 @@ internal sealed class StepNemesis : INemesis
     private readonly Failpoint[] _steps = [.. Steps];
     private int _next;
 
-    /// <summary>All but those of a change of who votes.</summary>
+    /// <summary>All failpoints except those of a membership change.</summary>
     public static IEnumerable<Failpoint> Steps => Enum.GetValues<Failpoint>().Except(ChangeNemesis.Steps);
 
     public StepNemesis(int seed) => new Random(seed).Shuffle(_steps);
 
-    /// <summary>Whether some step was not reached yet: a round wants all of them.</summary>
+    /// <summary>Whether a failpoint has not been reached yet. A round must cover all of them.</summary>
     public bool HasMore(Arena arena) => _next < MaxFaults && _steps.Any(step => arena.Hooks.CountOf(step) == 0);
 
     public IReadOnlyList<FaultKind> Kinds { get; } = [FaultKind.DieAtStep, FaultKind.StallAtStep];
@@ -41,7 +41,7 @@ internal sealed class StepNemesis : INemesis
 
     public async Task InjectAsync(Arena arena, Injection injection)
     {
-        // First those that nobody has come by.
+        // Prefer failpoints that no member has reached.
         var step = _steps.FirstOrDefault(step => _next > 0 && arena.Hooks.CountOf(step) == 0, _steps[_next % _steps.Length]);
         _next++;
         var (leader, coordinator) = await arena.RolesAsync();
@@ -78,7 +78,7 @@ internal sealed class StepNemesis : INemesis
 
     public ValueTask DisposeAsync() => ValueTask.CompletedTask;
 
-    /// <summary>Arms the victim, and sees to it that it has to take the step.</summary>
+    /// <summary>Arms the victim, and makes it reach the failpoint.</summary>
     private static async Task ProvokeAsync(Arena arena, Failpoint step, string victim, string leader, string coordinator, Action arm)
     {
         switch (step)
@@ -92,7 +92,7 @@ internal sealed class StepNemesis : INemesis
                 await arena.TryHandOverAsync(leader, victim);
                 break;
             case Failpoint.PromiseNotWritten or Failpoint.PromiseWritten or Failpoint.FileNotRenamed when victim != coordinator:
-                // A new Raft term.
+                // Force a new Raft term.
                 arm();
                 await arena.KillAndWaitAsync(coordinator);
                 break;
@@ -107,7 +107,7 @@ internal sealed class StepNemesis : INemesis
         }
     }
 
-    /// <summary>Keeps a member down until the others have forgotten what it has yet to hear.</summary>
+    /// <summary>Keeps a member down until its peers have compacted the entries that it lacks.</summary>
     private static async Task FallBehindAsync(Arena arena, string victim, string coordinator)
     {
         await arena.KillAndWaitAsync(victim);

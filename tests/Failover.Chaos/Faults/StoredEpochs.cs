@@ -2,16 +2,13 @@ using System.Text.Json;
 
 namespace Failover.Chaos.Faults;
 
-/// <summary>
-/// How often a member wrote its record, as its own data directory and those of others have it: read straight from the files, by nothing of
-/// the library.
-/// </summary>
+/// <summary>Reads storage epochs directly from the files of a data directory, without using the library.</summary>
 internal static class StoredEpochs
 {
-    /// <summary>What a directory says of its own member.</summary>
+    /// <summary>Returns the epoch of the directory's own member.</summary>
     public static long Own(string directory) => Read(directory, "member", root => root.GetProperty("Marks").EnumerateArray().Last());
 
-    /// <summary>What a directory says of another member; 0 when it says nothing, or an earlier fault has damaged that.</summary>
+    /// <summary>Returns the epoch recorded for a peer, or 0 if it is missing or was damaged by an earlier fault.</summary>
     public static long Of(string member, string directory)
     {
         try

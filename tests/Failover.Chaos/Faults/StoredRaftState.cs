@@ -3,19 +3,19 @@ using System.Buffers.Binary;
 namespace Failover.Chaos.Faults;
 
 /// <summary>
-/// What a data directory says that its member has promised: read straight from the files, by nothing of the library. A member that
-/// starts with less could vote twice, or lose what it acknowledged.
+/// A member's persisted Raft state, read directly from its files without using the library. A member that starts with less could vote
+/// twice or lose acknowledged entries.
 /// </summary>
-/// <param name="RaftTerm">The highest Raft term that it knows.</param>
-/// <param name="Vote">Its vote in it, in hexadecimal; empty where it has none.</param>
-/// <param name="Acknowledged">The last log entry that it has acknowledged.</param>
-/// <param name="Stored">The last log entry that it has, by the log's own file or a snapshot.</param>
+/// <param name="RaftTerm">The highest known Raft term.</param>
+/// <param name="Vote">The vote in that term, in hexadecimal; empty if there is none.</param>
+/// <param name="Acknowledged">The index of the last acknowledged entry.</param>
+/// <param name="Stored">The index of the last entry in the log or in a snapshot.</param>
 internal sealed record StoredRaftState(long RaftTerm, string Vote, long Acknowledged, long Stored)
 {
-    /// <summary>What the file begins with where there is no vote. What follows may be what is left of an earlier one.</summary>
+    /// <summary>The first byte of the file if there is no vote. The remaining bytes may be left over from an earlier vote.</summary>
     private const byte NoVote = 0;
 
-    /// <summary>Reads a directory that nobody writes to.</summary>
+    /// <summary>Reads a directory, which must not be in use.</summary>
     public static StoredRaftState Read(string directory)
     {
         var state = File.ReadAllBytes(Path.Combine(directory, "raft", "state"));
@@ -28,7 +28,7 @@ internal sealed record StoredRaftState(long RaftTerm, string Vote, long Acknowle
             Math.Max(SnapshotIndex(directory), checkpoint.Length < 20 ? 0 : BinaryPrimitives.ReadInt64LittleEndian(checkpoint.AsSpan(12))));
     }
 
-    /// <summary>What was forgotten since, in words; null when nothing was.</summary>
+    /// <summary>Describes the state that a later reading has lost, or returns null if it has lost none.</summary>
     public string? ForgottenBy(StoredRaftState later)
     {
         if (later.RaftTerm < RaftTerm)
@@ -46,7 +46,7 @@ internal sealed record StoredRaftState(long RaftTerm, string Vote, long Acknowle
             : null;
     }
 
-    /// <summary>Snapshots are named by the index of the last entry in them.</summary>
+    /// <summary>A snapshot is named after the index of its last entry.</summary>
     private static long SnapshotIndex(string directory)
     {
         var snapshots = Path.Combine(directory, "snapshots");

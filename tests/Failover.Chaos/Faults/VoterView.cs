@@ -3,10 +3,12 @@ using Failover.Chaos.Rounds;
 
 namespace Failover.Chaos.Faults;
 
-/// <summary>Who votes, as the members say it.</summary>
+/// <summary>Checks the voter set that the members report.</summary>
 internal static class VoterView
 {
-    /// <summary>Whatever was refused, or never answered: in the end every member votes again, and all say so. Null, or what is wrong.</summary>
+    /// <summary>
+    /// Makes every member a voter again, and waits until all members report that. Returns a problem description, or null.
+    /// </summary>
     public static Task<string?> RestoreAsync(Arena arena) => UntilAsync(async () =>
     {
         string? problem = null;
@@ -28,11 +30,10 @@ internal static class VoterView
         return problem;
     });
 
-    /// <summary>A change is complete, or as if nobody had asked for it; what an operator heard of it is true. Null, or what is wrong.</summary>
-    /// <param name="arena">The cluster; all members run.</param>
-    /// <param name="verb">What was asked for: <c>remove</c> or <c>add</c>.</param>
-    /// <param name="subject">Of whom.</param>
-    /// <param name="outcome">What the operator heard.</param>
+    /// <summary>
+    /// Checks that a <c>remove</c> or <c>add</c> was applied completely or not at all, consistent with the outcome that the operator
+    /// received. All members must be running. Returns a problem description, or null.
+    /// </summary>
     public static Task<string?> JudgeAsync(Arena arena, string verb, string subject, string? outcome) => UntilAsync(async () =>
     {
         List<string> lists = [];

@@ -4,7 +4,7 @@ using TaskDispatch.Cluster;
 
 namespace Failover.Chaos.Operators;
 
-/// <summary>Reads the audit trail as it grows, now from one member, now from another. Not thread-safe.</summary>
+/// <summary>Follows the audit trail through varying members. Not thread-safe.</summary>
 internal sealed class AuditFollower(DispatchCluster cluster)
 {
     private const int Page = 1_000;
@@ -12,19 +12,18 @@ internal sealed class AuditFollower(DispatchCluster cluster)
     private readonly SortedDictionary<long, AuditLine> _lines = [];
     private readonly List<string> _disagreements = [];
 
-    /// <summary>What was read, in order.</summary>
     public IReadOnlyList<AuditLine> Lines => [.. _lines.Values];
 
-    /// <summary>Records that two members had differently, in words.</summary>
+    /// <summary>Descriptions of the records that differ between members.</summary>
     public IReadOnlyList<string> Disagreements => _disagreements;
 
-    /// <summary>How many records were compared between members.</summary>
+    /// <summary>The number of records compared between members.</summary>
     public int Compared { get; private set; }
 
-    /// <summary>Reads what a member has after the last known record; false when it does not answer.</summary>
+    /// <summary>Reads a member's records after the last known one. Returns false if the member does not respond.</summary>
     public Task<bool> ReadOnAsync(string member) => ReadAsync(member, _lines.Count == 0 ? 0 : _lines.Keys.Last());
 
-    /// <summary>Reads all that a member keeps, and compares it with what is known.</summary>
+    /// <summary>Reads all records that a member retains, and compares them with the known ones.</summary>
     public Task<bool> CompareAsync(string member) => ReadAsync(member, 0);
 
     private async Task<bool> ReadAsync(string member, long after)

@@ -1,6 +1,6 @@
 namespace Failover.Chaos.Operators;
 
-/// <summary>A record of the audit trail, as the HTTP interface gives it.</summary>
+/// <summary>An audit record as the management API returns it.</summary>
 internal sealed record AuditLine
 {
     public required long Number { get; init; }
@@ -25,7 +25,7 @@ internal sealed record AuditLine
 
     public string? Method { get; init; }
 
-    /// <summary>Of an operator's command, its key; see <see cref="OperatorCall.Key"/>.</summary>
+    /// <summary>For an operator command, its <see cref="OperatorCall.Key"/>.</summary>
     public string? Reason { get; init; }
 
     public string? Detail { get; init; }

@@ -2,14 +2,10 @@ using System.Text.Json.Nodes;
 
 namespace Failover.Chaos.Operators;
 
-/// <summary>A command of an operator, and how it ended. Used by one thread at a time.</summary>
-/// <param name="actor">Who gives it.</param>
-/// <param name="verb">What it asks.</param>
-/// <param name="subject">The member that it is about, or null for the election.</param>
-/// <param name="body">Its body.</param>
+/// <summary>An operator command and its outcome. The subject is a member, or null for the election. Not thread-safe.</summary>
 internal sealed class OperatorCall(string actor, string verb, string? subject, JsonObject body)
 {
-    /// <summary>Its idempotency key, and its reason: so the audit trail has it, too.</summary>
+    /// <summary>The idempotency key. It is also sent as the reason, so that it appears in the audit trail.</summary>
     public string Key { get; } = $"{verb}-{Guid.NewGuid():N}";
 
     public string Actor => actor;
@@ -20,19 +16,17 @@ internal sealed class OperatorCall(string actor, string verb, string? subject, J
 
     public JsonObject Body => body;
 
-    /// <summary>When it was first sent.</summary>
+    /// <summary>When the command was first sent.</summary>
     public long InvokedNanoseconds { get; set; }
 
-    /// <summary>When it was known how it ended.</summary>
+    /// <summary>When the outcome became known.</summary>
     public long ReturnedNanoseconds { get; set; } = long.MaxValue;
 
-    /// <summary>How often it was sent.</summary>
     public int Attempts { get; set; }
 
-    /// <summary>How it ended, in the interface's word; null while that is not known.</summary>
+    /// <summary>The outcome as the management API names it, or null while it is unknown.</summary>
     public string? Outcome { get; set; }
 
-    /// <summary>What was said of it.</summary>
     public string Message { get; set; } = "";
 
     public bool IsDone => Outcome == OutcomeNames.Done;

@@ -10,25 +10,26 @@ using TaskDispatch.Records;
 
 namespace Failover.Chaos.Operators;
 
-/// <summary>Gives commands over the HTTP interface of a member. Safe to use from any thread, each command by one at a time.</summary>
+/// <summary>Sends commands to a member's management API. Thread-safe, but each command must be used by one thread at a time.</summary>
 internal sealed class OperatorClient(DispatchCluster cluster)
 {
     private const string KeyHeader = "Idempotency-Key";
 
     public static void Sign(HttpRequestMessage request, string actor) => request.Headers.Add(OperatorAuthentication.Header, actor);
 
-    /// <summary>Whether an error of a request means that it was not answered.</summary>
+    /// <summary>Whether an exception means that no response arrived.</summary>
     public static bool IsSilence(Exception error) => error is HttpRequestException or TaskCanceledException or IOException or JsonException;
 
-    /// <summary>What a member knows of the election, or null when it does not say.</summary>
+    /// <summary>Returns a member's view of the election, or null if it is unavailable.</summary>
     public Task<JsonObject?> LookAsync(string member, string actor) => GetAsync(member, actor, $"elections/{TaskDispatchOptions.Election}");
 
-    /// <summary>What a member knows of the cluster, or null when it does not say.</summary>
+    /// <summary>Returns a member's view of the cluster, or null if it is unavailable.</summary>
     public Task<JsonObject?> LookAtClusterAsync(string member, string actor) => GetAsync(member, actor, "status");
 
-    /// <summary>Sends a command, again under the same key if it was sent before, and notes how it ended if that is now known.</summary>
-    /// <returns>The outcome of this attempt.</returns>
-    /// <exception cref="InvalidOperationException">The interface does not take commands of this test at all.</exception>
+    /// <summary>
+    /// Sends or retries a command with its key, records the final outcome if it is now known, and returns the outcome of this attempt.
+    /// Throws <see cref="InvalidOperationException"/> if the API does not accept the test's commands at all.
+    /// </summary>
     public async Task<(string Outcome, string Message)> SendAsync(OperatorCall call, string member)
     {
         if (call.Attempts++ == 0)
@@ -38,7 +39,7 @@ internal sealed class OperatorClient(DispatchCluster cluster)
 
         var (outcome, message) = await PostAsync(call, member);
 
-        // "Nothing was done" is about this attempt; an earlier one may have been done.
+        // "Unavailable" applies only to this attempt. An earlier attempt may have succeeded.
         if (call.Outcome is null && outcome != OutcomeNames.Unknown && (outcome != OutcomeNames.Unavailable || call.Attempts == 1))
         {
             (call.Outcome, call.Message, call.ReturnedNanoseconds) = (outcome, message, BootClock.NowNanoseconds);

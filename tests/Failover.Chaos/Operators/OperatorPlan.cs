@@ -2,14 +2,14 @@ using System.Text.Json.Nodes;
 
 namespace Failover.Chaos.Operators;
 
-/// <summary>What the operators of a round want: the policy that they set, and the commands that they choose from.</summary>
-/// <param name="approvals">How many of them must approve a promotion; 0 for automatic promotion.</param>
-/// <param name="members">The members.</param>
+/// <summary>Chooses the policy and the operator commands of a round. Zero approvals means automatic promotion.</summary>
 internal sealed class OperatorPlan(int approvals, IReadOnlyList<string> members)
 {
     public int Approvals => approvals;
 
-    /// <summary>The policy of the round. Where approval is asked for, the return of the last leader sometimes needs it and sometimes not.</summary>
+    /// <summary>
+    /// Returns the round's policy. If it requires approval, a random choice decides whether that includes a returning leader.
+    /// </summary>
     public JsonObject Policy(Random random) => approvals == 0
         ? Automatic()
         : new JsonObject { ["name"] = "operator-approved", ["approvals"] = approvals, ["approveReturn"] = random.Next(2) == 0 };
@@ -18,7 +18,7 @@ internal sealed class OperatorPlan(int approvals, IReadOnlyList<string> members)
 
     public OperatorCall SetPolicy(string actor, JsonObject policy) => new(actor, "policy", null, new JsonObject { ["policy"] = policy });
 
-    /// <summary>The next command of an operator who sees the election so.</summary>
+    /// <summary>Chooses an operator's next command, based on the observed state of the election.</summary>
     public OperatorCall Choose(string actor, JsonObject seen, Random random)
     {
         var term = (long)seen["term"]!;
@@ -45,7 +45,7 @@ internal sealed class OperatorPlan(int approvals, IReadOnlyList<string> members)
             3 or 4 or 5 or 6 => new OperatorCall(actor, "undrain", Any(random), []),
             7 or 8 => new OperatorCall(actor, "hand-over", null, new JsonObject { ["target"] = random.Next(3) == 0 ? null : Any(random) }),
             9 => Promote(actor, Math.Max(0, term - random.Next(2)), random),
-            // A vacancy that somebody has to approve the end of.
+            // Cause a vacancy that only an approval can end.
             10 when approvals > 0 || random.Next(2) == 0 => new OperatorCall(actor, "resign", null, []),
             _ => SetPolicy(actor, Policy(random)),
         };

@@ -7,8 +7,8 @@ using TaskDispatch.Records;
 namespace Failover.Chaos.Operators;
 
 /// <summary>
-/// Operators who command the election all the while, at several members at once. Before progress is asked for they find out how each
-/// of their commands has ended, and leave the election as it must be to make progress.
+/// Operators that send commands continuously and concurrently through several members. Before a progress check, they resolve the
+/// outcome of every command and restore the election to a state in which it can make progress.
 /// </summary>
 internal sealed class OperatorTeam : IAsyncDisposable
 {
@@ -17,7 +17,7 @@ internal sealed class OperatorTeam : IAsyncDisposable
     private static readonly TimeSpan AuditInterval = TimeSpan.FromMilliseconds(300);
     private static readonly TimeSpan RetryInterval = TimeSpan.FromMilliseconds(100);
 
-    /// <summary>How many members must answer for their audit trails to be compared.</summary>
+    /// <summary>The number of members that must respond for their audit trails to be compared.</summary>
     private const int Fewest = 2;
 
     private readonly ConcurrentQueue<OperatorCall> _calls = [];
@@ -31,9 +31,6 @@ internal sealed class OperatorTeam : IAsyncDisposable
     private Task _running = Task.CompletedTask;
     private int _repeated;
 
-    /// <param name="cluster">Whom they command.</param>
-    /// <param name="plan">What they want.</param>
-    /// <param name="seed">Decides what they choose from what they see.</param>
     public OperatorTeam(DispatchCluster cluster, OperatorPlan plan, int seed)
     {
         _cluster = cluster;
@@ -47,16 +44,16 @@ internal sealed class OperatorTeam : IAsyncDisposable
 
     public AuditFollower Audit { get; }
 
-    /// <summary>How often commands were answered in which way.</summary>
+    /// <summary>The number of commands with each outcome.</summary>
     public IReadOnlyDictionary<string, long> Outcomes => _outcomes;
 
-    /// <summary>What they found wrong themselves.</summary>
+    /// <summary>The violations that the operators detected.</summary>
     public IReadOnlyCollection<string> Violations => _violations;
 
-    /// <summary>How often a command that had been answered was repeated, and the answers compared.</summary>
+    /// <summary>The number of completed commands that were repeated to compare the responses.</summary>
     public int Repeated => _repeated;
 
-    /// <summary>Begins, or goes on.</summary>
+    /// <summary>Starts or resumes the operators.</summary>
     public void Start()
     {
         if (_stop is not null)
@@ -76,9 +73,9 @@ internal sealed class OperatorTeam : IAsyncDisposable
     }
 
     /// <summary>
-    /// Stops, finds out how every command has ended, and sees to it that the election is automatic, not paused, and nobody drained.
+    /// Stops the operators, resolves the outcome of every command, and leaves the election automatic and unpaused, with no member
+    /// drained. Returns what did not complete in time, or null.
     /// </summary>
-    /// <returns>What could not be found out or done in time, or null.</returns>
     public async Task<string?> LeaveAsync()
     {
         if (_stop is null)
@@ -101,7 +98,7 @@ internal sealed class OperatorTeam : IAsyncDisposable
         {
             while (true)
             {
-                // A command that was never done may be given anew; one that may have been done is repeated under its key.
+                // A command that was not applied is sent with a new key. One that may have been applied is retried with the same key.
                 var now = call.Outcome == OutcomeNames.Unavailable ? new OperatorCall(call.Actor, call.Verb, call.Subject, call.Body) : call;
                 await GiveAsync(now, Any(_random));
                 if (now.Outcome is not (null or OutcomeNames.Unavailable))
@@ -121,7 +118,7 @@ internal sealed class OperatorTeam : IAsyncDisposable
         return null;
     }
 
-    /// <summary>Gives one command, and notes how it ended.</summary>
+    /// <summary>Sends one command, and records its outcome.</summary>
     public async Task GiveAsync(OperatorCall call, string member)
     {
         if (call.Attempts == 0)
@@ -133,20 +130,17 @@ internal sealed class OperatorTeam : IAsyncDisposable
         _outcomes.AddOrUpdate($"operator: {call.Verb}: {outcome}", 1, (_, count) => count + 1);
     }
 
-    /// <summary>Lets the leader resign, in the name of an operator, whatever the policy is.</summary>
+    /// <summary>Makes the leader resign through an operator command, under any policy.</summary>
     public Task ResignAsync(string member) => GiveAsync(new OperatorCall(Names[^1], "resign", null, []), member);
 
-    /// <summary>Takes a member's vote, or gives it one, and waits until it is known how that ended.</summary>
-    /// <param name="verb"><c>remove</c> or <c>add</c>.</param>
-    /// <param name="subject">The member.</param>
-    /// <returns>How it ended; null where nobody answered in time.</returns>
+    /// <summary>Runs <c>remove</c> or <c>add</c> for a voter, and returns the outcome, or null on timeout.</summary>
     public async Task<string?> ChangeVotersAsync(string verb, string subject)
     {
         var call = new OperatorCall(Names[^1], verb, subject, []);
         var began = Stopwatch.StartNew();
         for (var tries = 0; call.Outcome is null or OutcomeNames.Unavailable && began.Elapsed < LoadAdjustedTimeout.Of(Arena.SettleBound); tries++)
         {
-            // What was never done is given anew; what may have been done is repeated under its key.
+            // A command that was not applied is sent with a new key. One that may have been applied is retried with the same key.
             call = call.Outcome is null ? call : new OperatorCall(call.Actor, verb, subject, []);
             await GiveAsync(call, _cluster.Names[tries % _cluster.Names.Count]);
             await Task.Delay(RetryInterval, TimeProvider.System);
@@ -155,13 +149,15 @@ internal sealed class OperatorTeam : IAsyncDisposable
         return call.Outcome;
     }
 
-    /// <summary>Who votes, as a member says it; null where it does not answer.</summary>
+    /// <summary>Returns the voters that a member reports, or null if it does not respond.</summary>
     public async Task<IReadOnlyList<string>?> VotersAsync(string member) =>
         (await _client.LookAtClusterAsync(member, Names[^1]))?["members"]?.AsArray()
             .Where(seen => (bool?)seen!["isJoined"] != true).Select(seen => (string)seen!["name"]!).ToList();
 
-    /// <summary>Reads the rest of the audit trail, and compares what the members have; how many members answered.</summary>
-    /// <param name="patience">How long to ask again where fewer than two do: a busy member may need long for its first answer.</param>
+    /// <summary>
+    /// Reads the rest of the audit trail, compares it between members, and returns how many responded. Retries until the timeout while
+    /// fewer than two respond, because a busy member's first response can be slow.
+    /// </summary>
     public async Task<int> ReadAuditAsync(TimeSpan patience)
     {
         var sinceFirst = Stopwatch.StartNew();
@@ -225,7 +221,7 @@ internal sealed class OperatorTeam : IAsyncDisposable
         }
     }
 
-    /// <summary>At most once: a repetition gets the first answer.</summary>
+    /// <summary>Checks at-most-once semantics: a repeated command must get the original response.</summary>
     private async Task RepeatAsync(OperatorCall call, string member)
     {
         var (outcome, message) = await _client.SendAsync(call, member);

@@ -1,13 +1,13 @@
 namespace Failover.Chaos.Plans;
 
 /// <summary>One fault of a plan.</summary>
-/// <param name="Number">Its place in the plan.</param>
-/// <param name="Kind">What goes wrong.</param>
-/// <param name="Calm">How long nothing goes wrong before.</param>
-/// <param name="Length">How long it lasts.</param>
-/// <param name="Choice">Decides what else there is to choose: which member, which file.</param>
+/// <param name="Number">Its position in the plan.</param>
+/// <param name="Kind">The kind of fault.</param>
+/// <param name="Calm">The fault-free time before it.</param>
+/// <param name="Length">Its duration.</param>
+/// <param name="Choice">A random number for further choices, such as the member or the file.</param>
 internal sealed record Fault(int Number, FaultKind Kind, TimeSpan Calm, TimeSpan Length, int Choice)
 {
-    /// <summary>One of several, by <see cref="Choice"/>.</summary>
+    /// <summary>Selects an item based on <see cref="Choice"/>.</summary>
     public T Choose<T>(IReadOnlyList<T> from) => from[Choice % from.Count];
 }

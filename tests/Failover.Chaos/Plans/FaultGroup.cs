@@ -1,38 +1,38 @@
 namespace Failover.Chaos.Plans;
 
-/// <summary>What kinds of faults a round is about.</summary>
+/// <summary>The category of faults that a round injects.</summary>
 internal enum FaultGroup
 {
     /// <summary>Processes that are killed, stopped and terminated.</summary>
     Signals,
 
-    /// <summary>Damage to data directories, and members that are set up wrongly.</summary>
+    /// <summary>Damaged data directories and misconfigured members.</summary>
     Directories,
 
-    /// <summary>A network of namespaces that is cut, slow, lossy, or refuses.</summary>
+    /// <summary>Network partitions, delay, packet loss and refused connections.</summary>
     Network,
 
-    /// <summary>Disks that are full, fail or are slow.</summary>
+    /// <summary>Full, failing or slow disks.</summary>
     Disks,
 
-    /// <summary>Processors that have no time.</summary>
+    /// <summary>CPU starvation.</summary>
     Processors,
 
-    /// <summary>Operations on the leadership while processes are killed and stopped; their history must be linearizable.</summary>
+    /// <summary>Leadership operations while processes are killed and stopped. Their history must be linearizable.</summary>
     Operations,
 
-    /// <summary>Members that die or stall exactly at a named step of persisting, acknowledging, applying, snapshotting or handing over.</summary>
+    /// <summary>Members that die or stall at a failpoint while persisting, acknowledging, applying, snapshotting or handing over.</summary>
     Steps,
 
-    /// <summary>Members that are started with other settings than the rest, as during a rolling update or by mistake.</summary>
+    /// <summary>Members whose settings differ from their peers', during a rolling restart or by mistake.</summary>
     Rollouts,
 
-    /// <summary>Members that lose their vote and get it back, while processes are killed and frozen.</summary>
+    /// <summary>Voters that are removed and added again while processes are killed and frozen.</summary>
     Members,
 
-    /// <summary>Members that die exactly at a named step of a change of who votes.</summary>
+    /// <summary>Members that die at a failpoint of a membership change.</summary>
     Changes,
 
-    /// <summary>A busy machine, on which nobody does any harm, not even operators: the leader must stay.</summary>
+    /// <summary>CPU load without other faults or operators. The leader must not change.</summary>
     Load,
 }

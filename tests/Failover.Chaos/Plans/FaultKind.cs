@@ -1,6 +1,5 @@
 namespace Failover.Chaos.Plans;
 
-/// <summary>What goes wrong.</summary>
 internal enum FaultKind
 {
     /// <summary>SIGKILL of the leader.</summary>
@@ -9,10 +8,10 @@ internal enum FaultKind
     /// <summary>SIGKILL of the coordinator.</summary>
     KillCoordinator,
 
-    /// <summary>SIGKILL of both at once.</summary>
+    /// <summary>SIGKILL of the leader and the coordinator at once.</summary>
     KillLeaderAndCoordinator,
 
-    /// <summary>SIGKILL of a member that is neither.</summary>
+    /// <summary>SIGKILL of a member that is neither leader nor coordinator.</summary>
     KillFollower,
 
     /// <summary>SIGKILL of more than half of the members.</summary>
@@ -24,7 +23,7 @@ internal enum FaultKind
     /// <summary>SIGKILL of the leader, and of the same member again while it starts.</summary>
     KillWhileStarting,
 
-    /// <summary>SIGKILL of the leader, whose address then accepts connections and never answers.</summary>
+    /// <summary>SIGKILL of the leader, whose address then accepts connections but never responds.</summary>
     KillLeaderSilently,
 
     /// <summary>SIGSTOP of the leader, then SIGCONT.</summary>
@@ -33,7 +32,7 @@ internal enum FaultKind
     /// <summary>SIGSTOP of the coordinator, then SIGCONT.</summary>
     PauseCoordinator,
 
-    /// <summary>SIGSTOP of a member that is neither, then SIGCONT.</summary>
+    /// <summary>SIGSTOP of a member that is neither leader nor coordinator, then SIGCONT.</summary>
     PauseFollower,
 
     /// <summary>SIGSTOP of more than half of the members, then SIGCONT.</summary>
@@ -48,10 +47,10 @@ internal enum FaultKind
     /// <summary>SIGTERM of every member, one after the other.</summary>
     RollingRestart,
 
-    /// <summary>Copies of a killed member's data directory are damaged, and each is given to a process that can reach nobody.</summary>
+    /// <summary>Copies of a killed member's data directory are damaged, and each is opened by an isolated process.</summary>
     DamageCopies,
 
-    /// <summary>A killed member's data directory is damaged before it is started again, among the others.</summary>
+    /// <summary>A killed member's data directory is damaged before the member rejoins the cluster.</summary>
     DamageInPlace,
 
     /// <summary>A killed member's data directory is replaced by a copy of it from before the coordinator changed, or emptied.</summary>
@@ -60,106 +59,106 @@ internal enum FaultKind
     /// <summary>A second process on the data directory of a running member.</summary>
     SecondProcess,
 
-    /// <summary>A member started under a name that is not in its list of members.</summary>
+    /// <summary>A member started under a name that is not in its voter set.</summary>
     UnknownSelf,
 
-    /// <summary>A member started with one member too many in its list.</summary>
+    /// <summary>A member started with an extra voter in its configuration.</summary>
     OneMemberTooMany,
 
-    /// <summary>A member started with one of the others missing in its list.</summary>
+    /// <summary>A member started with a peer missing from its configuration.</summary>
     OneMemberMissing,
 
-    /// <summary>A connection that speaks a later version of the protocol.</summary>
+    /// <summary>A connection that uses a later protocol version.</summary>
     LaterProtocol,
 
-    /// <summary>Connections that speak something else.</summary>
+    /// <summary>Connections that send invalid data.</summary>
     Gibberish,
 
-    /// <summary>The leader's host is cut off from all others.</summary>
+    /// <summary>The leader's host is partitioned from all others.</summary>
     CutLeader,
 
-    /// <summary>The coordinator's host is cut off from all others.</summary>
+    /// <summary>The coordinator's host is partitioned from all others.</summary>
     CutCoordinator,
 
-    /// <summary>The link between leader and coordinator is cut; both reach the others.</summary>
+    /// <summary>The link between the leader and the coordinator is down. Both can reach the other members.</summary>
     CutLink,
 
-    /// <summary>The leader hears nobody, and is heard.</summary>
+    /// <summary>The leader's incoming packets are dropped.</summary>
     LeaderHearsNothing,
 
-    /// <summary>The leader is heard by nobody, and hears.</summary>
+    /// <summary>The leader's outgoing packets are dropped.</summary>
     LeaderIsNotHeard,
 
-    /// <summary>A minority with the leader is cut off from the others.</summary>
+    /// <summary>A minority that includes the leader is partitioned from the other members.</summary>
     Split,
 
-    /// <summary>Nobody reaches anybody.</summary>
+    /// <summary>Every host is partitioned from all others.</summary>
     CutAll,
 
-    /// <summary>The leader's host sends little per second, with a queue.</summary>
+    /// <summary>The leader's outgoing bandwidth is limited, and packets are queued.</summary>
     SlowLeader,
 
-    /// <summary>Every host loses some of what it receives.</summary>
+    /// <summary>Every host drops some incoming packets.</summary>
     LossyNetwork,
 
-    /// <summary>The leader's host resets connections to its cluster port while its member lives.</summary>
+    /// <summary>The leader's host resets connections to its cluster port while the member keeps running.</summary>
     LeaderHostRefuses,
 
-    /// <summary>The coordinator's host does.</summary>
+    /// <summary>The coordinator's host resets connections to its cluster port while the member keeps running.</summary>
     CoordinatorHostRefuses,
 
-    /// <summary>The leader is killed, its host gone too, so that nothing refuses.</summary>
+    /// <summary>The leader is killed and its host becomes unreachable, so connections time out instead of being refused.</summary>
     LeaderHostDies,
 
-    /// <summary>The leader's name leads to an address that refuses while the leader lives, and the coordinator is killed.</summary>
+    /// <summary>The running leader's name resolves to an address that refuses connections, and the coordinator is killed.</summary>
     LeaderNameMoves,
 
-    /// <summary>No space is left where a member keeps its log.</summary>
+    /// <summary>The disk that holds a member's log is full.</summary>
     FullDisk,
 
     /// <summary>Every write and flush of a member's log fails.</summary>
     FailingDisk,
 
-    /// <summary>Every flush of a member's log fails, and every write that goes through to the disk; other writes seem to succeed.</summary>
+    /// <summary>Every flush and write-through of a member's log fails. Buffered writes appear to succeed.</summary>
     FailingFlush,
 
-    /// <summary>One write or flush of DotNext's checkpoint fails, and no other; most of them are made in the background, when nobody waits.</summary>
+    /// <summary>A single write or flush of DotNext's checkpoint fails. Most of these run in the background, unobserved.</summary>
     FailingCheckpoint,
 
-    /// <summary>Every write and flush of a member's log takes long.</summary>
+    /// <summary>Every write and flush of a member's log is delayed.</summary>
     SlowDisk,
 
-    /// <summary>The leader gets a twentieth of a processor.</summary>
+    /// <summary>The leader is limited to 5 % of a core.</summary>
     StarveLeader,
 
-    /// <summary>The coordinator does.</summary>
+    /// <summary>The coordinator is limited to 5 % of a core.</summary>
     StarveCoordinator,
 
-    /// <summary>All members together do.</summary>
+    /// <summary>All members share 5 % of a core.</summary>
     StarveAll,
 
-    /// <summary>The leader is stopped and continued, again and again, a few milliseconds at a time.</summary>
+    /// <summary>The leader is repeatedly stopped for a few milliseconds.</summary>
     StutterLeader,
 
-    /// <summary>The leader's thread pool is full of work that blocks.</summary>
+    /// <summary>The leader's thread pool is filled with blocking work.</summary>
     BlockLeaderPool,
 
-    /// <summary>The coordinator's is.</summary>
+    /// <summary>The coordinator's thread pool is filled with blocking work.</summary>
     BlockCoordinatorPool,
 
-    /// <summary>All members' are.</summary>
+    /// <summary>Every member's thread pool is filled with blocking work.</summary>
     BlockAllPools,
 
-    /// <summary>Members are restarted one by one with another lease, and the leader is frozen half-way.</summary>
+    /// <summary>Members are restarted one by one with a different lease duration, and the leader is frozen partway through.</summary>
     ChangeLease,
 
     /// <summary>A process with an empty data directory runs at one member's address under another member's name.</summary>
     TwinOfName,
 
-    /// <summary>A member loses its vote and gets it back, and nothing else happens.</summary>
+    /// <summary>A voter is removed and added again, with no other fault.</summary>
     ChangeVoters,
 
-    /// <summary>That member is killed in the middle of each change.</summary>
+    /// <summary>The voter being removed and added is killed during each change.</summary>
     ChangeVotersKillSubject,
 
     /// <summary>The leader is killed in the middle of each change.</summary>
@@ -174,15 +173,15 @@ internal enum FaultKind
     /// <summary>Another member is frozen from before the first change until after the second.</summary>
     ChangeVotersWhileFrozen,
 
-    /// <summary>The whole machine is kept 80 % busy; the members get what they ask for, later.</summary>
+    /// <summary>The machine is held at 80 % CPU utilization, which delays the members but does not starve them.</summary>
     BusyMachine,
 
-    /// <summary>A member kills itself when it reaches a certain step for the n-th time.</summary>
+    /// <summary>A member kills itself the n-th time it reaches a failpoint.</summary>
     DieAtStep,
 
-    /// <summary>A member's thread waits when it reaches a certain step for the n-th time.</summary>
+    /// <summary>A member's thread stalls the n-th time it reaches a failpoint.</summary>
     StallAtStep,
 
-    /// <summary>A member loses its vote and gets it back, and members kill themselves at a certain step of each change.</summary>
+    /// <summary>A voter is removed and added again, and members kill themselves at a failpoint of each change.</summary>
     DieAtStepOfChange,
 }

@@ -1,19 +1,15 @@
 namespace Failover.Chaos.Plans;
 
 /// <summary>
-/// The faults of a round, decided by a seed alone. Whom they hit depends on who leads when their time comes, so two runs of a seed
-/// have the same plan and not the same history.
+/// The faults of a round, determined by a seed. Their targets depend on the leader at the time, so two runs with the same seed have the
+/// same plan but different histories.
 /// </summary>
 internal static class FaultPlan
 {
     private const double ShortestInLeases = 0.1;
     private const double LongestInLeases = 5;
 
-    /// <summary>An endless plan: each kind once, in some order, then again in another.</summary>
-    /// <param name="seed">Decides everything.</param>
-    /// <param name="kinds">The kinds to draw from.</param>
-    /// <param name="lease">The members' lease duration.</param>
-    /// <param name="longest">How long a fault may last at the most.</param>
+    /// <summary>Generates an endless plan: each kind once in random order, then again in a new order.</summary>
     public static IEnumerable<Fault> Draw(int seed, IReadOnlyList<FaultKind> kinds, TimeSpan lease, TimeSpan longest)
     {
         var random = new Random(seed);
@@ -29,7 +25,7 @@ internal static class FaultPlan
         }
     }
 
-    /// <summary>From a tenth of a lease to five, short ones as likely as long ones.</summary>
+    /// <summary>Draws a duration between a tenth of a lease and five leases. Short and long durations are equally likely.</summary>
     private static TimeSpan Length(Random random, TimeSpan lease, TimeSpan longest)
     {
         var length = lease * (ShortestInLeases * Math.Pow(LongestInLeases / ShortestInLeases, random.NextDouble()));

@@ -3,14 +3,16 @@ using Failover.Chaos.Rounds;
 
 namespace Failover.Chaos.Reports;
 
-/// <summary>One kind of fault in figures.</summary>
-/// <param name="Kind">Its name.</param>
-/// <param name="Faults">How often it was done.</param>
-/// <param name="Failovers">How many new leaderships came of it.</param>
-/// <param name="ByOperators">How many of them operators had made, or had held up; their vacancies are not measured.</param>
-/// <param name="MedianVacancyMilliseconds">How long nobody led, or null where no leadership changed.</param>
-/// <param name="LongestVacancyMilliseconds">How long at the longest.</param>
-/// <param name="LongestToAgreeMilliseconds">From the end of the fault until all members agreed about a leader that acted.</param>
+/// <summary>Statistics for one kind of fault.</summary>
+/// <param name="Kind">The name of the kind.</param>
+/// <param name="Faults">The number of injections.</param>
+/// <param name="Failovers">The number of resulting failovers.</param>
+/// <param name="ByOperators">The failovers that operators caused or delayed. Their vacancies are not measured.</param>
+/// <param name="MedianVacancyMilliseconds">The median time without a leader, or null if there was no failover.</param>
+/// <param name="LongestVacancyMilliseconds">The maximum time without a leader.</param>
+/// <param name="LongestToAgreeMilliseconds">
+/// The maximum time from the end of the fault until all members agreed on an active leader.
+/// </param>
 internal sealed record KindSummary(
     string Kind,
     int Faults,

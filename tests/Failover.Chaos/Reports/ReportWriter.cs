@@ -4,7 +4,6 @@ using System.Text.Json;
 
 namespace Failover.Chaos.Reports;
 
-/// <summary>Writes a campaign down, for people and for machines.</summary>
 internal static class ReportWriter
 {
     private static readonly JsonSerializerOptions Json = new(JsonSerializerDefaults.Web) { WriteIndented = true };

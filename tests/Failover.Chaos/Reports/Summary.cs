@@ -3,7 +3,7 @@ using Failover.Chaos.Rounds;
 
 namespace Failover.Chaos.Reports;
 
-/// <summary>A campaign in figures.</summary>
+/// <summary>The statistics of a chaos run.</summary>
 internal sealed record Summary
 {
     public required int Seed { get; init; }
@@ -12,7 +12,7 @@ internal sealed record Summary
 
     public required int Rounds { get; init; }
 
-    /// <summary>What could not be run, and why.</summary>
+    /// <summary>The groups that could not run, with the reasons.</summary>
     public required IReadOnlyDictionary<string, string> Skipped { get; init; }
 
     public required IReadOnlyList<KindSummary> Kinds { get; init; }
@@ -22,7 +22,7 @@ internal sealed record Summary
     /// <summary>How often one leadership followed another.</summary>
     public required int Failovers { get; init; }
 
-    /// <summary>How many of them operators had made, or had held up.</summary>
+    /// <summary>The number of failovers that operators caused or delayed.</summary>
     public required int FailoversByOperators { get; init; }
 
     public required IReadOnlyList<FalseFailoverNote> FalseFailovers { get; init; }
@@ -39,13 +39,13 @@ internal sealed record Summary
 
     public required IReadOnlyDictionary<string, long> Events { get; init; }
 
-    /// <summary>How often members reached each named step.</summary>
+    /// <summary>How often members reached each failpoint.</summary>
     public required IReadOnlyDictionary<string, long> Steps { get; init; }
 
-    /// <summary>What went wrong with the tests themselves, each with the group and the seed of its round, which was cut short.</summary>
+    /// <summary>Errors of the test harness, each with the group and seed of the round that it aborted.</summary>
     public required IReadOnlyList<string> TestFaults { get; init; }
 
-    /// <summary>Each with the group and the seed of its round.</summary>
+    /// <summary>The violations, each with the group and seed of its round.</summary>
     public required IReadOnlyList<string> Violations { get; init; }
 
     public static Summary Of(Campaign campaign, IReadOnlyDictionary<string, string> skipped)

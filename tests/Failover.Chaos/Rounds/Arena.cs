@@ -8,18 +8,18 @@ using TaskDispatch.Records;
 
 namespace Failover.Chaos.Rounds;
 
-/// <summary>A cluster of real processes under load, and what one can do to it. Not thread-safe.</summary>
+/// <summary>A cluster of real processes under load, with the operations that nemeses use. Not thread-safe.</summary>
 internal sealed class Arena : IAsyncDisposable
 {
     public static readonly TimeSpan Lease = TimeSpan.FromSeconds(2) * ChaosSettings.Pace;
 
     /// <summary>
-    /// Within this time after the last fault all members must agree about a leader that acts; see <see cref="LoadAdjustedTimeout"/>. Includes the
-    /// start of processes.
+    /// The time after a fault within which all members must agree on an active leader, including process startup. See
+    /// <see cref="LoadAdjustedTimeout"/>.
     /// </summary>
     public static readonly TimeSpan SettleBound = TimeSpan.FromSeconds(30);
 
-    /// <summary>Where snapshots are the matter, they must be frequent.</summary>
+    /// <summary>Makes snapshots frequent in the rounds that test them.</summary>
     private const int EntriesPerSnapshot = 40;
 
     private static readonly TimeSpan StartBound = TimeSpan.FromSeconds(90);
@@ -29,10 +29,6 @@ internal sealed class Arena : IAsyncDisposable
     private readonly PeriodicTimer _poll = new(TimeSpan.FromMilliseconds(20));
     private int _read;
 
-    /// <param name="place">Where members live; see <see cref="DispatchCluster"/>.</param>
-    /// <param name="size">How many members there are.</param>
-    /// <param name="round">What the round is about.</param>
-    /// <param name="settings">Settings for every member.</param>
     public Arena(Func<string, string, MemberPlace?> place, int size, RoundSettings round, params string[] settings)
     {
         _hasOperators = round.Approvals is not null;
@@ -68,16 +64,14 @@ internal sealed class Arena : IAsyncDisposable
 
     public IReadOnlyList<string> Names => Cluster.Names;
 
-    /// <summary>The smallest number of members that is a majority.</summary>
     public int Majority => (Names.Count / 2) + 1;
 
-    /// <summary>Whether members may end by themselves, and are started again when they do.</summary>
+    /// <summary>Whether members are allowed to exit, and are then restarted.</summary>
     public bool RestartsEnded { get; set; }
 
-    /// <summary>How many processes were killed.</summary>
     public int Kills { get; private set; }
 
-    /// <summary>Starts everything, and waits for a leader.</summary>
+    /// <summary>Starts the cluster, and waits for a leader.</summary>
     public async Task StartAsync()
     {
         await Cluster.Store.InitializeAsync(CancellationToken.None);
@@ -92,20 +86,20 @@ internal sealed class Arena : IAsyncDisposable
         StartOperators();
     }
 
-    /// <summary>The member that leads now, or null when nobody did for a while.</summary>
+    /// <summary>Returns the current leader, or null if none appears in time.</summary>
     public async Task<string?> LeaderAsync()
     {
         await WaitAsync(() => !View.HasEnded && Cluster.Running.Contains(View.Newest!.Member), LoadAdjustedTimeout.Of(SettleBound));
         return View.HasEnded ? null : View.Newest!.Member;
     }
 
-    /// <summary>The member that coordinates, if possible another than the leader, and the leader.</summary>
+    /// <summary>Returns the leader and the coordinator, which are different members if possible.</summary>
     public async Task<(string Leader, string Coordinator)> RolesAsync()
     {
         var leader = await LeaderAsync() ?? Names[0];
         var coordinator = await Cluster.FindCoordinatorAsync();
 
-        // A coordinator that leads may be about to yield to another.
+        // A coordinator that is also the leader may be about to transfer coordination.
         for (var tries = 0; tries < 20 && (coordinator is null || coordinator == leader); tries++)
         {
             await WaitAsync(() => false, TimeSpan.FromMilliseconds(100));
@@ -122,19 +116,18 @@ internal sealed class Arena : IAsyncDisposable
         Cluster.Member(member).Send(ProcessSignal.Kill);
     }
 
-    /// <summary>Kills a process, and waits until it is gone.</summary>
     public async Task KillAndWaitAsync(string member)
     {
         Kill(member);
         await Cluster.Member(member).Exited;
     }
 
-    /// <summary>A member has killed itself.</summary>
+    /// <summary>Counts a member that killed itself.</summary>
     public void CountKill() => Kills++;
 
     public void Send(string member, ProcessSignal signal) => Cluster.Member(member).Send(signal);
 
-    /// <summary>Waits until a process has ended by itself; false when it does not.</summary>
+    /// <summary>Waits until a process exits. Returns false on timeout.</summary>
     public async Task<bool> EndsAsync(string member)
     {
         try
@@ -148,7 +141,7 @@ internal sealed class Arena : IAsyncDisposable
         }
     }
 
-    /// <summary>Starts whatever has ended, or is killed and about to end.</summary>
+    /// <summary>Restarts the processes that have exited or were killed.</summary>
     public async Task StartAgainAsync(params string[] members)
     {
         foreach (var member in members)
@@ -158,7 +151,7 @@ internal sealed class Arena : IAsyncDisposable
         }
     }
 
-    /// <summary>Asks a leader to hand over to the best candidate. Whether it does, the records tell.</summary>
+    /// <summary>Requests a handover to the best candidate. The records show whether it took place.</summary>
     public async Task TryHandOverAsync(string leader, string? to = null)
     {
         try
@@ -167,15 +160,15 @@ internal sealed class Arena : IAsyncDisposable
         }
         catch (Exception error) when (error is HttpRequestException or TaskCanceledException)
         {
-            // It may be too busy with what is done to it.
+            // The fault may prevent the member from responding.
         }
     }
 
     public Task PassAsync(TimeSpan time) => Task.Delay(time, TimeProvider.System);
 
     /// <summary>
-    /// Waits until every member runs and sees the same leader, who has acted after an instant; null, or why that takes too long.
-    /// Operators leave meanwhile, and go on afterwards.
+    /// Waits until all members run and agree on a leader that has acted after the given time. Returns null, or the reason for a
+    /// timeout. Operators are suspended meanwhile.
     /// </summary>
     public async Task<string?> SettleAsync(long afterNanoseconds)
     {
@@ -208,7 +201,7 @@ internal sealed class Arena : IAsyncDisposable
         return null;
     }
 
-    /// <summary>Why the members do not agree about a leader that has acted after an instant; null when they do.</summary>
+    /// <summary>Returns null if all members agree on a leader that has acted after the given time, and otherwise the reason.</summary>
     public string? Disagreement(long afterNanoseconds)
     {
         var running = Cluster.Running.ToHashSet();
@@ -216,10 +209,10 @@ internal sealed class Arena : IAsyncDisposable
             Names.ToDictionary(name => name, name => running.Contains(name) ? Cluster.Member(name).Id : (int?)null), afterNanoseconds);
     }
 
-    /// <summary>Whether a member's present process sees the newest leader.</summary>
+    /// <summary>Whether a member's current process sees the newest leader.</summary>
     public bool Agrees(string member) => View.Agrees(member, Cluster.Member(member).Id);
 
-    /// <summary>Takes what the members have put on the record since.</summary>
+    /// <summary>Reads the members' new records.</summary>
     public void Read()
     {
         Cluster.Records.Read();
@@ -229,7 +222,7 @@ internal sealed class Arena : IAsyncDisposable
         }
     }
 
-    /// <summary>Waits for something that the records show; false when it takes too long.</summary>
+    /// <summary>Waits until the records satisfy a condition. Returns false on timeout.</summary>
     public async Task<bool> WaitAsync(Func<bool> holds, TimeSpan patience)
     {
         var began = BootClock.NowNanoseconds;
@@ -254,7 +247,7 @@ internal sealed class Arena : IAsyncDisposable
         }
     }
 
-    /// <summary>The default timings, at another pace.</summary>
+    /// <summary>The default timings, scaled by <see cref="ChaosSettings.Pace"/>.</summary>
     private static IEnumerable<string> Timings() => ChaosSettings.Pace == 1
         ? []
         : new (string Key, int Milliseconds)[]

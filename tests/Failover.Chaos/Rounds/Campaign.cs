@@ -4,10 +4,10 @@ using TaskDispatch.Records;
 
 namespace Failover.Chaos.Rounds;
 
-/// <summary>Rounds of all groups, one after the other, for as long as there is time.</summary>
-/// <param name="seed">That of the first round; each has the next.</param>
-/// <param name="tell">Told what happens.</param>
-/// <param name="afterRound">Called after each round, so that what is known is kept whatever comes; or null.</param>
+/// <summary>
+/// Runs rounds of each group in sequence, with consecutive seeds. The optional callback runs after each round, so that results can be
+/// saved even if the run is interrupted.
+/// </summary>
 internal sealed class Campaign(int seed, Action<string> tell, Func<Campaign, Task>? afterRound = null)
 {
     private static readonly TimeSpan LongestRound = TimeSpan.FromSeconds(90);
@@ -21,13 +21,10 @@ internal sealed class Campaign(int seed, Action<string> tell, Func<Campaign, Tas
 
     public TimeSpan Elapsed => TimeSpan.FromSeconds((BootClock.NowNanoseconds - _began) / 1e9);
 
-    /// <summary>How many rounds were given up because the test itself failed.</summary>
+    /// <summary>The number of rounds that a harness error aborted.</summary>
     public int TestFaults => _rounds.Count(round => round.TestFault is not null);
 
-    /// <summary>Runs rounds until the time is up, or one has a violation.</summary>
-    /// <param name="length">For how long.</param>
-    /// <param name="groups">Of what; groups that can not be run here are left out.</param>
-    /// <param name="goOn">Whether to go on after a violation.</param>
+    /// <summary>Runs rounds until the time is up or, by default, until the first violation. Skips groups that cannot run here.</summary>
     public async Task RunAsync(TimeSpan length, IReadOnlyList<FaultGroup> groups, bool goOn = false)
     {
         FaultGroup[] possible = [.. groups.Where(group => Nemeses.WhyNot(group) is null)];
@@ -65,7 +62,7 @@ internal sealed class Campaign(int seed, Action<string> tell, Func<Campaign, Tas
         }
         catch (Exception error)
         {
-            // Not even checked: for example no namespaces could be made.
+            // The round failed before any check, for example because namespaces could not be created.
             tell($"  TEST FAULT {error}");
             return RoundResult.OfTestFault(settings, error);
         }

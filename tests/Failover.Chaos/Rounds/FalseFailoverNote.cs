@@ -6,10 +6,7 @@ using TaskDispatch.Records;
 
 namespace Failover.Chaos.Rounds;
 
-/// <summary>A false failover, with what is known of why.</summary>
-/// <param name="What">What happened.</param>
-/// <param name="Load">How busy the machine was.</param>
-/// <param name="Logged">What the members logged at that time, each line shortened.</param>
+/// <summary>A false failover, with the machine load and the members' shortened log lines from that time.</summary>
 internal sealed partial record FalseFailoverNote(string What, string Load, IReadOnlyList<string> Logged)
 {
     private const int MostLines = 40;
@@ -56,7 +53,7 @@ internal sealed partial record FalseFailoverNote(string What, string Load, IRead
     [GeneratedRegex("\\{(\\w+)[^}]*\\}")]
     private static partial Regex Property();
 
-    /// <summary>The library's own lines, and what went wrong elsewhere; what operators asked for has its own record.</summary>
+    /// <summary>Selects the library's log entries and errors from other sources. Operator commands are recorded separately.</summary>
     private static bool IsOurs(JsonObject entry) => entry["Verb"] is null && (
         (string?)entry["@l"] is "Warning" or "Error" or "Fatal" || ((string?)entry["SourceContext"])?.StartsWith("Failover", StringComparison.Ordinal) == true);
 
@@ -68,7 +65,7 @@ internal sealed partial record FalseFailoverNote(string What, string Load, IRead
         }
         catch (System.Text.Json.JsonException)
         {
-            // Cut short by the end of its process.
+            // The line was truncated when its process exited.
             return null;
         }
     }

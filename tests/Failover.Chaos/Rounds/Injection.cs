@@ -3,36 +3,35 @@ using TaskDispatch.Records;
 
 namespace Failover.Chaos.Rounds;
 
-/// <summary>A fault while it is done, and what came of it.</summary>
+/// <summary>A fault being injected, and its results.</summary>
 internal sealed class Injection(Fault fault)
 {
     public Fault Fault { get; } = fault;
 
-    /// <summary>When the harm began; <see cref="BootClock"/>.</summary>
+    /// <summary>When the fault began, on the <see cref="BootClock"/>.</summary>
     public long AtNanoseconds { get; private set; } = BootClock.NowNanoseconds;
 
-    /// <summary>When the harm was over, and all members were to run again.</summary>
+    /// <summary>When the fault was healed and all members were restarted.</summary>
     public long HealedNanoseconds { get; private set; }
 
-    /// <summary>When all members agreed again about a leader that acted.</summary>
+    /// <summary>When all members agreed on an active leader again.</summary>
     public long SettledNanoseconds { get; private set; }
 
-    /// <summary>Whether the harm may cost a leadership. Where it may not, a new leader is a false failover.</summary>
+    /// <summary>Whether the fault may end a leadership. If not, a new leader counts as a false failover.</summary>
     public bool MayEndLeadership { get; set; } = true;
 
-    /// <summary>Members whose leadership may end of it, should they lead when it comes: operators may have moved it meanwhile.</summary>
+    /// <summary>The members whose leadership the fault may end. Operators may have made one of them the leader in the meantime.</summary>
     public IReadOnlyCollection<string> Victims { get; set; } = [];
 
-    /// <summary>What was done, in words.</summary>
     public string Detail { get; set; } = "";
 
-    /// <summary>What the fault itself has found wrong.</summary>
+    /// <summary>The violations that fault-specific checks found.</summary>
     public List<string> Violations { get; } = [];
 
-    /// <summary>How many checks the fault itself has made.</summary>
+    /// <summary>The number of fault-specific checks.</summary>
     public int Checks { get; private set; }
 
-    /// <summary>Now the harm is done.</summary>
+    /// <summary>Marks the start of the fault.</summary>
     public void Begin(string detail)
     {
         Detail = detail;
@@ -43,7 +42,7 @@ internal sealed class Injection(Fault fault)
 
     public void Settled() => SettledNanoseconds = BootClock.NowNanoseconds;
 
-    /// <summary>Checks something that only this fault can see.</summary>
+    /// <summary>Records a fault-specific check.</summary>
     public void Check(bool holds, string otherwise)
     {
         Checks++;

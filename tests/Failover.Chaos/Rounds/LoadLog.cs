@@ -3,7 +3,7 @@ using TaskDispatch.Records;
 
 namespace Failover.Chaos.Rounds;
 
-/// <summary>How busy the machine was when. Safe to read from any thread.</summary>
+/// <summary>Samples the machine's load over time. Reads are thread-safe.</summary>
 internal sealed class LoadLog : IAsyncDisposable
 {
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(500);
@@ -14,7 +14,7 @@ internal sealed class LoadLog : IAsyncDisposable
 
     public LoadLog() => _running = SampleAsync();
 
-    /// <summary>The load of the last minute and the number of threads that wanted to run, in words, and by how much the sampler itself was late.</summary>
+    /// <summary>Describes the load average, the number of runnable threads and the sampler's own delay during an interval.</summary>
     public string Describe(long fromNanoseconds, long untilNanoseconds)
     {
         lock (_samples)

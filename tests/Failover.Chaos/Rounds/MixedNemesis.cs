@@ -5,7 +5,7 @@ using TaskDispatch.Cluster;
 
 namespace Failover.Chaos.Rounds;
 
-/// <summary>One fault of each of several groups on the same cluster, where there is no time for a cluster each.</summary>
+/// <summary>Injects one fault from each of several groups into one cluster, for runs that are too short for a cluster per group.</summary>
 internal sealed class MixedNemesis : INemesis, IOperationHistory
 {
     private readonly Dictionary<FaultKind, INemesis> _parts = [];

@@ -8,8 +8,8 @@ using TaskDispatch.Records;
 namespace Failover.Chaos.Rounds;
 
 /// <summary>
-/// One cluster, from start to end: under load, faults are done one after the other; after each all members must agree again within a
-/// bound, and at the end everything that was recorded is checked.
+/// Runs one cluster under load, and injects faults in sequence. After each fault, all members must agree on a leader within a timeout.
+/// At the end, all recorded data is checked.
 /// </summary>
 internal sealed class Round(RoundSettings settings, Action<string> tell)
 {
@@ -36,7 +36,7 @@ internal sealed class Round(RoundSettings settings, Action<string> tell)
         }
         catch (Exception error)
         {
-            // What the test did wrong is no violation; what was recorded until then is checked all the same.
+            // A harness error is not a violation, but the data recorded so far is still checked.
             testFault = $"{_injections.LastOrDefault()?.Fault.Kind} ({_injections.LastOrDefault()?.Detail}): {error}";
             tell($"  TEST FAULT {testFault}");
         }
@@ -85,7 +85,7 @@ internal sealed class Round(RoundSettings settings, Action<string> tell)
         var patience = isSound ? LoadAdjustedTimeout.Of(FinishBound) : TimeSpan.Zero;
         var verdict = await arena.Feed.FinishAsync(patience);
 
-        // Last, so that it has whatever happened until then.
+        // Read last, so that the trail includes all earlier events.
         var members = await arena.Operators.ReadAuditAsync(patience);
         if (members == 0 && isSound)
         {
@@ -119,8 +119,8 @@ internal sealed class Round(RoundSettings settings, Action<string> tell)
             _violations.Add(disorder);
         }
 
-        // A task that is there and has no result yet is late, which is another matter than lost. The client enqueues one at a time, so
-        // at most one more task is there than was acknowledged.
+        // A stored task without a result is late, not lost. The client enqueues one task at a time, so at most one stored task is
+        // unacknowledged.
         var lost = Math.Max(0, verdict.Acknowledged - (verdict.Counts.Queued + verdict.Counts.Assigned + verdict.Counts.Done));
         if (lost > 0)
         {

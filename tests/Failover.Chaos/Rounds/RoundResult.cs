@@ -3,7 +3,6 @@ using Failover.Chaos.Plans;
 
 namespace Failover.Chaos.Rounds;
 
-/// <summary>What came of a round.</summary>
 internal sealed record RoundResult
 {
     public const string Records = "records: one leader, terms rise, one owner of a term, no stale write";
@@ -17,7 +16,7 @@ internal sealed record RoundResult
     public const string Agreement = "audit trail: the same on all members";
     public const string ByFaults = "what a fault itself checks";
 
-    /// <summary>What every round must have checked.</summary>
+    /// <summary>The checks that every round must perform.</summary>
     public static readonly string[] AlwaysChecked = [Records, Database, NothingLost, Progress, Linearizable, Agreement];
 
     public required FaultGroup Group { get; init; }
@@ -26,7 +25,7 @@ internal sealed record RoundResult
 
     public required int Members { get; init; }
 
-    /// <summary>Settings that the members were given besides the usual ones.</summary>
+    /// <summary>The member settings in addition to the defaults.</summary>
     public required IReadOnlyList<string> Settings { get; init; }
 
     public required double Seconds { get; init; }
@@ -35,7 +34,7 @@ internal sealed record RoundResult
 
     public required IReadOnlyList<Vacancy> Vacancies { get; init; }
 
-    /// <summary>What went against the promises, in words, with the fault where one is to blame.</summary>
+    /// <summary>Descriptions of the invariant violations, with the responsible fault if there is one.</summary>
     public required IReadOnlyList<string> Violations { get; init; }
 
     /// <summary>How many comparisons each check made.</summary>
@@ -51,19 +50,19 @@ internal sealed record RoundResult
 
     public required IReadOnlyList<FalseFailoverNote> FalseFailovers { get; init; }
 
-    /// <summary>What happened besides, by name.</summary>
+    /// <summary>Event counts, by name.</summary>
     public required IReadOnlyDictionary<string, long> Events { get; init; }
 
-    /// <summary>How often members reached each named step.</summary>
+    /// <summary>How often members reached each failpoint.</summary>
     public required IReadOnlyDictionary<string, long> Steps { get; init; }
 
     /// <summary>See <see cref="RoundSettings.Approvals"/>.</summary>
     public required int? Approvals { get; init; }
 
-    /// <summary>What went wrong with the test itself, or null. Then it was cut short, and progress was not checked in the end.</summary>
+    /// <summary>The harness error that aborted the round before the final progress check, or null.</summary>
     public required string? TestFault { get; init; }
 
-    /// <summary>A round of which nothing is known but that the test failed.</summary>
+    /// <summary>Creates the result of a round that produced nothing but a harness error.</summary>
     public static RoundResult OfTestFault(RoundSettings settings, Exception error) => new()
     {
         Group = settings.Group,

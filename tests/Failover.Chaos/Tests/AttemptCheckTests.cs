@@ -2,7 +2,7 @@ using Failover.Chaos.Checks;
 
 namespace Failover.Chaos.Tests;
 
-/// <summary>Rule 9 (terms) and "nothing lost", on a log made by hand.</summary>
+/// <summary>Tests the checks for safety rule 9 (terms) and lost writes on handwritten logs.</summary>
 public sealed class AttemptCheckTests
 {
     [Fact]

@@ -4,7 +4,6 @@ using Failover.Chaos.Operators;
 
 namespace Failover.Chaos.Tests;
 
-/// <summary>Audit trails made by hand, with and without what must not be in them.</summary>
 public sealed class AuditCheckTests
 {
     private readonly List<OperatorCall> _calls = [];

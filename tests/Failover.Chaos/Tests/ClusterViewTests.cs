@@ -4,7 +4,6 @@ using static Failover.Chaos.Tests.Lines;
 
 namespace Failover.Chaos.Tests;
 
-/// <summary>"Progress": whether all members agree about a leader that acts, on records made by hand.</summary>
 public sealed class ClusterViewTests
 {
     private static readonly Dictionary<string, int?> Running = new() { ["a"] = 1, ["b"] = 1 };

@@ -3,7 +3,6 @@ using Failover.Chaos.Faults;
 
 namespace Failover.Chaos.Tests;
 
-/// <summary>That damage is damage, and that what a member has forgotten is found.</summary>
 public sealed class DamageTests : IDisposable
 {
     private readonly string _directory = Directory.CreateTempSubdirectory("failover-chaos-").FullName;
@@ -45,7 +44,9 @@ public sealed class DamageTests : IDisposable
         Assert.StartsWith(expected, promised.ForgottenBy(Write(raftTerm, vote, acknowledged: stored, stored)), StringComparison.Ordinal);
     }
 
-    /// <summary>What is left of a vote in an earlier Raft term is no promise. Found by the campaign of seed 25000, where zeroing it was called a vote forgotten.</summary>
+    /// <summary>
+    /// Regression test for seed 25000: zeroing the leftover bytes of an earlier Raft term's vote was reported as a lost vote.
+    /// </summary>
     [Fact]
     public void A_vote_that_was_not_given_cannot_be_forgotten()
     {

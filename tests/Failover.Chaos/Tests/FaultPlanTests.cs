@@ -2,7 +2,6 @@ using Failover.Chaos.Plans;
 
 namespace Failover.Chaos.Tests;
 
-/// <summary>A seed decides the plan.</summary>
 public sealed class FaultPlanTests
 {
     private static readonly FaultKind[] Kinds = Enum.GetValues<FaultKind>();

@@ -6,9 +6,7 @@ using static Failover.Chaos.Tests.Lines;
 
 namespace Failover.Chaos.Tests;
 
-/// <summary>
-/// Faults and records joined, made by hand. What <see cref="RecordChecker"/> finds by itself has its own tests beside the sample.
-/// </summary>
+/// <summary>Uses handwritten faults and records. <see cref="RecordChecker"/> is tested with the sample.</summary>
 public sealed class HistoryCheckTests
 {
     [Fact]

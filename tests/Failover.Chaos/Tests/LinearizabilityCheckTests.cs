@@ -3,7 +3,6 @@ using static Failover.Chaos.Tests.Lines;
 
 namespace Failover.Chaos.Tests;
 
-/// <summary>Histories made by hand, with and without an order that explains them.</summary>
 public sealed class LinearizabilityCheckTests
 {
     [Fact]
@@ -98,7 +97,7 @@ public sealed class LinearizabilityCheckTests
             history.Add(new CommandOperation(i % 2 == 0 ? "undrain" : "drain", $"n{i % 3}", null, i * 1_000_000, long.MaxValue));
         }
 
-        // Between two of these one of the 20 resumes has taken effect: enough for 21 pauses, and not for 22.
+        // One of the 20 resumes must take effect between two pauses, which allows 21 pauses but not 22.
         for (var i = 0; i < 20; i++)
         {
             history.Add(Command("pause", true, 100 + i, 100 + i));

@@ -3,7 +3,7 @@ using TaskDispatch.Records;
 
 namespace Failover.Chaos.Tests;
 
-/// <summary>Lines of records made by hand. Times are milliseconds; a member's process is <c>member-1</c> unless it says otherwise.</summary>
+/// <summary>Builds records for tests. Times are in milliseconds, and a member's process is <c>member-1</c> by default.</summary>
 internal static class Lines
 {
     public static RecordLine Started(string member, long at, int process = 1) => Line(RecordKind.Started, member, at, process) with { Election = null };

@@ -7,7 +7,7 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace Failover.Fuzzing.Recording;
 
-/// <summary>Lets a cluster do all that clusters do, and writes down the session messages of its members.</summary>
+/// <summary>Exercises a cluster, and records the session messages of its members.</summary>
 internal static class CorpusRecorder
 {
     private const string Election = "orders";
@@ -25,7 +25,7 @@ internal static class CorpusRecorder
         await File.WriteAllLinesAsync(Path.Combine(Corpus.Folder, "session.txt"), chosen);
     }
 
-    /// <summary>Elections, hand-overs, approvals, restarts, and each command of operators through each member.</summary>
+    /// <summary>Runs elections, handovers, approvals, restarts, and each operator command through each member.</summary>
     private static async Task UseAsync(TestCluster cluster)
     {
         await cluster.StartAsync();

@@ -1,6 +1,5 @@
 namespace Failover.Fuzzing.Targets;
 
-/// <summary>The targets by name.</summary>
 internal static class AllTargets
 {
     public static IReadOnlyList<string> Names { get; } = ["handshake", "session", "http", "member"];

@@ -1,29 +1,29 @@
 namespace Failover.Fuzzing.Targets;
 
-/// <summary>Something that takes what comes from outside: it must understand or refuse each input, and be as well as before.</summary>
+/// <summary>A component that processes external input. It must accept or reject each input, and remain healthy.</summary>
 internal abstract class FuzzTarget : IAsyncDisposable
 {
-    /// <summary>How it is called on the command line.</summary>
+    /// <summary>The name on the command line.</summary>
     public abstract string Name { get; }
 
-    /// <summary>How many of a thousand inputs it gets: the slower, the fewer.</summary>
+    /// <summary>The target's share of every thousand inputs. Slower targets get fewer.</summary>
     public abstract int Share { get; }
 
-    /// <summary>What else there is to say of a run.</summary>
+    /// <summary>Additional text for the summary of a run.</summary>
     public virtual string Remark => "";
 
-    /// <summary>Prepares for a block of inputs, so that what it leads to depends on nothing before.</summary>
+    /// <summary>Resets the target, so that a block does not depend on earlier blocks.</summary>
     public virtual ValueTask BeginAsync(Random random) => ValueTask.CompletedTask;
 
-    /// <summary>Makes an input and gives it to the target. False if it was refused; throws where the product would have failed.</summary>
+    /// <summary>Generates and processes one input. Returns false if it was rejected, and throws if the product would have failed.</summary>
     public abstract ValueTask<bool> TryAsync(Random random);
 
-    /// <summary>Looks at what the block has led to.</summary>
+    /// <summary>Checks the state after a block.</summary>
     public virtual ValueTask EndAsync() => ValueTask.CompletedTask;
 
     public virtual ValueTask DisposeAsync() => ValueTask.CompletedTask;
 
-    /// <summary>One of what was recorded, changed.</summary>
+    /// <summary>Returns a mutated copy of a random sample.</summary>
     protected static byte[] Mutated(Random random, IReadOnlyList<byte[]> recorded) =>
         Mutator.Mutate(random, recorded[random.Next(recorded.Count)], recorded[random.Next(recorded.Count)]);
 }

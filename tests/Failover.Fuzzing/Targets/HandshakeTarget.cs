@@ -4,7 +4,9 @@ using Failover.Transport;
 
 namespace Failover.Fuzzing.Targets;
 
-/// <summary>What a port reads before it knows who speaks, and what a member reads that dials: preambles, answers, and the frames after them.</summary>
+/// <summary>
+/// Fuzzes what both ends of a connection read before the peer is identified: preambles, responses and the frames after them.
+/// </summary>
 internal sealed class HandshakeTarget : FuzzTarget
 {
     private static readonly FrameLimits Limits = new(MaxFrameBytes: 4_096, MaxQueuedFrames: 8, MaxQueuedBytes: 65_536);

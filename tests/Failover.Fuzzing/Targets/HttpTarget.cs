@@ -11,7 +11,7 @@ using Microsoft.Extensions.Logging;
 
 namespace Failover.Fuzzing.Targets;
 
-/// <summary>Requests to the operator interface, through the whole pipeline of the application, without sockets.</summary>
+/// <summary>Sends management API requests through the application's whole pipeline, without sockets.</summary>
 internal sealed class HttpTarget : FuzzTarget
 {
     private const int Operators = 100;
@@ -67,7 +67,7 @@ internal sealed class HttpTarget : FuzzTarget
         return context.Response.StatusCode == StatusCodes.Status200OK;
     }
 
-    /// <summary>Whatever was sent: what reaches the cluster, and so every page, log and terminal, is a line of text.</summary>
+    /// <summary>Checks that all text that reached the cluster is a single line, because pages, logs and terminals display it.</summary>
     public override ValueTask EndAsync()
     {
         foreach (var command in _host!.Operations.Asked)

@@ -34,7 +34,7 @@ internal sealed class MemberTarget : FuzzTarget
     /// <summary>Starts a new member, so that a block can be repeated alone.</summary>
     public override async ValueTask BeginAsync(Random random) => await RestartAsync();
 
-    /// <summary>An input counts as understood only if Raft responded to it.</summary>
+    /// <summary>An input counts as accepted only if Raft responded to it.</summary>
     public override async ValueTask<bool> TryAsync(Random random)
     {
         if (random.Next(4) == 0)
@@ -144,7 +144,7 @@ internal sealed class MemberTarget : FuzzTarget
         }
         catch (IOException)
         {
-            // The member resets a connection whose bytes are no handshake.
+            // The member resets a connection that does not start with a handshake.
         }
     }
 }

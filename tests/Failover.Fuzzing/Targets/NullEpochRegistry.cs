@@ -2,7 +2,7 @@ using Failover.Transport;
 
 namespace Failover.Fuzzing.Targets;
 
-/// <summary>The marks of a member that remembers nothing and believes everybody.</summary>
+/// <summary>An epoch registry that stores nothing and accepts every peer.</summary>
 internal sealed class NullEpochRegistry : IEpochRegistry
 {
     /// <summary>Without a bootstrap state, a new member would wait for it and reject every Raft channel.</summary>

@@ -5,15 +5,15 @@ using Failover.Serialization;
 namespace Failover.Fuzzing.Targets;
 
 /// <summary>
-/// What another member says on its session, from the frame to the log: a coordinator and a member take it, and what the coordinator makes of it must be
-/// possible to write, to read again and to apply, or every member would fail over it.
+/// Fuzzes session messages from the frame to the log, on a coordinator and a member. Every entry that the coordinator produces must
+/// survive encoding, decoding and applying, because otherwise it would crash every member.
 /// </summary>
 internal sealed partial class SessionTarget : FuzzTarget
 {
-    /// <summary>The member that speaks, in the harnesses' cluster.</summary>
+    /// <summary>The sending member in the harnesses' cluster.</summary>
     private const string Sender = "a";
 
-    /// <summary>As the port has it.</summary>
+    /// <summary>The same limit as the cluster port.</summary>
     private const int MaxFrameBytes = 1024 * 1024;
 
     private readonly byte[][] _recorded = [.. Corpus.Session.Select(Translate)];
@@ -46,7 +46,7 @@ internal sealed partial class SessionTarget : FuzzTarget
             return ValueTask.FromResult(false);
         }
 
-        // The driver closes the channel of a member that greets as another.
+        // The driver closes the channel of a member whose hello names a different member.
         if (message is not SessionMessage.Hello hello || (hello.Session.Id.Member == Sender && hello.Session.Process == StateBuilder.ProcessOf(Sender)))
         {
             _coordinator.Receive(Sender, message);
@@ -72,7 +72,7 @@ internal sealed partial class SessionTarget : FuzzTarget
         return ValueTask.FromResult(true);
     }
 
-    /// <summary>What all this led to must fit into a snapshot.</summary>
+    /// <summary>The resulting state must fit into a snapshot.</summary>
     public override ValueTask EndAsync()
     {
         CoreCodec.DecodeState(CoreCodec.Encode(_coordinator.Log.State));
@@ -97,7 +97,7 @@ internal sealed partial class SessionTarget : FuzzTarget
 
     private static void CheckFrame(SessionMessage message) => Assert.InRange(CoreCodec.Encode(message).Length, 1, MaxFrameBytes);
 
-    /// <summary>The recorded cluster has members n1, n2 and n3 and the election orders; that of the harnesses a, b, c and e.</summary>
+    /// <summary>Maps the recorded names (n1, n2, n3 and the election orders) to those of the harnesses (a, b, c and e).</summary>
     private static byte[] Translate(byte[] recorded)
     {
         var text = Encoding.UTF8.GetString(recorded);

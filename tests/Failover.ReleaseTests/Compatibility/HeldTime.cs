@@ -2,7 +2,7 @@ using System.Globalization;
 
 namespace Failover.ReleaseTests.Compatibility;
 
-/// <summary>An instant at which a member was told that it leads: between two readings of the machine's monotonic clock.</summary>
+/// <summary>An instant at which a member held the leadership, bounded by two readings of the machine's monotonic clock.</summary>
 internal sealed record HeldTime(string Member, string Election, long Term, long Before, long After)
 {
     public static HeldTime Parse(string member, string line)

@@ -20,7 +20,7 @@ internal sealed class MixedCluster : IAsyncDisposable
 
     public static IReadOnlyList<string> InitialVoters { get; } = ["n1", "n2", "n3"];
 
-    /// <summary>When which process said that it may act.</summary>
+    /// <summary>The times at which each process reported that it held a leadership.</summary>
     public IEnumerable<HeldTime> HeldTimes => _output
         .Where(output => output.Line.StartsWith("held ", StringComparison.Ordinal))
         .Select(output => HeldTime.Parse(output.Member, output.Line));
@@ -53,7 +53,7 @@ internal sealed class MixedCluster : IAsyncDisposable
     /// <summary>Sends an operator command through a member, and waits until it has succeeded.</summary>
     public Task ExecuteAsync(string member, OperatorCommand command) => AskAsync(member, $"execute {JsonSerializer.Serialize(command)}");
 
-    /// <summary>Lets a member do something, and waits until it is done.</summary>
+    /// <summary>Sends a line of input to a member, and waits until it has been executed.</summary>
     public async Task AskAsync(string member, string line)
     {
         var process = _processes[member];
@@ -68,7 +68,7 @@ internal sealed class MixedCluster : IAsyncDisposable
             $"{member} has not done '{line}'");
     }
 
-    /// <summary>Ends a member: as an update does, or as a crash.</summary>
+    /// <summary>Stops a member gracefully, or kills it.</summary>
     public async Task EndAsync(string member, bool crash)
     {
         _processes.Remove(member, out var process);
@@ -93,7 +93,7 @@ internal sealed class MixedCluster : IAsyncDisposable
         }
     }
 
-    /// <summary>Waits until a member writes that to its log.</summary>
+    /// <summary>Waits until a member logs the text.</summary>
     public Task WaitForLogAsync(string member, string text) => WaitAsync(
         () => _output.Any(output => output.Member == member && output.Line.Contains(text, StringComparison.Ordinal)),
         $"{member} has not said '{text}'");
@@ -152,7 +152,7 @@ internal sealed class MixedCluster : IAsyncDisposable
         using var file = new StreamReader(new FileStream(path, FileMode.Open, FileAccess.Read, FileShare.ReadWrite));
         var lines = file.ReadToEnd().Split('\n');
 
-        // What follows the last line's end is still being written.
+        // The text after the last line break is still being written.
         return [.. lines.SkipLast(1).Select(line => JsonSerializer.Deserialize(line, FailoverJson.Default.AuditRecord)!)];
     }
 }

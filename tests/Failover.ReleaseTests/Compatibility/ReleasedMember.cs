@@ -1,11 +1,14 @@
 namespace Failover.ReleaseTests.Compatibility;
 
-/// <summary>The member program, built with the library as it was released.</summary>
+/// <summary>The member program, built against a released version of the library.</summary>
 internal static class ReleasedMember
 {
     private const string Project = "Failover.CompatibilityTests.Member";
 
-    /// <summary>Returns the path of a release's program. It is built where that has not been done: the result is kept among the build's output, with what it was made of.</summary>
+    /// <summary>
+    /// Returns the path of a release's program, and builds it if necessary. The result is cached in the build output with a record of
+    /// its inputs.
+    /// </summary>
     public static async Task<string> BuildAsync(string commit)
     {
         var checkout = Path.Combine(Repository.Root, "artifacts", "released", commit);
@@ -29,7 +32,7 @@ internal static class ReleasedMember
             File.Copy(file, Path.Combine(project, Path.GetFileName(file)), overwrite: true);
         }
 
-        // The rules of the build were checked when it was released.
+        // Skip the build checks, which ran at release time.
         await DotNet.RunAsync(checkout, "build", project, "-c", "Release", "-p:RunAnalyzers=false", "-p:TreatWarningsAsErrors=false");
         await File.WriteAllTextAsync(madeOf, sources);
         return program;

@@ -4,8 +4,8 @@ using Failover.Operations;
 namespace Failover.ReleaseTests.Compatibility;
 
 /// <summary>
-/// A cluster of an earlier release gets today's code, and goes back again: all members at once, or one after the other where the releases work
-/// together.
+/// Upgrades a cluster from an earlier release to the current code and downgrades it again: all members at once, or one by one if the
+/// releases are compatible.
 /// </summary>
 public sealed class UpdateTests
 {
@@ -19,7 +19,7 @@ public sealed class UpdateTests
 
     private static readonly OperatorNote Note = new("test", "members of two releases", "replaced by the member");
 
-    // More entries than these members keep before they write a snapshot: so each release opens one that the other wrote.
+    // Exceeds the members' snapshot interval, so that each release opens a snapshot that the other wrote.
     private const int EntriesForSnapshot = 100;
 
     [OptInTheory(OptIn.Packages)]
@@ -43,7 +43,7 @@ public sealed class UpdateTests
                 await ExerciseAsync(cluster, member);
             }
 
-            // One of them crashes, the others are stopped in good order.
+            // One member crashes, and the others stop gracefully.
             await Task.WhenAll(MixedCluster.InitialVoters.Select(member => cluster.EndAsync(member, crash: member == "n2")));
         }
 

@@ -1,6 +1,6 @@
 namespace Failover.ReleaseTests.Packages;
 
-/// <summary>The tool as its user gets it: packed, installed from a folder, and run.</summary>
+/// <summary>Packs the CLI, installs it from a folder and runs it, as a user would.</summary>
 [Collection<PackedFeed>]
 public sealed class CliPackageTests(PackedFeed packages) : IDisposable
 {
@@ -19,7 +19,7 @@ public sealed class CliPackageTests(PackedFeed packages) : IDisposable
         Assert.Contains("failover approve dispatcher", await DotNet.RunProgramAsync(tool, _directory.FullName, "--help"), StringComparison.Ordinal);
         Assert.Contains(packages.Version, await DotNet.RunProgramAsync(tool, _directory.FullName, "--version"), StringComparison.Ordinal);
 
-        // Reads and writes the shared contracts: a file without a record is no trail.
+        // Exercises the shared contracts: a file without records is not an audit trail.
         var trail = _directory.PathOf("audit.jsonl");
         await File.WriteAllTextAsync(trail, "", TestContext.Current.CancellationToken);
         var refusal = await Assert.ThrowsAnyAsync<Xunit.Sdk.XunitException>(() => DotNet.RunProgramAsync(tool, _directory.FullName, "audit", "verify", "--file", trail, "-o", "json"));

@@ -4,7 +4,7 @@ using System.Text.RegularExpressions;
 
 namespace Failover.ReleaseTests.Packages;
 
-/// <summary>The packages as a user gets them: packed, then restored, built and run by a project that knows nothing else of ours.</summary>
+/// <summary>Restores, builds and runs the packages in a project that has no other reference to this repository.</summary>
 [Collection<PackedFeed>]
 public sealed partial class PackageTests(PackedFeed packages)
 {
@@ -37,7 +37,7 @@ public sealed partial class PackageTests(PackedFeed packages)
         Assert.Matches($@"(?m)^dotnet (add package|tool install --global) {Regex.Escape(project)}\r?$", readme);
         Assert.Contains($"]({PackedFeed.Address}/blob/HEAD/README.md)", readme, StringComparison.Ordinal);
 
-        // The package's page has no other file that a link or an image could refer to.
+        // The package page has no other files that a relative link or image could refer to.
         Assert.DoesNotMatch(@"\]\((?!https?:)|!\[", readme);
     });
 
@@ -68,7 +68,7 @@ public sealed partial class PackageTests(PackedFeed packages)
 
         Assert.Contains("leading dispatcher, held: True", printed, StringComparison.Ordinal);
 
-        // Editors find it there: "$schema": "./obj/failover.schema.json".
+        // Editors use this path: "$schema": "./obj/failover.schema.json".
         Assert.Equal(
             await File.ReadAllTextAsync(Path.Combine(Repository.Root, "src", "Failover", "Editors", "failover.schema.json"), Token),
             await File.ReadAllTextAsync(Path.Combine(consumer, "obj", "failover.schema.json"), Token));

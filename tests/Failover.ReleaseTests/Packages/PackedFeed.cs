@@ -2,33 +2,30 @@ using System.Text.RegularExpressions;
 
 namespace Failover.ReleaseTests.Packages;
 
-/// <summary>Our packages, made once for all tests by the command that the manual shows, and projects that use them as a user's would.</summary>
+/// <summary>Packs the packages once for all tests with the documented command, and creates projects that consume them.</summary>
 [CollectionDefinition]
 public sealed partial class PackedFeed : ICollectionFixture<PackedFeed>, IAsyncLifetime
 {
     private readonly TempDirectory _directory = new();
 
-    /// <summary>Where the repository is, as far as the packages know: otherwise git tells them.</summary>
+    /// <summary>The repository URL for the packages, which otherwise comes from git.</summary>
     public const string Address = "https://git.example/team/failover";
 
-    /// <summary>The packages that are libraries.</summary>
     public static IReadOnlyList<string> Libraries { get; } = ["Failover.Core", "Failover", "Failover.AspNetCore", "Failover.Testing"];
 
-    /// <summary>Where this machine keeps the packages that it has restored.</summary>
+    /// <summary>The machine's NuGet package cache.</summary>
     public static string MachinePackages { get; } =
         Environment.GetEnvironmentVariable("NUGET_PACKAGES")
         ?? Path.Combine(Environment.GetFolderPath(Environment.SpecialFolder.UserProfile), ".nuget", "packages");
 
-    /// <summary>The folder of the packages.</summary>
     public string Feed => _directory.PathOf("feed");
 
-    /// <summary>The version of all packages.</summary>
     public string Version { get; private set; } = "";
 
     public async ValueTask InitializeAsync()
     {
-        // Into a folder of its own: other test projects use the repository's build output at the same time. The rules of the build are checked there.
-        // The whole solution makes the same packages, and takes longer.
+        // Use a separate folder, because other test projects use the repository's build output concurrently, and the build checks run
+        // there. Packing the whole solution produces the same packages, but takes longer.
         var projects = OptIn.IsSet(OptIn.MoreCases) ? "Failover.sln" : Path.Combine("src", "Packages.slnf");
         await DotNet.RunAsync(
             Repository.Root, "pack", projects, "-c", "Release", "-o", Feed, $"-p:ArtifactsPath={_directory.PathOf("artifacts")}", "-p:RunAnalyzers=false",
@@ -53,13 +50,13 @@ public sealed partial class PackedFeed : ICollectionFixture<PackedFeed>, IAsyncL
         return consumer;
     }
 
-    /// <summary>The path of something that is removed at the end.</summary>
+    /// <summary>Returns a temporary path that is deleted on disposal.</summary>
     public string PathOf(string name) => _directory.PathOf(name);
 
-    /// <summary>Says to the projects in a folder where packages come from.</summary>
+    /// <summary>Configures the package sources for the projects in a folder.</summary>
     public void WriteSources(string folder)
     {
-        // As the manual gives it to a team.
+        // Use the configuration from the manual.
         var guide = File.ReadAllText(Path.Combine(Repository.Root, "docs", "deploy", "private-feed.md"));
         File.WriteAllText(Path.Combine(folder, "nuget.config"), Configuration().Match(guide).Groups[1].Value.Replace("/srv/packages", Feed, StringComparison.Ordinal));
     }

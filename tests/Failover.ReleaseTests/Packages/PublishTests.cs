@@ -1,10 +1,10 @@
 namespace Failover.ReleaseTests.Packages;
 
-/// <summary>Every setting works in every form in which an application may be published.</summary>
+/// <summary>Tests that every setting works in every publishing mode.</summary>
 [Collection<PackedFeed>]
 public sealed class PublishTests(PackedFeed packages)
 {
-    /// <summary>Natively, or both trimmed and ReadyToRun: to publish is most of the work, and one program shows both.</summary>
+    /// <summary>Publishing is slow, so one program covers both trimming and ReadyToRun, and another covers Native AOT.</summary>
     [OptInTheory(OptIn.Packages)]
     [InlineData("PublishAot")]
     [InlineData("PublishTrimmed", "PublishReadyToRun")]
@@ -26,7 +26,7 @@ public sealed class PublishTests(PackedFeed packages)
         Assert.Contains("leading dispatcher, held: True", printed, StringComparison.Ordinal);
     }
 
-    /// <summary>The SDK says itself what it misses on Windows, where it looks for Visual Studio.</summary>
+    /// <summary>On Windows, the SDK looks for Visual Studio and reports missing tools itself.</summary>
     private static bool HasLinker => OperatingSystem.IsWindows() || (Environment.GetEnvironmentVariable("PATH") ?? "")
         .Split(Path.PathSeparator)
         .Any(directory => File.Exists(Path.Combine(directory, "clang")) || File.Exists(Path.Combine(directory, "gcc")));

@@ -2,7 +2,7 @@ using System.Text.RegularExpressions;
 
 namespace Failover.ReleaseTests.Packages;
 
-/// <summary>Whoever wrote a program for an earlier release keeps it: the samples of that release are such programs.</summary>
+/// <summary>Tests source compatibility by building an earlier release's samples against the current packages.</summary>
 [Collection<PackedFeed>]
 public sealed partial class ReleasedSamplesTests(PackedFeed packages)
 {
@@ -24,7 +24,8 @@ public sealed partial class ReleasedSamplesTests(PackedFeed packages)
         await EditAsync(Path.Combine(release, "Directory.Packages.props"), text => text.Replace("</Project>", $"{TodaysPackages()}</Project>", StringComparison.Ordinal));
         packages.WriteSources(release);
 
-        // Three processes under its faults; it fails when a promise is broken. A member that is obsolete since then is a warning to its author.
+        // The demo injects faults into three processes, and fails if a guarantee is violated. APIs that have since become obsolete
+        // cause only warnings.
         await DotNet.RunAsync(release, "run", "-c", "Release", "--project", "samples/Demo", "-p:RunAnalyzers=false", "-p:TreatWarningsAsErrors=false");
     }
 

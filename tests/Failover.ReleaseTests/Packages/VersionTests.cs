@@ -2,7 +2,7 @@ using System.Text.Json;
 
 namespace Failover.ReleaseTests.Packages;
 
-/// <summary>Versions rise with the history, wherever the packages are made.</summary>
+/// <summary>Tests that versions increase with the commit history, wherever the packages are built.</summary>
 public sealed class VersionTests : IDisposable
 {
     private static readonly DateTimeOffset Zero = new(2026, 1, 1, 0, 0, 0, TimeSpan.Zero);
@@ -48,7 +48,7 @@ public sealed class VersionTests : IDisposable
 
         await File.WriteAllTextAsync(Path.Combine(Origin, file), file, TestContext.Current.CancellationToken);
         await GitAsync(Origin, "add", ".");
-        // The committer's time, which rises, and not the author's.
+        // The version uses the committer date, which increases, and not the author date.
         await DotNet.RunProgramAsync(
             "env", Origin, $"GIT_COMMITTER_DATE={time.ToUnixTimeSeconds()} +0000",
             "git", "-c", "user.name=Test", "-c", "user.email=test@example.org", "commit", "--quiet", "-m", file);

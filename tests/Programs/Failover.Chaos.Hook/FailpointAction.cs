@@ -1,14 +1,14 @@
 namespace Failover.Chaos.Hook;
 
-/// <summary>What happens at a step.</summary>
+/// <summary>The action at a failpoint.</summary>
 internal enum FailpointAction
 {
-    /// <summary>Nothing: it is counted.</summary>
+    /// <summary>The failpoint is only counted.</summary>
     Pass = 0,
 
     /// <summary>The process kills itself (SIGKILL).</summary>
     Die = 1,
 
-    /// <summary>The thread that has reached the step waits.</summary>
+    /// <summary>The thread that reached the failpoint sleeps.</summary>
     Stall = 2,
 }

@@ -4,7 +4,7 @@ using Failover.Elections;
 
 namespace Failover.Chaos.Hook;
 
-/// <summary>Counts steps, and does what the test has asked for at one of them. Safe to use from any thread.</summary>
+/// <summary>Counts failpoints, and performs the action that the test has armed. Thread-safe.</summary>
 internal sealed partial class FailpointHand(MemberControl control)
 {
     private const int Kill = 9;
@@ -25,7 +25,7 @@ internal sealed partial class FailpointHand(MemberControl control)
             _ = Signal(Environment.ProcessId, Kill);
         }
 
-#pragma warning disable RS0030 // To stall is the purpose.
+#pragma warning disable RS0030 // The stall is intentional.
         Thread.Sleep(action == FailpointAction.Die ? Timeout.Infinite : control[MemberControl.StallMilliseconds]);
 #pragma warning restore RS0030
     }

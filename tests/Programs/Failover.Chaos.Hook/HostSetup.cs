@@ -7,8 +7,8 @@ using Microsoft.Extensions.Hosting;
 namespace Failover.Chaos.Hook;
 
 /// <summary>
-/// Adds to the member's host what tests need there: operators with names, and a witness of its leaderships. By the events that
-/// <c>Microsoft.Extensions.Hosting</c> sends for tools that start a program they know nothing of.
+/// Adds operator authentication and a leadership monitor to the member's host, through the diagnostic events that
+/// <c>Microsoft.Extensions.Hosting</c> emits for external tools.
 /// </summary>
 internal sealed class HostSetup(MemberControl control) : IObserver<DiagnosticListener>, IObserver<KeyValuePair<string, object?>>
 {

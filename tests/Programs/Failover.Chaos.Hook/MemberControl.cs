@@ -4,42 +4,41 @@ using Failover.Diagnostics;
 namespace Failover.Chaos.Hook;
 
 /// <summary>
-/// Numbers that a test and a member share: a mapped file, which outlives the member. All members of this type are safe to use from any
-/// thread; each number is written by one side, or by atomic operations.
+/// Integers that a test and a member share in a memory-mapped file, which outlives the member. Thread-safe, because each integer is
+/// written by only one side or with atomic operations.
 /// </summary>
 internal sealed unsafe class MemberControl : IDisposable
 {
-    /// <summary>The environment variable that tells a member where its file is.</summary>
+    /// <summary>The environment variable that holds the path of the file.</summary>
     public const string Variable = "FAILOVER_CHAOS_CONTROL";
 
-    /// <summary>What to do at the step; <see cref="FailpointAction"/>.</summary>
+    /// <summary>The armed <see cref="FailpointAction"/>.</summary>
     public const int Action = 0;
 
-    /// <summary>At which step; <see cref="Failpoint"/>.</summary>
+    /// <summary>The armed <see cref="Failpoint"/>.</summary>
     public const int Step = 1;
 
-    /// <summary>How many times the step is to be reached until then.</summary>
+    /// <summary>How many more times the failpoint must be reached before it fires.</summary>
     public const int Countdown = 2;
 
-    /// <summary>How long a stall is, in milliseconds.</summary>
     public const int StallMilliseconds = 3;
 
-    /// <summary>How often something was done at a step.</summary>
+    /// <summary>How often a failpoint has fired.</summary>
     public const int Done = 4;
 
-    /// <summary>For how many milliseconds to block the thread pool; the member sets it back to 0 when it has begun.</summary>
+    /// <summary>How long to block the thread pool. The member resets it to 0 when it starts blocking.</summary>
     public const int BlockMilliseconds = 5;
 
-    /// <summary>How often the pool was blocked until the time was over.</summary>
+    /// <summary>How often the pool was blocked for the full duration.</summary>
     public const int Blocks = 6;
 
-    /// <summary>By how many milliseconds a leadership's token was cancelled later than the leadership was over, at the most.</summary>
+    /// <summary>The maximum delay between the end of a leadership and the cancellation of its token.</summary>
     public const int LatestTokenMilliseconds = 7;
 
-    /// <summary>How many ends of leaderships were watched.</summary>
+    /// <summary>The number of observed leadership ends.</summary>
     public const int EndsWatched = 8;
 
-    /// <summary>How many entries go by between two snapshots; 0 for the usual number.</summary>
+    /// <summary>The number of entries between snapshots, or 0 for the default.</summary>
     public const int EntriesPerSnapshot = 9;
 
     private const int FirstCount = 16;
@@ -58,13 +57,13 @@ internal sealed unsafe class MemberControl : IDisposable
         _numbers = (int*)start;
     }
 
-    /// <summary>One of the numbers above.</summary>
+    /// <summary>Returns the integer at one of the indexes above.</summary>
     public ref int this[int index] => ref _numbers[index];
 
-    /// <summary>How often a step was reached.</summary>
+    /// <summary>How often a failpoint was reached.</summary>
     public ref int Reached(Failpoint step) => ref _numbers[FirstCount + (int)step];
 
-    /// <summary>Makes the file, with nothing but zeros.</summary>
+    /// <summary>Creates the file, filled with zeros.</summary>
     public static MemberControl Create(string path)
     {
         File.WriteAllBytes(path, new byte[Bytes]);

@@ -6,7 +6,7 @@ using Microsoft.Extensions.Options;
 
 namespace Failover.Chaos.Hook;
 
-/// <summary>Takes everybody for who they say they are.</summary>
+/// <summary>Accepts any claimed identity.</summary>
 internal sealed class OperatorAuthentication(IOptionsMonitor<AuthenticationSchemeOptions> options, ILoggerFactory logger, UrlEncoder encoder)
     : AuthenticationHandler<AuthenticationSchemeOptions>(options, logger, encoder)
 {

@@ -2,10 +2,10 @@ using System.Diagnostics;
 
 namespace Failover.Chaos.Hook;
 
-/// <summary>Fills the thread pool with work that blocks, when the test asks for it. Its own thread is not of the pool.</summary>
+/// <summary>Fills the thread pool with blocking work on request. Runs on a dedicated thread.</summary>
 internal sealed class PoolBlocker(MemberControl control)
 {
-    /// <summary>More than the pool starts threads for in any time that a test blocks it.</summary>
+    /// <summary>More than the number of threads that the pool can start while a test blocks it.</summary>
     private const int WorkItems = 2_000;
 
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(10);
@@ -45,7 +45,7 @@ internal sealed class PoolBlocker(MemberControl control)
         }
     }
 
-#pragma warning disable RS0030 // To block is the purpose.
+#pragma warning disable RS0030 // Blocking is intentional.
     private static void Wait(TimeSpan time) => Thread.Sleep(time);
 #pragma warning restore RS0030
 }

@@ -2,7 +2,7 @@ using Failover.Chaos.Hook;
 using Failover.Diagnostics;
 
 /// <summary>Called by the runtime in a member process before its program starts (<c>DOTNET_STARTUP_HOOKS</c>).</summary>
-#pragma warning disable CA1050 // The runtime asks for this name, without a namespace.
+#pragma warning disable CA1050 // The runtime requires this name, without a namespace.
 internal static class StartupHook
 #pragma warning restore CA1050
 {

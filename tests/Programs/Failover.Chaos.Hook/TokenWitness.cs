@@ -3,13 +3,13 @@ using System.Diagnostics;
 namespace Failover.Chaos.Hook;
 
 /// <summary>
-/// Watches, on a thread that serves nothing else, how long after a leadership is over its token is cancelled (safety rule 5).
+/// Measures, on a dedicated thread, the delay between the end of a leadership and the cancellation of its token (safety rule 5).
 /// </summary>
 internal sealed class TokenWitness(ILeaderElection election, MemberControl control)
 {
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(2);
 
-    /// <summary>After a longer look away this thread did not run either, and nothing follows.</summary>
+    /// <summary>A longer gap between samples means that this thread was not scheduled either, so the gap is not counted.</summary>
     private static readonly TimeSpan LongestLookAway = TimeSpan.FromMilliseconds(50);
 
     public static void Start(ILeaderElection election, MemberControl control) =>
@@ -33,7 +33,7 @@ internal sealed class TokenWitness(ILeaderElection election, MemberControl contr
                 continue;
             }
 
-            // Over: from here on every moment without the signal counts, but for those in which this process did not run.
+            // The leadership has ended. Count the time until the cancellation, except while this process was not scheduled.
             if (watched.Token.IsCancellationRequested)
             {
                 Interlocked.Increment(ref control[MemberControl.EndsWatched]);

@@ -15,7 +15,7 @@ internal sealed class Desk(IFailoverOperations operations, IFailoverCluster clus
 
     protected override async Task ExecuteAsync(CancellationToken stoppingToken)
     {
-        // The console reads synchronously, and would keep the host from stopping.
+        // Console reads are synchronous, and would prevent the host from stopping.
         while (await Task.Run(Console.In.ReadLine, CancellationToken.None).WaitAsync(stoppingToken) is { } line)
         {
             await (line.Split(' ', 2) switch
@@ -33,7 +33,9 @@ internal sealed class Desk(IFailoverOperations operations, IFailoverCluster clus
         lifetime.StopApplication();
     }
 
-    /// <summary>Tries until this member leads: by an approval where a request waits for one, and else by a hand-over.</summary>
+    /// <summary>
+    /// Retries until this member is the leader. Approves the open request if there is one, and otherwise requests a handover.
+    /// </summary>
     private async Task LeadAsync(string name, CancellationToken stoppingToken)
     {
         for (var isFirst = true; ; isFirst = false)
@@ -61,7 +63,7 @@ internal sealed class Desk(IFailoverOperations operations, IFailoverCluster clus
         }
     }
 
-    /// <summary>Lets the log grow by that many entries.</summary>
+    /// <summary>Appends the given number of entries to the log.</summary>
     private async Task LoadAsync(int entries, CancellationToken stoppingToken)
     {
         for (var i = 0; i < entries; i++)

@@ -5,7 +5,8 @@ using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Logging;
 
-// A snapshot after so few entries that each release opens those that the other wrote. No setting of users: every release has it for its tests.
+// Snapshot frequently, so that each release opens snapshots that the other wrote. This is an internal test setting that every release
+// has.
 Type.GetType("Failover.Diagnostics.Failpoints, Failover", throwOnError: true)!
     .GetProperty("EntriesPerSnapshot", BindingFlags.Public | BindingFlags.Static)!
     .SetValue(null, 40);

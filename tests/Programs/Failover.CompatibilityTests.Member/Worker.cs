@@ -2,14 +2,16 @@ using System.Diagnostics;
 
 namespace Failover.CompatibilityTests.Member;
 
-/// <summary>Prints, again and again, that it may act: the election, its term, and the time just before and just after it asked.</summary>
+/// <summary>
+/// While it holds the leadership, repeatedly prints the election, the term, and the times just before and after the check.
+/// </summary>
 internal sealed class Worker : LeaderService
 {
     protected override async Task ExecuteAsync(Leadership leadership, CancellationToken lost)
     {
         while (!lost.IsCancellationRequested)
         {
-            // The same clock in every process of a machine.
+            // All processes on a machine share this clock.
             var before = Stopwatch.GetTimestamp();
             if (leadership.IsHeld)
             {

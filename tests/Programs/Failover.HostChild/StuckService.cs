@@ -2,7 +2,7 @@ using Microsoft.Win32.SafeHandles;
 
 namespace Failover.HostChild;
 
-/// <summary>Never stops, and fills the standard error until nothing more goes in: says "full" then, on the standard output.</summary>
+/// <summary>Never stops. Fills standard error until writes block, then prints "full" on standard output.</summary>
 internal sealed class StuckService : LeaderService
 {
     private const int StandardError = 2;
@@ -25,7 +25,7 @@ internal sealed class StuckService : LeaderService
 
     private void Fill()
     {
-        // Not the stream of Console: that one blocks the standard output as well.
+        // Avoid Console's stream, which would also block standard output.
         using var error = new FileStream(new SafeFileHandle(StandardError, ownsHandle: false), FileAccess.Write, bufferSize: 0);
         while (true)
         {

@@ -2,8 +2,8 @@ using TaskDispatch.Child;
 using TaskDispatch.Records;
 using TaskDispatch.Store;
 
-// A process for the tests to race with and to kill. Tells on its output what was acknowledged, one line each.
-// Arguments: what to do; then a provider and a connection string, or a directory; then a term.
+// A process that the tests race against and kill. It prints one line for each acknowledged write. Arguments: the action; a provider and
+// a connection string, or a directory; a term.
 switch (args)
 {
     case ["create", var provider, var connectionString]:

@@ -3,7 +3,7 @@ using TaskDispatch.Store;
 
 namespace TaskDispatch.Child;
 
-/// <summary>Enqueues, assigns and finishes tasks in a term as fast as it can, until it is killed or refused.</summary>
+/// <summary>Enqueues, assigns and finishes tasks in a term as fast as possible, until it is killed or a write is rejected.</summary>
 internal sealed class StoreWriter(ITaskStore store, long term)
 {
     public async Task RunAsync()
