@@ -271,13 +271,13 @@ public sealed class InMemoryNetwork
 
             _lastPort = _lastPort < IPEndPoint.MaxPort ? _lastPort + 1 : FirstPort;
             var local = new IPEndPoint(((IPEndPoint)_addresses[host.Member]).Address, _lastPort);
-            var dialled = new MemoryConnection(this, host, local, address);
+            var outbound = new MemoryConnection(this, host, local, address);
             var accepted = new MemoryConnection(this, listener.Host, address, local);
-            _connections.Add(dialled);
+            _connections.Add(outbound);
             _connections.Add(accepted);
-            MemoryConnection.Join(dialled, accepted);
+            MemoryConnection.Join(outbound, accepted);
             listener.Offer(accepted);
-            return dialled;
+            return outbound;
         }
     }
 

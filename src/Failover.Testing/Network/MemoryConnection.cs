@@ -11,18 +11,18 @@ namespace Failover.Testing;
 internal sealed class MemoryConnection : Connection
 {
     /// <summary>The number of bytes in flight above which the sender blocks. Simulates socket buffers.</summary>
-    private const int MaxBytesUnderWay = 256 * 1024;
+    private const int MaxBytesInFlight = 256 * 1024;
 
     private readonly InMemoryNetwork _network;
     private readonly MemoryHost _host;
 
     /// <summary>Bytes are delivered under the network's lock, so the reader must continue on the thread pool.</summary>
     private readonly Pipe _incoming = new(new PipeOptions(useSynchronizationContext: false));
-    private readonly Channel<Parcel> _underWay = Channel.CreateUnbounded<Parcel>(
+    private readonly Channel<Packet> _inFlight = Channel.CreateUnbounded<Packet>(
         new UnboundedChannelOptions { SingleReader = true, AllowSynchronousContinuations = true });
-    private readonly SemaphoreSlim _room = new(0);
+    private readonly SemaphoreSlim _spaceFreed = new(0);
     private MemoryConnection? _other;
-    private long _bytesUnderWay;
+    private long _bytesInFlight;
     private volatile bool _closing;
     private volatile bool _aborted;
     private bool _incomingEnded;
@@ -53,15 +53,15 @@ internal sealed class MemoryConnection : Connection
 
     protected override async ValueTask SendAsync(ReadOnlyMemory<byte> bytes, CancellationToken cancellationToken)
     {
-        while (Interlocked.Read(ref _bytesUnderWay) > MaxBytesUnderWay && !_closing)
+        while (Interlocked.Read(ref _bytesInFlight) > MaxBytesInFlight && !_closing)
         {
-            await _room.WaitAsync(cancellationToken).ConfigureAwait(false);
+            await _spaceFreed.WaitAsync(cancellationToken).ConfigureAwait(false);
         }
 
         ObjectDisposedException.ThrowIf(_closing, this);
         if (!bytes.IsEmpty)
         {
-            Interlocked.Add(ref _bytesUnderWay, bytes.Length);
+            Interlocked.Add(ref _bytesInFlight, bytes.Length);
             Send(bytes.ToArray());
         }
     }
@@ -69,7 +69,7 @@ internal sealed class MemoryConnection : Connection
     protected override void ShutdownOutput()
     {
         Send(ReadOnlyMemory<byte>.Empty);
-        _underWay.Writer.TryComplete();
+        _inFlight.Writer.TryComplete();
     }
 
     /// <summary>Closes the local end. Outgoing bytes in flight are still delivered unless the connection was aborted.</summary>
@@ -77,7 +77,7 @@ internal sealed class MemoryConnection : Connection
     {
         _aborted = abortReason is not null;
         _closing = true;
-        _room.Release();
+        _spaceFreed.Release();
         EndIncoming(error: null);
         _network.Remove(this);
         if (_aborted)
@@ -101,16 +101,16 @@ internal sealed class MemoryConnection : Connection
     }
 
     private void Send(ReadOnlyMemory<byte> bytes) =>
-        _underWay.Writer.TryWrite(new Parcel(bytes, _network.Schedule(Member, _other!.Member, bytes.Length)));
+        _inFlight.Writer.TryWrite(new Packet(bytes, _network.Schedule(Member, _other!.Member, bytes.Length)));
 
     private async Task DeliverAllAsync()
     {
-        await foreach (var parcel in _underWay.Reader.ReadAllAsync().ConfigureAwait(false))
+        await foreach (var packet in _inFlight.Reader.ReadAllAsync().ConfigureAwait(false))
         {
-            await _network.WaitUntilAsync(parcel.DueAt, CancellationToken.None).ConfigureAwait(false);
-            await DeliverAsync(parcel.Bytes).ConfigureAwait(false);
-            Interlocked.Add(ref _bytesUnderWay, -parcel.Bytes.Length);
-            _room.Release();
+            await _network.WaitUntilAsync(packet.DueAt, CancellationToken.None).ConfigureAwait(false);
+            await DeliverAsync(packet.Bytes).ConfigureAwait(false);
+            Interlocked.Add(ref _bytesInFlight, -packet.Bytes.Length);
+            _spaceFreed.Release();
         }
     }
 
