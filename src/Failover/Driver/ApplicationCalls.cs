@@ -11,8 +11,7 @@ namespace Failover.Driver;
 /// Handles the application's calls, and forwards those that need the coordinator to the current one. The <see cref="IMemberDriver"/>
 /// methods are thread-safe; the others are for the loop thread only. Before <see cref="Open"/>, only reports are accepted.
 /// </summary>
-internal sealed class ApplicationCalls(DriverSettings settings, HostStart start, Inbox inbox, MemberSession session, ClusterFeed feed)
-    : IMemberDriver
+internal sealed class ApplicationCalls(DriverContext context, DriverSettings settings, ClusterFeed feed, HostStart start) : IMemberDriver
 {
     private const string HasStopped = "This member has stopped.";
 
@@ -21,11 +20,14 @@ internal sealed class ApplicationCalls(DriverSettings settings, HostStart start,
     private readonly List<OperatorResult> _earlyResults = [];
     private readonly Dictionary<string, TaskCompletionSource<Explanation?>> _queries = new(StringComparer.Ordinal);
     private readonly Dictionary<long, TaskCompletionSource<bool>> _confirmations = [];
+    private readonly Dictionary<string, Action<TimeSpan>> _earlyReports = new(StringComparer.Ordinal);
     private long _lastConfirmation;
     private volatile IClusterPort? _port;
 
     /// <inheritdoc />
     public bool HasStarted => _port is not null;
+
+    private MemberSession Session => context.Session;
 
     private IClusterPort Port => _port ?? throw NotStarted();
 
@@ -34,19 +36,27 @@ internal sealed class ApplicationCalls(DriverSettings settings, HostStart start,
     {
         lock (_gate)
         {
-            _port = HasStarted ? throw new FailoverException("This host has already been started. Build a new host to start again.") : port;
+            foreach (var report in _earlyReports.Values)
+            {
+                context.Inbox.Post(report);
+            }
+
+            _port = port;
         }
     }
 
+    /// <summary>Rejects calls again, because the start has failed. Thread-safe.</summary>
+    public void Reset() => _port = null;
+
     /// <inheritdoc />
     public void ReportHealth(bool isHealthy, string? reason) =>
-        Report(now => session.SetFitness(isHealthy ? null : PlainText.Shorten(reason ?? "unhealthy", CommandLimits.Reason), now));
+        Report("", now => Session.SetFitness(isHealthy ? null : PlainText.Shorten(reason ?? "unhealthy", CommandLimits.Reason), now));
 
     /// <inheritdoc />
-    public void ReportReleased(string election, long term) => Post(now => session.Released(election, term, now));
+    public void ReportReleased(string election, long term) => Post(now => Session.Released(election, term, now));
 
     /// <inheritdoc />
-    public void ReportPosition(string election, long position) => Report(_ => session.SetPosition(election, position));
+    public void ReportPosition(string election, long position) => Report(election, _ => Session.SetPosition(election, position));
 
     /// <inheritdoc />
     public void Resign(string election, long term, VacancyCause cause, string? reason)
@@ -58,7 +68,7 @@ internal sealed class ApplicationCalls(DriverSettings settings, HostStart start,
             _ => TimeSpan.Zero,
         };
         reason = reason is null ? null : PlainText.Shorten(reason, CommandLimits.Reason);
-        Post(_ => session.Resign(election, term, cause, reason, (int)quarantine.TotalMilliseconds));
+        Post(_ => Session.Resign(election, term, cause, reason, (int)quarantine.TotalMilliseconds));
     }
 
     /// <inheritdoc />
@@ -71,7 +81,7 @@ internal sealed class ApplicationCalls(DriverSettings settings, HostStart start,
         return reply.Result switch
         {
             { Done: true } => await ReadAsync(
-                _ => feed.State.Elections.TryGetValue(election, out var led) ? ElectionSnapshots.Of(feed.State, led, session.Id) : null,
+                _ => feed.State.Elections.TryGetValue(election, out var led) ? ElectionSnapshots.Of(feed.State, led, Session.Id) : null,
                 cancellationToken).ConfigureAwait(false)
                 ?? throw new FailoverException($"The election '{election}' was removed after the handover."),
             { Message: var reason } => throw new FailoverException($"The handover of '{election}' was rejected: {DisplayText.Of(reason)}."),
@@ -87,7 +97,7 @@ internal sealed class ApplicationCalls(DriverSettings settings, HostStart start,
         {
             // Two callers may wait for the same key, if a retry arrives while the first attempt is in progress.
             _commands.Add(pending);
-            session.Submit(command);
+            Session.Submit(command);
         });
         if (!isPosted)
         {
@@ -113,7 +123,7 @@ internal sealed class ApplicationCalls(DriverSettings settings, HostStart start,
         var isPosted = Post(_ =>
         {
             _queries[key] = response;
-            session.Submit(new SessionMessage.Query(key, election, feed.State.Index));
+            Session.Submit(new SessionMessage.Query(key, election, feed.State.Index));
         });
         if (!isPosted)
         {
@@ -126,10 +136,10 @@ internal sealed class ApplicationCalls(DriverSettings settings, HostStart start,
         }
         finally
         {
-            inbox.Post(_ =>
+            context.Inbox.Post(_ =>
             {
                 _queries.Remove(key);
-                session.Forget(key);
+                Session.Forget(key);
             });
         }
     }
@@ -142,12 +152,12 @@ internal sealed class ApplicationCalls(DriverSettings settings, HostStart start,
         {
             var request = ++_lastConfirmation;
             _confirmations[request] = confirmed;
-            session.Confirm(request, now);
+            Session.Confirm(request, now);
         });
 
         // A confirmed renewal proves that the session was open at that time. Whether it still leads in this term is known locally.
         return isPosted && await confirmed.Task.WaitAsync(cancellationToken).ConfigureAwait(false)
-            && await ReadAsync(now => session.ActsIn(election, term, now), cancellationToken).ConfigureAwait(false);
+            && await ReadAsync(now => Session.ActsIn(election, term, now), cancellationToken).ConfigureAwait(false);
     }
 
     /// <inheritdoc />
@@ -162,7 +172,7 @@ internal sealed class ApplicationCalls(DriverSettings settings, HostStart start,
     /// <summary>Marks the pending commands as sent if a session channel is open.</summary>
     public void MarkSent()
     {
-        if (session.IsOpen)
+        if (Session.IsOpen)
         {
             foreach (var pending in _commands)
             {
@@ -237,23 +247,23 @@ internal sealed class ApplicationCalls(DriverSettings settings, HostStart start,
         }
     }
 
-    /// <summary>Before there is a loop, a report goes directly to the session, which keeps only the latest one.</summary>
-    private void Report(Action<TimeSpan> report)
+    /// <summary>Posts a report, or keeps the latest one of each kind until the member starts.</summary>
+    private void Report(string key, Action<TimeSpan> report)
     {
         lock (_gate)
         {
             if (HasStarted)
             {
-                inbox.Post(report);
+                context.Inbox.Post(report);
             }
             else
             {
-                report(TimeSpan.Zero);
+                _earlyReports[key] = report;
             }
         }
     }
 
-    private bool Post(Action<TimeSpan> call) => HasStarted ? inbox.Post(call) : throw NotStarted();
+    private bool Post(Action<TimeSpan> call) => HasStarted ? context.Inbox.Post(call) : throw NotStarted();
 
     private FailoverException NotStarted()
     {
@@ -287,7 +297,7 @@ internal sealed class ApplicationCalls(DriverSettings settings, HostStart start,
     private Task<T> ReadAsync<T>(Func<TimeSpan, T> read, CancellationToken cancellationToken)
     {
         var result = new TaskCompletionSource<T>(TaskCreationOptions.RunContinuationsAsynchronously);
-        return inbox.Post(now => result.SetResult(read(now)))
+        return context.Inbox.Post(now => result.SetResult(read(now)))
             ? result.Task.WaitAsync(cancellationToken)
             : throw new FailoverException(HasStopped);
     }
@@ -319,7 +329,7 @@ internal sealed class ApplicationCalls(DriverSettings settings, HostStart start,
         _commands.Remove(pending);
         if (_commands.TrueForAll(other => other.By.Key != pending.By.Key))
         {
-            session.Forget(pending.By.Key);
+            Session.Forget(pending.By.Key);
         }
     }
 

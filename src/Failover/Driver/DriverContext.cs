@@ -1,3 +1,4 @@
+using System.Diagnostics.CodeAnalysis;
 using Failover.Coordination;
 using Failover.Membership;
 using Failover.Sessions;
@@ -10,11 +11,8 @@ internal sealed class DriverContext
     public DriverContext(DriverSettings settings, ClusterFeed feed, HostStart start, TimeProvider timeProvider)
     {
         (Settings, Feed, TimeProvider) = (settings, feed, timeProvider);
-        Inbox = new Inbox(timeProvider);
-        Channels = new ChannelTable(Inbox);
-        Session = new MemberSession(settings.Session);
-        Coordinator = new Coordinator(settings.Coordinator);
-        Calls = new ApplicationCalls(settings, start, Inbox, Session, feed);
+        Calls = new ApplicationCalls(this, settings, feed, start);
+        Reset();
     }
 
     public DriverSettings Settings { get; }
@@ -24,14 +22,14 @@ internal sealed class DriverContext
     /// <summary>The clock of the driver and the lease.</summary>
     public TimeProvider TimeProvider { get; }
 
-    public Inbox Inbox { get; }
+    public Inbox Inbox { get; private set; }
 
     /// <summary>For the loop thread only, like <see cref="Session"/> and <see cref="Coordinator"/>.</summary>
-    public ChannelTable Channels { get; }
+    public ChannelTable Channels { get; private set; }
 
-    public MemberSession Session { get; }
+    public MemberSession Session { get; private set; }
 
-    public Coordinator Coordinator { get; }
+    public Coordinator Coordinator { get; private set; }
 
     /// <summary>The application's interface to the driver.</summary>
     public ApplicationCalls Calls { get; }
@@ -50,4 +48,16 @@ internal sealed class DriverContext
 
     /// <summary>The voters according to the applied state.</summary>
     public IReadOnlyCollection<string> Voters => Feed.State.VotersOr(Settings.Coordinator.Members);
+
+    /// <summary>Returns to the state before the start, so that a failed start can be retried. No loop may be running.</summary>
+    [MemberNotNull(nameof(Inbox), nameof(Channels), nameof(Session), nameof(Coordinator))]
+    public void Reset()
+    {
+        Calls.Reset();
+        IsStopping = false;
+        Inbox = new Inbox(TimeProvider);
+        Channels = new ChannelTable(Inbox);
+        Session = new MemberSession(Settings.Session);
+        Coordinator = new Coordinator(Settings.Coordinator);
+    }
 }

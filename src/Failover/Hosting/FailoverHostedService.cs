@@ -82,8 +82,16 @@ internal sealed class FailoverHostedService(
             return;
         }
 
+        if (_runtime is not null)
+        {
+            throw new FailoverException("This host has already been started. Build a new host to start again.");
+        }
+
         shutdown.Announce();
         var own = settings;
+
+        // An earlier, failed start still has its claim.
+        _directory?.Dispose();
         _directory = StandaloneDirectory.Claim(ref own, _logger);
         var runtime = createRuntime(own);
         foreach (var (election, observer) in elections.Observers)

@@ -24,6 +24,7 @@ internal sealed class MemberRuntime : IAsyncDisposable
     private readonly IClusterNetwork _network;
     private readonly CurrentLease _lease;
     private readonly FailoverMetrics _metrics;
+    private readonly DriverContext _context;
     private readonly ClusterFeed _feed;
     private readonly TimeProvider _timeProvider;
     private readonly ThrottledLoggerFactory _loggers;
@@ -48,7 +49,7 @@ internal sealed class MemberRuntime : IAsyncDisposable
         ILoggerFactory loggerFactory)
     {
         (_settings, _voters, _network, _lease, _metrics) = (settings, voters, network, lease, metrics);
-        (_feed, _timeProvider) = (context.Feed, context.TimeProvider);
+        (_context, _feed, _timeProvider) = (context, context.Feed, context.TimeProvider);
         _loggers = new ThrottledLoggerFactory(loggerFactory, _timeProvider);
         var options = ClusterPortOptions.Create(settings, voters, context.Settings.Session.Process);
         var names = MemberNames.Create(settings, voters);
@@ -127,6 +128,7 @@ internal sealed class MemberRuntime : IAsyncDisposable
         catch
         {
             await DisposeAsync().ConfigureAwait(false);
+            _context.Reset();
             throw;
         }
     }

@@ -103,13 +103,17 @@ internal sealed class ElectionRegistry : ILeaderElectionFactory
         _metrics.Started(Names);
 
         // All elections share one queue, because there may be thousands.
-        var reporter = StartPump(new LeadershipReporter(_metrics, _loggerFactory.CreateLogger(LogCategories.LeadershipReporter)));
-        foreach (var election in _elections.Values)
+        if (_pumps.IsEmpty)
         {
-            election.AddHandler(reporter);
+            var reporter = StartPump(new LeadershipReporter(_metrics, _loggerFactory.CreateLogger(LogCategories.LeadershipReporter)));
+            foreach (var election in _elections.Values)
+            {
+                election.AddHandler(reporter);
+            }
         }
 
-        foreach (var (_, type, election) in _registrations.Handlers)
+        // If the host retries a failed start, the handlers that already have a pump must not receive each event twice.
+        foreach (var (_, type, election) in _registrations.Handlers.Skip(_pumps.Count - 1))
         {
             var scope = _scopes.CreateAsyncScope();
             _handlerScopes.Add(scope);

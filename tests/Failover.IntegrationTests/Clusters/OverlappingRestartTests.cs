@@ -55,6 +55,21 @@ public sealed class OverlappingRestartTests : IDisposable
         Assert.Contains($"is in use by process {Environment.ProcessId}", error.Message, StringComparison.Ordinal);
     }
 
+    [Fact]
+    public async Task A_failed_start_can_be_retried_on_the_same_host()
+    {
+        using var old = Build(port: null, "data");
+        await old.StartAsync(TestContext.Current.CancellationToken);
+        var first = await LeadAsync(old);
+        using var next = Build(port: null, "data", shutdownTimeout: TimeSpan.Zero);
+        await Assert.ThrowsAsync<DataDirectoryException>(() => next.StartAsync(TestContext.Current.CancellationToken));
+        await old.StopAsync(TestContext.Current.CancellationToken);
+
+        await next.StartAsync(TestContext.Current.CancellationToken);
+
+        Assert.Equal(first.Term + 1, (await LeadAsync(next)).Term);
+    }
+
     private static Task<Leadership> LeadAsync(IHost host) => host.Services.GetRequiredService<ILeaderElection>()
         .WaitForLeadershipAsync(TestContext.Current.CancellationToken).SoonAsync();
 
