@@ -24,6 +24,7 @@ internal sealed class OutageMonitor(
 
     private long _since = timeProvider.GetTimestamp();
     private long? _warnedAt;
+    private bool? _wasVoter;
     private IReadOnlyList<string> _awaited = [];
 
     /// <summary>Probes the other voters; see <see cref="PeerStatusProbe"/>.</summary>
@@ -48,6 +49,7 @@ internal sealed class OutageMonitor(
     /// <summary>Probes the other voters while this voter has no session (events 3030, 3031 and 3033).</summary>
     public async Task CheckVoterAsync(CancellationToken cancellationToken)
     {
+        RestartIfRoleChanged(isVoter: true);
         if (HasSession)
         {
             Restart();
@@ -73,6 +75,7 @@ internal sealed class OutageMonitor(
     /// <summary>Checks whether this non-voting member follows a voter and can reach the coordinator (events 2407 and 4050).</summary>
     public async Task CheckNonVoterAsync(NonVoterLog log, CancellationToken cancellationToken)
     {
+        RestartIfRoleChanged(isVoter: false);
         if (log.Problem is { } problem)
         {
             Publish(new Outage($"No member to join: {problem}"));
@@ -133,6 +136,16 @@ internal sealed class OutageMonitor(
     }
 
     private void Restart() => (_since, _warnedAt) = (timeProvider.GetTimestamp(), null);
+
+    private void RestartIfRoleChanged(bool isVoter)
+    {
+        if (_wasVoter == !isVoter)
+        {
+            Restart();
+        }
+
+        _wasVoter = isVoter;
+    }
 
     /// <summary>Returns whether a warning is due, and if so, schedules the next one.</summary>
     private bool TakeWarning(TimeSpan delay)

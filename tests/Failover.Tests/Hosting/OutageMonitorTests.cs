@@ -136,9 +136,11 @@ public sealed class OutageMonitorTests : IDisposable
     }
 
     [Theory]
-    [InlineData(true, 2407, "No member to join: ")]
-    [InlineData(false, 4050, "This member cannot reach coordinator b at 127.0.0.1:1, so it cannot lead.")]
-    public async Task A_non_voting_member_reports_at_once_and_warns_after_10_seconds(bool findsNoVoter, int eventId, string outage)
+    [InlineData(true, false, 2407, "No member to join: ")]
+    [InlineData(true, true, 2407, "No member to join: ")]
+    [InlineData(false, false, 4050, "This member cannot reach coordinator b at 127.0.0.1:1, so it cannot lead.")]
+    public async Task A_non_voting_member_reports_at_once_and_warns_after_10_seconds(
+        bool findsNoVoter, bool wasVoter, int eventId, string outage)
     {
         var (monitor, time) = (Create(), new FakeTimeProvider());
         var voters = new CurrentVoters(new VoterConfiguration([]) { Join = [new IPEndPoint(IPAddress.Loopback, 1)] });
@@ -149,6 +151,12 @@ public sealed class OutageMonitorTests : IDisposable
         {
             await log.StartAsync(Cancellation);
             await Eventually.TrueAsync(() => log.Problem is not null, () => "the search has not failed");
+        }
+
+        if (wasVoter)
+        {
+            await RunAsync(monitor, WarnAfter - TimeSpan.FromSeconds(1));
+            await monitor.CheckNonVoterAsync(log, Cancellation);
         }
 
         await RunAsync(monitor, WarnAfter - TimeSpan.FromSeconds(1), log);
