@@ -200,7 +200,7 @@ internal sealed class MemberRuntime : IAsyncDisposable
         // Handshakes use these, and none takes place before the port starts.
         epochs.Senders = new SenderCheck(_port.ProbeAsync);
         _port.FindRaftTerm = () => log.RaftTerm;
-        _port.NewerVoterSetSeen = log.OnLaterListSeen;
+        _port.NewerVoterSetSeen = log.OnNewerVoterSetSeen;
         return new VoterParts(
             log,
             disk,

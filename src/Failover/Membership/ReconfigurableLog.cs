@@ -149,7 +149,7 @@ internal sealed class ReconfigurableLog : IReplicatedLog
         _active?.Log.ReplaceCoordinator(coordinator, raftTerm, rank);
 
     /// <summary>Called when the member at an address has a later voter set. Does not block.</summary>
-    public void OnLaterListSeen(EndPoint address)
+    public void OnNewerVoterSetSeen(EndPoint address)
     {
         if (_voters.Value.HasVote && _history.Abandonment is null && !_stopping.IsCancellationRequested
             && Interlocked.Exchange(ref _isCatchingUp, 1) == 0)
