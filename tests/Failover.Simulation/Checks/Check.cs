@@ -33,6 +33,11 @@ internal abstract class Check(World world, string invariant)
     {
     }
 
+    /// <summary>A quorum round has succeeded, so the coordinator of that voter set confirms the renewals that preceded it.</summary>
+    public virtual void RoundConfirmed(MemberProcess coordinator, long generation, long startedAt)
+    {
+    }
+
     public virtual void Extending(MemberProcess process, SessionId session)
     {
     }

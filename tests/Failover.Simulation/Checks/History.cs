@@ -86,6 +86,9 @@ internal sealed class History
 
     public void Proposed(MemberProcess coordinator, IReadOnlyList<Command> commands) => Tell(check => check.Proposed(coordinator, commands));
 
+    public void RoundConfirmed(MemberProcess coordinator, long generation, long startedAt) =>
+        Tell(check => check.RoundConfirmed(coordinator, generation, startedAt));
+
     public void Extending(MemberProcess process, SessionId session) => Tell(check => check.Extending(process, session));
 
     public void Extended(MemberProcess process) => Tell(check => check.Extended(process));

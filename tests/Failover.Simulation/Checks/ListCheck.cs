@@ -9,6 +9,7 @@ namespace Failover.Simulation.Checks;
 internal sealed class ListCheck(World world) : Check(world, "lists")
 {
     private readonly Dictionary<string, VoterList> _changes = [];
+    private readonly Dictionary<long, long> _endedAt = [];
 
     public override void Applied(MemberProcess process, AppliedEntry applied)
     {
@@ -22,6 +23,7 @@ internal sealed class ListCheck(World world) : Check(world, "lists")
             if (change is ClusterEvent.VotersChanged { Voters: var voters })
             {
                 _changes.Add(voters.By.Key, voters);
+                _endedAt.TryAdd(voters.Generation - 1, World.Agenda.Now);
             }
             else if (change is ClusterEvent.CommandCompleted { Result: var result } && _changes.Remove(result.Key, out var list))
             {
@@ -32,6 +34,11 @@ internal sealed class ListCheck(World world) : Check(world, "lists")
             }
         }
     }
+
+    /// <summary>Rule 3 of docs/design/membership.md: once any member has applied the end, the next voter set may expire leases.</summary>
+    public override void RoundConfirmed(MemberProcess coordinator, long generation, long startedAt) => Hold(
+        startedAt <= _endedAt.GetValueOrDefault(generation, long.MaxValue),
+        $"{coordinator.Host.Member} confirms renewals that it received after the end of voter set {generation}");
 
     public override void Finish() => Hold(_changes.Count == 0, $"nobody hears what became of {string.Join(", ", _changes.Keys)}");
 }

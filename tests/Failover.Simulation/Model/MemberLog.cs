@@ -11,15 +11,15 @@ namespace Failover.Simulation.Model;
 internal sealed class MemberLog(MemberProcess process) : IRaftProcess
 {
     private readonly List<Action<bool>> _waitingForChange = [];
-    private ActiveConfiguration _active = ActiveConfiguration.AtStart(process.Host.Member, process.Host.StoredVoters, process.Host.IsJoined);
     private StateFollower? _follower;
 
     /// <summary>The state after the last applied entry, which the driver loop may not have received yet.</summary>
     private ClusterState _applied = ClusterState.Initial;
 
-    public bool HasVote => _active.HasVote;
+    public ActiveConfiguration Active { get; private set; } =
+        ActiveConfiguration.AtStart(process.Host.Member, process.Host.StoredVoters, process.Host.IsJoined);
 
-    public bool MayCoordinate => _active.MayCoordinate;
+    public bool HasVote => Active.HasVote;
 
     /// <summary>What this member serves to those that request its state.</summary>
     public RecentEntries Recent { get; } = new(3_000);
@@ -31,7 +31,7 @@ internal sealed class MemberLog(MemberProcess process) : IRaftProcess
 
     public bool IsPaused => process.IsPaused;
 
-    public bool HasEnded => !_active.AppliesEntries;
+    public bool HasEnded => !Active.AppliesEntries;
 
     public long ApplyLag => Host.ApplyLag;
 
@@ -82,7 +82,7 @@ internal sealed class MemberLog(MemberProcess process) : IRaftProcess
 
     public void Apply(long index, long raftTerm, byte[] entry)
     {
-        if (_active.AppliesEntries)
+        if (Active.AppliesEntries)
         {
             var decoded = CoreCodec.DecodeEntry(entry);
             var result = StateMachine.Apply(_applied, index, raftTerm, decoded);
@@ -97,7 +97,7 @@ internal sealed class MemberLog(MemberProcess process) : IRaftProcess
 
     public void Restore(byte[] state)
     {
-        if (_active.AppliesEntries)
+        if (Active.AppliesEntries)
         {
             _applied = CoreCodec.DecodeState(state);
             World.History.Restored(process, _applied);
@@ -110,7 +110,7 @@ internal sealed class MemberLog(MemberProcess process) : IRaftProcess
     {
         NotifyWaiting();
         process.Applied(_applied, events);
-        if (_active.TryEnd(_applied))
+        if (Active.TryEnd(_applied))
         {
             // Closing one log and opening the next can take long, and the process may end meanwhile.
             var snapshot = new FinalSnapshot(_applied.Voters!, _applied.Index, RaftTerm: 0, CreateSnapshot());
@@ -135,7 +135,7 @@ internal sealed class MemberLog(MemberProcess process) : IRaftProcess
         _follower = HasVote ? null : new StateFollower(World, process);
         if (_follower is null)
         {
-            Host.Raft = Host.Logs[_active.Generation];
+            Host.Raft = Host.Logs[Active.Generation];
             Host.Raft.Start(this);
         }
         else
@@ -147,7 +147,7 @@ internal sealed class MemberLog(MemberProcess process) : IRaftProcess
     private void SwitchTo(FinalSnapshot snapshot)
     {
         var (voters, wasVoter) = (snapshot.Voters, HasVote);
-        if (!_active.Precedes(voters))
+        if (!Active.Precedes(voters))
         {
             return;
         }
@@ -166,7 +166,7 @@ internal sealed class MemberLog(MemberProcess process) : IRaftProcess
             return;
         }
 
-        _active = _active.Next(voters);
+        Active = Active.Next(voters);
         World.Coverage.Mark(HasVote ? "switched to a later voter set" : "voter became non-voting");
         if (HasVote)
         {
@@ -191,7 +191,7 @@ internal sealed class MemberLog(MemberProcess process) : IRaftProcess
         Host[] peers = [.. World.AllHosts.Where(host => host != Host && host.Process is { Log: var log } && (Knows(host) || log.Knows(Host)))];
         if (peers.Length > 0
             && World.Random.Pick(peers) is { IsOn: true, Process: { IsListening: true, IsPaused: false, Log: var peer } }
-            && peer._active.Generation > _active.Generation
+            && peer.Active.Generation > Active.Generation
             && World.Network.Reaches(Host.Place, peer.Host.Place))
         {
             CatchUp(peer);

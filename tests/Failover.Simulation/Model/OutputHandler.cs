@@ -124,8 +124,7 @@ internal sealed class OutputHandler(MemberProcess process)
                 Propose(propose);
                 break;
             case CoordinatorOutput.RaftRoundTrip barrier:
-                Host.Raft!.Barrier(barrier.RaftTerm, proved =>
-                    process.Post(now => Coordinator.RoundTripEnded(barrier.Id, proved && process.Log.MayCoordinate, now)));
+                ConfirmLeadership(barrier);
                 break;
             case CoordinatorOutput.Probe probe when probe.Member == Host.Member && process.State.VotersOr(World.ConfiguredVoters).Count == 1:
                 // The driver does not ask the network who the only member is.
@@ -164,6 +163,21 @@ internal sealed class OutputHandler(MemberProcess process)
         }
     }
 
+    private void ConfirmLeadership(CoordinatorOutput.RaftRoundTrip round)
+    {
+        var (active, startedAt) = (process.Log.Active, World.Agenda.Now);
+        Host.Raft!.Barrier(round.RaftTerm, hasQuorum => process.Post(now =>
+        {
+            var isConfirmed = hasQuorum && active.MayCoordinate;
+            if (isConfirmed)
+            {
+                World.History.RoundConfirmed(process, active.Generation, startedAt);
+            }
+
+            Coordinator.RoundTripEnded(round.Id, isConfirmed, now);
+        }));
+    }
+
     /// <summary>The model finds members by name, so every recorded address leads to the member's machine.</summary>
     private void ProbeAddresses(CoordinatorOutput.ProbeAddresses request)
     {
@@ -185,7 +199,7 @@ internal sealed class OutputHandler(MemberProcess process)
     private void Propose(CoordinatorOutput.Propose propose)
     {
         World.Trace.Line($"{Host.Member}: proposes {propose.Commands}");
-        if (!process.Log.MayCoordinate)
+        if (!process.Log.Active.MayCoordinate)
         {
             process.After(1, now => Coordinator.Proposed(propose.Proposal, false, now));
             return;
