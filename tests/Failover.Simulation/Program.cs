@@ -38,14 +38,14 @@ internal static class Program
             Console.WriteLine(line);
         }
 
-        Console.WriteLine(string.Create(CultureInfo.InvariantCulture, $"digest {result.Digest:X16}, recovered in {result.Took.TotalMilliseconds} ms: {result.Violation?.Message ?? "all invariants held"}"));
+        Console.WriteLine(string.Create(CultureInfo.InvariantCulture, $"digest {result.Digest:X16}, recovered in {result.RecoveryTime.TotalMilliseconds} ms: {result.Violation?.Message ?? "all invariants held"}"));
         return result.Violation is null ? 0 : 1;
     }
 
     private static int Many(ulong from, long seeds, ulong step, bool digests)
     {
-        var campaign = new Campaign();
-        var held = campaign.Run(
+        var runner = new SeedRunner();
+        var held = runner.Run(
             from,
             seeds,
             (seed, digest) =>
@@ -56,10 +56,10 @@ internal static class Program
                 }
             },
             step);
-        Console.Write(campaign.Summary());
-        if (campaign.Failure is { } failure)
+        Console.Write(runner.Summary());
+        if (runner.Failure is { } failure)
         {
-            Console.Write(Campaign.Explain(failure.Scenario, failure.Violation));
+            Console.Write(SeedRunner.Explain(failure.Scenario, failure.Violation));
         }
 
         return held ? 0 : 1;

@@ -42,13 +42,13 @@ public sealed class SimulationTests(ITestOutputHelper output)
         "operator command refused",
         "operator command repeated",
         "policy followed the settings",
-        "own policy asked for approval",
-        "own policy chose",
-        "own policy hung",
-        "own policy promoted",
-        "own policy threw",
-        "own policy waited",
-        "own policy was late",
+        "custom policy asked for approval",
+        "custom policy chose",
+        "custom policy hung",
+        "custom policy promoted",
+        "custom policy threw",
+        "custom policy waited",
+        "custom policy was late",
         "probe answered",
         "probe answered by a second process",
         "probe refused",
@@ -66,7 +66,7 @@ public sealed class SimulationTests(ITestOutputHelper output)
         "promotion: first leader",
         "promotion: forced hand-over",
         "promotion: hand-over",
-        "promotion: own policy",
+        "promotion: custom policy",
         "promotion: return",
         "promotion: timed out",
         "promotion: within limits",
@@ -99,7 +99,7 @@ public sealed class SimulationTests(ITestOutputHelper output)
         "voter became non-voting",
         "command: ChangeVoters",
         "command: SettleVoters",
-        "led by a member without a vote",
+        "led by a non-voting member",
         "state followed elsewhere",
         "state followed: a snapshot",
         "state followed: entries",
@@ -120,12 +120,12 @@ public sealed class SimulationTests(ITestOutputHelper output)
     public void All_invariants_hold_under_faults_and_every_branch_is_reached()
     {
         var seeds = FromEnvironment("FAILOVER_SIM_SEEDS", 200);
-        var campaign = new Campaign();
-        var held = campaign.Run((ulong)FromEnvironment("FAILOVER_SIM_FROM", 1), seeds);
-        output.WriteLine(campaign.Summary());
+        var runner = new SeedRunner();
+        var held = runner.Run((ulong)FromEnvironment("FAILOVER_SIM_FROM", 1), seeds);
+        output.WriteLine(runner.Summary());
 
-        Assert.True(held, campaign.Failure is { } failure ? Campaign.Explain(failure.Scenario, failure.Violation) : "");
-        var missed = Required.Concat(Enum.GetNames<FaultKind>().Select(kind => $"fault: {kind}")).Where(mark => campaign.Coverage[mark] == 0).ToArray();
+        Assert.True(held, runner.Failure is { } failure ? SeedRunner.Explain(failure.Scenario, failure.Violation) : "");
+        var missed = Required.Concat(Enum.GetNames<FaultKind>().Select(kind => $"fault: {kind}")).Where(mark => runner.Coverage[mark] == 0).ToArray();
         Assert.True(seeds < 200 || missed.Length == 0, $"{seeds} seeds never reached: {string.Join("; ", missed)}");
     }
 
@@ -134,16 +134,16 @@ public sealed class SimulationTests(ITestOutputHelper output)
     [InlineData(44_765)]
     [InlineData(52_641)]
     [InlineData(156_761)]
-    public void A_violation_that_was_fixed_stays_away(ulong seed)
+    public void A_fixed_violation_does_not_return(ulong seed)
     {
         var scenario = Scenario.Of(seed);
         var violation = scenario.Run().Violation;
-        Assert.True(violation is null, violation is null ? "" : Campaign.Explain(scenario, violation));
+        Assert.True(violation is null, violation is null ? "" : SeedRunner.Explain(scenario, violation));
     }
 
     /// <summary>See docs/design/membership.md, a lost majority: the member that goes on alone has a history of its own.</summary>
     [Fact]
-    public void A_member_that_goes_on_alone_leads_and_never_meets_the_history_before()
+    public void A_recovered_member_leads_and_stays_apart_from_the_previous_history()
     {
         var from = FromEnvironment("FAILOVER_SIM_FROM", 1);
         for (var seed = from; seed < from + (FromEnvironment("FAILOVER_SIM_SEEDS", 200) / 10); seed++)
@@ -191,9 +191,9 @@ public sealed class SimulationTests(ITestOutputHelper output)
             Lease = TimeSpan.FromSeconds(2),
             ConfirmCrashes = true,
             ClockRates = [0, 0, 0],
-            ClocksKeepBound = true,
+            DriftIsTolerated = true,
             LeaderNoticesLostQuorum = true,
-            LongestDelay = 1_500,
+            MaxDelay = 1_500,
             Priorities = [0, 0, 0],
         };
         Fault[] plan =

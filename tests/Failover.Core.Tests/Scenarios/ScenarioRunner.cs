@@ -38,9 +38,9 @@ internal sealed class ScenarioRunner
             Lease = TimeSpan.FromSeconds(2),
             ConfirmCrashes = true,
             ClockRates = [.. Enumerable.Repeat(0L, members)],
-            ClocksKeepBound = true,
+            DriftIsTolerated = true,
             LeaderNoticesLostQuorum = true,
-            LongestDelay = 1_000,
+            MaxDelay = 1_000,
             Priorities = [.. Enumerable.Repeat(0, members)],
         });
         var text = new StringBuilder();

@@ -18,7 +18,7 @@ internal sealed class ScenarioVerbs(World world)
                 arguments.ToList().ForEach(name => world.StartProcess(Host(name)));
                 break;
             case "advance":
-                world.Agenda.RunUntil(world.Agenda.Now + (long.Parse(arguments[0], CultureInfo.InvariantCulture) * 1_000));
+                world.Scheduler.RunUntil(world.Scheduler.Now + (long.Parse(arguments[0], CultureInfo.InvariantCulture) * 1_000));
                 break;
             case "kill":
                 Host(arguments[0]).Process!.Die(silently: false);
@@ -39,13 +39,13 @@ internal sealed class ScenarioVerbs(World world)
                 _paused[arguments[0]].Resume();
                 break;
             case "cut":
-                world.Network.Cut(Host(arguments[0]).Place, Host(arguments[1]).Place);
+                world.Network.Cut(Host(arguments[0]).Id, Host(arguments[1]).Id);
                 break;
             case "isolate":
                 Isolate(Host(arguments[0]));
                 break;
             case "mend":
-                world.Network.Mend();
+                world.Network.Heal();
                 break;
             case "second-process":
                 world.StartImpostor(Host(arguments[0]).Member, 60_000_000);
@@ -78,7 +78,7 @@ internal sealed class ScenarioVerbs(World world)
                 break;
             case "resign":
                 var leader = Process("leader");
-                leader.Post(_ => leader.Session.Resign(Election, leader.Held.Terms[Election], VacancyCause.Resigned, "tired", 3_000));
+                leader.Post(_ => leader.Session.Resign(Election, leader.Leaderships.Terms[Election], VacancyCause.Resigned, "tired", 3_000));
                 break;
             case "shutdown":
                 Process(arguments[0]).Shutdown();
@@ -146,8 +146,8 @@ internal sealed class ScenarioVerbs(World world)
     {
         foreach (var other in world.Hosts.Where(other => other != host))
         {
-            world.Network.Cut(host.Place, other.Place);
-            world.Network.Cut(other.Place, host.Place);
+            world.Network.Cut(host.Id, other.Id);
+            world.Network.Cut(other.Id, host.Id);
         }
     }
 
@@ -156,7 +156,7 @@ internal sealed class ScenarioVerbs(World world)
         var state = Newest();
         foreach (var election in state.Elections.Values)
         {
-            var acting = world.Processes.Where(process => process.Held.IsHeld(election.Name, out _)).Select(process => process.Host.Member);
+            var acting = world.Processes.Where(process => process.Leaderships.IsHeld(election.Name, out _)).Select(process => process.Host.Member);
             var vacancy = election.Leader is { } leader ? $"led by {leader}" : $"vacant ({election.Cause})";
             world.Trace.Line($"{election.Name}: term {election.Term}, {vacancy}; acting: {string.Join(", ", acting)}");
             if (election.Request is { } request)
@@ -185,7 +185,7 @@ internal sealed class ScenarioVerbs(World world)
 
     private MemberProcess Process(string name) => Host(name).Process ?? throw new ArgumentException($"Nothing runs on '{name}'.");
 
-    private static bool IsLeader(Host host) => host.Process?.Held.Terms.ContainsKey(Election) == true;
+    private static bool IsLeader(Host host) => host.Process?.Leaderships.Terms.ContainsKey(Election) == true;
 
     private static bool IsCoordinator(Host host) => host.Process?.Coordinator.IsLeading == true;
 }

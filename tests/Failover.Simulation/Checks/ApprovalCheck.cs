@@ -21,12 +21,12 @@ internal sealed class ApprovalCheck(World world) : Check(world, "approval")
     public IReadOnlyDictionary<string, ElectionLedger> Elections => _elections;
 
     /// <summary>How much of a time must have passed where a fast clock says that all of it has.</summary>
-    private long ClockPercent => World.Settings is { ClocksKeepBound: true, WorseClock: null } ? 97 : 85;
+    private long ClockPercent => World.Settings is { DriftIsTolerated: true, DriftingHost: null } ? 97 : 85;
 
     /// <summary>How many requests there ever were.</summary>
     public long Requests { get; private set; }
 
-    public override void Consulted(string election, long term, PromotionVerdict verdict)
+    public override void PolicyEvaluated(string election, long term, PromotionVerdict verdict)
     {
         if (verdict.Kind == PromotionVerdictKind.Promote)
         {
@@ -50,7 +50,7 @@ internal sealed class ApprovalCheck(World world) : Check(world, "approval")
         foreach (var promoted in applied.Result.Events.OfType<ClusterEvent.Promoted>())
         {
             var ledger = _elections[promoted.Election];
-            Hold(ledger.Leader == promoted.Leader && ledger.Term == promoted.Term, $"{promoted.Leader} leads {promoted.Election} in term {promoted.Term} by no command that promotes it");
+            Require(ledger.Leader == promoted.Leader && ledger.Term == promoted.Term, $"{promoted.Leader} leads {promoted.Election} in term {promoted.Term} by no command that promotes it");
         }
     }
 
@@ -69,10 +69,10 @@ internal sealed class ApprovalCheck(World world) : Check(world, "approval")
                 _deposed.Add(c.Id);
                 break;
             case Command.Register c:
-                foreach (var enrolment in c.Enrolments)
+                foreach (var registration in c.Enrolments)
                 {
-                    _elections.TryAdd(enrolment.Election, new ElectionLedger(enrolment.Policy));
-                    _configured[(enrolment.Election, _open[c.Id.Member].Process)] = enrolment.Policy;
+                    _elections.TryAdd(registration.Election, new ElectionLedger(registration.Policy));
+                    _configured[(registration.Election, _open[c.Id.Member].Process)] = registration.Policy;
                 }
 
                 break;
@@ -107,12 +107,12 @@ internal sealed class ApprovalCheck(World world) : Check(world, "approval")
         switch (command)
         {
             case Command.OpenRequest c:
-                Hold(_elections[c.Election].Request is null, $"{c.Election} has two requests");
-                _elections[c.Election].Request = new RequestLedger(++Requests) { TimedFrom = World.Agenda.Now };
+                Require(_elections[c.Election].Request is null, $"{c.Election} has two requests");
+                _elections[c.Election].Request = new RequestLedger(++Requests) { TimedFrom = World.Scheduler.Now };
                 Propose(c.Election, c.Candidate, c.Evidence);
                 break;
             case Command.ReviseRequest c:
-                Hold(IsOpen(c.Election, c.Request, c.Revision), $"request {c.Request}.{c.Revision} of {c.Election} is revised, and is not open");
+                Require(IsOpen(c.Election, c.Request, c.Revision), $"request {c.Request}.{c.Revision} of {c.Election} is revised, and is not open");
                 Propose(c.Election, c.Candidate, c.Evidence);
                 break;
             case Command.CloseRequest c:
@@ -122,21 +122,21 @@ internal sealed class ApprovalCheck(World world) : Check(world, "approval")
                 TimeOut(_elections[c.Election]);
                 break;
             case Command.RejectRequest c:
-                Hold(IsOpen(c.Election, c.Request, c.Revision), $"[{c.By.Key}] rejects {c.Request}.{c.Revision} of {c.Election}, which is not open");
+                Require(IsOpen(c.Election, c.Request, c.Revision), $"[{c.By.Key}] rejects {c.Request}.{c.Revision} of {c.Election}, which is not open");
                 Reject(_elections[c.Election]);
                 break;
             case Command.ApproveRequest c:
-                Hold(IsOpen(c.Election, c.Request, c.Revision), $"[{c.By.Key}] approves {c.Request}.{c.Revision} of {c.Election}, which is not open");
+                Require(IsOpen(c.Election, c.Request, c.Revision), $"[{c.By.Key}] approves {c.Request}.{c.Revision} of {c.Election}, which is not open");
                 _elections[c.Election].Request!.Approvals.Add((c.By.Actor, c.Candidate.Member, c.By.Key));
                 Approved(c, applied, later);
                 break;
             case Command.PromoteByOperator c:
                 var free = _elections[c.Election].Policy is { Name: PromotionPolicy.AutomaticName } or { Approvals: 1 };
-                Hold(free && c.By.Method != OperatorNote.Application, $"{c.Candidate} is promoted in {c.Election} by {c.By.Actor} alone");
+                Require(free && c.By.Method != OperatorNote.Application, $"{c.Candidate} is promoted in {c.Election} by {c.By.Actor} alone");
                 Begin(c.Election, c.Candidate, c.Force ? "by an operator's force" : "by an operator", counts: false);
                 break;
             case Command.Promote c:
-                var why = WhyFree(c) ?? throw new InvariantViolation(Invariant, Unapproved(c));
+                var why = FindExemption(c) ?? throw new InvariantViolation(Invariant, Unapproved(c));
                 Begin(c.Election, c.Leader, why, _elections[c.Election].HandOver is not { By.Method: not OperatorNote.Application });
                 break;
         }
@@ -147,7 +147,7 @@ internal sealed class ApprovalCheck(World world) : Check(world, "approval")
     private void Propose(string election, SessionId? candidate, Evidence evidence)
     {
         var ledger = _elections[election];
-        Hold(candidate is not { } proposed || !ledger.PassedOver.Contains(proposed), $"{candidate} is proposed in {election}, and was passed over");
+        Require(candidate is not { } proposed || !ledger.PassedOver.Contains(proposed), $"{candidate} is proposed in {election}, and was passed over");
         ledger.Request!.Revise(candidate, evidence);
     }
 
@@ -162,7 +162,7 @@ internal sealed class ApprovalCheck(World world) : Check(world, "approval")
         }
 
         var (ledger, given) = (_elections[command.Election], _elections[command.Election].Request!.ApprovalsOf(command.Candidate));
-        Hold(
+        Require(
             given >= ledger.Policy.Approvals && command.By.Method != OperatorNote.Application,
             $"{command.Candidate} is promoted in {command.Election} with {given} of {ledger.Policy.Approvals} approvals of revision {ledger.Request!.Revision}");
         Begin(command.Election, command.Candidate, command.Force ? "approved, with force" : given > 1 ? "approved by two" : "approved", counts: false);
@@ -184,7 +184,7 @@ internal sealed class ApprovalCheck(World world) : Check(world, "approval")
     }
 
     /// <summary>Why a promotion by the coordinator needs no approval, or no more.</summary>
-    private string? WhyFree(Command.Promote command)
+    private string? FindExemption(Command.Promote command)
     {
         var (ledger, leader) = (_elections[command.Election], command.Leader);
         if (ledger.Policy.Name == PromotionPolicy.AutomaticName)
@@ -203,12 +203,12 @@ internal sealed class ApprovalCheck(World world) : Check(world, "approval")
             return handOver.Force ? "forced hand-over" : "hand-over";
         }
 
-        return ledger.Policy.Name is PromotionPolicy.OperatorApprovedName or PromotionPolicy.WithinLimitsName ? WhyFreeUnderOurs(ledger, leader)
-            : command.AllowedBy == ledger.PolicyRevision && (_verdicts.Contains((command.Election, ledger.Term, leader.Member)) || _verdicts.Contains((command.Election, ledger.Term, null))) ? "own policy"
+        return ledger.Policy.Name is PromotionPolicy.OperatorApprovedName or PromotionPolicy.WithinLimitsName ? FindBuiltInExemption(ledger, leader)
+            : command.AllowedBy == ledger.PolicyRevision && (_verdicts.Contains((command.Election, ledger.Term, leader.Member)) || _verdicts.Contains((command.Election, ledger.Term, null))) ? "custom policy"
             : null;
     }
 
-    private string? WhyFreeUnderOurs(ElectionLedger ledger, SessionId leader)
+    private string? FindBuiltInExemption(ElectionLedger ledger, SessionId leader)
     {
         if (ledger.PassedOver.Contains(leader))
         {
@@ -220,7 +220,7 @@ internal sealed class ApprovalCheck(World world) : Check(world, "approval")
             return ledger.Policy.ApproveFirstLeader ? null : "first leader";
         }
 
-        if (ledger.Policy.Name == PromotionPolicy.WithinLimitsName && ledger.Policy.MostPromotions <= CountedLately(ledger))
+        if (ledger.Policy.Name == PromotionPolicy.WithinLimitsName && ledger.Policy.MostPromotions <= CountInWindow(ledger))
         {
             return null;
         }
@@ -234,10 +234,10 @@ internal sealed class ApprovalCheck(World world) : Check(world, "approval")
     }
 
     /// <summary>Coordinators count the window by their own clocks, from when they first see a promotion: late, but for fast clocks.</summary>
-    private int CountedLately(ElectionLedger ledger)
+    private int CountInWindow(ElectionLedger ledger)
     {
         var window = ledger.Policy.WindowMs * 1_000 * ClockPercent / 100;
-        return ledger.Counted.Count(at => at > World.Agenda.Now - window);
+        return ledger.Counted.Count(at => at > World.Scheduler.Now - window);
     }
 
     private bool IsWithin(ElectionLedger ledger, SessionId leader, string label) =>
@@ -247,10 +247,10 @@ internal sealed class ApprovalCheck(World world) : Check(world, "approval")
     {
         World.Coverage.Mark($"promotion: {how}");
         var ledger = _elections[election];
-        Hold(!ledger.IsPaused, $"{leader} is promoted in {election}, which is paused");
+        Require(!ledger.IsPaused, $"{leader} is promoted in {election}, which is paused");
         if (counts && ledger.Term > 0 && ledger.Policy is { Name: PromotionPolicy.WithinLimitsName, MostPromotions: not null })
         {
-            ledger.Counted.Add(World.Agenda.Now);
+            ledger.Counted.Add(World.Scheduler.Now);
         }
 
         _labels[$"{leader}"] = _open[leader.Member].Labels;
@@ -276,7 +276,7 @@ internal sealed class ApprovalCheck(World world) : Check(world, "approval")
     private static void Vacate(ElectionLedger ledger, VacancyCause cause, bool wasDeposed)
     {
         var resigned = ledger.HandOver is { IsResignation: true };
-        (ledger.Leader, ledger.Cause, ledger.WasWanted) = (null, cause, wasDeposed || resigned);
+        (ledger.Leader, ledger.Cause, ledger.WasRequested) = (null, cause, wasDeposed || resigned);
         if (resigned)
         {
             ledger.HandOver = null;
@@ -289,15 +289,15 @@ internal sealed class ApprovalCheck(World world) : Check(world, "approval")
         if (command.By.Method == OperatorNote.Application)
         {
             World.Coverage.Mark("policy followed the settings");
-            Hold(!_elections[command.Election].IsPolicySetByOperator, $"the settings change the policy of {command.Election}, which an operator has set");
-            Hold(AgreedPolicy(command.Election) == command.Policy, $"the policy of {command.Election} follows settings that not every member has");
+            Require(!_elections[command.Election].IsPolicySetByOperator, $"the settings change the policy of {command.Election}, which an operator has set");
+            Require(AgreedPolicy(command.Election) == command.Policy, $"the policy of {command.Election} follows settings that not every member has");
         }
     }
 
     /// <summary>The policy that all members have in their settings; null while they differ, or one is away.</summary>
     private PromotionPolicy? AgreedPolicy(string election)
     {
-        var candidates = Enumerable.Range(0, World.Settings.Members).Where(place => place != World.Settings.Witness).Select(WorldSettings.NameOf);
+        var candidates = Enumerable.Range(0, World.Settings.Members).Where(hostId => hostId != World.Settings.Witness).Select(WorldSettings.NameOf);
         var configured = candidates
             .Select(member => _open.TryGetValue(member, out var session) ? _configured.GetValueOrDefault((election, session.Process)) : null)
             .Distinct()
@@ -309,7 +309,7 @@ internal sealed class ApprovalCheck(World world) : Check(world, "approval")
     {
         foreach (var (election, ledger) in _elections.Where(pair => !pair.Value.IsPolicySetByOperator))
         {
-            Hold(AgreedPolicy(election) is not { } agreed || agreed == ledger.Policy, $"the policy of {election} does not follow the settings of all members");
+            Require(AgreedPolicy(election) is not { } agreed || agreed == ledger.Policy, $"the policy of {election} does not follow the settings of all members");
         }
     }
 
@@ -320,7 +320,7 @@ internal sealed class ApprovalCheck(World world) : Check(world, "approval")
         ledger.Counted.Clear();
         if (ledger.Request is { } request)
         {
-            (request.IsTimedOut, request.TimedFrom) = (false, World.Agenda.Now);
+            (request.IsTimedOut, request.TimedFrom) = (false, World.Scheduler.Now);
         }
     }
 
@@ -329,7 +329,7 @@ internal sealed class ApprovalCheck(World world) : Check(world, "approval")
         var request = ledger.Request!;
         World.Coverage.Mark($"request timed out: {ledger.Policy.OnRequestTimeout}");
         var due = request.TimedFrom + (ledger.Policy.RequestTimeoutMs * 1_000 * ClockPercent / 100);
-        Hold(due <= World.Agenda.Now, $"request {request.Number} timed out at once, or under a policy without a time-out");
+        Require(due <= World.Scheduler.Now, $"request {request.Number} timed out at once, or under a policy without a time-out");
         if (ledger.Policy.OnRequestTimeout == RequestTimeoutAction.Withdraw)
         {
             ledger.PassedOver.UnionWith(request.Shown.Values);

@@ -6,7 +6,7 @@ namespace Failover.Simulation.Checks;
 internal sealed class AtMostOnceCheck(World world) : Check(world, "at most once")
 {
     private readonly HashSet<string> _effects = [];
-    private readonly Dictionary<string, OperatorResult> _answers = [];
+    private readonly Dictionary<string, OperatorResult> _results = [];
 
     public override void Applied(MemberProcess process, AppliedEntry applied)
     {
@@ -52,17 +52,17 @@ internal sealed class AtMostOnceCheck(World world) : Check(world, "at most once"
             }
         }
 
-        foreach (var answered in applied.Result.Events.OfType<ClusterEvent.CommandCompleted>())
+        foreach (var completed in applied.Result.Events.OfType<ClusterEvent.CommandCompleted>())
         {
-            Hold(_answers.TryAdd(answered.Result.Key, answered.Result), $"command {answered.Result.Key} is answered twice");
+            Require(_results.TryAdd(completed.Result.Key, completed.Result), $"command {completed.Result.Key} is answered twice");
         }
     }
 
-    public override void Answered(MemberProcess process, OperatorResult result)
+    public override void CommandCompleted(MemberProcess process, OperatorResult result)
     {
         World.Coverage.Mark(result.Done ? "operator command done" : "operator command refused");
         World.Coverage.Mark($"answer: {result.Outcome}");
-        Hold(_answers.GetValueOrDefault(result.Key) == result, $"{process.Host.Member} is told '{result.Message}' of {result.Key}, which the log does not say");
+        Require(_results.GetValueOrDefault(result.Key) == result, $"{process.Host.Member} is told '{result.Message}' of {result.Key}, which the log does not say");
     }
 
     private static string? KeyOf(Command command) => command switch
@@ -76,5 +76,5 @@ internal sealed class AtMostOnceCheck(World world) : Check(world, "at most once"
         _ => null,
     };
 
-    private void Effect(string what) => Hold(_effects.Add(what), $"{what} takes effect a second time");
+    private void Effect(string what) => Require(_effects.Add(what), $"{what} takes effect a second time");
 }

@@ -11,7 +11,7 @@ internal abstract class Check(World world, string invariant)
     public string Invariant => invariant;
 
     /// <summary>How many times it was looked at.</summary>
-    public long Looks { get; private set; }
+    public long Evaluations { get; private set; }
 
     protected World World => world;
 
@@ -62,12 +62,12 @@ internal abstract class Check(World world, string invariant)
     {
     }
 
-    public virtual void Answered(MemberProcess process, OperatorResult result)
+    public virtual void CommandCompleted(MemberProcess process, OperatorResult result)
     {
     }
 
-    /// <summary>An application's own policy has answered.</summary>
-    public virtual void Consulted(string election, long term, PromotionVerdict verdict)
+    /// <summary>The custom policy has returned a verdict.</summary>
+    public virtual void PolicyEvaluated(string election, long term, PromotionVerdict verdict)
     {
     }
 
@@ -76,9 +76,9 @@ internal abstract class Check(World world, string invariant)
     {
     }
 
-    protected void Hold([DoesNotReturnIf(false)] bool holds, FormattableString otherwise)
+    protected void Require([DoesNotReturnIf(false)] bool holds, FormattableString otherwise)
     {
-        Looks++;
+        Evaluations++;
         if (!holds)
         {
             throw new InvariantViolation(invariant, FormattableString.Invariant(otherwise));

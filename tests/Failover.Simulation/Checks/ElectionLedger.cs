@@ -19,7 +19,7 @@ internal sealed class ElectionLedger(PromotionPolicy policy)
     public VacancyCause Cause { get; set; } = VacancyCause.FirstElection;
 
     /// <summary>Whether an operator wanted the last leadership to end, however it ended then.</summary>
-    public bool WasWanted { get; set; }
+    public bool WasRequested { get; set; }
 
     public HandOver? HandOver { get; set; }
 
@@ -34,7 +34,7 @@ internal sealed class ElectionLedger(PromotionPolicy policy)
 
     public bool IsReturn(SessionId session) =>
         Last?.Member == session.Member
-        && !WasWanted
+        && !WasRequested
         && Cause is VacancyCause.CrashConfirmed or VacancyCause.LeaseExpired or VacancyCause.SessionReplaced or VacancyCause.Goodbye
         && !PassedOver.Any(passed => passed.Member == session.Member);
 }

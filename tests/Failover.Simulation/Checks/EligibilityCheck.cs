@@ -5,11 +5,11 @@ namespace Failover.Simulation.Checks;
 /// <summary>Safety rule 8, and what excludes candidates: nobody is promoted who is drained, quarantined, unfit, deposed, no candidate, or out of hearing.</summary>
 internal sealed class EligibilityCheck(World world) : Check(world, "eligibility")
 {
-    private readonly Dictionary<(SessionId Session, Guid? By), long> _heard = [];
+    private readonly Dictionary<(SessionId Session, Guid? By), long> _confirmedAt = [];
     private readonly Dictionary<(string Election, string Member), long> _quarantinedUntil = [];
 
     public override void Extended(MemberProcess process) =>
-        _heard[(process.Held.Session!.Value, process.LastHeardFrom?.Id)] = World.Agenda.Now;
+        _confirmedAt[(process.Leaderships.Session!.Value, process.LastSender?.Id)] = World.Scheduler.Now;
 
     /// <summary>A coordinator may propose only who has heard it within half a lease, or itself within three quarters, give or take what clocks differ.</summary>
     public override void Proposed(MemberProcess coordinator, IReadOnlyList<Command> commands)
@@ -19,12 +19,12 @@ internal sealed class EligibilityCheck(World world) : Check(world, "eligibility"
             var lease = World.Processes.FirstOrDefault(process => process.Session.Id == leader)?.Lease ?? World.Settings.Lease * 2;
 
             // The coordinator measures by its own clock.
-            var isWorse = World.Settings.WorseClock is { } place && coordinator.Host.Member == WorldSettings.NameOf(place);
-            var (own, others) = isWorse ? (90, 60) : (80, 55);
+            var isDrifting = World.Settings.DriftingHost is { } hostId && coordinator.Host.Member == WorldSettings.NameOf(hostId);
+            var (own, others) = isDrifting ? (90, 60) : (80, 55);
             var limit = lease.Ticks / 10 * (leader.Member == coordinator.Host.Member ? own : others) / 100;
-            var heardAt = _heard.GetValueOrDefault((leader, coordinator.Id), long.MinValue);
-            Hold(
-                heardAt >= World.Agenda.Now - limit || !World.Settings.ClocksKeepBound,
+            var confirmedAt = _confirmedAt.GetValueOrDefault((leader, coordinator.Id), long.MinValue);
+            Require(
+                confirmedAt >= World.Scheduler.Now - limit || !World.Settings.DriftIsTolerated,
                 $"{leader} is proposed as leader, and has not heard {coordinator.Host.Member} of late");
         }
     }
@@ -41,7 +41,7 @@ internal sealed class EligibilityCheck(World world) : Check(world, "eligibility"
             if (applied.Result.Events.OfType<ClusterEvent.Vacated>().FirstOrDefault(vacated => vacated.Election == vacate.Election && vacated.Term == vacate.Term) is { } ended)
             {
                 // Counted by the coordinator's clock, which may be fast.
-                _quarantinedUntil[(vacate.Election, ended.Leader.Member)] = World.Agenda.Now + (vacate.QuarantineMs * 1_000L * 85 / 100);
+                _quarantinedUntil[(vacate.Election, ended.Leader.Member)] = World.Scheduler.Now + (vacate.QuarantineMs * 1_000L * 85 / 100);
             }
         }
 
@@ -49,29 +49,29 @@ internal sealed class EligibilityCheck(World world) : Check(world, "eligibility"
         {
             if (applied.Before.Elections[vacated.Election].HandOver is { IsResignation: true } resignation)
             {
-                _quarantinedUntil[(vacated.Election, vacated.Leader.Member)] = World.Agenda.Now + (resignation.QuarantineMs * 1_000L * 85 / 100);
+                _quarantinedUntil[(vacated.Election, vacated.Leader.Member)] = World.Scheduler.Now + (resignation.QuarantineMs * 1_000L * 85 / 100);
             }
         }
 
         foreach (var promoted in applied.Result.Events.OfType<ClusterEvent.Promoted>())
         {
-            Look(applied, promoted);
+            Verify(applied, promoted);
         }
     }
 
-    private void Look(AppliedEntry applied, ClusterEvent.Promoted promoted)
+    private void Verify(AppliedEntry applied, ClusterEvent.Promoted promoted)
     {
         var name = promoted.Leader.Member;
         var force = (applied.Before.Elections.GetValueOrDefault(promoted.Election)?.HandOver is { Force: true } handOver && handOver.Target == name)
             || applied.Effective.Any(command => command is Command.ApproveRequest { Force: true } or Command.PromoteByOperator { Force: true } && CandidateOf(command) == promoted.Leader);
         World.Coverage.Mark(force ? "promoted by force" : "promoted without force");
         // What only the state before says was changed by this very entry.
-        Hold(
+        Require(
             !(IsBarred(applied.Before, promoted, force) && IsBarred(applied.After, promoted, force)),
             $"{promoted.Leader} is promoted in {promoted.Election}: drained, unfit, deposed, or the election is paused");
-        Hold(applied.After.Elections[promoted.Election].Candidates.ContainsKey(name), $"{name} is no candidate of {promoted.Election}");
-        Hold(
-            force || World.Agenda.Now >= _quarantinedUntil.GetValueOrDefault((promoted.Election, name)),
+        Require(applied.After.Elections[promoted.Election].Candidates.ContainsKey(name), $"{name} is no candidate of {promoted.Election}");
+        Require(
+            force || World.Scheduler.Now >= _quarantinedUntil.GetValueOrDefault((promoted.Election, name)),
             $"{name} is promoted in {promoted.Election} during its quarantine");
     }
 

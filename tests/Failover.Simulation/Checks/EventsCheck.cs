@@ -9,14 +9,14 @@ internal sealed class EventsCheck(World world) : Check(world, "events")
 
     public override void Beginning(MemberProcess process, string election, long term)
     {
-        Hold(!process.Held.Terms.ContainsKey(election), $"{process.Host.Member} is told of term {term} of {election} before the end of the one before");
+        Require(!process.Leaderships.Terms.ContainsKey(election), $"{process.Host.Member} is told of term {term} of {election} before the end of the one before");
         var last = _last.GetValueOrDefault((process.Id, election));
-        Hold(term > last, $"{process.Host.Member} is told of term {term} of {election} after term {last}");
+        Require(term > last, $"{process.Host.Member} is told of term {term} of {election} after term {last}");
         _last[(process.Id, election)] = term;
     }
 
     public override void Ending(MemberProcess process, string election, long term) =>
-        Hold(
-            process.Held.Terms.TryGetValue(election, out var held) && held == term,
+        Require(
+            process.Leaderships.Terms.TryGetValue(election, out var held) && held == term,
             $"{process.Host.Member} is told of the end of term {term} of {election}, which it was not told of");
 }

@@ -6,13 +6,13 @@ namespace Failover.Simulation.Checks;
 internal sealed class History
 {
     private readonly World _world;
-    private readonly CoverageOfEntries _coverage;
+    private readonly EntryCoverage _coverage;
     private readonly Dictionary<string, long> _last = [];
 
     public History(World world)
     {
         _world = world;
-        _coverage = new CoverageOfEntries(world.Coverage);
+        _coverage = new EntryCoverage(world.Coverage);
         var approvals = new ApprovalCheck(world);
         Checks = world.Settings.Recovers
             ?
@@ -48,7 +48,7 @@ internal sealed class History
                 new NoGhostCheck(world),
                 new EventsCheck(world),
                 new EligibilityCheck(world),
-                new ListCheck(world),
+                new MembershipCheck(world),
                 new ProgressCheck(world),
             ];
     }
@@ -63,7 +63,7 @@ internal sealed class History
         {
             _last[history] = index;
             _world.Trace.Mix(index);
-            _world.Trace.Mix(_world.Agenda.Now);
+            _world.Trace.Mix(_world.Scheduler.Now);
             _world.Trace.Line($"COMMITTED {index}: {entry.Commands}");
             foreach (var change in result.Events)
             {
@@ -79,46 +79,46 @@ internal sealed class History
         }
     }
 
-    public void Restored(MemberProcess process, ClusterState state) => Tell(check => check.Restored(process, state));
+    public void Restored(MemberProcess process, ClusterState state) => Notify(check => check.Restored(process, state));
 
     /// <summary>A member goes on alone, in another history.</summary>
-    public void Recovered(Host host, ClusterState state) => Tell(check => check.Recovered(host, state));
+    public void Recovered(Host host, ClusterState state) => Notify(check => check.Recovered(host, state));
 
-    public void Proposed(MemberProcess coordinator, IReadOnlyList<Command> commands) => Tell(check => check.Proposed(coordinator, commands));
+    public void Proposed(MemberProcess coordinator, IReadOnlyList<Command> commands) => Notify(check => check.Proposed(coordinator, commands));
 
     public void RoundConfirmed(MemberProcess coordinator, long generation, long startedAt) =>
-        Tell(check => check.RoundConfirmed(coordinator, generation, startedAt));
+        Notify(check => check.RoundConfirmed(coordinator, generation, startedAt));
 
-    public void Extending(MemberProcess process, SessionId session) => Tell(check => check.Extending(process, session));
+    public void Extending(MemberProcess process, SessionId session) => Notify(check => check.Extending(process, session));
 
-    public void Extended(MemberProcess process) => Tell(check => check.Extended(process));
+    public void Extended(MemberProcess process) => Notify(check => check.Extended(process));
 
-    public void LeaseEnded(MemberProcess process) => Tell(check => check.LeaseEnded(process));
+    public void LeaseEnded(MemberProcess process) => Notify(check => check.LeaseEnded(process));
 
-    public void Beginning(MemberProcess process, string election, long term) => Tell(check => check.Beginning(process, election, term));
+    public void Beginning(MemberProcess process, string election, long term) => Notify(check => check.Beginning(process, election, term));
 
     public void Began(MemberProcess process, string election, long term)
     {
-        _world.Trace.Mix(_world.Agenda.Now);
+        _world.Trace.Mix(_world.Scheduler.Now);
         _world.Coverage.Mark("leadership began");
-        Tell(check => check.Began(process, election, term));
+        Notify(check => check.Began(process, election, term));
     }
 
-    public void Ending(MemberProcess process, string election, long term) => Tell(check => check.Ending(process, election, term));
+    public void Ending(MemberProcess process, string election, long term) => Notify(check => check.Ending(process, election, term));
 
-    public void Answered(MemberProcess process, OperatorResult result) => Tell(check => check.Answered(process, result));
+    public void CommandCompleted(MemberProcess process, OperatorResult result) => Notify(check => check.CommandCompleted(process, result));
 
-    public void Consulted(string election, long term, PromotionVerdict verdict) => Tell(check => check.Consulted(election, term, verdict));
+    public void PolicyEvaluated(string election, long term, PromotionVerdict verdict) => Notify(check => check.PolicyEvaluated(election, term, verdict));
 
     public void LeaseConfirmed() => _world.Coverage.Mark("lease confirmed on request");
 
-    public void Finish() => Tell(check => check.Finish());
+    public void Finish() => Notify(check => check.Finish());
 
-    private void Tell(Action<Check> happened)
+    private void Notify(Action<Check> notify)
     {
         foreach (var check in Checks)
         {
-            happened(check);
+            notify(check);
         }
     }
 }

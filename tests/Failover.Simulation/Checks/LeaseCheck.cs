@@ -6,15 +6,15 @@ namespace Failover.Simulation.Checks;
 internal sealed class LeaseCheck(World world) : Check(world, "lease")
 {
     public override void Extending(MemberProcess process, SessionId session) =>
-        Hold(
-            process.Held.Session != session || process.Held.IsLeaseRunning,
+        Require(
+            process.Leaderships.Session != session || process.Leaderships.IsLeaseValid,
             $"the lease of {session} is extended after it has lapsed");
 
     public override void Beginning(MemberProcess process, string election, long term) =>
-        Hold(
-            process.Held.IsLeaseRunning && process.Held.Session == process.Session.Id,
+        Require(
+            process.Leaderships.IsLeaseValid && process.Leaderships.Session == process.Session.Id,
             $"{process.Session.Id} begins to lead {election} in term {term} without a lease");
 
     public override void LeaseEnded(MemberProcess process) =>
-        Hold(process.Held.Terms.Count == 0, $"the session {process.Held.Session} has ended, and its leaderships have not");
+        Require(process.Leaderships.Terms.Count == 0, $"the session {process.Leaderships.Session} has ended, and its leaderships have not");
 }

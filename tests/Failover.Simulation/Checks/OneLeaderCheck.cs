@@ -6,34 +6,34 @@ namespace Failover.Simulation.Checks;
 /// <remarks>Acting begins with a leadership or with an extended lease; looking at both instants misses nothing.</remarks>
 internal sealed class OneLeaderCheck(World world) : Check(world, "one leader")
 {
-    public override void Began(MemberProcess process, string election, long term) => Look(process, election, term);
+    public override void Began(MemberProcess process, string election, long term) => Verify(process, election, term);
 
     public override void Extended(MemberProcess process)
     {
-        foreach (var (election, term) in process.Held.Terms)
+        foreach (var (election, term) in process.Leaderships.Terms)
         {
-            Look(process, election, term);
+            Verify(process, election, term);
         }
     }
 
-    private void Look(MemberProcess process, string election, long term)
+    private void Verify(MemberProcess process, string election, long term)
     {
         foreach (var other in World.Processes)
         {
-            if (other == process || !other.Held.IsHeld(election, out var otherTerm) || !process.Held.IsLeaseRunning)
+            if (other == process || !other.Leaderships.IsHeld(election, out var otherTerm) || !process.Leaderships.IsLeaseValid)
             {
                 continue;
             }
 
-            if (!World.Settings.ClocksKeepBound)
+            if (!World.Settings.DriftIsTolerated)
             {
                 World.Coverage.Mark("two leaders, with clocks beyond the bound");
                 continue;
             }
 
-            Hold(false, $"{process.Held.Session} acts on {election} in term {term} while {other.Held.Session} acts in term {otherTerm}");
+            Require(false, $"{process.Leaderships.Session} acts on {election} in term {term} while {other.Leaderships.Session} acts in term {otherTerm}");
         }
 
-        Hold(true, $"");
+        Require(true, $"");
     }
 }

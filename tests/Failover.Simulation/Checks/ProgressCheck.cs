@@ -14,29 +14,29 @@ internal sealed class ProgressCheck(World world) : Check(world, "progress")
     public static long Watched => Bound + 6_000_000;
 
     /// <summary>How long it took, in microseconds.</summary>
-    public long Took => Math.Max(0, _lastBadAt - _healedAt);
+    public long RecoveryTime => Math.Max(0, _lastBadAt - _healedAt);
 
     /// <summary>From now on nothing more goes wrong.</summary>
     public void Healed()
     {
-        _healedAt = World.Agenda.Now;
+        _healedAt = World.Scheduler.Now;
         Watch();
     }
 
     public override void Finish() =>
-        Hold(Took <= Bound, $"{Took / 1000} ms after the last fault {_lastBad}");
+        Require(RecoveryTime <= Bound, $"{RecoveryTime / 1000} ms after the last fault {_lastBad}");
 
     private void Watch()
     {
-        if (WhatIsMissing() is { } missing)
+        if (FindProblem() is { } missing)
         {
-            (_lastBadAt, _lastBad) = (World.Agenda.Now, missing);
+            (_lastBadAt, _lastBad) = (World.Scheduler.Now, missing);
         }
 
-        World.Agenda.After(Interval, Watch);
+        World.Scheduler.After(Interval, Watch);
     }
 
-    private string? WhatIsMissing()
+    private string? FindProblem()
     {
         // A coordinator may come and go, by itself too: no leadership depends on it.
         if (World.Processes.MaxBy(process => process.State.Index) is not { State: var state })
@@ -57,7 +57,7 @@ internal sealed class ProgressCheck(World world) : Check(world, "progress")
             }
 
             var process = World.AllHosts.FirstOrDefault(host => host.Member == leader.Member)?.Process;
-            if (process is null || process.Held.Session != leader || !process.Held.IsHeld(election.Name, out var term) || term != election.Term)
+            if (process is null || process.Leaderships.Session != leader || !process.Leaderships.IsHeld(election.Name, out var term) || term != election.Term)
             {
                 return $"{election.Name} is led by {leader} in term {election.Term}, which does not act";
             }

@@ -25,14 +25,14 @@ internal sealed class RemovalCheck(World world) : Check(world, "removal")
             Follow(command, applied.After);
         }
 
-        Hold(_existing.SetEquals(applied.After.Elections.Keys), $"the elections after entry {applied.Index} do not follow from the commands");
+        Require(_existing.SetEquals(applied.After.Elections.Keys), $"the elections after entry {applied.Index} do not follow from the commands");
         foreach (var promoted in applied.Result.Events.OfType<ClusterEvent.Promoted>().Where(promoted => _removed.Remove(promoted.Election)))
         {
             World.Coverage.Mark("led again after a removal");
         }
     }
 
-    public override void Restored(MemberProcess process, ClusterState state) => Hold(
+    public override void Restored(MemberProcess process, ClusterState state) => Require(
         state.LastRemovedTerm == 0 || state.Format == DataFormat.Latest, $"{process.Host.Member} read a removal in format {state.Format}");
 
     private void Follow(Command command, ClusterState after)
@@ -55,8 +55,8 @@ internal sealed class RemovalCheck(World world) : Check(world, "removal")
                 break;
             case Command.Remove { Election: var name }:
                 var live = _sessions.Values.FirstOrDefault(session => _registered.Contains((name, session.Process)));
-                Hold(live is null, $"{name} is removed while {live?.Id} is a candidate");
-                Hold(after.Format == DataFormat.Latest, $"{name} is removed in format {after.Format}");
+                Require(live is null, $"{name} is removed while {live?.Id} is a candidate");
+                Require(after.Format == DataFormat.Latest, $"{name} is removed in format {after.Format}");
                 _registered.RemoveWhere(registration => registration.Election == name);
                 _existing.Remove(name);
                 _removed.Add(name);

@@ -19,7 +19,7 @@ internal sealed class TermsRiseCheck(World world) : Check(world, "terms rise")
         foreach (var promoted in applied.Result.Events.OfType<ClusterEvent.Promoted>())
         {
             var last = _promoted.GetValueOrDefault(promoted.Election);
-            Hold(promoted.Term > last, $"{promoted.Election} got term {promoted.Term} after term {last}");
+            Require(promoted.Term > last, $"{promoted.Election} got term {promoted.Term} after term {last}");
             _promoted[promoted.Election] = promoted.Term;
             _owners[(promoted.Election, promoted.Term)] = promoted.Leader;
         }
@@ -29,10 +29,10 @@ internal sealed class TermsRiseCheck(World world) : Check(world, "terms rise")
     {
         var session = process.Session.Id;
         var isPromoted = _owners.TryGetValue((election, term), out var owner);
-        Hold(isPromoted && owner == session, $"{session} begins to lead {election} in term {term}, which the log gives to {(isPromoted ? owner : "nobody")}");
+        Require(isPromoted && owner == session, $"{session} begins to lead {election} in term {term}, which the log gives to {(isPromoted ? owner : "nobody")}");
         var last = _begun.GetValueOrDefault(election);
-        Hold(
-            term > last || !World.Settings.ClocksKeepBound,
+        Require(
+            term > last || !World.Settings.DriftIsTolerated,
             $"{session} begins to lead {election} in term {term} after a leadership in term {last} had begun");
         _begun[election] = Math.Max(term, last);
     }

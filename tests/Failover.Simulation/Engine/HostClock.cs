@@ -13,7 +13,7 @@ internal sealed class HostClock(long offset, long partsPerMillion)
     public TimeSpan Read(long trueTime) => new((offset + trueTime + (trueTime * partsPerMillion / Million)) * 10);
 
     /// <summary>The first true time at which the clock shows at least that.</summary>
-    public long WhenShows(TimeSpan local)
+    public long TrueTimeAt(TimeSpan local)
     {
         var shown = ((local.Ticks + 9) / 10) - offset;
         var guess = (long)((Int128)shown * Million / (Million + partsPerMillion));

@@ -5,7 +5,7 @@ using System.Text;
 namespace Failover.Simulation.Engine;
 
 /// <summary>What happened, line by line, when somebody wants to read it; and a digest of it, always.</summary>
-internal sealed class Trace(Agenda agenda, bool isOn)
+internal sealed class Trace(Scheduler scheduler, bool isOn)
 {
     private const ulong FnvPrime = 1_099_511_628_211;
     private readonly List<string> _lines = [];
@@ -19,7 +19,7 @@ internal sealed class Trace(Agenda agenda, bool isOn)
     {
         if (isOn)
         {
-            _lines.Add(string.Create(CultureInfo.InvariantCulture, $"{agenda.Now / 1000.0,12:F3} ms  {text.Take()}"));
+            _lines.Add(string.Create(CultureInfo.InvariantCulture, $"{scheduler.Now / 1000.0,12:F3} ms  {text.Take()}"));
         }
     }
 

@@ -7,15 +7,15 @@ namespace Failover.Simulation.Faults;
 internal sealed class FaultInjector(World world, IReadOnlyList<Fault> plan)
 {
     /// <summary>By then every member has dialled a process whose connection has ended, in microseconds.</summary>
-    private const long DialTime = 1_000_000;
+    private const long ProbeTime = 1_000_000;
 
-    private readonly OperatorDesk _desk = new(world);
+    private readonly OperatorModel _operators = new(world);
 
     public void Schedule()
     {
         foreach (var fault in plan)
         {
-            world.Agenda.At(fault.At, () => Happen(fault));
+            world.Scheduler.At(fault.At, () => Inject(fault));
         }
     }
 
@@ -45,12 +45,12 @@ internal sealed class FaultInjector(World world, IReadOnlyList<Fault> plan)
             world.StartProcess(host);
         }
 
-        _desk.TakeBack();
-        _desk.DecideOnVacancies();
-        world.Agenda.After(400_000, Supervise);
+        _operators.UndoCommands();
+        _operators.DecideOnVacancies();
+        world.Scheduler.After(400_000, Supervise);
     }
 
-    private void Happen(Fault fault)
+    private void Inject(Fault fault)
     {
         world.Trace.Line($"FAULT {fault}");
         world.Coverage.Mark($"fault: {fault.Kind}");
@@ -72,10 +72,10 @@ internal sealed class FaultInjector(World world, IReadOnlyList<Fault> plan)
                 break;
             case FaultKind.PauseProcess when host.Process is { } process:
                 process.Pause();
-                world.Agenda.After(fault.Duration, process.Resume);
+                world.Scheduler.After(fault.Duration, process.Resume);
                 break;
             case FaultKind.Isolate or FaultKind.Partition or FaultKind.CutOneWay or FaultKind.Bridge or FaultKind.Ring:
-                Cut(fault with { Host = host.Place });
+                Cut(fault with { Host = host.Id });
                 break;
             case FaultKind.LateThenSilent:
                 BeLateThenSilent(fault, host);
@@ -94,7 +94,7 @@ internal sealed class FaultInjector(World world, IReadOnlyList<Fault> plan)
                 break;
             case FaultKind.MoveNameToSecondProcess:
                 world.StartImpostor(host.Member, fault.Duration);
-                MoveName(world.Hosts, host, world.Impostor!.Host.Place, fault.Duration);
+                MoveName(world.Hosts, host, world.Impostor!.Host.Id, fault.Duration);
                 break;
             case FaultKind.MoveAddress:
                 MoveAddress(fault, host);
@@ -109,19 +109,19 @@ internal sealed class FaultInjector(World world, IReadOnlyList<Fault> plan)
                 StartLater(host, fault.Duration + 500_000);
                 break;
             default:
-                HappenToApplication(fault, host);
+                InjectIntoApplication(fault, host);
                 break;
         }
     }
 
     /// <summary>Four of ten faults strike whoever leads then: that is where they hurt.</summary>
     private Host HostOf(Fault fault) =>
-        (fault.Detail % 10 < 4 || fault.Kind == FaultKind.LateThenSilent) && world.AllHosts.FirstOrDefault(host => host.Process?.Held.IsHeld("e1", out _) == true) is { } leader
+        (fault.Detail % 10 < 4 || fault.Kind == FaultKind.LateThenSilent) && world.AllHosts.FirstOrDefault(host => host.Process?.Leaderships.IsHeld("e1", out _) == true) is { } leader
             ? leader
             : fault.Detail % 10 < 7 && world.Joined.Count > 0 && fault.Kind != FaultKind.MoveName ? world.Joined[fault.Detail % world.Joined.Count]
             : world.Hosts[fault.Host];
 
-    private void HappenToApplication(Fault fault, Host host)
+    private void InjectIntoApplication(Fault fault, Host host)
     {
         switch (fault.Kind)
         {
@@ -136,7 +136,7 @@ internal sealed class FaultInjector(World world, IReadOnlyList<Fault> plan)
                 break;
             case FaultKind.Unfit:
                 SetFitness(host, $"unfit {fault.Id}");
-                world.Agenda.After(fault.Duration, () => SetFitness(host, null));
+                world.Scheduler.After(fault.Duration, () => SetFitness(host, null));
                 break;
             case FaultKind.ListenerFails:
                 host.Process?.FailListener();
@@ -162,7 +162,7 @@ internal sealed class FaultInjector(World world, IReadOnlyList<Fault> plan)
                 host.Process?.Post(_ => host.Process.Session.Submit(new SessionMessage.Query($"q-{fault.Id}", "e1", host.Process.State.Index)));
                 break;
             default:
-                _desk.Command(fault);
+                _operators.Command(fault);
                 break;
         }
     }
@@ -178,25 +178,25 @@ internal sealed class FaultInjector(World world, IReadOnlyList<Fault> plan)
     {
         foreach (var host in world.AllHosts)
         {
-            Crash(host, (fault.Duration / 2) + (host.Place * (fault.Detail % 300) * 1_000L), silently: fault.Detail % 3 == 0);
+            Crash(host, (fault.Duration / 2) + (host.Id * (fault.Detail % 300) * 1_000L), silently: fault.Detail % 3 == 0);
         }
     }
 
     private void StartLater(Host host, long duration)
     {
-        if (world.Agenda.Now < FaultPlan.HealsAt)
+        if (world.Scheduler.Now < FaultPlan.HealsAt)
         {
-            world.Agenda.After(duration, () => world.StartProcess(host));
+            world.Scheduler.After(duration, () => world.StartProcess(host));
         }
     }
 
     private void Cut(Fault fault)
     {
         // A ring is made of those that vote.
-        int[] places = [.. (fault.Kind == FaultKind.Ring ? world.Hosts : world.AllHosts).Select(host => host.Place)];
-        foreach (var from in places)
+        int[] hostIds = [.. (fault.Kind == FaultKind.Ring ? world.Hosts : world.AllHosts).Select(host => host.Id)];
+        foreach (var from in hostIds)
         {
-            foreach (var to in places)
+            foreach (var to in hostIds)
             {
                 if (from != to && IsCut(fault, from, to, world.Hosts.Count))
                 {
@@ -222,15 +222,15 @@ internal sealed class FaultInjector(World world, IReadOnlyList<Fault> plan)
 
     private void MoveName(Fault fault, Host host)
     {
-        var place = fault.Detail % 3 == 0 ? fault.Other : NameTable.EmptyMachine;
-        MoveName(world.Hosts.Where(from => fault.Detail % 2 == 0 || from.Place == fault.Other), host, place, fault.Duration);
+        var hostId = fault.Detail % 3 == 0 ? fault.Other : DnsTable.EmptyMachine;
+        MoveName(world.Hosts.Where(from => fault.Detail % 2 == 0 || from.Id == fault.Other), host, hostId, fault.Duration);
     }
 
-    private void MoveName(IEnumerable<Host> where, Host host, int place, long duration)
+    private void MoveName(IEnumerable<Host> where, Host host, int hostId, long duration)
     {
         foreach (var from in where)
         {
-            world.Names.Move(from.Place, host.Place, place, duration);
+            world.Dns.Move(from.Id, host.Id, hostId, duration);
         }
 
         // The connections stay; a new coordinator, or a broken connection, looks the name up.
@@ -241,13 +241,13 @@ internal sealed class FaultInjector(World world, IReadOnlyList<Fault> plan)
     private void BreakConnections(Fault fault, Host host)
     {
         host.Process?.BreakChannels();
-        if (fault.Detail % 4 == 3 && host.Process is { } connected && world.Network.HasAddress(host.Place))
+        if (fault.Detail % 4 == 3 && host.Process is { } connected && world.Network.HasAddress(host.Id))
         {
-            host.ConnectionsBrokenAt = world.Agenda.Now;
+            host.ConnectionsBrokenAt = world.Scheduler.Now;
             world.IdleConnections.Break(connected);
             if (fault.Detail % 8 == 7)
             {
-                Cut(fault with { Kind = FaultKind.Isolate, Host = host.Place });
+                Cut(fault with { Kind = FaultKind.Isolate, Host = host.Id });
             }
         }
     }
@@ -255,41 +255,41 @@ internal sealed class FaultInjector(World world, IReadOnlyList<Fault> plan)
     /// <summary>Not just when something in between has closed the idle connections: nobody promises to stand both at once.</summary>
     private void MoveAddress(Fault fault, Host host)
     {
-        if (world.Agenda.Now - host.ConnectionsBrokenAt < DialTime)
+        if (world.Scheduler.Now - host.ConnectionsBrokenAt < ProbeTime)
         {
             return;
         }
 
-        var machine = NameTable.EmptyMachine;
+        var machine = DnsTable.EmptyMachine;
         if (fault.Detail % 3 == 0)
         {
             world.StartImpostor(host.Member, fault.Duration);
-            machine = world.Impostor!.Host.Place;
+            machine = world.Impostor!.Host.Id;
         }
 
-        world.Network.MoveAddress(host.Place, machine, fault.Duration);
+        world.Network.MoveAddress(host.Id, machine, fault.Duration);
         host.Process?.LoseAddress();
-        world.Agenda.After(fault.Duration, () => host.Process?.BreakChannels());
+        world.Scheduler.After(fault.Duration, () => host.Process?.BreakChannels());
     }
 
     /// <summary>What others know already is news here; sometimes just when this host gives up what it leads, and reconnects.</summary>
     private void ApplySlowly(Fault fault, Host host)
     {
         host.ApplyLag = fault.Duration / 2;
-        world.Agenda.After(fault.Duration, () => host.ApplyLag = 0);
+        world.Scheduler.After(fault.Duration, () => host.ApplyLag = 0);
         if (fault.Detail % 2 == 0)
         {
             Resign(host, fault.Detail);
-            world.Agenda.After(fault.Duration / 4, () => host.Process?.BreakChannels());
+            world.Scheduler.After(fault.Duration / 4, () => host.Process?.BreakChannels());
         }
     }
 
-    private void CutAll(Host host, bool inbound, long delay, long duration) => world.Agenda.After(delay, () =>
+    private void CutAll(Host host, bool inbound, long delay, long duration) => world.Scheduler.After(delay, () =>
     {
-        foreach (var other in world.AllHosts.Where(other => other != host && world.Agenda.Now < FaultPlan.HealsAt))
+        foreach (var other in world.AllHosts.Where(other => other != host && world.Scheduler.Now < FaultPlan.HealsAt))
         {
-            var (from, to) = inbound ? (other.Place, host.Place) : (host.Place, other.Place);
-            world.Network.Cut(from, to, Math.Min(duration, FaultPlan.HealsAt - world.Agenda.Now));
+            var (from, to) = inbound ? (other.Id, host.Id) : (host.Id, other.Id);
+            world.Network.Cut(from, to, Math.Min(duration, FaultPlan.HealsAt - world.Scheduler.Now));
         }
     });
 
@@ -308,7 +308,7 @@ internal sealed class FaultInjector(World world, IReadOnlyList<Fault> plan)
     private void Behave(Host host, AppBehaviour behaviour, long duration)
     {
         host.Behaviour = behaviour;
-        world.Agenda.After(duration, () =>
+        world.Scheduler.After(duration, () =>
         {
             if (host.Behaviour == behaviour)
             {
@@ -331,7 +331,7 @@ internal sealed class FaultInjector(World world, IReadOnlyList<Fault> plan)
             return;
         }
 
-        foreach (var (election, term) in process.Held.Terms.ToArray())
+        foreach (var (election, term) in process.Leaderships.Terms.ToArray())
         {
             world.Coverage.Mark("resigned");
             process.Post(_ => process.Session.Resign(election, term, VacancyCause.Resigned, "asked to", detail % 2 == 0 ? 0 : world.QuarantineMs));

@@ -13,7 +13,7 @@ internal static class FaultPlan
     public const long HealsAt = Length + 1_000_000;
 
     /// <summary>The detail of a fault that strikes the host it names, whoever leads.</summary>
-    private const int Struck = 9;
+    private const int NamedHost = 9;
 
     private static readonly FaultKind[] Kinds = [.. Enum.GetValues<FaultKind>().Where(kind => kind < FaultKind.MoveName)];
 
@@ -106,15 +106,15 @@ internal static class FaultPlan
     private static IEnumerable<Fault> DrawReplacement(WorldSettings settings, Prng random, long at, int id)
     {
         var (down, duration) = (random.Below(settings.Members), Math.Min(settings.Lease.Ticks / 10 * 5, HealsAt - at - 100_000));
-        yield return new Fault(at - 50_000, FaultKind.CrashProcess, down, down, random.Between(60_000, 400_000), Struck, ++id);
+        yield return new Fault(at - 50_000, FaultKind.CrashProcess, down, down, random.Between(60_000, 400_000), NamedHost, ++id);
         var side = 0;
         for (var host = down; host <= down + (settings.Members / 2); host++)
         {
-            var place = host % settings.Members;
-            side |= 1 << place;
+            var hostId = host % settings.Members;
+            side |= 1 << hostId;
             if (random.Chance(70))
             {
-                yield return new Fault(at - 10_000, FaultKind.SlowApply, place, place, duration, Struck, ++id);
+                yield return new Fault(at - 10_000, FaultKind.SlowApply, hostId, hostId, duration, NamedHost, ++id);
             }
         }
 

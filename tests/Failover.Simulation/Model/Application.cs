@@ -5,7 +5,7 @@ namespace Failover.Simulation.Model;
 /// <summary>The application in a process: starts its leader services, and stops them when it is asked to.</summary>
 internal sealed class Application(MemberProcess process, Prng random)
 {
-    private readonly SortedDictionary<string, (long Term, bool IsAsked)> _services = new(StringComparer.Ordinal);
+    private readonly SortedDictionary<string, (long Term, bool IsReleasing)> _services = new(StringComparer.Ordinal);
 
     private World World => process.World;
 
@@ -20,7 +20,7 @@ internal sealed class Application(MemberProcess process, Prng random)
         }
     }
 
-    public void AskedToRelease(string election, long term)
+    public void RequestRelease(string election, long term)
     {
         if (!_services.TryGetValue(election, out var service) || service.Term != term)
         {
@@ -48,7 +48,7 @@ internal sealed class Application(MemberProcess process, Prng random)
     /// <summary>A hung application goes on.</summary>
     public void Recover()
     {
-        foreach (var (election, service) in _services.Where(service => service.Value.IsAsked).ToArray())
+        foreach (var (election, service) in _services.Where(service => service.Value.IsReleasing).ToArray())
         {
             Release(election, service.Term, random.Between(100, 5_000));
         }

@@ -1,7 +1,7 @@
 namespace Failover.Simulation.Model;
 
 /// <summary>One side of a session channel.</summary>
-internal sealed class ChannelEnd(MemberProcess process, int number, bool isDialled)
+internal sealed class ChannelEnd(MemberProcess process, int number, bool isClient)
 {
     private readonly Queue<(long Due, SessionMessage? Message)> _incoming = [];
 
@@ -11,7 +11,7 @@ internal sealed class ChannelEnd(MemberProcess process, int number, bool isDiall
     public int Number { get; } = number;
 
     /// <summary>Whether this side opened it: the member's, not the coordinator's.</summary>
-    public bool IsDialled { get; } = isDialled;
+    public bool IsClient { get; } = isClient;
 
     public ChannelEnd Other { get; private set; } = null!;
 
@@ -44,7 +44,7 @@ internal sealed class ChannelEnd(MemberProcess process, int number, bool isDiall
     public void Vanish()
     {
         IsOpen = false;
-        World.Agenda.After(2 * World.ConnectionPatience, Other.Break);
+        World.Scheduler.After(2 * World.ConnectionTimeout, Other.Break);
     }
 
     /// <summary>The connection breaks: this side is told.</summary>
@@ -64,12 +64,12 @@ internal sealed class ChannelEnd(MemberProcess process, int number, bool isDiall
             return;
         }
 
-        var due = World.Agenda.Now + World.Network.Delay(Other.Process.Host.Place, Process.Host.Place);
+        var due = World.Scheduler.Now + World.Network.Delay(Other.Process.Host.Id, Process.Host.Id);
         var first = _incoming.Count == 0;
         _incoming.Enqueue((due, message));
         if (first)
         {
-            World.Agenda.At(due, () => Deliver(0));
+            World.Scheduler.At(due, () => Deliver(0));
         }
     }
 
@@ -78,13 +78,13 @@ internal sealed class ChannelEnd(MemberProcess process, int number, bool isDiall
     {
         while (IsOpen && _incoming.TryPeek(out var next))
         {
-            if (next.Due > World.Agenda.Now)
+            if (next.Due > World.Scheduler.Now)
             {
-                World.Agenda.At(next.Due, () => Deliver(0));
+                World.Scheduler.At(next.Due, () => Deliver(0));
                 return;
             }
 
-            if (!World.Network.Reaches(Other.Process.Host.Place, Process.Host.Place))
+            if (!World.Network.Reaches(Other.Process.Host.Id, Process.Host.Id))
             {
                 Retransmit(waited);
                 return;
@@ -105,7 +105,7 @@ internal sealed class ChannelEnd(MemberProcess process, int number, bool isDiall
     private void Retransmit(long waited)
     {
         const long again = 40_000;
-        if (waited >= World.ConnectionPatience)
+        if (waited >= World.ConnectionTimeout)
         {
             World.Coverage.Mark("channel given up behind a cut");
             Break();
@@ -113,6 +113,6 @@ internal sealed class ChannelEnd(MemberProcess process, int number, bool isDiall
             return;
         }
 
-        World.Agenda.After(again, () => Deliver(waited + again));
+        World.Scheduler.After(again, () => Deliver(waited + again));
     }
 }

@@ -3,13 +3,13 @@ using Failover.Simulation.Engine;
 namespace Failover.Simulation.Model;
 
 /// <summary>A machine: a clock, a disk, an address, and at most one process of a member.</summary>
-/// <param name="place">Its place in the network.</param>
+/// <param name="hostId">Its place in the network.</param>
 /// <param name="member">The name of the member that runs here.</param>
 /// <param name="clock">Its clock, which goes on while processes come and go.</param>
 /// <param name="raft">What is on its disk; null for a member without a vote, and for an address that the cluster does not know.</param>
-internal sealed class Host(int place, string member, HostClock clock, RaftNode? raft)
+internal sealed class Host(int hostId, string member, HostClock clock, RaftNode? raft)
 {
-    public int Place => place;
+    public int Id => hostId;
 
     /// <summary>Changes only from process to process, and only of a member without a vote.</summary>
     public string Member { get; set; } = member;

@@ -7,7 +7,7 @@ namespace Failover.Simulation.Model;
 internal sealed class IdleConnections(World world)
 {
     /// <summary>How long after its greeting the end of a connection says nothing yet, in microseconds.</summary>
-    private const long Settling = 500_000;
+    private const long SettleTime = 500_000;
     private const long RetryDelay = 1_000_000;
     private const long Retransmission = 200_000;
 
@@ -26,23 +26,23 @@ internal sealed class IdleConnections(World world)
     /// <summary>A process has ended, and its machine tells those who hold a connection to it.</summary>
     public void End(MemberProcess process)
     {
-        foreach (var (from, to) in FindThoseTo(process))
+        foreach (var (from, to) in FindConnectionsTo(process))
         {
-            Tell(process.Host, from, to, 0);
+            SendReset(process.Host, from, to, 0);
         }
     }
 
     /// <summary>Something in between closes the connections to a process that lives.</summary>
     public void Break(MemberProcess process)
     {
-        foreach (var (from, to) in FindThoseTo(process))
+        foreach (var (from, to) in FindConnectionsTo(process))
         {
             world.Coverage.Mark("idle connection closed on the way");
             Lose(from, to);
         }
     }
 
-    private (MemberProcess From, ProcessAddress To)[] FindThoseTo(MemberProcess process) =>
+    private (MemberProcess From, ProcessAddress To)[] FindConnectionsTo(MemberProcess process) =>
         [.. _held.Where(held => held.Value == process).Select(held => held.Key)];
 
     private void Open(MemberProcess from, ProcessAddress to)
@@ -52,15 +52,15 @@ internal sealed class IdleConnections(World world)
             return;
         }
 
-        var place = world.Network.FindMachine(NameTable.PlaceOf(to.EndPoint));
-        var there = place == NameTable.EmptyMachine ? null : world.HostAt(place).Process;
-        if (there?.Id != to.Process || there.IsPaused || !world.Network.Reaches(from.Host.Place, place) || !world.Network.Reaches(place, from.Host.Place))
+        var hostId = world.Network.FindMachine(DnsTable.HostIdOf(to.EndPoint));
+        var there = hostId == DnsTable.EmptyMachine ? null : world.HostAt(hostId).Process;
+        if (there?.Id != to.Process || there.IsPaused || !world.Network.Reaches(from.Host.Id, hostId) || !world.Network.Reaches(hostId, from.Host.Id))
         {
-            world.Agenda.After(RetryDelay, () => Open(from, to));
+            world.Scheduler.After(RetryDelay, () => Open(from, to));
             return;
         }
 
-        world.Agenda.After(Settling, () =>
+        world.Scheduler.After(SettleTime, () =>
         {
             if (there.IsAlive && _held.ContainsKey((from, to)))
             {
@@ -73,19 +73,19 @@ internal sealed class IdleConnections(World world)
     }
 
     /// <summary>The news is sent again for a while where it does not get through.</summary>
-    private void Tell(Host host, MemberProcess from, ProcessAddress to, long waited)
+    private void SendReset(Host host, MemberProcess from, ProcessAddress to, long waited)
     {
-        if (!world.Network.Reaches(host.Place, from.Host.Place))
+        if (!world.Network.Reaches(host.Id, from.Host.Id))
         {
-            if (waited < world.ConnectionPatience)
+            if (waited < world.ConnectionTimeout)
             {
-                world.Agenda.After(Retransmission, () => Tell(host, from, to, waited + Retransmission));
+                world.Scheduler.After(Retransmission, () => SendReset(host, from, to, waited + Retransmission));
             }
 
             return;
         }
 
-        world.Agenda.After(world.Network.Delay(host.Place, from.Host.Place), () => Lose(from, to));
+        world.Scheduler.After(world.Network.Delay(host.Id, from.Host.Id), () => Lose(from, to));
     }
 
     private void Lose(MemberProcess from, ProcessAddress to)

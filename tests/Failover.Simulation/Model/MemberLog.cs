@@ -43,7 +43,7 @@ internal sealed class MemberLog(MemberProcess process) : IRaftProcess
     public void Start()
     {
         Open();
-        if (HasVote && (World.Settings.ListsChange || World.Settings.Recovers))
+        if (HasVote && (World.Settings.ChangesVoters || World.Settings.Recovers))
         {
             ScheduleHandshake();
         }
@@ -116,7 +116,7 @@ internal sealed class MemberLog(MemberProcess process) : IRaftProcess
             var snapshot = new FinalSnapshot(_applied.Voters!, _applied.Index, RaftTerm: 0, CreateSnapshot());
             var (random, lease) = (World.Random, process.Lease.Ticks / 10);
             var delay = random.Chance(80) ? random.Between(1_000, 60_000) : random.Between(60_000, 3 * lease);
-            World.Agenda.After(delay, () => Run(() => SwitchTo(snapshot)));
+            World.Scheduler.After(delay, () => Run(() => SwitchTo(snapshot)));
         }
     }
 
@@ -181,7 +181,7 @@ internal sealed class MemberLog(MemberProcess process) : IRaftProcess
     }
 
     /// <summary>Members connect to each other all the time, and each handshake carries the generation of the sender's voter set.</summary>
-    private void ScheduleHandshake() => World.Agenda.After(World.Random.Between(30_000, 120_000), () =>
+    private void ScheduleHandshake() => World.Scheduler.After(World.Random.Between(30_000, 120_000), () =>
     {
         if (!IsAlive || !HasVote)
         {
@@ -192,7 +192,7 @@ internal sealed class MemberLog(MemberProcess process) : IRaftProcess
         if (peers.Length > 0
             && World.Random.Pick(peers) is { IsOn: true, Process: { IsListening: true, IsPaused: false, Log: var peer } }
             && peer.Active.Generation > Active.Generation
-            && World.Network.Reaches(Host.Place, peer.Host.Place))
+            && World.Network.Reaches(Host.Id, peer.Host.Id))
         {
             CatchUp(peer);
         }
@@ -203,9 +203,9 @@ internal sealed class MemberLog(MemberProcess process) : IRaftProcess
     private void CatchUp(MemberLog peer)
     {
         var response = peer.Recent.FindUpdate(new StateQuery(null, 0, 0));
-        World.Agenda.After(World.Network.Delay(peer.Host.Place, Host.Place), () =>
+        World.Scheduler.After(World.Network.Delay(peer.Host.Id, Host.Id), () =>
         {
-            if (World.Network.Reaches(peer.Host.Place, Host.Place)
+            if (World.Network.Reaches(peer.Host.Id, Host.Id)
                 && PeerState.Read(response, _applied, Host.Member) is { } state
                 && (ClusterHistory.Of(_applied.Origin) is not { } own || own.Compare(state.History!.Value) == HistoryVerdict.Compatible))
             {

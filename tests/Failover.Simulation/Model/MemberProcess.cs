@@ -24,7 +24,7 @@ internal sealed class MemberProcess
         Lease = host.Lease;
         Session = new MemberSession(world.SessionSettings(host, id));
         Coordinator = new Coordinator(world.CoordinatorSettings(host));
-        Held = new HeldView(this);
+        Leaderships = new LeadershipView(this);
         Application = new Application(this, new Prng(world.Random.Next()));
         Log = new MemberLog(this);
         _outputs = new OutputHandler(this);
@@ -51,7 +51,7 @@ internal sealed class MemberProcess
     public ClusterState State { get; private set; } = ClusterState.Initial;
 
     /// <summary>What this process may act on.</summary>
-    public HeldView Held { get; }
+    public LeadershipView Leaderships { get; }
 
     public bool IsAlive { get; private set; } = true;
 
@@ -63,9 +63,9 @@ internal sealed class MemberProcess
     public int? CrashAfterOutputs { get; set; }
 
     /// <summary>The process whose message was taken last.</summary>
-    public MemberProcess? LastHeardFrom { get; private set; }
+    public MemberProcess? LastSender { get; private set; }
 
-    public TimeSpan Now => Host.Clock.Read(World.Agenda.Now);
+    public TimeSpan Now => Host.Clock.Read(World.Scheduler.Now);
 
     private bool ElectsEarly => (World.Settings.ElectsEarly || World.IsHealed) && Log.HasVote;
 
@@ -83,7 +83,7 @@ internal sealed class MemberProcess
             return;
         }
 
-        Take(input);
+        Handle(input);
         if (!_isCatchingUp)
         {
             Tick();
@@ -103,7 +103,7 @@ internal sealed class MemberProcess
         }
     }
 
-    public void After(long delay, Action<TimeSpan> input) => World.Agenda.After(delay, () => Post(input));
+    public void After(long delay, Action<TimeSpan> input) => World.Scheduler.After(delay, () => Post(input));
 
     public void Pause() => _pauses++;
 
@@ -118,7 +118,7 @@ internal sealed class MemberProcess
         _isCatchingUp = true;
         while (IsAlive && _backlog.TryDequeue(out var input))
         {
-            Take(input);
+            Handle(input);
         }
 
         _isCatchingUp = false;
@@ -203,9 +203,9 @@ internal sealed class MemberProcess
         Coordinator.Applied(state, events ?? [], now);
     });
 
-    public ChannelEnd AddChannel(bool isDialled)
+    public ChannelEnd AddChannel(bool isClient)
     {
-        var end = new ChannelEnd(this, ++_lastChannel, isDialled);
+        var end = new ChannelEnd(this, ++_lastChannel, isClient);
         _channels.Add(end.Number, end);
         return end;
     }
@@ -246,13 +246,13 @@ internal sealed class MemberProcess
             return;
         }
 
-        LastHeardFrom = channel.Other.Process;
+        LastSender = channel.Other.Process;
         if (message is not (SessionMessage.Renew or SessionMessage.Confirmed))
         {
             World.Trace.Line($"{Host.Member} <- {channel.Other.Process.Host.Member}: {message}");
         }
 
-        if (channel.IsDialled)
+        if (channel.IsClient)
         {
             Session.Received(channel.Number, message, now);
         }
@@ -265,13 +265,13 @@ internal sealed class MemberProcess
     /// <summary>As the driver does: where a member without a vote can be dialled is seen, not believed.</summary>
     private static SessionMessage WithEndPoint(ChannelEnd channel, SessionMessage message) =>
         message is SessionMessage.Hello { Session.IsJoined: true } hello
-            ? hello with { Session = hello.Session with { EndPoint = NameTable.EndPointOf(channel.Other.Process.Host.Place) } }
+            ? hello with { Session = hello.Session with { EndPoint = DnsTable.EndPointOf(channel.Other.Process.Host.Id) } }
             : message;
 
     public void ChannelClosed(ChannelEnd channel) => Post(now =>
     {
         _channels.Remove(channel.Number);
-        if (channel.IsDialled)
+        if (channel.IsClient)
         {
             if (Session.IsOn(channel.Number) && ElectsEarly)
             {
@@ -306,7 +306,7 @@ internal sealed class MemberProcess
         }
     });
 
-    private void Take(Action<TimeSpan> input)
+    private void Handle(Action<TimeSpan> input)
     {
         input(Now);
         _outputs.Drain();
@@ -328,10 +328,10 @@ internal sealed class MemberProcess
             _outputs.Drain();
         }
 
-        PlanWake();
+        ScheduleWake();
     }
 
-    private void PlanWake()
+    private void ScheduleWake()
     {
         var wake = (Session.WakeAt, Coordinator.WakeAt) switch
         {
@@ -345,11 +345,11 @@ internal sealed class MemberProcess
             return;
         }
 
-        var at = Math.Max(Host.Clock.WhenShows(wake.Value), World.Agenda.Now + 1);
+        var at = Math.Max(Host.Clock.TrueTimeAt(wake.Value), World.Scheduler.Now + 1);
         if (at < _wakeAt)
         {
             _wakeAt = at;
-            World.Agenda.At(at, () => Wake(at));
+            World.Scheduler.At(at, () => Wake(at));
         }
     }
 

@@ -3,9 +3,9 @@ using Failover.Simulation.Engine;
 namespace Failover.Simulation.Model;
 
 /// <summary>Who reaches whom, one way at a time, and how long it takes.</summary>
-internal sealed class Network(Agenda agenda, Prng random, int hosts, long longestDelay)
+internal sealed class Network(Scheduler scheduler, Prng random, int hosts, long maxDelay)
 {
-    private const long ShortestDelay = 50;
+    private const long MinDelay = 50;
     private readonly int[] _cuts = new int[hosts * hosts];
     private readonly Dictionary<int, int> _movedAddresses = [];
     private int _slowness = 1;
@@ -14,28 +14,28 @@ internal sealed class Network(Agenda agenda, Prng random, int hosts, long longes
     public void Cut(int from, int to, long duration)
     {
         _cuts[(from * hosts) + to]++;
-        agenda.After(duration, () => _cuts[(from * hosts) + to]--);
+        scheduler.After(duration, () => _cuts[(from * hosts) + to]--);
     }
 
     /// <summary>Cuts one way until <see cref="Mend()"/>.</summary>
     public void Cut(int from, int to) => _cuts[(from * hosts) + to] = 1;
 
     /// <summary>Ends a cut one way, however often it was cut.</summary>
-    public void Mend(int from, int to) => _cuts[(from * hosts) + to] = 0;
+    public void Heal(int from, int to) => _cuts[(from * hosts) + to] = 0;
 
-    public void Mend() => Array.Clear(_cuts);
+    public void Heal() => Array.Clear(_cuts);
 
     public void Slow(int factor, long duration)
     {
         _slowness *= factor;
-        agenda.After(duration, () => _slowness /= factor);
+        scheduler.After(duration, () => _slowness /= factor);
     }
 
     /// <summary>For a while another machine has the address of a host, which then sends nothing and is sent nothing.</summary>
     public void MoveAddress(int host, int machine, long duration)
     {
         _movedAddresses[host] = machine;
-        agenda.After(duration, () => _movedAddresses.Remove(host));
+        scheduler.After(duration, () => _movedAddresses.Remove(host));
     }
 
     /// <summary>Which machine has the address of a host now.</summary>
@@ -45,5 +45,5 @@ internal sealed class Network(Agenda agenda, Prng random, int hosts, long longes
 
     public bool Reaches(int from, int to) => from == to || (_cuts[(from * hosts) + to] == 0 && HasAddress(from) && HasAddress(to));
 
-    public long Delay(int from, int to) => from == to ? 1 : random.Between(ShortestDelay, longestDelay) * _slowness;
+    public long Delay(int from, int to) => from == to ? 1 : random.Between(MinDelay, maxDelay) * _slowness;
 }

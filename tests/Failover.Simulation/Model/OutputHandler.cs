@@ -60,8 +60,8 @@ internal sealed class OutputHandler(MemberProcess process)
     {
         switch (output)
         {
-            case SessionOutput.Connect dial:
-                World.Dial(process, dial.Member);
+            case SessionOutput.Connect connect:
+                World.Connect(process, connect.Member);
                 break;
             case SessionOutput.Send send:
                 process.Send(send.Channel, send.Message);
@@ -70,41 +70,41 @@ internal sealed class OutputHandler(MemberProcess process)
                 process.Close(close.Channel);
                 break;
             case SessionOutput.ExtendLease extend:
-                process.Held.Extend(extend.Session, extend.Until);
+                process.Leaderships.Extend(extend.Session, extend.Until);
                 break;
             case SessionOutput.EndLease end:
                 World.Trace.Line($"{Host.Member}: session {end.Session} ends: {end.Reason}");
-                process.Held.EndLease(end.Session);
+                process.Leaderships.EndLease(end.Session);
                 break;
             case SessionOutput.LeadershipBegan began:
-                process.Held.Begin(began.Election, began.Term);
+                process.Leaderships.Begin(began.Election, began.Term);
                 process.Application.Began(began.Election, began.Term);
                 break;
-            case SessionOutput.RequestRelease ask:
-                World.Trace.Line($"{Host.Member}: application is asked to release {ask.Election}/{ask.Term}: {ask.Reason}");
-                process.Application.AskedToRelease(ask.Election, ask.Term);
+            case SessionOutput.RequestRelease request:
+                World.Trace.Line($"{Host.Member}: application is asked to release {request.Election}/{request.Term}: {request.Reason}");
+                process.Application.RequestRelease(request.Election, request.Term);
                 break;
             case SessionOutput.LeadershipEnded ended:
                 process.Application.Ended(ended.Election);
-                process.Held.End(ended.Election, ended.Term, ended.Reason);
+                process.Leaderships.End(ended.Election, ended.Term, ended.Reason);
                 break;
             case SessionOutput.LeaseConfirmed:
                 World.History.LeaseConfirmed();
                 break;
-            case SessionOutput.Probe look:
-                World.Probe(process, look.Member, look.EndPoint, answer => process.Post(_ =>
-                    process.Session.Probed(look.Member, answer.Refused ? Reachability.Refuses : answer.Process is null ? Reachability.Silent : Reachability.Answers, answer.Process)));
+            case SessionOutput.Probe probe:
+                World.Probe(process, probe.Member, probe.EndPoint, response => process.Post(_ =>
+                    process.Session.Probed(probe.Member, response.Refused ? Reachability.Refuses : response.Process is null ? Reachability.Silent : Reachability.Answers, response.Process)));
                 break;
             case SessionOutput.Explained explained:
                 World.Coverage.Mark("explained");
                 World.Trace.Line($"{Host.Member}: {explained.Explanation?.Summary}");
                 break;
-            case SessionOutput.CommandCompleted answered:
-                World.History.Answered(process, answered.Result);
+            case SessionOutput.CommandCompleted completed:
+                World.History.CommandCompleted(process, completed.Result);
                 break;
-            case SessionOutput.Rejected refused:
-                World.Trace.Line($"{Host.Member}: refused: {refused.Reason}");
-                World.Coverage.Mark(refused.Reason.Contains("two processes", StringComparison.Ordinal) ? "second process refused" : "session refused");
+            case SessionOutput.Rejected rejected:
+                World.Trace.Line($"{Host.Member}: refused: {rejected.Reason}");
+                World.Coverage.Mark(rejected.Reason.Contains("two processes", StringComparison.Ordinal) ? "second process refused" : "session refused");
                 break;
             case SessionOutput.CoordinatorSteppedDown lost:
                 process.ReplaceCoordinator(lost.Member, lost.RaftTerm);
@@ -128,7 +128,7 @@ internal sealed class OutputHandler(MemberProcess process)
                 break;
             case CoordinatorOutput.Probe probe when probe.Member == Host.Member && process.State.VotersOr(World.ConfiguredVoters).Count == 1:
                 // The driver does not ask the network who the only member is.
-                Coordinator.Probed(probe.Id, new ProbeResponse(false, process.Id, NameTable.EndPointOf(Host.Place)), process.Now);
+                Coordinator.Probed(probe.Id, new ProbeResponse(false, process.Id, DnsTable.EndPointOf(Host.Id)), process.Now);
                 break;
             case CoordinatorOutput.Watch watch:
                 World.IdleConnections.Hold(process, watch.Process);
@@ -137,10 +137,10 @@ internal sealed class OutputHandler(MemberProcess process)
                 World.IdleConnections.Release(process, unwatch.Process);
                 break;
             case CoordinatorOutput.Probe probe:
-                World.Probe(process, probe.Member, probe.EndPoint, answer => process.Post(now =>
+                World.Probe(process, probe.Member, probe.EndPoint, response => process.Post(now =>
                 {
-                    World.Trace.Line($"{Host.Member}: address of {probe.Member}: {(answer.Refused ? "refused" : answer.Process is null ? "silent" : "answered")}");
-                    Coordinator.Probed(probe.Id, answer, now);
+                    World.Trace.Line($"{Host.Member}: address of {probe.Member}: {(response.Refused ? "refused" : response.Process is null ? "silent" : "answered")}");
+                    Coordinator.Probed(probe.Id, response, now);
                 }));
                 break;
             case CoordinatorOutput.ProbeAddresses request:
@@ -151,8 +151,8 @@ internal sealed class OutputHandler(MemberProcess process)
                 World.Coverage.Mark("coordinator stepped down");
                 Host.Raft!.Resign(stepDown.RaftTerm);
                 break;
-            case CoordinatorOutput.EvaluatePolicy consult:
-                World.OwnPolicy.Ask(process, consult);
+            case CoordinatorOutput.EvaluatePolicy evaluation:
+                World.CustomPolicy.Evaluate(process, evaluation);
                 break;
             case CoordinatorOutput.Send send:
                 process.Send(send.Channel, send.Message);
@@ -165,7 +165,7 @@ internal sealed class OutputHandler(MemberProcess process)
 
     private void ConfirmLeadership(CoordinatorOutput.RaftRoundTrip round)
     {
-        var (active, startedAt) = (process.Log.Active, World.Agenda.Now);
+        var (active, startedAt) = (process.Log.Active, World.Scheduler.Now);
         Host.Raft!.Barrier(round.RaftTerm, hasQuorum => process.Post(now =>
         {
             var isConfirmed = hasQuorum && active.MayCoordinate;
@@ -184,10 +184,10 @@ internal sealed class OutputHandler(MemberProcess process)
         var findings = new Dictionary<string, AddressFinding>(StringComparer.Ordinal);
         foreach (var member in request.Members)
         {
-            World.Probe(process, member, endPoint: null, answer => process.Post(now =>
+            World.Probe(process, member, endPoint: null, response => process.Post(now =>
             {
                 findings[member] =
-                    new AddressFinding(answer.Process is null ? AddressOutcome.NoResponse : AddressOutcome.Responded, answer.Process);
+                    new AddressFinding(response.Process is null ? AddressOutcome.NoResponse : AddressOutcome.Responded, response.Process);
                 if (findings.Count == request.Members.Length)
                 {
                     Coordinator.AddressesProbed(request.Id, findings, now);

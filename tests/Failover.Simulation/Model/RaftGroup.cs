@@ -17,9 +17,9 @@ internal sealed class RaftGroup
     public RaftGroup(int members)
         : this(Enumerable.Range(0, members).Select(NameOf), [])
     {
-        for (var place = 0; place < members; place++)
+        for (var hostId = 0; hostId < members; hostId++)
         {
-            _nodes.Add(place, new RaftNode(this, place));
+            _nodes.Add(hostId, new RaftNode(this, hostId));
         }
     }
 
@@ -30,7 +30,7 @@ internal sealed class RaftGroup
         _history = history;
     }
 
-    public required Agenda Agenda { get; init; }
+    public required Scheduler Scheduler { get; init; }
 
     public required Prng Random { get; init; }
 
@@ -59,17 +59,17 @@ internal sealed class RaftGroup
     /// <summary>The voters that have joined.</summary>
     public IEnumerable<RaftNode> Nodes => _nodes.Values;
 
-    public RaftNode this[int place] => _nodes[place];
+    public RaftNode this[int hostId] => _nodes[hostId];
 
-    public static string NameOf(int place) => ((char)('a' + place)).ToString();
+    public static string NameOf(int hostId) => ((char)('a' + hostId)).ToString();
 
-    public static int PlaceOf(string name) => name[0] - 'a';
+    public static int HostIdOf(string name) => name[0] - 'a';
 
     /// <summary>Creates the group of a later voter set. After a recovery, it has a history of its own.</summary>
     public static RaftGroup After(RaftGroup previous, IEnumerable<string> voters, List<RaftEntry>? history = null) =>
         new(voters, history ?? previous._history)
         {
-            Agenda = previous.Agenda,
+            Scheduler = previous.Scheduler,
             Random = previous.Random,
             Network = previous.Network,
             Coverage = previous.Coverage,
@@ -80,7 +80,7 @@ internal sealed class RaftGroup
         };
 
     /// <summary>Returns a voter's node, or null if it has not joined yet.</summary>
-    public RaftNode? Find(string name) => _nodes.GetValueOrDefault(PlaceOf(name));
+    public RaftNode? Find(string name) => _nodes.GetValueOrDefault(HostIdOf(name));
 
     public void OnApplied(long index, RaftEntry entry)
     {
@@ -94,11 +94,11 @@ internal sealed class RaftGroup
     public void EndsWith(long index) => _end = Math.Min(_end, index);
 
     /// <summary>Adds a voter that has the state with which this voter set begins, and has not voted.</summary>
-    public RaftNode Join(int place, long index, byte[] state, long term)
+    public RaftNode Join(int hostId, long index, byte[] state, long term)
     {
-        var node = new RaftNode(this, place);
+        var node = new RaftNode(this, hostId);
         node.Begin(_history.GetRange(0, (int)index), state, term);
-        _nodes[place] = node;
+        _nodes[hostId] = node;
         return node;
     }
 }

@@ -41,7 +41,7 @@ internal sealed class RaftLeader(RaftGroup group, RaftNode node)
     {
         var index = Log.LastIndex + 1;
         _proposals[index] = done;
-        group.Agenda.After(ProposalTimeout, () =>
+        group.Scheduler.After(ProposalTimeout, () =>
         {
             if (IsCurrent && _proposals.Remove(index))
             {
@@ -61,7 +61,7 @@ internal sealed class RaftLeader(RaftGroup group, RaftNode node)
         }
 
         _unconfirmed.Add((_progress.LastRequest, node.Now, done));
-        group.Agenda.After(ConfirmationTimeout, () =>
+        group.Scheduler.After(ConfirmationTimeout, () =>
         {
             if (IsCurrent && _unconfirmed.RemoveAll(waiting => waiting.Done == done) > 0)
             {

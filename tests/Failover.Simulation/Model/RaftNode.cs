@@ -46,7 +46,7 @@ internal sealed class RaftNode
     /// <summary>The running process, or null.</summary>
     public IRaftProcess? Process => _process is { IsAlive: true } ? _process : null;
 
-    public TimeSpan Now => TimeSpan.FromMicroseconds(_group.Agenda.Now);
+    public TimeSpan Now => TimeSpan.FromMicroseconds(_group.Scheduler.Now);
 
     public ElectionTimeouts Timeouts => new(Timing.Default, _backoff.Factor, flushTime: TimeSpan.Zero, mayHaveSlowerLeader: false);
 
@@ -99,7 +99,7 @@ internal sealed class RaftNode
         }
 
         _group.Coverage.Mark("proposal refused: no longer Raft leader");
-        _group.Agenda.After(1, () => done(false));
+        _group.Scheduler.After(1, () => done(false));
     }
 
     /// <summary>Confirms with a majority that this member led in that Raft term at some instant after the call.</summary>
@@ -111,10 +111,10 @@ internal sealed class RaftNode
             return;
         }
 
-        _group.Agenda.After(1, () => done(false));
+        _group.Scheduler.After(1, () => done(false));
     }
 
-    public void Resign(long raftTerm) => _group.Agenda.After(1, () =>
+    public void Resign(long raftTerm) => _group.Scheduler.After(1, () =>
     {
         if (Term == raftTerm)
         {
@@ -184,7 +184,7 @@ internal sealed class RaftNode
     public void After(long microseconds, Action action)
     {
         var process = _process;
-        _group.Agenda.After(microseconds, () => RunIn(process, action));
+        _group.Scheduler.After(microseconds, () => RunIn(process, action));
     }
 
     /// <summary>Schedules the next turn of the heartbeat loop, instead of the pending one.</summary>
@@ -213,7 +213,7 @@ internal sealed class RaftNode
     public void Send(string member, TimeSpan timeout, Action<RaftNode, Action<RaftResponse>> handle, Action<RaftResponse?> onResponse)
     {
         var isPending = true;
-        var roundTrip = 2 * _group.Network.Delay(Self, RaftGroup.PlaceOf(member));
+        var roundTrip = 2 * _group.Network.Delay(Self, RaftGroup.HostIdOf(member));
         After((long)timeout.TotalMicroseconds + (RoundTripsPerRequest * roundTrip), () => Complete(null));
         Send(member, handle, response => Complete(response));
 
@@ -352,7 +352,7 @@ internal sealed class RaftNode
     {
         if (Process is not null && _group.Network.Reaches(Self, other.Self))
         {
-            _group.Agenda.After(_group.Network.Delay(Self, other.Self), () =>
+            _group.Scheduler.After(_group.Network.Delay(Self, other.Self), () =>
             {
                 if (_group.Network.Reaches(Self, other.Self))
                 {

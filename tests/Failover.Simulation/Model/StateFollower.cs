@@ -8,10 +8,10 @@ internal sealed class StateFollower(World world, MemberProcess process)
     private string? _origin;
     private long _index;
     private string? _coordinator;
-    private long _question;
-    private int _turn = process.Host.Place;
+    private long _request;
+    private int _turn = process.Host.Id;
 
-    private long Patience => process.Lease.Ticks / 10 / 2;
+    private long Timeout => process.Lease.Ticks / 10 / 2;
 
     private Host Followed
     {
@@ -26,125 +26,125 @@ internal sealed class StateFollower(World world, MemberProcess process)
     public void Start(ClusterState state)
     {
         (_origin, _index) = (state.Origin, state.Index);
-        Ask();
+        Request();
     }
 
     /// <summary>Follows nobody any more.</summary>
-    public void Stop() => _question++;
+    public void Stop() => _request++;
 
-    private void Ask()
+    private void Request()
     {
-        var (question, voter) = (++_question, Followed);
+        var (request, voter) = (++_request, Followed);
         var query = new StateQuery(_origin, _index, 0);
-        world.Agenda.After(Patience, () => GiveUp(question));
-        world.Agenda.After(world.Network.Delay(process.Host.Place, voter.Place), () =>
+        world.Scheduler.After(Timeout, () => TryNextVoter(request));
+        world.Scheduler.After(world.Network.Delay(process.Host.Id, voter.Id), () =>
         {
-            if (!world.Network.Reaches(process.Host.Place, voter.Place) || !voter.IsOn)
+            if (!world.Network.Reaches(process.Host.Id, voter.Id) || !voter.IsOn)
             {
                 return;
             }
 
             if (voter.Process is { IsListening: true } server)
             {
-                server.Run(() => Answer(server, question, query));
+                server.Run(() => Respond(server, request, query));
             }
             else
             {
-                Send(voter, question, () => GiveUp(question));
+                Send(voter, request, () => TryNextVoter(request));
             }
         });
     }
 
-    private void Answer(MemberProcess server, long question, StateQuery query)
+    private void Respond(MemberProcess server, long request, StateQuery query)
     {
-        if (question != _question)
+        if (request != _request)
         {
             return;
         }
 
-        var news = server.Log.Recent.FindUpdate(query) with { Coordinator = server.Log.KnownCoordinator, IsJoined = !server.Log.HasVote };
-        if (news.IsEmpty && !news.IsJoined && (news.Coordinator is null || news.Coordinator == _coordinator))
+        var update = server.Log.Recent.FindUpdate(query) with { Coordinator = server.Log.KnownCoordinator, IsJoined = !server.Log.HasVote };
+        if (update.IsEmpty && !update.IsJoined && (update.Coordinator is null || update.Coordinator == _coordinator))
         {
             server.Log.WhenChanged(isAlive =>
             {
                 if (isAlive)
                 {
-                    server.Run(() => Answer(server, question, query));
+                    server.Run(() => Respond(server, request, query));
                 }
                 else
                 {
-                    Send(server.Host, question, () => GiveUp(question));
+                    Send(server.Host, request, () => TryNextVoter(request));
                 }
             });
             return;
         }
 
-        Send(server.Host, question, () => Take(news, question));
+        Send(server.Host, request, () => Apply(update, request));
     }
 
-    private void Send(Host from, long question, Action arrives) =>
-        world.Agenda.After(world.Network.Delay(from.Place, process.Host.Place), () =>
+    private void Send(Host from, long request, Action onArrival) =>
+        world.Scheduler.After(world.Network.Delay(from.Id, process.Host.Id), () =>
         {
-            if (world.Network.Reaches(from.Place, process.Host.Place))
+            if (world.Network.Reaches(from.Id, process.Host.Id))
             {
                 process.Run(() =>
                 {
-                    if (question == _question)
+                    if (request == _request)
                     {
-                        arrives();
+                        onArrival();
                     }
                 });
             }
         });
 
-    private void Take(StateUpdate news, long question)
+    private void Apply(StateUpdate update, long request)
     {
-        if (news.Snapshot is { } snapshot)
+        if (update.Snapshot is { } snapshot)
         {
             world.Coverage.Mark("state followed: a snapshot");
             process.Log.Restore(snapshot.ToArray());
         }
 
-        foreach (var entry in news.Entries)
+        foreach (var entry in update.Entries)
         {
             world.Coverage.Mark("state followed: entries");
             process.Log.Apply(entry.Index, entry.RaftTerm, entry.Entry.ToArray());
         }
 
-        if (!news.IsEmpty)
+        if (!update.IsEmpty)
         {
-            (_origin, _index) = (news.Origin, news.Index);
+            (_origin, _index) = (update.Origin, update.Index);
         }
 
-        if (question != _question)
+        if (request != _request)
         {
             // It got a vote with that.
             return;
         }
 
-        if (news.IsJoined)
+        if (update.IsJoined)
         {
             // Two such members could follow each other.
-            world.Agenda.After(Patience / 8, () => GiveUp(question));
+            world.Scheduler.After(Timeout / 8, () => TryNextVoter(request));
             return;
         }
 
-        if (news.Coordinator is { } coordinator && coordinator != _coordinator)
+        if (update.Coordinator is { } coordinator && coordinator != _coordinator)
         {
             _coordinator = coordinator;
             process.Log.CoordinatorChanged(coordinator);
         }
 
-        Ask();
+        Request();
     }
 
-    private void GiveUp(long question)
+    private void TryNextVoter(long request)
     {
-        if (question == _question && process.IsAlive)
+        if (request == _request && process.IsAlive)
         {
             world.Coverage.Mark("state followed elsewhere");
             _turn++;
-            Ask();
+            Request();
         }
     }
 }

@@ -8,7 +8,7 @@ namespace Failover.Simulation.Model;
 /// <summary>A whole simulated cluster: hosts, clocks, network, Raft, processes; one seed decides everything in it.</summary>
 internal sealed class World
 {
-    private const long DialTimeout = 500_000;
+    private const long ConnectTimeout = 500_000;
     private static readonly DateTimeOffset Start = new(2026, 1, 1, 0, 0, 0, TimeSpan.Zero);
     private readonly RaftGroup _raft;
     private readonly Dictionary<string, RaftGroup> _later = [];
@@ -18,16 +18,16 @@ internal sealed class World
         Settings = settings;
         Random = new Prng(seed);
         Coverage = coverage;
-        Trace = new Trace(Agenda, trace);
-        Network = new Network(Agenda, Random, settings.Members + 1 + settings.Joined, settings.LongestDelay);
-        Names = new NameTable(Agenda);
+        Trace = new Trace(Scheduler, trace);
+        Network = new Network(Scheduler, Random, settings.Members + 1 + settings.Joined, settings.MaxDelay);
+        Dns = new DnsTable(Scheduler);
         IdleConnections = new IdleConnections(this);
         History = new History(this);
-        OwnPolicy = new OwnPolicy(this);
-        ConnectionPatience = Random.Between(400_000, 8_000_000);
+        CustomPolicy = new CustomPolicy(this);
+        ConnectionTimeout = Random.Between(400_000, 8_000_000);
         _raft = new RaftGroup(settings.Members)
         {
-            Agenda = Agenda,
+            Scheduler = Scheduler,
             Random = Random,
             Network = Network,
             Coverage = coverage,
@@ -36,23 +36,23 @@ internal sealed class World
             UsesPreVote = settings.UsesPreVote,
             MaxEntriesPerRequest = settings.SendsInParts ? 1 : int.MaxValue,
         };
-        for (var place = 0; place < settings.Members; place++)
+        for (var hostId = 0; hostId < settings.Members; hostId++)
         {
-            var clock = new HostClock(Random.Between(1_000_000, 1_000_000_000), settings.ClockRates[place]);
-            Hosts.Add(new Host(place, WorldSettings.NameOf(place), clock, _raft[place]) { Lease = settings.Lease, CanVote = true });
+            var clock = new HostClock(Random.Between(1_000_000, 1_000_000_000), settings.ClockRates[hostId]);
+            Hosts.Add(new Host(hostId, WorldSettings.NameOf(hostId), clock, _raft[hostId]) { Lease = settings.Lease, CanVote = true });
         }
 
-        for (var place = settings.Members + 1; place <= settings.Members + settings.Joined; place++)
+        for (var hostId = settings.Members + 1; hostId <= settings.Members + settings.Joined; hostId++)
         {
             var clock = new HostClock(Random.Between(1_000_000, 1_000_000_000), Random.Between(-9_900, 9_900));
-            var name = settings.ListsChange ? WorldSettings.NameOf(place) : $"j{place}";
-            Joined.Add(new Host(place, name, clock, null) { Lease = settings.Lease, IsJoined = true, CanVote = settings.ListsChange });
+            var name = settings.ChangesVoters ? WorldSettings.NameOf(hostId) : $"j{hostId}";
+            Joined.Add(new Host(hostId, name, clock, null) { Lease = settings.Lease, IsJoined = true, CanVote = settings.ChangesVoters });
         }
     }
 
     public WorldSettings Settings { get; }
 
-    public Agenda Agenda { get; } = new();
+    public Scheduler Scheduler { get; } = new();
 
     /// <summary>Decides what the plan of faults does not: delays, time-outs, ids.</summary>
     public Prng Random { get; }
@@ -64,7 +64,7 @@ internal sealed class World
     public Network Network { get; }
 
     /// <summary>Which machines the members' names stand for.</summary>
-    public NameTable Names { get; }
+    public DnsTable Dns { get; }
 
     /// <summary>By which processes learn that others have ended.</summary>
     public IdleConnections IdleConnections { get; }
@@ -85,12 +85,12 @@ internal sealed class World
     public MemberProcess? Impostor { get; private set; }
 
     /// <summary>How long a connection is kept whose packets do not arrive, in microseconds.</summary>
-    public long ConnectionPatience { get; }
+    public long ConnectionTimeout { get; }
 
     public int QuarantineMs => 1_000;
 
     /// <summary>The policy that the application brings, which may fail.</summary>
-    public OwnPolicy OwnPolicy { get; }
+    public CustomPolicy CustomPolicy { get; }
 
     /// <summary>Whether nothing goes wrong any more.</summary>
     public bool IsHealed { get; set; }
@@ -118,7 +118,7 @@ internal sealed class World
         }
     }
 
-    public DateTimeOffset WallClock(Host host) => Start + host.Clock.Read(Agenda.Now) + host.WallClockError;
+    public DateTimeOffset WallClock(Host host) => Start + host.Clock.Read(Scheduler.Now) + host.WallClockError;
 
     public void StartProcess(Host host)
     {
@@ -134,7 +134,7 @@ internal sealed class World
             if (host is { IsJoined: true, CanVote: false } && Random.Chance(50))
             {
                 // What is scaled up and down comes under ever new names.
-                host.Member = $"j{host.Place}-{Agenda.Now}";
+                host.Member = $"j{host.Id}-{Scheduler.Now}";
             }
 
             host.Process = new MemberProcess(this, host, Random.NextGuid());
@@ -158,7 +158,7 @@ internal sealed class World
             _later.Add(voters.Id, group = RaftGroup.After(_raft, voters.Names));
         }
 
-        host.Logs[voters.Generation] = group.Join(host.Place, snapshot.Index, snapshot.State.ToArray(), raftTerm);
+        host.Logs[voters.Generation] = group.Join(host.Id, snapshot.Index, snapshot.State.ToArray(), raftTerm);
         host.StoredVoters = voters;
     }
 
@@ -167,10 +167,10 @@ internal sealed class World
     {
         var (state, log) = host.Raft!.Read();
         var next = new VoterList(
-            state.Generation + 1, [new Voter(host.Member, NameTable.EndPointOf(host.Place))], new OperatorNote("ann", "the others are lost", $"{Random.NextGuid()}", "file"));
+            state.Generation + 1, [new Voter(host.Member, DnsTable.EndPointOf(host.Id))], new OperatorNote("ann", "the others are lost", $"{Random.NextGuid()}", "file"));
         var entry = new LogEntry(host.Member, WallClock(host), []) { Origin = $"{Random.NextGuid()}" };
         var recovered = VoterRules.Recover(state, next, ConfiguredVoters, host.Raft.Term, entry, TermFloor.Choose(state, entry.At));
-        Trace.Line($"{host.Member}: goes on alone after entry {state.Index}");
+        Trace.Line($"{host.Member}: is recovered after entry {state.Index}");
         History.Recovered(host, recovered);
         _later.Add(next.Id, RaftGroup.After(_raft, next.Names, [.. log.Take((int)recovered.Index - 1), new RaftEntry(host.Raft.Term, null)]));
         CreateLog(host, new FinalSnapshot(next, recovered.Index, host.Raft.Term, CoreCodec.Encode(recovered)), host.Raft.Term);
@@ -189,90 +189,90 @@ internal sealed class World
         host.Process = process;
         Impostor = process;
         Trace.Line($"{member}: a second process starts elsewhere");
-        Inform(process);
-        Agenda.After(duration, () => process.Die(silently: false));
+        ReportCoordinatorTo(process);
+        Scheduler.After(duration, () => process.Die(silently: false));
     }
 
-    public void Dial(MemberProcess from, string member)
+    public void Connect(MemberProcess from, string member)
     {
         var target = AllHosts.First(host => host.Member == member);
-        if (Names.Find(from.Host.Place, target.Place) != target.Place)
+        if (Dns.Find(from.Host.Id, target.Id) != target.Id)
         {
-            Agenda.After(DialTimeout, () => from.Post(now => from.Session.ConnectFailed(member, now)));
+            Scheduler.After(ConnectTimeout, () => from.Post(now => from.Session.ConnectFailed(member, now)));
             return;
         }
 
-        Agenda.After(Network.Delay(from.Host.Place, target.Place), () =>
+        Scheduler.After(Network.Delay(from.Host.Id, target.Id), () =>
         {
             var server = target.Process;
-            if (!Network.Reaches(from.Host.Place, target.Place) || !target.IsOn || server is { IsPaused: true })
+            if (!Network.Reaches(from.Host.Id, target.Id) || !target.IsOn || server is { IsPaused: true })
             {
-                Agenda.After(DialTimeout, () => from.Post(now => from.Session.ConnectFailed(member, now)));
+                Scheduler.After(ConnectTimeout, () => from.Post(now => from.Session.ConnectFailed(member, now)));
                 return;
             }
 
-            var back = Network.Delay(target.Place, from.Host.Place);
+            var back = Network.Delay(target.Id, from.Host.Id);
             if (server is not { IsListening: true } || !from.IsAlive)
             {
-                Agenda.After(back, () => from.Post(now => from.Session.ConnectFailed(member, now)));
+                Scheduler.After(back, () => from.Post(now => from.Session.ConnectFailed(member, now)));
                 return;
             }
 
-            Connect(from, server, member, back);
+            Accept(from, server, member, back);
         });
     }
 
     /// <summary>Asks who answers as a member: at its configured address as that stands now, or where a process of it had answered.</summary>
-    public void Probe(MemberProcess from, string member, string? endPoint, Action<ProbeResponse> answer)
+    public void Probe(MemberProcess from, string member, string? endPoint, Action<ProbeResponse> respond)
     {
         var address = endPoint is null
-            ? Names.Find(from.Host.Place, AllHosts.First(host => host.Member == member).Place)
-            : NameTable.PlaceOf(endPoint);
-        var place = Network.FindMachine(address);
+            ? Dns.Find(from.Host.Id, AllHosts.First(host => host.Member == member).Id)
+            : DnsTable.HostIdOf(endPoint);
+        var hostId = Network.FindMachine(address);
         var silent = new ProbeResponse(false, null);
-        if (place == NameTable.EmptyMachine)
+        if (hostId == DnsTable.EmptyMachine)
         {
             // It is on, and nobody listens there.
-            Coverage.Mark(address == place ? "probe refused by another machine" : "probe refused by the next owner of an address");
-            Agenda.After(Network.Delay(from.Host.Place, from.Host.Place), () => answer(
-                Network.HasAddress(from.Host.Place) ? new ProbeResponse(true, null) : silent));
+            Coverage.Mark(address == hostId ? "probe refused by another machine" : "probe refused by the next owner of an address");
+            Scheduler.After(Network.Delay(from.Host.Id, from.Host.Id), () => respond(
+                Network.HasAddress(from.Host.Id) ? new ProbeResponse(true, null) : silent));
             return;
         }
 
-        var target = HostAt(place);
-        Agenda.After(Network.Delay(from.Host.Place, target.Place), () =>
+        var target = HostAt(hostId);
+        Scheduler.After(Network.Delay(from.Host.Id, target.Id), () =>
         {
             var process = target.Process;
-            if (!Network.Reaches(from.Host.Place, target.Place) || !target.IsOn || process is { IsPaused: true })
+            if (!Network.Reaches(from.Host.Id, target.Id) || !target.IsOn || process is { IsPaused: true })
             {
                 Coverage.Mark("probe silent");
-                Agenda.After(DialTimeout, () => answer(silent));
+                Scheduler.After(ConnectTimeout, () => respond(silent));
                 return;
             }
 
             // Another member answers that it is not the one that is looked for, which proves nothing.
             var found = process is not { IsListening: true } ? new ProbeResponse(true, null)
-                : target.Member == member ? new ProbeResponse(false, process.Id, NameTable.EndPointOf(address))
+                : target.Member == member ? new ProbeResponse(false, process.Id, DnsTable.EndPointOf(address))
                 : silent;
-            Agenda.After(Network.Delay(target.Place, from.Host.Place), () =>
+            Scheduler.After(Network.Delay(target.Id, from.Host.Id), () =>
             {
-                if (Network.Reaches(target.Place, from.Host.Place))
+                if (Network.Reaches(target.Id, from.Host.Id))
                 {
-                    Coverage.Mark(found.Refused ? "probe refused" : place != Settings.Members ? "probe answered" : "probe answered by a second process");
-                    answer(found);
+                    Coverage.Mark(found.Refused ? "probe refused" : hostId != Settings.Members ? "probe answered" : "probe answered by a second process");
+                    respond(found);
                 }
                 else
                 {
                     Coverage.Mark("probe silent");
-                    Agenda.After(DialTimeout, () => answer(silent));
+                    Scheduler.After(ConnectTimeout, () => respond(silent));
                 }
             });
         });
     }
 
     /// <summary>The machine at that place: a member's, or that of the second process.</summary>
-    public Host HostAt(int place) =>
-        place < Hosts.Count ? Hosts[place] : place > Hosts.Count ? Joined[place - Hosts.Count - 1] : Impostor!.Host;
+    public Host HostAt(int hostId) =>
+        hostId < Hosts.Count ? Hosts[hostId] : hostId > Hosts.Count ? Joined[hostId - Hosts.Count - 1] : Impostor!.Host;
 
     public MemberSettings SessionSettings(Host host, Guid process) => new()
     {
@@ -280,15 +280,15 @@ internal sealed class World
         Process = process,
         IsJoined = host.IsJoined,
         CanVote = host.CanVote,
-        Registrations = host.Place == Settings.Witness
+        Registrations = host.Id == Settings.Witness
             ? []
             : [.. Enumerable.Range(1, Settings.Elections).Select(election => new Registration($"e{election}", PriorityOf(host), host.Policy ?? Settings.PolicyOf(election - 1)))
                 .Where(registration => registration.Election != DroppedElection)],
-        Labels = Settings.LabelsOf(host.Place),
+        Labels = Settings.LabelsOf(host.Id),
         Timing = new Timing
         {
             Lease = host.Lease,
-            ClockRateTolerance = Settings.ToleranceOf(host.Place),
+            ClockRateTolerance = Settings.ToleranceOf(host.Id),
             SafetyMargin = WorldSettings.SafetyMarginOf(host.Lease),
             RenewalInterval = WorldSettings.RenewalIntervalOf(host.Lease),
         },
@@ -302,7 +302,7 @@ internal sealed class World
         Timing = new Timing
         {
             Lease = host.Lease,
-            ClockRateTolerance = Settings.ToleranceOf(host.Place),
+            ClockRateTolerance = Settings.ToleranceOf(host.Id),
             RenewalInterval = WorldSettings.RenewalIntervalOf(host.Lease),
             LowerElectionTimeout = 2 * Settings.HeartbeatInterval,
         },
@@ -311,21 +311,21 @@ internal sealed class World
         ResignationQuarantine = TimeSpan.FromMilliseconds(QuarantineMs),
     };
 
-    private int PriorityOf(Host host) => host.Place < Settings.Members ? Settings.Priorities[host.Place] : host.IsJoined ? 1 : 9;
+    private int PriorityOf(Host host) => host.Id < Settings.Members ? Settings.Priorities[host.Id] : host.IsJoined ? 1 : 9;
 
-    private void Connect(MemberProcess from, MemberProcess server, string member, long back)
+    private void Accept(MemberProcess from, MemberProcess server, string member, long back)
     {
-        var (client, accepted) = (from.AddChannel(isDialled: true), server.AddChannel(isDialled: false));
+        var (client, accepted) = (from.AddChannel(isClient: true), server.AddChannel(isClient: false));
         ChannelEnd.Join(client, accepted);
-        Agenda.After(back, () =>
+        Scheduler.After(back, () =>
         {
-            if (Network.Reaches(server.Host.Place, from.Host.Place))
+            if (Network.Reaches(server.Host.Id, from.Host.Id))
             {
                 from.Post(now => from.Session.Connected(member, client.Number, now));
                 return;
             }
 
-            Agenda.After(DialTimeout, () =>
+            Scheduler.After(ConnectTimeout, () =>
             {
                 client.Close();
                 from.Post(now => from.Session.ConnectFailed(member, now));
@@ -333,7 +333,7 @@ internal sealed class World
         });
     }
 
-    private void Inform(MemberProcess impostor)
+    private void ReportCoordinatorTo(MemberProcess impostor)
     {
         if (!impostor.IsAlive)
         {
@@ -347,6 +347,6 @@ internal sealed class World
         }
 
         impostor.Log.CoordinatorChanged(leader is null ? null : WorldSettings.NameOf(leader.Self));
-        Agenda.After(100_000, () => Inform(impostor));
+        Scheduler.After(100_000, () => ReportCoordinatorTo(impostor));
     }
 }

@@ -11,7 +11,7 @@ internal sealed record WorldSettings
     public int Joined { get; init; }
 
     /// <summary>Whether those can get a vote, and operators change who votes.</summary>
-    public bool ListsChange { get; init; }
+    public bool ChangesVoters { get; init; }
 
     /// <summary>Whether most members are lost for good, and one that is left goes on alone, with a history of its own.</summary>
     public bool Recovers { get; init; }
@@ -33,7 +33,7 @@ internal sealed record WorldSettings
     public required IReadOnlyList<long> ClockRates { get; init; }
 
     /// <summary>Whether the clocks keep to the bound that the settings promise; if not, one leader is not promised either.</summary>
-    public required bool ClocksKeepBound { get; init; }
+    public required bool DriftIsTolerated { get; init; }
 
     /// <summary>Whether a Raft leader without a quorum notices that, or goes on in its belief.</summary>
     public required bool LeaderNoticesLostQuorum { get; init; }
@@ -48,13 +48,13 @@ internal sealed record WorldSettings
     public bool LeasesDiffer { get; init; }
 
     /// <summary>The place of a member whose clock is far worse than the others', and whose settings say so; null for none.</summary>
-    public int? WorseClock { get; init; }
+    public int? DriftingHost { get; init; }
 
     /// <summary>Whether lagging Raft members are sent their entries in parts, and so answer for a part.</summary>
     public bool SendsInParts { get; init; }
 
     /// <summary>Delay of a message between two hosts, in microseconds.</summary>
-    public required long LongestDelay { get; init; }
+    public required long MaxDelay { get; init; }
 
     public required IReadOnlyList<int> Priorities { get; init; }
 
@@ -73,20 +73,20 @@ internal sealed record WorldSettings
     public static TimeSpan SafetyMarginOf(TimeSpan lease) => lease / 20;
 
     /// <summary>The clock tolerance with which the member at that place is configured.</summary>
-    public double ToleranceOf(int place) => place == WorseClock ? 0.15 : 0.02;
+    public double ToleranceOf(int hostId) => hostId == DriftingHost ? 0.15 : 0.02;
 
     /// <summary>The same cluster with one clock that is a good tenth too slow or too fast.</summary>
-    public WorldSettings WithWorseClock(Prng random)
+    public WorldSettings WithDriftingHost(Prng random)
     {
-        var place = random.Below(Members);
+        var hostId = random.Below(Members);
         var rate = random.Chance(70) ? -120_000 : 120_000;
-        return this with { WorseClock = place, ClockRates = [.. ClockRates.Select((known, at) => at == place ? rate : known)] };
+        return this with { DriftingHost = hostId, ClockRates = [.. ClockRates.Select((known, at) => at == hostId ? rate : known)] };
     }
 
     public PromotionPolicy PolicyOf(int election) => election < Policies.Count ? Policies[election] : PromotionPolicy.Automatic;
 
-    public IReadOnlyDictionary<string, string> LabelsOf(int place) => place < Zones.Count
-        ? new Dictionary<string, string> { ["zone"] = Zones[place] }
+    public IReadOnlyDictionary<string, string> LabelsOf(int hostId) => hostId < Zones.Count
+        ? new Dictionary<string, string> { ["zone"] = Zones[hostId] }
         : System.Collections.ObjectModel.ReadOnlyDictionary<string, string>.Empty;
 
     public static string NameOf(int member) => RaftGroup.NameOf(member);
@@ -94,8 +94,8 @@ internal sealed record WorldSettings
     public static WorldSettings Draw(Prng random)
     {
         var members = random.Weighted([5, 60, 35]) switch { 0 => 1, 1 => 3, _ => 5 };
-        var keepBound = !random.Chance(8);
-        var widest = keepBound ? 9_900 : 120_000;
+        var isTolerated = !random.Chance(8);
+        var widest = isTolerated ? 9_900 : 120_000;
         var elections = random.Weighted([60, 25, 15]) + 1;
         return new WorldSettings
         {
@@ -110,9 +110,9 @@ internal sealed record WorldSettings
                 1 => -widest,
                 _ => random.Between(-widest, widest),
             })],
-            ClocksKeepBound = keepBound,
+            DriftIsTolerated = isTolerated,
             LeaderNoticesLostQuorum = random.Chance(70),
-            LongestDelay = random.Chance(80) ? 1_500 : 15_000,
+            MaxDelay = random.Chance(80) ? 1_500 : 15_000,
             Priorities = [.. Enumerable.Range(0, members).Select(_ => random.Chance(70) ? 0 : random.Below(3))],
             Policies = [.. Enumerable.Range(0, elections).Select(_ => DrawPolicy(random))],
             Zones = [.. Enumerable.Range(0, members).Select(_ => random.Chance(60) ? "1" : "2")],
@@ -127,7 +127,7 @@ internal sealed record WorldSettings
             0 => PromotionPolicy.AutomaticName,
             1 => PromotionPolicy.OperatorApprovedName,
             2 => PromotionPolicy.WithinLimitsName,
-            _ => OwnPolicy.Name,
+            _ => CustomPolicy.Name,
         };
         if (name == PromotionPolicy.AutomaticName)
         {
@@ -150,8 +150,8 @@ internal sealed record WorldSettings
     }
 
     public override string ToString() =>
-        $"{Members} members, {(Joined > 0 ? $"{Joined} without a vote{(ListsChange ? " so far" : "")}, " : "")}{Elections} elections, {(Witness >= 0 ? $"witness {NameOf(Witness)}, " : "")}lease {Lease.TotalMilliseconds} ms, "
-        + $"crash confirmation {(ConfirmCrashes ? "on" : "off")}, clocks [{string.Join(", ", ClockRates)}] ppm{(ClocksKeepBound ? "" : " (beyond the bound)")}, "
+        $"{Members} members, {(Joined > 0 ? $"{Joined} without a vote{(ChangesVoters ? " so far" : "")}, " : "")}{Elections} elections, {(Witness >= 0 ? $"witness {NameOf(Witness)}, " : "")}lease {Lease.TotalMilliseconds} ms, "
+        + $"crash confirmation {(ConfirmCrashes ? "on" : "off")}, clocks [{string.Join(", ", ClockRates)}] ppm{(DriftIsTolerated ? "" : " (beyond the bound)")}, "
         + $"policies [{string.Join(", ", Policies.Select(policy => policy.Name))}], zones [{string.Join(", ", Zones)}], "
-        + $"delays to {LongestDelay} us, priorities [{string.Join(", ", Priorities)}]";
+        + $"delays to {MaxDelay} us, priorities [{string.Join(", ", Priorities)}]";
 }

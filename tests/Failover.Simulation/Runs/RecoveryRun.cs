@@ -11,7 +11,7 @@ namespace Failover.Simulation.Runs;
 internal static class RecoveryRun
 {
     private const long LostAt = 10_000_000;
-    private const long Patience = 10_000_000;
+    private const long Timeout = 10_000_000;
 
     private static readonly FaultKind[] Kinds =
     [
@@ -28,7 +28,7 @@ internal static class RecoveryRun
         {
             settings = WorldSettings.Draw(random);
         }
-        while (settings.Members == 1 || !settings.ClocksKeepBound);
+        while (settings.Members == 1 || !settings.DriftIsTolerated);
 
         var world = new World(settings with { Recovers = true, Witness = -1, Policies = [] }, ~seed, new Coverage(), trace: false);
         try
@@ -47,38 +47,38 @@ internal static class RecoveryRun
         var random = world.Random;
         foreach (var host in world.Hosts)
         {
-            world.Agenda.At(random.Between(0, 500_000), () => world.StartProcess(host));
+            world.Scheduler.At(random.Between(0, 500_000), () => world.StartProcess(host));
         }
 
         new FaultInjector(world, plan).Schedule();
-        world.Agenda.RunUntil(LostAt);
+        world.Scheduler.RunUntil(LostAt);
         var survivor = random.Pick(world.Hosts);
         Host[] others = [.. world.Hosts.Where(host => host != survivor)];
         Array.ForEach(others, Lose);
 
         // It looks for a majority in vain, until somebody decides.
-        Pass(random.Between(0, 3_000_000));
+        Advance(random.Between(0, 3_000_000));
         Lose(survivor);
-        Pass(random.Between(0, 1_000_000));
+        Advance(random.Between(0, 1_000_000));
         world.Recover(survivor);
-        Find(survivor);
-        Pass(random.Between(0, 6_000_000));
-        Find(random.Pick(others));
+        Restart(survivor);
+        Advance(random.Between(0, 6_000_000));
+        Restart(random.Pick(others));
 
-        world.Agenda.RunUntil(FaultPlan.HealsAt);
+        world.Scheduler.RunUntil(FaultPlan.HealsAt);
         foreach (var host in world.Hosts)
         {
             world.StartProcess(host);
         }
 
-        Pass(Patience);
+        Advance(Timeout);
         world.History.Finish();
-        if (world.Hosts.FirstOrDefault(host => host.Process?.Held.IsHeld("e1", out _) == true) != survivor)
+        if (world.Hosts.FirstOrDefault(host => host.Process?.Leaderships.IsHeld("e1", out _) == true) != survivor)
         {
-            throw new InvariantViolation("progress", $"{survivor.Member} goes on alone, and does not lead");
+            throw new InvariantViolation("progress", $"{survivor.Member} was recovered, but does not lead");
         }
 
-        void Pass(long time) => world.Agenda.RunUntil(world.Agenda.Now + time);
+        void Advance(long time) => world.Scheduler.RunUntil(world.Scheduler.Now + time);
 
         void Lose(Host host)
         {
@@ -86,7 +86,7 @@ internal static class RecoveryRun
             host.Process?.Die(silently: true);
         }
 
-        void Find(Host host)
+        void Restart(Host host)
         {
             host.IsLost = false;
             world.StartProcess(host);

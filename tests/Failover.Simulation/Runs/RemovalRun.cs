@@ -35,7 +35,7 @@ internal static class RemovalRun
         var (random, election) = (world.Random, $"e{world.Settings.Elections}");
         foreach (var host in world.AllHosts)
         {
-            world.Agenda.At(random.Between(0, 500_000), () => world.StartProcess(host));
+            world.Scheduler.At(random.Between(0, 500_000), () => world.StartProcess(host));
         }
 
         injector.Schedule();
@@ -48,18 +48,18 @@ internal static class RemovalRun
         {
             var command = new OperatorCommand.RemoveElection(election, new OperatorNote("ann", "unused", $"remove-{at}", "password"));
             var host = random.Pick(world.Hosts);
-            world.Agenda.At(at, () =>
+            world.Scheduler.At(at, () =>
             {
                 var process = host.Process;
                 process?.Post(_ => process.Session.Submit(command));
             });
         }
 
-        world.Agenda.RunUntil(FaultPlan.HealsAt);
+        world.Scheduler.RunUntil(FaultPlan.HealsAt);
         injector.Heal();
-        world.Agenda.RunUntil(FaultPlan.HealsAt + Timeout);
+        world.Scheduler.RunUntil(FaultPlan.HealsAt + Timeout);
         world.History.Finish();
-        if (!world.Processes.Any(process => process.Held.IsHeld(election, out _)))
+        if (!world.Processes.Any(process => process.Leaderships.IsHeld(election, out _)))
         {
             throw new InvariantViolation("progress", $"{election} has no leader after it was deployed again");
         }
@@ -67,12 +67,12 @@ internal static class RemovalRun
 
     private static void Deploy(World world, long at, string? dropped)
     {
-        world.Agenda.At(at, () => world.DroppedElection = dropped);
+        world.Scheduler.At(at, () => world.DroppedElection = dropped);
         foreach (var host in world.AllHosts)
         {
             var stop = at + world.Random.Between(1, 700_000);
-            world.Agenda.At(stop, () => host.Process?.Die(silently: false));
-            world.Agenda.At(stop + world.Random.Between(1_000, 200_000), () => world.StartProcess(host));
+            world.Scheduler.At(stop, () => host.Process?.Die(silently: false));
+            world.Scheduler.At(stop + world.Random.Between(1_000, 200_000), () => world.StartProcess(host));
         }
     }
 }

@@ -26,12 +26,12 @@ internal sealed record Scenario(ulong Seed, WorldSettings Settings, IReadOnlyLis
             ElectsEarly = seed % 3 != 0,
             SendsInParts = seed % 5 == 2,
             LeasesDiffer = seed % 5 == 3,
-            Joined = seed % 10 is 0 or 7 ? 1 + (int)(seed / 10 % 3) : ListsChange(seed) ? 2 : 0,
-            ListsChange = ListsChange(seed),
+            Joined = seed % 10 is 0 or 7 ? 1 + (int)(seed / 10 % 3) : ChangesVoters(seed) ? 2 : 0,
+            ChangesVoters = ChangesVoters(seed),
         };
-        if (seed % 10 == 8 && settings.ClocksKeepBound)
+        if (seed % 10 == 8 && settings.DriftIsTolerated)
         {
-            settings = settings.WithWorseClock(new Prng(~seed));
+            settings = settings.WithDriftingHost(new Prng(~seed));
         }
 
         var plan = FaultPlan.Draw(settings, random);
@@ -40,13 +40,13 @@ internal sealed record Scenario(ulong Seed, WorldSettings Settings, IReadOnlyLis
             4 or 9 => [.. plan, .. FaultPlan.DrawMoves(settings, new Prng(~seed))],
             6 => [.. plan, .. FaultPlan.DrawUpdates(settings, new Prng(~seed))],
             // Little else goes wrong there, so that what does is seen.
-            _ when settings.ListsChange && seed % Kinds == 15 => [.. FaultPlan.DrawChanges(settings, new Prng(~seed))],
-            _ when settings.ListsChange => [.. plan, .. FaultPlan.DrawChanges(settings, new Prng(~seed))],
+            _ when settings.ChangesVoters && seed % Kinds == 15 => [.. FaultPlan.DrawChanges(settings, new Prng(~seed))],
+            _ when settings.ChangesVoters => [.. plan, .. FaultPlan.DrawChanges(settings, new Prng(~seed))],
             _ => plan,
         });
     }
 
-    private static bool ListsChange(ulong seed) => seed % Kinds is 11 or 15;
+    private static bool ChangesVoters(ulong seed) => seed % Kinds is 11 or 15;
 
     /// <summary>First the faults, under which nothing unsafe may happen; then, without them, progress within the bound.</summary>
     public RunResult Run(bool trace = false)
@@ -60,14 +60,14 @@ internal sealed record Scenario(ulong Seed, WorldSettings Settings, IReadOnlyLis
         {
             foreach (var host in world.AllHosts)
             {
-                world.Agenda.At(world.Random.Between(0, 500_000), () => world.StartProcess(host));
+                world.Scheduler.At(world.Random.Between(0, 500_000), () => world.StartProcess(host));
             }
 
             injector.Schedule();
-            world.Agenda.RunUntil(FaultPlan.HealsAt);
+            world.Scheduler.RunUntil(FaultPlan.HealsAt);
             injector.Heal();
             progress.Healed();
-            world.Agenda.RunUntil(FaultPlan.HealsAt + ProgressCheck.Watched);
+            world.Scheduler.RunUntil(FaultPlan.HealsAt + ProgressCheck.Watched);
             world.History.Finish();
         }
         catch (InvariantViolation found)
@@ -81,15 +81,15 @@ internal sealed record Scenario(ulong Seed, WorldSettings Settings, IReadOnlyLis
             world.Trace.Line($"VIOLATION {error}");
         }
 
-        var looks = world.History.Checks.ToDictionary(check => check.Invariant, check => check.Looks);
-        coverage.Mark("steps", world.Agenda.Steps);
+        var evaluations = world.History.Checks.ToDictionary(check => check.Invariant, check => check.Evaluations);
+        coverage.Mark("steps", world.Scheduler.Steps);
         return new RunResult(
             violation,
-            TimeSpan.FromMicroseconds(world.Agenda.Now),
-            TimeSpan.FromMicroseconds(progress.Took),
+            TimeSpan.FromMicroseconds(world.Scheduler.Now),
+            TimeSpan.FromMicroseconds(progress.RecoveryTime),
             world.Trace.Digest,
             coverage,
-            looks,
+            evaluations,
             world.Trace.Lines);
     }
 }

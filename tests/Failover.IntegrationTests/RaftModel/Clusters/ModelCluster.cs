@@ -11,7 +11,7 @@ internal sealed class ModelCluster : IRaftCluster
     private const long Step = 500;
     private const long Limit = 60_000_000;
     private const long RestartTime = 50_000;
-    private readonly Agenda _agenda = new();
+    private readonly Scheduler _scheduler = new();
     private readonly Network _network;
     private readonly RaftGroup _group;
     private readonly List<MemberView> _processes = [];
@@ -20,14 +20,14 @@ internal sealed class ModelCluster : IRaftCluster
     public ModelCluster(int size, ulong seed)
     {
         var random = new Prng(seed);
-        _network = new Network(_agenda, random, size, random.Chance(80) ? 1_500 : 15_000);
+        _network = new Network(_scheduler, random, size, random.Chance(80) ? 1_500 : 15_000);
         _group = new RaftGroup(size)
         {
-            Agenda = _agenda,
+            Scheduler = _scheduler,
             Random = random,
             Network = _network,
             Coverage = Coverage,
-            Trace = new Trace(_agenda, isOn: false),
+            Trace = new Trace(_scheduler, isOn: false),
             LeaderNoticesLostQuorum = true,
             UsesPreVote = true,
         };
@@ -59,13 +59,13 @@ internal sealed class ModelCluster : IRaftCluster
         process.Pending.ForEach(result => result.Set(false));
 
         // A real restart outlasts the messages that were in flight.
-        _agenda.RunUntil(_agenda.Now + RestartTime);
+        _scheduler.RunUntil(_scheduler.Now + RestartTime);
         return Task.CompletedTask;
     }
 
-    public void Cut(string from, string to) => _network.Cut(Place(from), Place(to));
+    public void Cut(string from, string to) => _network.Cut(HostIdOf(from), HostIdOf(to));
 
-    public void Mend(string from, string to) => _network.Mend(Place(from), Place(to));
+    public void Mend(string from, string to) => _network.Heal(HostIdOf(from), HostIdOf(to));
 
     public Task ResignAsync(string member)
     {
@@ -99,14 +99,14 @@ internal sealed class ModelCluster : IRaftCluster
 
     public Task UntilAsync(Func<bool> condition, string what)
     {
-        for (var end = _agenda.Now + Limit; !condition();)
+        for (var end = _scheduler.Now + Limit; !condition();)
         {
-            if (_agenda.Now >= end)
+            if (_scheduler.Now >= end)
             {
                 throw new TimeoutException($"Timed out in the model: {what}.");
             }
 
-            _agenda.RunUntil(_agenda.Now + Step);
+            _scheduler.RunUntil(_scheduler.Now + Step);
         }
 
         return Task.CompletedTask;
@@ -121,7 +121,7 @@ internal sealed class ModelCluster : IRaftCluster
         return result;
     }
 
-    private static int Place(string member) => member[0] - 'a';
+    private static int HostIdOf(string member) => member[0] - 'a';
 
-    private Simulation.Model.RaftNode Node(string member) => _group[Place(member)];
+    private Simulation.Model.RaftNode Node(string member) => _group[HostIdOf(member)];
 }

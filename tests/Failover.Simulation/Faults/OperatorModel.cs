@@ -4,21 +4,21 @@ using Failover.Simulation.Model;
 namespace Failover.Simulation.Faults;
 
 /// <summary>Where operators give their commands: on what they have seen, which may be old, sometimes twice, sometimes too late.</summary>
-internal sealed class OperatorDesk(World world)
+internal sealed class OperatorModel(World world)
 {
     private static readonly string[] Operators = ["ann", "bob", "cyd"];
-    private readonly List<OperatorCommand> _given = [];
+    private readonly List<OperatorCommand> _submitted = [];
     private readonly Dictionary<string, long> _vacantSince = [];
-    private int _takenBack;
+    private int _freshKeys;
 
     public void Command(Fault fault)
     {
         if (fault.Kind == FaultKind.RepeatCommand)
         {
-            if (_given.Count > 0)
+            if (_submitted.Count > 0)
             {
                 world.Coverage.Mark("operator command repeated");
-                Give(_given[fault.Detail % _given.Count], world.Hosts[fault.Host].Process);
+                Submit(_submitted[fault.Detail % _submitted.Count], world.Hosts[fault.Host].Process);
             }
 
             return;
@@ -27,12 +27,12 @@ internal sealed class OperatorDesk(World world)
         var delay = 0L;
         foreach (var command in ToCommands(fault))
         {
-            _given.Add(command);
-            world.Agenda.After(delay, () => Give(command, world.Hosts[fault.Host].Process));
+            _submitted.Add(command);
+            world.Scheduler.After(delay, () => Submit(command, world.Hosts[fault.Host].Process));
             if (fault.Detail % 5 == 0)
             {
                 // The same command through another member, as from somebody who got no answer.
-                world.Agenda.After(delay, () => Give(command, world.Hosts[fault.Other].Process));
+                world.Scheduler.After(delay, () => Submit(command, world.Hosts[fault.Other].Process));
             }
 
             delay += fault.Detail % 3 == 0 ? 0 : fault.Detail * 1_000L;
@@ -40,17 +40,17 @@ internal sealed class OperatorDesk(World world)
     }
 
     /// <summary>Undrains and resumes whatever is drained or paused, as far as anybody knows.</summary>
-    public void TakeBack()
+    public void UndoCommands()
     {
         var process = Newest();
         foreach (var member in process.State.Members.Values.Where(member => member.Drained is not null))
         {
-            Give(new OperatorCommand.UndrainMember(member.Name, Fresh("ann")), process);
+            Submit(new OperatorCommand.UndrainMember(member.Name, NewNote("ann")), process);
         }
 
         foreach (var election in process.State.Elections.Values.Where(election => election.Pause is not null))
         {
-            Give(new OperatorCommand.ResumeElection(election.Name, Fresh("ann")), process);
+            Submit(new OperatorCommand.ResumeElection(election.Name, NewNote("ann")), process);
         }
     }
 
@@ -66,7 +66,7 @@ internal sealed class OperatorDesk(World world)
                 continue;
             }
 
-            _vacantSince.TryAdd(election.Name, world.Agenda.Now);
+            _vacantSince.TryAdd(election.Name, world.Scheduler.Now);
             var isLeftToWindow = election.Policy is { Name: PromotionPolicy.WithinLimitsName, WithinLabel: null } && election.PassedOver.Length == 0
                 && !(election.Term == 0 && election.Policy.ApproveFirstLeader);
             if (election.Request is { Candidate: not null } request)
@@ -76,18 +76,18 @@ internal sealed class OperatorDesk(World world)
                     Approve(process, election, request);
                 }
             }
-            else if ((election.PassedOver.Length > 0 || election.Policy.Name == OwnPolicy.Name) && world.Agenda.Now > _vacantSince[election.Name] + 1_500_000)
+            else if ((election.PassedOver.Length > 0 || election.Policy.Name == CustomPolicy.Name) && world.Scheduler.Now > _vacantSince[election.Name] + 1_500_000)
             {
-                Help(process, election);
+                Intervene(process, election);
             }
         }
     }
 
-    private static void Give(OperatorCommand command, MemberProcess? process) => process?.Post(_ => process.Session.Submit(command));
+    private static void Submit(OperatorCommand command, MemberProcess? process) => process?.Post(_ => process.Session.Submit(command));
 
     private static OperatorNote Note(string key, string actor) => new(actor, "the simulation asks for it", key, "password", "10.0.0.1");
 
-    private OperatorNote Fresh(string actor) => Note($"back-{++_takenBack}", actor);
+    private OperatorNote NewNote(string actor) => Note($"back-{++_freshKeys}", actor);
 
     private MemberProcess Newest() => world.Hosts.Select(host => host.Process).Where(process => process is not null).MaxBy(process => process!.State.Index)!;
 
@@ -99,18 +99,18 @@ internal sealed class OperatorDesk(World world)
         foreach (var actor in others.Take(request.ApprovalsNeeded - given))
         {
             world.Coverage.Mark("request approved after the faults");
-            Give(new OperatorCommand.Approve(election.Name, request.Number, request.Revision, null, false, Fresh(actor)), process);
+            Submit(new OperatorCommand.Approve(election.Name, request.Number, request.Revision, null, false, NewNote(actor)), process);
         }
     }
 
     /// <summary>Where all were passed over, or the application's policy waits, nothing happens by itself.</summary>
-    private void Help(MemberProcess process, ElectionState election)
+    private void Intervene(MemberProcess process, ElectionState election)
     {
-        var by = Fresh("bob");
+        var by = NewNote("bob");
         world.Coverage.Mark(election.Policy.Approvals == 1 ? "promoted where nobody was proposed" : "policy relaxed where nobody was proposed");
-        Give(
+        Submit(
             election.Policy.Approvals == 1
-                ? new OperatorCommand.PromoteMember(election.Name, election.Term, election.Candidates.Keys.ElementAt(_takenBack % election.Candidates.Count), false, by)
+                ? new OperatorCommand.PromoteMember(election.Name, election.Term, election.Candidates.Keys.ElementAt(_freshKeys % election.Candidates.Count), false, by)
                 : new OperatorCommand.SetPolicy(election.Name, PromotionPolicy.Automatic, by),
             process);
     }
@@ -165,7 +165,7 @@ internal sealed class OperatorDesk(World world)
     /// <summary>One or two operators approve what they see at one member: the second perhaps later, perhaps the same person again.</summary>
     private IEnumerable<OperatorCommand> Approvals(Fault fault)
     {
-        var (name, request, revision) = Seen(fault);
+        var (name, request, revision) = FindRequest(fault);
         var (candidate, force) = (fault.Detail % 11 < 3 ? WorldSettings.NameOf(fault.Other) : null, fault.Detail % 13 < 3);
         var method = fault.Detail % 17 == 0 ? OperatorNote.Application : "password";
         var first = Operators[fault.Detail % 3];
@@ -179,12 +179,12 @@ internal sealed class OperatorDesk(World world)
 
     private IEnumerable<OperatorCommand> Rejection(Fault fault, OperatorNote by)
     {
-        var (name, request, revision) = Seen(fault);
+        var (name, request, revision) = FindRequest(fault);
         yield return new OperatorCommand.Reject(name, request, revision, by);
     }
 
     /// <summary>The request that a member shows, or made-up numbers where it shows none; some look at what they saw before.</summary>
-    private (string Election, long Request, int Revision) Seen(Fault fault)
+    private (string Election, long Request, int Revision) FindRequest(Fault fault)
     {
         var state = world.Hosts[fault.Host].Process?.State ?? ClusterState.Initial;
         var found = state.Elections.Values.FirstOrDefault(election => election.Request is not null)?.Request;

@@ -1,7 +1,7 @@
 namespace Failover.Simulation.Engine;
 
 /// <summary>What will happen, in order of true time; what falls on the same instant happens in the order in which it was planned.</summary>
-internal sealed class Agenda
+internal sealed class Scheduler
 {
     private readonly PriorityQueue<Action, Moment> _queue = new();
     private long _sequence;

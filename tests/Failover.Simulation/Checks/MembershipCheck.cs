@@ -6,7 +6,7 @@ namespace Failover.Simulation.Checks;
 /// An operator hears of a changed list of members only when those on it can go on without the members before; and of each change that took
 /// effect he does hear.
 /// </summary>
-internal sealed class ListCheck(World world) : Check(world, "lists")
+internal sealed class MembershipCheck(World world) : Check(world, "membership")
 {
     private readonly Dictionary<string, VoterList> _changes = [];
     private readonly Dictionary<long, long> _endedAt = [];
@@ -23,22 +23,22 @@ internal sealed class ListCheck(World world) : Check(world, "lists")
             if (change is ClusterEvent.VotersChanged { Voters: var voters })
             {
                 _changes.Add(voters.By.Key, voters);
-                _endedAt.TryAdd(voters.Generation - 1, World.Agenda.Now);
+                _endedAt.TryAdd(voters.Generation - 1, World.Scheduler.Now);
             }
-            else if (change is ClusterEvent.CommandCompleted { Result: var result } && _changes.Remove(result.Key, out var list))
+            else if (change is ClusterEvent.CommandCompleted { Result: var result } && _changes.Remove(result.Key, out var next))
             {
-                var have = World.AllHosts.Count(host => list.Has(host.Member) && host.StoredVoters?.Generation >= list.Generation);
-                Hold(
-                    have >= VoterSet.QuorumOf(list.Voters.Length),
-                    $"change {result.Key} is answered while {have} of {list.Voters.Length} members have list {list.Generation} on their disks");
+                var have = World.AllHosts.Count(host => next.Has(host.Member) && host.StoredVoters?.Generation >= next.Generation);
+                Require(
+                    have >= VoterSet.QuorumOf(next.Voters.Length),
+                    $"change {result.Key} completed while {have} of {next.Voters.Length} voters have stored set {next.Generation}");
             }
         }
     }
 
     /// <summary>Rule 3 of docs/design/membership.md: once any member has applied the end, the next voter set may expire leases.</summary>
-    public override void RoundConfirmed(MemberProcess coordinator, long generation, long startedAt) => Hold(
+    public override void RoundConfirmed(MemberProcess coordinator, long generation, long startedAt) => Require(
         startedAt <= _endedAt.GetValueOrDefault(generation, long.MaxValue),
         $"{coordinator.Host.Member} confirms renewals that it received after the end of voter set {generation}");
 
-    public override void Finish() => Hold(_changes.Count == 0, $"nobody hears what became of {string.Join(", ", _changes.Keys)}");
+    public override void Finish() => Require(_changes.Count == 0, $"these changes never completed: {string.Join(", ", _changes.Keys)}");
 }

@@ -4,7 +4,7 @@ namespace Failover.Simulation.Model;
 /// What <c>Leadership.IsHeld</c> answers in a process: a leadership was begun and not ended, and the lease runs by this host's clock.
 /// </summary>
 /// <remarks>Unlike the product's, it has no latch: it believes what the core says, so that a fault of the core shows.</remarks>
-internal sealed class HeldView(MemberProcess process)
+internal sealed class LeadershipView(MemberProcess process)
 {
     private readonly SortedDictionary<string, long> _terms = new(StringComparer.Ordinal);
 
@@ -20,16 +20,16 @@ internal sealed class HeldView(MemberProcess process)
     public IReadOnlyDictionary<string, long> Terms => _terms;
 
     /// <summary>Whether the lease runs at this instant of true time, also where the process is paused: it may go on at any instant.</summary>
-    public bool IsLeaseRunning => process.IsAlive && Session is not null && process.Now < Until - WorldSettings.SafetyMarginOf(process.Lease);
+    public bool IsLeaseValid => process.IsAlive && Session is not null && process.Now < Until - WorldSettings.SafetyMarginOf(process.Lease);
 
-    public bool IsHeld(string election, out long term) => _terms.TryGetValue(election, out term) && IsLeaseRunning;
+    public bool IsHeld(string election, out long term) => _terms.TryGetValue(election, out term) && IsLeaseValid;
 
     public void Extend(SessionId session, TimeSpan until)
     {
         process.World.History.Extending(process, session);
         Session = session;
         Until = until;
-        ExtendedAt = process.World.Agenda.Now;
+        ExtendedAt = process.World.Scheduler.Now;
         process.World.History.Extended(process);
     }
 
@@ -50,7 +50,7 @@ internal sealed class HeldView(MemberProcess process)
         process.World.History.Began(process, election, term);
         if (process.Host.IsJoined)
         {
-            process.World.Coverage.Mark("led by a member without a vote");
+            process.World.Coverage.Mark("led by a non-voting member");
         }
     }
 

@@ -7,9 +7,9 @@ using Failover.Simulation.Engine;
 namespace Failover.Simulation.Runs;
 
 /// <summary>Many runs, on all processors, up to the first that fails. What comes of them is counted in the order of their seeds.</summary>
-internal sealed class Campaign
+internal sealed class SeedRunner
 {
-    private readonly SortedDictionary<string, long> _looks = new(StringComparer.Ordinal);
+    private readonly SortedDictionary<string, long> _evaluations = new(StringComparer.Ordinal);
     private readonly Stopwatch _elapsed = Stopwatch.StartNew();
     private TimeSpan _simulated;
     private TimeSpan _slowest;
@@ -47,9 +47,9 @@ internal sealed class Campaign
         text.AppendLine(CultureInfo.InvariantCulture, $"{_runs} runs, {_simulated.TotalSeconds:F0} simulated seconds in {_elapsed.Elapsed.TotalSeconds:F1} s ({perSecond:F0} per second)");
         text.AppendLine(CultureInfo.InvariantCulture, $"slowest recovery {_slowest.TotalMilliseconds:F0} ms (seed {_slowestSeed})");
         text.AppendLine("invariants checked:");
-        foreach (var (invariant, looks) in _looks)
+        foreach (var (invariant, evaluations) in _evaluations)
         {
-            text.AppendLine(CultureInfo.InvariantCulture, $"  {invariant,-16} {looks,12}");
+            text.AppendLine(CultureInfo.InvariantCulture, $"  {invariant,-16} {evaluations,12}");
         }
 
         text.AppendLine("reached:");
@@ -106,14 +106,14 @@ internal sealed class Campaign
         _runs++;
         _simulated += result.Simulated;
         Coverage.Add(result.Coverage);
-        if (result.Took > _slowest)
+        if (result.RecoveryTime > _slowest)
         {
-            (_slowest, _slowestSeed) = (result.Took, seed);
+            (_slowest, _slowestSeed) = (result.RecoveryTime, seed);
         }
 
-        foreach (var (invariant, looks) in result.Looks)
+        foreach (var (invariant, evaluations) in result.Evaluations)
         {
-            _looks[invariant] = _looks.GetValueOrDefault(invariant) + looks;
+            _evaluations[invariant] = _evaluations.GetValueOrDefault(invariant) + evaluations;
         }
     }
 }

@@ -3,7 +3,7 @@ using Failover.Simulation.Engine;
 namespace Failover.Simulation.Checks;
 
 /// <summary>Counts which branches of the protocol the log shows.</summary>
-internal sealed class CoverageOfEntries(Coverage coverage)
+internal sealed class EntryCoverage(Coverage coverage)
 {
     public void Count(AppliedEntry applied)
     {
