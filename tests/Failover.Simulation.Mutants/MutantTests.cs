@@ -4,12 +4,12 @@ using Failover.Simulation.Runs;
 
 namespace Failover.Simulation.Mutants;
 
-/// <summary>A simulation that holds proves something only if it finds bugs: here are some, and it finds them.</summary>
+/// <summary>Shows that the simulation finds bugs, without which a passing run would prove nothing.</summary>
 public sealed class MutantTests(ITestOutputHelper output)
 {
     private const int Seeds = 6_000;
 
-    /// <summary>In the short run, of so many bugs one is tried.</summary>
+    /// <summary>The short run tries one in this many bugs.</summary>
     private const int OneOf = 4;
 
     public static TheoryData<string> Bugs => Environment.GetEnvironmentVariable("FAILOVER_MUTANTS") is { Length: > 0 } pattern
@@ -50,7 +50,7 @@ public sealed class MutantTests(ITestOutputHelper output)
     private static InvariantViolation? Run(ulong seed, string bug) =>
         Mutations.InRecovery.Contains(bug) ? RecoveryRun.Run(seed) : Scenario.Of(seed).Run().Violation;
 
-    /// <summary>A seed that finds something in the core itself says nothing about the bug.</summary>
+    /// <summary>A seed that also fails without the bug is no evidence for it.</summary>
     private static bool HoldsWithoutBug(ulong seed, string bug)
     {
         Mutations.Active = null;

@@ -1,2 +1,2 @@
-// Each run has a world of its own.
+// Runs share no state.
 [assembly: Xunit.v3.Parallelization(Mode = Xunit.Sdk.ParallelMode.All)]

@@ -23,7 +23,7 @@ internal static class Program
             : await RunTests(args);
     }
 
-    /// <summary>As the entry point does that xunit generates where a project has none.</summary>
+    /// <summary>Equivalent to the entry point that xunit generates for a project without one.</summary>
     private static Task<int> RunTests(string[] args) => args.Contains("--server") || args.Contains("--internal-msbuild-node")
         ? TestPlatformTestFramework.RunAsync(args, SelfRegisteredExtensions.AddSelfRegisteredExtensions)
         : ConsoleRunner.Run(args);

@@ -7,12 +7,12 @@ using Failover.Simulation.Runs;
 namespace Failover.Simulation;
 
 /// <summary>
-/// The invariants (docs/design/leases.md), over as many seeds as <c>FAILOVER_SIM_SEEDS</c> says (200 by default), from
+/// Checks the invariants (docs/design/verification.md) for <c>FAILOVER_SIM_SEEDS</c> seeds (200 by default), starting at
 /// <c>FAILOVER_SIM_FROM</c> (1 by default).
 /// </summary>
 public sealed class SimulationTests(ITestOutputHelper output)
 {
-    /// <summary>What a campaign must have reached, besides every kind of fault, or it proves less than it seems to.</summary>
+    /// <summary>The branches that a test run must reach, in addition to every kind of fault.</summary>
     private static readonly string[] Required =
     [
         "Raft leader deposed by a higher term",
@@ -129,7 +129,7 @@ public sealed class SimulationTests(ITestOutputHelper output)
         Assert.True(seeds < 200 || missed.Length == 0, $"{seeds} seeds never reached: {string.Join("; ", missed)}");
     }
 
-    /// <summary>What campaigns have found once (docs/design/coordinator.md).</summary>
+    /// <summary>Seeds that once found a violation (docs/design/coordinator.md).</summary>
     [Theory]
     [InlineData(44_765)]
     [InlineData(52_641)]
@@ -141,7 +141,7 @@ public sealed class SimulationTests(ITestOutputHelper output)
         Assert.True(violation is null, violation is null ? "" : SeedRunner.Explain(scenario, violation));
     }
 
-    /// <summary>See docs/design/membership.md, a lost majority: the member that goes on alone has a history of its own.</summary>
+    /// <summary>A recovery starts a separate history (docs/design/membership.md#recovery).</summary>
     [Fact]
     public void A_recovered_member_leads_and_stays_apart_from_the_previous_history()
     {
@@ -179,7 +179,7 @@ public sealed class SimulationTests(ITestOutputHelper output)
         }
     }
 
-    /// <summary>Many elections cost time where something happens to all of them, and nothing else: the whole protocol, the checks included.</summary>
+    /// <summary>Elections cost time only when an event affects all of them. This runs the whole protocol, including the checks.</summary>
     [MoreFact]
     public void Ten_thousand_elections_hold_through_two_crashes()
     {

@@ -3,7 +3,7 @@ using Failover.Simulation.Model;
 
 namespace Failover.Simulation.Checks;
 
-/// <summary>All members have the same state after the same entry, whether they applied it or were given a snapshot.</summary>
+/// <summary>All members have the same state after the same entry, whether they applied it or restored a snapshot.</summary>
 internal sealed class AgreementCheck(World world) : Check(world, "agreement")
 {
     private readonly Dictionary<long, int> _digests = new() { [0] = DigestOf(ClusterState.Initial) };

@@ -1,16 +1,11 @@
 namespace Failover.Simulation.Checks;
 
-/// <summary>An entry that a member applied.</summary>
-/// <param name="Index">Its index in the log.</param>
-/// <param name="Entry">The entry.</param>
-/// <param name="Before">The state before it.</param>
-/// <param name="Result">What came of it.</param>
-/// <param name="IsFirst">Whether no member had applied it before.</param>
+/// <summary>An entry that a member has applied. <c>IsFirst</c> is true if no other member applied it earlier.</summary>
 internal sealed record AppliedEntry(long Index, LogEntry Entry, ClusterState Before, ApplyResult Result, bool IsFirst)
 {
     public ClusterState After => Result.State;
 
-    /// <summary>The commands that changed something, or were counted: all that were not ignored or refused.</summary>
+    /// <summary>The commands that were neither ignored nor rejected.</summary>
     public IEnumerable<Command> Effective
     {
         get

@@ -4,8 +4,8 @@ using Failover.Simulation.Model;
 namespace Failover.Simulation.Checks;
 
 /// <summary>
-/// Under operator approval nobody is promoted without the approvals that the policy asks for, given by distinct operators to that
-/// revision of the request; but for what the policy leaves free.
+/// Every promotion has the approvals that the policy requires, from distinct operators and for that revision of the request, unless the
+/// policy exempts it.
 /// </summary>
 internal sealed class ApprovalCheck(World world) : Check(world, "approval")
 {
@@ -15,15 +15,15 @@ internal sealed class ApprovalCheck(World world) : Check(world, "approval")
     private readonly Dictionary<string, IReadOnlyDictionary<string, string>> _labels = [];
     private readonly HashSet<(string Election, long Term, string? Member)> _verdicts = [];
 
-    /// <summary>What each process has in its settings, as it was recorded.</summary>
+    /// <summary>The policy that each process has registered.</summary>
     private readonly Dictionary<(string Election, Guid Process), PromotionPolicy> _configured = [];
 
     public IReadOnlyDictionary<string, ElectionLedger> Elections => _elections;
 
-    /// <summary>How much of a time must have passed where a fast clock says that all of it has.</summary>
+    /// <summary>The percentage of a duration that must really have passed when a fast clock shows all of it.</summary>
     private long ClockPercent => World.Settings is { DriftIsTolerated: true, DriftingHost: null } ? 97 : 85;
 
-    /// <summary>How many requests there ever were.</summary>
+    /// <summary>The total number of requests.</summary>
     public long Requests { get; private set; }
 
     public override void PolicyEvaluated(string election, long term, PromotionVerdict verdict)
@@ -153,7 +153,7 @@ internal sealed class ApprovalCheck(World world) : Check(world, "approval")
 
     private void Approved(Command.ApproveRequest command, AppliedEntry applied, IReadOnlyList<Command> later)
     {
-        // The last command that could have promoted is the one that did: what comes after a promotion has no effect.
+        // The last command that could have promoted is the one that did, because commands after a promotion have no effect.
         var promoted = applied.Result.Events.OfType<ClusterEvent.Promoted>().Any(promoted => promoted.Election == command.Election);
         if (!promoted || later.Any(other => IsDecision(other, command.Election)))
         {
@@ -183,7 +183,7 @@ internal sealed class ApprovalCheck(World world) : Check(world, "approval")
             $"{command.Leader} is promoted in {command.Election} under {ledger.Policy.Name} with {ledger.Request?.ApprovalsOf(command.Leader) ?? 0} of {ledger.Policy.Approvals} approvals ({ledger.Cause}, after {ledger.Last})");
     }
 
-    /// <summary>Why a promotion by the coordinator needs no approval, or no more.</summary>
+    /// <summary>Returns why a promotion by the coordinator needs no further approval, or null.</summary>
     private string? FindExemption(Command.Promote command)
     {
         var (ledger, leader) = (_elections[command.Election], command.Leader);
@@ -233,7 +233,9 @@ internal sealed class ApprovalCheck(World world) : Check(world, "approval")
         return ledger.Policy.Name == PromotionPolicy.WithinLimitsName && (ledger.Policy.WithinLabel is not { } label || IsWithin(ledger, leader, label)) ? "within limits" : null;
     }
 
-    /// <summary>Coordinators count the window by their own clocks, from when they first see a promotion: late, but for fast clocks.</summary>
+    /// <summary>
+    /// A coordinator measures the window by its own clock from when it first sees a promotion, so only drift can shorten it.
+    /// </summary>
     private int CountInWindow(ElectionLedger ledger)
     {
         var window = ledger.Policy.WindowMs * 1_000 * ClockPercent / 100;
@@ -294,7 +296,7 @@ internal sealed class ApprovalCheck(World world) : Check(world, "approval")
         }
     }
 
-    /// <summary>The policy that all members have in their settings; null while they differ, or one is away.</summary>
+    /// <summary>The policy that all members have configured; null while they differ or one has no session.</summary>
     private PromotionPolicy? AgreedPolicy(string election)
     {
         var candidates = Enumerable.Range(0, World.Settings.Members).Where(hostId => hostId != World.Settings.Witness).Select(WorldSettings.NameOf);

@@ -2,7 +2,7 @@ using Failover.Simulation.Model;
 
 namespace Failover.Simulation.Checks;
 
-/// <summary>An operator command takes effect once, however often it is sent, and has one answer.</summary>
+/// <summary>An operator command takes effect once and has one result, however often it is sent.</summary>
 internal sealed class AtMostOnceCheck(World world) : Check(world, "at most once")
 {
     private readonly HashSet<string> _effects = [];

@@ -4,18 +4,18 @@ using Failover.Simulation.Model;
 
 namespace Failover.Simulation.Checks;
 
-/// <summary>Watches a history for one invariant. It knows what happened, in true time, and nothing of how the core works.</summary>
+/// <summary>Checks one invariant. It observes events in true time, and knows nothing of the core's internals.</summary>
 internal abstract class Check(World world, string invariant)
 {
     /// <summary>The invariant's name in the design.</summary>
     public string Invariant => invariant;
 
-    /// <summary>How many times it was looked at.</summary>
+    /// <summary>How often the invariant was evaluated.</summary>
     public long Evaluations { get; private set; }
 
     protected World World => world;
 
-    /// <summary>A member applied an entry, perhaps not as the first to do so.</summary>
+    /// <summary>A member has applied an entry, not necessarily as the first.</summary>
     public virtual void Applied(MemberProcess process, AppliedEntry applied)
     {
     }
@@ -24,7 +24,7 @@ internal abstract class Check(World world, string invariant)
     {
     }
 
-    /// <summary>A member goes on alone with that state, in another history.</summary>
+    /// <summary>A member was recovered, which starts another history.</summary>
     public virtual void Recovered(Host host, ClusterState state)
     {
     }

@@ -1,13 +1,13 @@
 namespace Failover.Simulation.Checks;
 
-/// <summary>What the log says of an election's promotions, kept apart from the core: from the commands that changed something.</summary>
+/// <summary>An election's promotions, derived from the effective commands independently of the core.</summary>
 internal sealed class ElectionLedger(PromotionPolicy policy)
 {
     public PromotionPolicy Policy { get; set; } = policy;
 
     public int PolicyRevision { get; set; } = 1;
 
-    /// <summary>Whether an operator has set the policy, and not given it back.</summary>
+    /// <summary>Whether an operator has set the policy, and has not reset it.</summary>
     public bool IsPolicySetByOperator { get; set; }
 
     public long Term { get; set; }
@@ -18,7 +18,7 @@ internal sealed class ElectionLedger(PromotionPolicy policy)
 
     public VacancyCause Cause { get; set; } = VacancyCause.FirstElection;
 
-    /// <summary>Whether an operator wanted the last leadership to end, however it ended then.</summary>
+    /// <summary>Whether an operator requested the end of the last leadership, regardless of how it ended.</summary>
     public bool WasRequested { get; set; }
 
     public HandOver? HandOver { get; set; }
@@ -29,7 +29,7 @@ internal sealed class ElectionLedger(PromotionPolicy policy)
 
     public HashSet<SessionId> PassedOver { get; } = [];
 
-    /// <summary>When, in true time, promotions were made that count against the policy's limit.</summary>
+    /// <summary>The true times of the promotions that count against the policy's limit.</summary>
     public List<long> Counted { get; } = [];
 
     public bool IsReturn(SessionId session) =>

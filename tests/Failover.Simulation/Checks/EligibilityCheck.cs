@@ -2,7 +2,9 @@ using Failover.Simulation.Model;
 
 namespace Failover.Simulation.Checks;
 
-/// <summary>Safety rule 8, and what excludes candidates: nobody is promoted who is drained, quarantined, unfit, deposed, no candidate, or out of hearing.</summary>
+/// <summary>
+/// Safety rule 8 and eligibility: a promoted member is a connected candidate that is not drained, quarantined, unhealthy or deposed.
+/// </summary>
 internal sealed class EligibilityCheck(World world) : Check(world, "eligibility")
 {
     private readonly Dictionary<(SessionId Session, Guid? By), long> _confirmedAt = [];
@@ -11,7 +13,9 @@ internal sealed class EligibilityCheck(World world) : Check(world, "eligibility"
     public override void Extended(MemberProcess process) =>
         _confirmedAt[(process.Leaderships.Session!.Value, process.LastSender?.Id)] = World.Scheduler.Now;
 
-    /// <summary>A coordinator may propose only who has heard it within half a lease, or itself within three quarters, give or take what clocks differ.</summary>
+    /// <summary>
+    /// A proposed member must have had a confirmation within half a lease, or three quarters if it is the coordinator, allowing for drift.
+    /// </summary>
     public override void Proposed(MemberProcess coordinator, IReadOnlyList<Command> commands)
     {
         foreach (var leader in commands.Select(CandidateOf).OfType<SessionId>())
@@ -65,7 +69,7 @@ internal sealed class EligibilityCheck(World world) : Check(world, "eligibility"
         var force = (applied.Before.Elections.GetValueOrDefault(promoted.Election)?.HandOver is { Force: true } handOver && handOver.Target == name)
             || applied.Effective.Any(command => command is Command.ApproveRequest { Force: true } or Command.PromoteByOperator { Force: true } && CandidateOf(command) == promoted.Leader);
         World.Coverage.Mark(force ? "promoted by force" : "promoted without force");
-        // What only the state before says was changed by this very entry.
+        // A condition that holds only in the earlier state was removed by this entry.
         Require(
             !(IsBarred(applied.Before, promoted, force) && IsBarred(applied.After, promoted, force)),
             $"{promoted.Leader} is promoted in {promoted.Election}: drained, unfit, deposed, or the election is paused");
@@ -83,7 +87,7 @@ internal sealed class EligibilityCheck(World world) : Check(world, "eligibility"
         _ => null,
     };
 
-    /// <summary>Force overrides a drain and what a member says of itself; nothing else.</summary>
+    /// <summary>Force overrides only a drain and the member's health report.</summary>
     private static bool IsBarred(ClusterState state, ClusterEvent.Promoted promoted, bool force) =>
         (!force && state.Members.GetValueOrDefault(promoted.Leader.Member)?.Drained is not null)
         || state.Find(promoted.Leader) is not { Deposed: null } session

@@ -2,7 +2,7 @@ using Failover.Simulation.Engine;
 
 namespace Failover.Simulation.Checks;
 
-/// <summary>Counts which branches of the protocol the log shows.</summary>
+/// <summary>Counts the protocol branches that committed entries show.</summary>
 internal sealed class EntryCoverage(Coverage coverage)
 {
     public void Count(AppliedEntry applied)

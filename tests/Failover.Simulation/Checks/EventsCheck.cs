@@ -2,7 +2,7 @@ using Failover.Simulation.Model;
 
 namespace Failover.Simulation.Checks;
 
-/// <summary>What an application is told of its leaderships is in order: a beginning, its end, a later term.</summary>
+/// <summary>An application receives its leadership events in order: a beginning, its end, and then a later term.</summary>
 internal sealed class EventsCheck(World world) : Check(world, "events")
 {
     private readonly Dictionary<(Guid Process, string Election), long> _last = [];

@@ -2,7 +2,7 @@ using Failover.Simulation.Model;
 
 namespace Failover.Simulation.Checks;
 
-/// <summary>Tells every check what happened, and counts what was reached.</summary>
+/// <summary>Passes every event to the checks, and records coverage.</summary>
 internal sealed class History
 {
     private readonly World _world;
@@ -81,7 +81,7 @@ internal sealed class History
 
     public void Restored(MemberProcess process, ClusterState state) => Notify(check => check.Restored(process, state));
 
-    /// <summary>A member goes on alone, in another history.</summary>
+    /// <summary>A member was recovered, which starts another history.</summary>
     public void Recovered(Host host, ClusterState state) => Notify(check => check.Recovered(host, state));
 
     public void Proposed(MemberProcess coordinator, IReadOnlyList<Command> commands) => Notify(check => check.Proposed(coordinator, commands));

@@ -2,7 +2,7 @@ using Failover.Simulation.Model;
 
 namespace Failover.Simulation.Checks;
 
-/// <summary>Rules 1 and 5: a lapsed lease is not extended, and a leadership begins only under a lease of the session it belongs to.</summary>
+/// <summary>Rules 1 and 5: an expired lease is not extended, and a leadership begins only under a valid lease of its session.</summary>
 internal sealed class LeaseCheck(World world) : Check(world, "lease")
 {
     public override void Extending(MemberProcess process, SessionId session) =>

@@ -3,8 +3,7 @@ using Failover.Simulation.Model;
 namespace Failover.Simulation.Checks;
 
 /// <summary>
-/// An operator hears of a changed list of members only when those on it can go on without the members before; and of each change that took
-/// effect he does hear.
+/// A membership change completes only when the new voters no longer need the old ones, and every effective change completes.
 /// </summary>
 internal sealed class MembershipCheck(World world) : Check(world, "membership")
 {

@@ -3,7 +3,7 @@ using Failover.Simulation.Model;
 
 namespace Failover.Simulation.Checks;
 
-/// <summary>What was committed is there in the end, on every member: promotions, requests, approvals; and the audit trail has no gap.</summary>
+/// <summary>Every member ends with all committed promotions, requests and approvals, and with an unbroken audit trail.</summary>
 internal sealed class NothingLostCheck(World world, ApprovalCheck approvals) : Check(world, "nothing lost")
 {
     private long _lastIndex;

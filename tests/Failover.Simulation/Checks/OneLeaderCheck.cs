@@ -2,8 +2,10 @@ using Failover.Simulation.Model;
 
 namespace Failover.Simulation.Checks;
 
-/// <summary>No two processes answer <c>IsHeld</c> for one election at the same instant of true time.</summary>
-/// <remarks>Acting begins with a leadership or with an extended lease; looking at both instants misses nothing.</remarks>
+/// <summary>
+/// No two processes hold one election's leadership at the same instant of true time. A process starts to act only when a leadership begins
+/// or a lease is extended, so checking those instants is sufficient.
+/// </summary>
 internal sealed class OneLeaderCheck(World world) : Check(world, "one leader")
 {
     public override void Began(MemberProcess process, string election, long term) => Verify(process, election, term);

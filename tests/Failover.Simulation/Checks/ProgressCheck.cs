@@ -2,7 +2,7 @@ using Failover.Simulation.Model;
 
 namespace Failover.Simulation.Checks;
 
-/// <summary>When faults are over and a quorum is connected, every election gets a leader that acts, within a bound, and keeps it.</summary>
+/// <summary>After the faults have ended, every election gets an acting leader within a bound, and keeps it.</summary>
 internal sealed class ProgressCheck(World world) : Check(world, "progress")
 {
     private const long Bound = 10_000_000;
@@ -13,10 +13,10 @@ internal sealed class ProgressCheck(World world) : Check(world, "progress")
 
     public static long Watched => Bound + 6_000_000;
 
-    /// <summary>How long it took, in microseconds.</summary>
+    /// <summary>The time from the last fault to recovery, in microseconds.</summary>
     public long RecoveryTime => Math.Max(0, _lastBadAt - _healedAt);
 
-    /// <summary>From now on nothing more goes wrong.</summary>
+    /// <summary>Called when the faults have ended.</summary>
     public void Healed()
     {
         _healedAt = World.Scheduler.Now;
@@ -38,7 +38,7 @@ internal sealed class ProgressCheck(World world) : Check(world, "progress")
 
     private string? FindProblem()
     {
-        // A coordinator may come and go, by itself too: no leadership depends on it.
+        // The coordinator may change at any time, because no leadership depends on it.
         if (World.Processes.MaxBy(process => process.State.Index) is not { State: var state })
         {
             return "nothing runs";

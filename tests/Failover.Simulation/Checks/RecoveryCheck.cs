@@ -2,10 +2,7 @@ using Failover.Simulation.Model;
 
 namespace Failover.Simulation.Checks;
 
-/// <summary>
-/// Who goes on alone keeps all that it knew, and only what the lost members had may be gone. Nobody comes from one history into the other
-/// by itself.
-/// </summary>
+/// <summary>A recovered member keeps everything that it had applied, and no member moves to another history without a recovery.</summary>
 internal sealed class RecoveryCheck(World world) : Check(world, "recovery")
 {
     private readonly Dictionary<Host, ClusterState> _known = [];

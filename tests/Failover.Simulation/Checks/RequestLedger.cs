@@ -1,6 +1,6 @@
 namespace Failover.Simulation.Checks;
 
-/// <summary>An open promotion request, as the log has it.</summary>
+/// <summary>An open promotion request, derived from the log.</summary>
 internal sealed class RequestLedger(long number)
 {
     public long Number => number;
@@ -9,14 +9,14 @@ internal sealed class RequestLedger(long number)
 
     public SessionId? Candidate { get; private set; }
 
-    /// <summary>Who could be chosen when this revision was made.</summary>
+    /// <summary>The eligible candidates when this revision was made.</summary>
     public IReadOnlyDictionary<string, SessionId> Shown { get; private set; } = new Dictionary<string, SessionId>();
 
     public List<(string Actor, string Member, string Key)> Approvals { get; } = [];
 
     public bool IsTimedOut { get; set; }
 
-    /// <summary>Since when, in true time, its time runs: from its opening, and anew with each policy.</summary>
+    /// <summary>The true time at which its timeout started: when it was opened, or when the policy last changed.</summary>
     public long TimedFrom { get; set; }
 
     public void Revise(SessionId? candidate, Evidence evidence)

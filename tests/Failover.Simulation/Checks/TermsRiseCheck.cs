@@ -2,7 +2,7 @@ using Failover.Simulation.Model;
 
 namespace Failover.Simulation.Checks;
 
-/// <summary>The terms of an election strictly increase, in the log and in what processes act on, and each belongs to one session.</summary>
+/// <summary>An election's terms strictly increase, in the log and in the processes, and each belongs to one session.</summary>
 internal sealed class TermsRiseCheck(World world) : Check(world, "terms rise")
 {
     private readonly Dictionary<(string Election, long Term), SessionId> _owners = [];

@@ -1,6 +1,6 @@
 namespace Failover.Simulation.Engine;
 
-/// <summary>Counts what was reached, by name.</summary>
+/// <summary>Counts the branches that were reached, by name.</summary>
 internal sealed class Coverage
 {
     private readonly SortedDictionary<string, long> _counts = new(StringComparer.Ordinal);

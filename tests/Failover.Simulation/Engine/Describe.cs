@@ -1,6 +1,6 @@
 namespace Failover.Simulation.Engine;
 
-/// <summary>Commands, events and messages in a few words.</summary>
+/// <summary>Formats commands, events and messages for the trace.</summary>
 internal static class Describe
 {
     public static string Of(object? value) => value switch

@@ -1,6 +1,6 @@
 namespace Failover.Simulation.Engine;
 
-/// <summary>What will happen, in order of true time; what falls on the same instant happens in the order in which it was planned.</summary>
+/// <summary>Runs actions in order of true time. Actions for the same instant run in the order in which they were scheduled.</summary>
 internal sealed class Scheduler
 {
     private readonly PriorityQueue<Action, Moment> _queue = new();
@@ -9,14 +9,14 @@ internal sealed class Scheduler
     /// <summary>The true time, in microseconds.</summary>
     public long Now { get; private set; }
 
-    /// <summary>How many things have happened.</summary>
+    /// <summary>The number of actions that have run.</summary>
     public long Steps { get; private set; }
 
     public void At(long time, Action action) => _queue.Enqueue(action, new Moment(Math.Max(time, Now), ++_sequence));
 
     public void After(long delay, Action action) => At(Now + delay, action);
 
-    /// <summary>Lets happen whatever is due up to that time.</summary>
+    /// <summary>Runs all actions that are due up to the given time.</summary>
     public void RunUntil(long time)
     {
         while (_queue.TryPeek(out var action, out var moment) && moment.Time <= time)

@@ -4,7 +4,7 @@ using System.Text;
 
 namespace Failover.Simulation.Engine;
 
-/// <summary>What happened, line by line, when somebody wants to read it; and a digest of it, always.</summary>
+/// <summary>The digest of a run and, if tracing is on, its lines.</summary>
 internal sealed class Trace(Scheduler scheduler, bool isOn)
 {
     private const ulong FnvPrime = 1_099_511_628_211;
@@ -12,7 +12,7 @@ internal sealed class Trace(Scheduler scheduler, bool isOn)
 
     public IReadOnlyList<string> Lines => _lines;
 
-    /// <summary>FNV-1a over what was noted: the same for the same run.</summary>
+    /// <summary>An FNV-1a hash of the recorded values, which is the same for the same run.</summary>
     public ulong Digest { get; private set; } = 14_695_981_039_346_656_037;
 
     public void Line([InterpolatedStringHandlerArgument("")] ref LineHandler text)
@@ -23,7 +23,7 @@ internal sealed class Trace(Scheduler scheduler, bool isOn)
         }
     }
 
-    /// <summary>Takes the lines since the last time.</summary>
+    /// <summary>Returns and clears the lines.</summary>
     public IReadOnlyList<string> Take()
     {
         string[] taken = [.. _lines];
@@ -41,7 +41,7 @@ internal sealed class Trace(Scheduler scheduler, bool isOn)
         }
     }
 
-    /// <summary>Formats only where somebody wants to read it.</summary>
+    /// <summary>Formats only if tracing is on.</summary>
     [InterpolatedStringHandler]
     internal readonly ref struct LineHandler
     {

@@ -3,10 +3,10 @@ using Failover.Simulation.Model;
 
 namespace Failover.Simulation.Faults;
 
-/// <summary>Lets the faults of a plan happen to a world, and heals it afterwards.</summary>
+/// <summary>Injects the faults of a plan, and heals the cluster afterwards.</summary>
 internal sealed class FaultInjector(World world, IReadOnlyList<Fault> plan)
 {
-    /// <summary>By then every member has dialled a process whose connection has ended, in microseconds.</summary>
+    /// <summary>The time within which every member probes a process whose connection has ended, in microseconds.</summary>
     private const long ProbeTime = 1_000_000;
 
     private readonly OperatorModel _operators = new(world);
@@ -19,7 +19,7 @@ internal sealed class FaultInjector(World world, IReadOnlyList<Fault> plan)
         }
     }
 
-    /// <summary>Ends what a fault left behind: operators undo what they did, applications go on, everything runs.</summary>
+    /// <summary>Ends all lasting faults: operators undo their commands, applications resume, and every member runs.</summary>
     public void Heal()
     {
         world.Trace.Line($"FAULTS ARE OVER");
@@ -37,7 +37,7 @@ internal sealed class FaultInjector(World world, IReadOnlyList<Fault> plan)
         Supervise();
     }
 
-    /// <summary>Somebody starts what has stopped, takes back what is drained or paused, and decides what waits for operators.</summary>
+    /// <summary>Restarts stopped members, undoes drains and pauses, and makes the decisions that wait for an operator.</summary>
     private void Supervise()
     {
         foreach (var host in world.AllHosts)
@@ -114,7 +114,7 @@ internal sealed class FaultInjector(World world, IReadOnlyList<Fault> plan)
         }
     }
 
-    /// <summary>Four of ten faults strike whoever leads then: that is where they hurt.</summary>
+    /// <summary>Four in ten faults hit the current leader, where they matter most.</summary>
     private Host HostOf(Fault fault) =>
         (fault.Detail % 10 < 4 || fault.Kind == FaultKind.LateThenSilent) && world.AllHosts.FirstOrDefault(host => host.Process?.Leaderships.IsHeld("e1", out _) == true) is { } leader
             ? leader
@@ -192,7 +192,7 @@ internal sealed class FaultInjector(World world, IReadOnlyList<Fault> plan)
 
     private void Cut(Fault fault)
     {
-        // A ring is made of those that vote.
+        // A ring consists of the configured voters.
         int[] hostIds = [.. (fault.Kind == FaultKind.Ring ? world.Hosts : world.AllHosts).Select(host => host.Id)];
         foreach (var from in hostIds)
         {
@@ -207,8 +207,8 @@ internal sealed class FaultInjector(World world, IReadOnlyList<Fault> plan)
     }
 
     /// <summary>
-    /// What is sent to the host meets a cut, and is sent again when that is over: the last that gets through, while nothing
-    /// that the host sends has got through for a while.
+    /// Delays the packets to a host by a short partition. They are the last that it receives, and its own have been lost for a while by
+    /// then.
     /// </summary>
     private void BeLateThenSilent(Fault fault, Host host)
     {
@@ -233,11 +233,11 @@ internal sealed class FaultInjector(World world, IReadOnlyList<Fault> plan)
             world.Dns.Move(from.Id, host.Id, hostId, duration);
         }
 
-        // The connections stay; a new coordinator, or a broken connection, looks the name up.
+        // Only a new connection resolves the name again.
         host.Process?.BreakChannels();
     }
 
-    /// <summary>Sometimes the idle connections, too; and sometimes what closed them then lets nothing through for a while, as a firewall that starts again.</summary>
+    /// <summary>Sometimes also breaks the idle connections, and then blocks all traffic for a while, like a restarting firewall.</summary>
     private void BreakConnections(Fault fault, Host host)
     {
         host.Process?.BreakChannels();
@@ -252,7 +252,7 @@ internal sealed class FaultInjector(World world, IReadOnlyList<Fault> plan)
         }
     }
 
-    /// <summary>Not just when something in between has closed the idle connections: nobody promises to stand both at once.</summary>
+    /// <summary>Skipped right after a middlebox has closed the idle connections, because the guarantees exclude that combination.</summary>
     private void MoveAddress(Fault fault, Host host)
     {
         if (world.Scheduler.Now - host.ConnectionsBrokenAt < ProbeTime)
@@ -272,7 +272,7 @@ internal sealed class FaultInjector(World world, IReadOnlyList<Fault> plan)
         world.Scheduler.After(fault.Duration, () => host.Process?.BreakChannels());
     }
 
-    /// <summary>What others know already is news here; sometimes just when this host gives up what it leads, and reconnects.</summary>
+    /// <summary>Delays applying entries on a host, sometimes while it resigns and reconnects.</summary>
     private void ApplySlowly(Fault fault, Host host)
     {
         host.ApplyLag = fault.Duration / 2;
@@ -299,7 +299,7 @@ internal sealed class FaultInjector(World world, IReadOnlyList<Fault> plan)
         FaultKind.Partition => ((fault.Detail >> from) & 1) != ((fault.Detail >> to) & 1),
         FaultKind.Bridge => from != fault.Host && to != fault.Host && ((fault.Detail >> from) & 1) != ((fault.Detail >> to) & 1),
         FaultKind.Ring => Math.Abs(from - to) != 1 && Math.Abs(from - to) != hosts - 1,
-        // One way: to everybody, from everybody, or between two.
+        // One direction: to all, from all, or between two hosts.
         _ when fault.Detail % 4 == 0 => from == fault.Host,
         _ when fault.Detail % 4 == 1 => to == fault.Host,
         _ => from == fault.Host && to == fault.Other,

@@ -1,6 +1,6 @@
 namespace Failover.Simulation.Faults;
 
-/// <summary>What may go wrong, and what people do meanwhile.</summary>
+/// <summary>The faults and operator actions that a plan can contain.</summary>
 internal enum FaultKind
 {
     CrashProcess,
@@ -18,13 +18,13 @@ internal enum FaultKind
     /// <summary>Each host reaches its neighbours only.</summary>
     Ring,
 
-    /// <summary>The leader hears everything late, and then nothing for a long time.</summary>
+    /// <summary>The leader receives everything late, and then nothing for a long time.</summary>
     LateThenSilent,
     BreakChannels,
     SlowNetwork,
     SlowApply,
 
-    /// <summary>Somebody sets a wall clock, forward or back, by up to days.</summary>
+    /// <summary>A wall clock jumps forward or back by up to several days.</summary>
     SetWallClock,
     SlowApplication,
     HungApplication,
@@ -52,21 +52,23 @@ internal enum FaultKind
     Explain,
     RepeatCommand,
 
-    /// <summary>A member's name stands for another machine, everywhere or on one machine.</summary>
+    /// <summary>A member's name resolves to another machine, everywhere or on one machine.</summary>
     MoveName,
 
-    /// <summary>A second process takes a member's name, and the name stands for its machine.</summary>
+    /// <summary>A second process takes a member's name, which then resolves to its machine.</summary>
     MoveNameToSecondProcess,
 
-    /// <summary>A member is stopped, and started with another policy in its settings: one step of a rolling update.</summary>
+    /// <summary>A member restarts with another configured policy: one step of a rolling restart.</summary>
     NewSettings,
 
     /// <summary>An operator lets a policy follow the settings again.</summary>
     ResetPolicy,
 
-    /// <summary>Another machine gets a member's address. It refuses connections, or a second process with the member's name runs there.</summary>
+    /// <summary>
+    /// Another machine gets a member's address. It refuses connections, or a second process with the member's name runs there.
+    /// </summary>
     MoveAddress,
 
-    /// <summary>An operator changes who votes: one more, one less, one for another, or one at another address.</summary>
+    /// <summary>An operator adds, removes, replaces or moves a voter.</summary>
     ChangeMembers,
 }

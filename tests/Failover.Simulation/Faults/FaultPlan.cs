@@ -3,16 +3,16 @@ using Failover.Simulation.Model;
 
 namespace Failover.Simulation.Faults;
 
-/// <summary>Draws what will go wrong. A plan is a list, so that a failing one can be made shorter.</summary>
+/// <summary>Draws the faults of a run. A plan is a list, so that a failing one can be shrunk.</summary>
 internal static class FaultPlan
 {
-    /// <summary>How long faults begin, in microseconds.</summary>
+    /// <summary>The time during which faults start, in microseconds.</summary>
     public const long Length = 25_000_000;
 
-    /// <summary>When all of them are over.</summary>
+    /// <summary>When all faults have ended.</summary>
     public const long HealsAt = Length + 1_000_000;
 
-    /// <summary>The detail of a fault that strikes the host it names, whoever leads.</summary>
+    /// <summary>The detail of a fault that hits the named host, never the leader instead.</summary>
     private const int NamedHost = 9;
 
     private static readonly FaultKind[] Kinds = [.. Enum.GetValues<FaultKind>().Where(kind => kind < FaultKind.MoveName)];
@@ -25,7 +25,7 @@ internal static class FaultPlan
         var at = random.Between(0, 3_000_000);
         for (var id = 1; id <= count; id++)
         {
-            // Some come in bursts: what goes wrong together is what breaks protocols.
+            // Some faults come in bursts, because combinations are what breaks protocols.
             at += random.Chance(35) ? random.Between(0, 60_000) : random.Between(100_000, 2 * Length / count);
             if (at < Length)
             {
@@ -36,7 +36,9 @@ internal static class FaultPlan
         return faults;
     }
 
-    /// <summary>Names and addresses that move while other things go wrong. Drawn apart, so that the other faults of a seed stay what they are.</summary>
+    /// <summary>
+    /// Names and addresses that move during other faults. Drawn separately, so that the other faults of a seed stay the same.
+    /// </summary>
     public static IEnumerable<Fault> DrawMoves(WorldSettings settings, Prng random)
     {
         for (var id = 101; id <= 104; id++)
@@ -51,7 +53,7 @@ internal static class FaultPlan
         }
     }
 
-    /// <summary>Two rolling updates, each with another policy in the settings. Drawn apart, for the same reason.</summary>
+    /// <summary>Two rolling restarts, each with another configured policy.</summary>
     public static IEnumerable<Fault> DrawUpdates(WorldSettings settings, Prng random)
     {
         var id = 200;
@@ -68,10 +70,7 @@ internal static class FaultPlan
         }
     }
 
-    /// <summary>
-    /// Changes of the list of members, some of them close together, and some while members do not get on with their entries. Others sleep through
-    /// several lists. Drawn apart, for the same reason.
-    /// </summary>
+    /// <summary>Membership changes, some in quick succession and some while members lag. Other members miss several changes.</summary>
     public static IEnumerable<Fault> DrawChanges(WorldSettings settings, Prng random)
     {
         var at = random.Between(2_000_000, 5_000_000);
@@ -100,8 +99,8 @@ internal static class FaultPlan
     }
 
     /// <summary>
-    /// A member is down, and an operator replaces it. It comes back just when half of the others are cut off, and perhaps slow to learn of the
-    /// change: with it they are a majority of the members before, and the rest, with the new one, a majority of the next.
+    /// An operator replaces a voter that is down. It returns just when half of the others are partitioned and perhaps slow to apply the
+    /// change. With it, they are a majority of the old voter set, while the rest and the new voter are a majority of the next.
     /// </summary>
     private static IEnumerable<Fault> DrawReplacement(WorldSettings settings, Prng random, long at, int id)
     {
@@ -129,7 +128,7 @@ internal static class FaultPlan
         var duration = random.Chance(50) ? random.Between(lease / 10, lease * 3 / 2) : random.Between(1_000, lease * 5);
         if (kind is FaultKind.SlowApplication or FaultKind.HungApplication or FaultKind.ThrowingApplication)
         {
-            // Nothing comes of it until somebody asks the application for something.
+            // These have no effect until the application is called.
             duration *= 6;
         }
 

@@ -3,7 +3,7 @@ using Failover.Simulation.Model;
 
 namespace Failover.Simulation.Faults;
 
-/// <summary>Where operators give their commands: on what they have seen, which may be old, sometimes twice, sometimes too late.</summary>
+/// <summary>Submits operator commands, which may be based on stale state, repeated or late.</summary>
 internal sealed class OperatorModel(World world)
 {
     private static readonly string[] Operators = ["ann", "bob", "cyd"];
@@ -31,7 +31,7 @@ internal sealed class OperatorModel(World world)
             world.Scheduler.After(delay, () => Submit(command, world.Hosts[fault.Host].Process));
             if (fault.Detail % 5 == 0)
             {
-                // The same command through another member, as from somebody who got no answer.
+                // Retries the command through another member, as after a lost response.
                 world.Scheduler.After(delay, () => Submit(command, world.Hosts[fault.Other].Process));
             }
 
@@ -39,7 +39,7 @@ internal sealed class OperatorModel(World world)
         }
     }
 
-    /// <summary>Undrains and resumes whatever is drained or paused, as far as anybody knows.</summary>
+    /// <summary>Undrains and resumes everything that the newest state shows as drained or paused.</summary>
     public void UndoCommands()
     {
         var process = Newest();
@@ -54,7 +54,9 @@ internal sealed class OperatorModel(World world)
         }
     }
 
-    /// <summary>Operators approve what is asked, and help where nobody is proposed any more. What the cluster decides by itself is left to it.</summary>
+    /// <summary>
+    /// Approves open requests, and intervenes if no candidate is proposed any more. Automatic decisions are left to the cluster.
+    /// </summary>
     public void DecideOnVacancies()
     {
         var process = Newest();
@@ -93,7 +95,7 @@ internal sealed class OperatorModel(World world)
 
     private void Approve(MemberProcess process, ElectionState election, PromotionRequest request)
     {
-        // Who approved another candidate during the faults does not change that; others come.
+        // Operators who approved another candidate keep their approval, so others must approve this one.
         var given = request.Approvals.Count(approval => approval.Candidate == request.Candidate!.Value.Member);
         var others = Operators.Concat(["dan", "eve"]).Where(actor => request.Approvals.All(approval => approval.By.Actor != actor));
         foreach (var actor in others.Take(request.ApprovalsNeeded - given))
@@ -103,7 +105,7 @@ internal sealed class OperatorModel(World world)
         }
     }
 
-    /// <summary>Where all were passed over, or the application's policy waits, nothing happens by itself.</summary>
+    /// <summary>Nothing happens automatically if all candidates were passed over, or if the custom policy waits.</summary>
     private void Intervene(MemberProcess process, ElectionState election)
     {
         var by = NewNote("bob");
@@ -140,7 +142,7 @@ internal sealed class OperatorModel(World world)
         };
     }
 
-    /// <summary>What is seen at one member may be old; most of what makes no sense is refused.</summary>
+    /// <summary>The member's state may be stale. The coordinator rejects most changes that make no sense.</summary>
     private OperatorCommand.ChangeMember ChangeMembers(Fault fault, OperatorNote by)
     {
         var state = world.Hosts[fault.Host].Process?.State ?? ClusterState.Initial;
@@ -162,7 +164,7 @@ internal sealed class OperatorModel(World world)
         };
     }
 
-    /// <summary>One or two operators approve what they see at one member: the second perhaps later, perhaps the same person again.</summary>
+    /// <summary>One or two operators approve the request that one member shows. The second may be late, or be the same person.</summary>
     private IEnumerable<OperatorCommand> Approvals(Fault fault)
     {
         var (name, request, revision) = FindRequest(fault);
@@ -183,7 +185,9 @@ internal sealed class OperatorModel(World world)
         yield return new OperatorCommand.Reject(name, request, revision, by);
     }
 
-    /// <summary>The request that a member shows, or made-up numbers where it shows none; some look at what they saw before.</summary>
+    /// <summary>
+    /// Returns the request that a member shows, sometimes at its previous revision, or invented numbers if it shows none.
+    /// </summary>
     private (string Election, long Request, int Revision) FindRequest(Fault fault)
     {
         var state = world.Hosts[fault.Host].Process?.State ?? ClusterState.Initial;

@@ -1,12 +1,12 @@
 namespace Failover.Simulation.Model;
 
-/// <summary>How an application takes it when it is asked to release a leadership.</summary>
+/// <summary>How an application responds to a request to release a leadership.</summary>
 internal enum AppBehaviour
 {
     Prompt,
     Slow,
     Never,
 
-    /// <summary>Its leader service throws soon after it was started.</summary>
+    /// <summary>Its leader service throws soon after it starts.</summary>
     Throwing,
 }

@@ -2,7 +2,7 @@ using Failover.Simulation.Engine;
 
 namespace Failover.Simulation.Model;
 
-/// <summary>The application in a process: starts its leader services, and stops them when it is asked to.</summary>
+/// <summary>The application in a process, which starts its leader services and stops them on request.</summary>
 internal sealed class Application(MemberProcess process, Prng random)
 {
     private readonly SortedDictionary<string, (long Term, bool IsReleasing)> _services = new(StringComparer.Ordinal);
@@ -45,7 +45,7 @@ internal sealed class Application(MemberProcess process, Prng random)
 
     public void Ended(string election) => _services.Remove(election);
 
-    /// <summary>A hung application goes on.</summary>
+    /// <summary>Resumes a hung application.</summary>
     public void Recover()
     {
         foreach (var (election, service) in _services.Where(service => service.Value.IsReleasing).ToArray())

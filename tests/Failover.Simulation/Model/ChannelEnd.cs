@@ -7,15 +7,15 @@ internal sealed class ChannelEnd(MemberProcess process, int number, bool isClien
 
     public MemberProcess Process { get; } = process;
 
-    /// <summary>The channel's number in that process.</summary>
+    /// <summary>The channel's number in its process.</summary>
     public int Number { get; } = number;
 
-    /// <summary>Whether this side opened it: the member's, not the coordinator's.</summary>
+    /// <summary>Whether this is the member's side, which opened the channel.</summary>
     public bool IsClient { get; } = isClient;
 
     public ChannelEnd Other { get; private set; } = null!;
 
-    /// <summary>Whether this side takes messages still.</summary>
+    /// <summary>Whether this side still accepts messages.</summary>
     public bool IsOpen { get; private set; } = true;
 
     private World World => Process.World;
@@ -30,7 +30,7 @@ internal sealed class ChannelEnd(MemberProcess process, int number, bool isClien
         }
     }
 
-    /// <summary>This side closes; the other learns of it when a packet gets there.</summary>
+    /// <summary>Closes this side. The other side is notified when a packet reaches it.</summary>
     public void Close()
     {
         if (IsOpen)
@@ -40,14 +40,14 @@ internal sealed class ChannelEnd(MemberProcess process, int number, bool isClien
         }
     }
 
-    /// <summary>This side's host is gone without a word: the other side learns of it when it has waited long enough.</summary>
+    /// <summary>This side's host has lost power. The other side notices after a timeout.</summary>
     public void Vanish()
     {
         IsOpen = false;
         World.Scheduler.After(2 * World.ConnectionTimeout, Other.Break);
     }
 
-    /// <summary>The connection breaks: this side is told.</summary>
+    /// <summary>Breaks the connection, and notifies this side.</summary>
     public void Break()
     {
         if (IsOpen)
@@ -73,7 +73,7 @@ internal sealed class ChannelEnd(MemberProcess process, int number, bool isClien
         }
     }
 
-    /// <summary>Delivers in order. Behind a cut the packets are sent again for a while, until the connection is given up.</summary>
+    /// <summary>Delivers in order. During a partition, packets are retransmitted until the connection times out.</summary>
     private void Deliver(long waited)
     {
         while (IsOpen && _incoming.TryPeek(out var next))

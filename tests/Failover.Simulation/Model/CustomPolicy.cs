@@ -3,8 +3,7 @@ using Failover.Simulation.Engine;
 namespace Failover.Simulation.Model;
 
 /// <summary>
-/// A policy that the application brings, and the driver that asks it: it decides, throws, hangs or is late, and after a time-out an
-/// operator decides.
+/// A custom promotion policy and the driver that calls it. It decides, throws, hangs or is late; after a timeout, an operator decides.
 /// </summary>
 internal sealed class CustomPolicy(World world)
 {

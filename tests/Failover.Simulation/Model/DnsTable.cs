@@ -3,10 +3,10 @@ using Failover.Simulation.Engine;
 
 namespace Failover.Simulation.Model;
 
-/// <summary>Which machine a member's name stands for, as each machine looks it up: its own, unless a record is wrong or has changed.</summary>
+/// <summary>The machine that a member's name resolves to on each machine: its own, unless a DNS record is wrong or has changed.</summary>
 internal sealed class DnsTable(Scheduler scheduler)
 {
-    /// <summary>The place of a machine that is on, and runs no member.</summary>
+    /// <summary>The id of a machine that is up, but runs no member.</summary>
     public const int EmptyMachine = -1;
 
     private readonly Dictionary<(int From, int Member), int> _moved = [];
@@ -17,7 +17,7 @@ internal sealed class DnsTable(Scheduler scheduler)
 
     public int Find(int from, int member) => _moved.GetValueOrDefault((from, member), member);
 
-    /// <summary>For a while a member's name stands for another place on one machine.</summary>
+    /// <summary>Temporarily resolves a member's name to another host, on one machine.</summary>
     public void Move(int from, int member, int hostId, long duration)
     {
         _moved[(from, member)] = hostId;

@@ -1,20 +1,19 @@
 namespace Failover.Simulation.Model;
 
 /// <summary>
-/// The connections on which nothing is sent. A process learns by them that another has ended, and nothing else: not that it was cut off, nor
-/// that its address has moved.
+/// The idle connections, by which a process detects that another has ended. They do not reveal a partition or a moved address.
 /// </summary>
 internal sealed class IdleConnections(World world)
 {
-    /// <summary>How long after its greeting the end of a connection says nothing yet, in microseconds.</summary>
+    /// <summary>How long after the handshake the end of a connection is not yet evidence of a crash, in microseconds.</summary>
     private const long SettleTime = 500_000;
     private const long RetryDelay = 1_000_000;
     private const long Retransmission = 200_000;
 
-    /// <summary>Who holds one to whom. Null while it does not exist.</summary>
+    /// <summary>The requested connections. The value is null until one is established.</summary>
     private readonly Dictionary<(MemberProcess From, ProcessAddress To), MemberProcess?> _held = [];
 
-    /// <summary>Opens a connection, again and again if need be, until it is released.</summary>
+    /// <summary>Opens a connection, and retries until it is released.</summary>
     public void Hold(MemberProcess from, ProcessAddress to)
     {
         _held[(from, to)] = null;
@@ -23,7 +22,7 @@ internal sealed class IdleConnections(World world)
 
     public void Release(MemberProcess from, ProcessAddress to) => _held.Remove((from, to));
 
-    /// <summary>A process has ended, and its machine tells those who hold a connection to it.</summary>
+    /// <summary>A process has ended, and its kernel closes the connections to it.</summary>
     public void End(MemberProcess process)
     {
         foreach (var (from, to) in FindConnectionsTo(process))
@@ -32,7 +31,7 @@ internal sealed class IdleConnections(World world)
         }
     }
 
-    /// <summary>Something in between closes the connections to a process that lives.</summary>
+    /// <summary>A middlebox closes the connections to a running process.</summary>
     public void Break(MemberProcess process)
     {
         foreach (var (from, to) in FindConnectionsTo(process))
@@ -72,7 +71,7 @@ internal sealed class IdleConnections(World world)
         });
     }
 
-    /// <summary>The news is sent again for a while where it does not get through.</summary>
+    /// <summary>The reset is retransmitted for a while if it is lost.</summary>
     private void SendReset(Host host, MemberProcess from, ProcessAddress to, long waited)
     {
         if (!world.Network.Reaches(host.Id, from.Host.Id))

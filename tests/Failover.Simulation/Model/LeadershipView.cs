@@ -1,9 +1,9 @@
 namespace Failover.Simulation.Model;
 
 /// <summary>
-/// What <c>Leadership.IsHeld</c> answers in a process: a leadership was begun and not ended, and the lease runs by this host's clock.
+/// What <c>Leadership.IsHeld</c> returns in a process: a leadership has begun and not ended, and the lease is valid by this host's clock.
+/// Unlike the product, it has no latch, so that a fault of the core is visible.
 /// </summary>
-/// <remarks>Unlike the product's, it has no latch: it believes what the core says, so that a fault of the core shows.</remarks>
 internal sealed class LeadershipView(MemberProcess process)
 {
     private readonly SortedDictionary<string, long> _terms = new(StringComparer.Ordinal);
@@ -16,10 +16,12 @@ internal sealed class LeadershipView(MemberProcess process)
 
     public TimeSpan Until { get; private set; }
 
-    /// <summary>The leaderships that were begun and not ended, with their terms.</summary>
+    /// <summary>The current leaderships and their terms.</summary>
     public IReadOnlyDictionary<string, long> Terms => _terms;
 
-    /// <summary>Whether the lease runs at this instant of true time, also where the process is paused: it may go on at any instant.</summary>
+    /// <summary>
+    /// Whether the lease is valid at this instant of true time. A paused process counts, because it may resume at any instant.
+    /// </summary>
     public bool IsLeaseValid => process.IsAlive && Session is not null && process.Now < Until - WorldSettings.SafetyMarginOf(process.Lease);
 
     public bool IsHeld(string election, out long term) => _terms.TryGetValue(election, out term) && IsLeaseValid;

@@ -64,7 +64,9 @@ internal sealed class MemberLog(MemberProcess process) : IRaftProcess
         }
     }
 
-    /// <summary>Calls back once: with true when the state or the coordinator has changed, and with false when the process has ended.</summary>
+    /// <summary>
+    /// Calls back once: with true when the state or the coordinator has changed, and with false when the process has ended.
+    /// </summary>
     public void WhenChanged(Action<bool> callback) => _waitingForChange.Add(callback);
 
     public void Run(Action action) => process.Run(action);

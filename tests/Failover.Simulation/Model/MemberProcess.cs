@@ -3,8 +3,7 @@ using Failover.Simulation.Engine;
 namespace Failover.Simulation.Model;
 
 /// <summary>
-/// One life of a member: the driver's loop around the real core. It can be paused, when what arrives waits, and it can die at any
-/// step.
+/// One process of a member: the driver loop around the real core. It can crash at any step, and its inputs wait while it is paused.
 /// </summary>
 internal sealed class MemberProcess
 {
@@ -37,7 +36,7 @@ internal sealed class MemberProcess
     /// <summary>The random id of this process.</summary>
     public Guid Id { get; }
 
-    /// <summary>The lease duration that this process was configured with.</summary>
+    /// <summary>The configured lease duration.</summary>
     public TimeSpan Lease { get; }
 
     public MemberSession Session { get; }
@@ -50,7 +49,7 @@ internal sealed class MemberProcess
 
     public ClusterState State { get; private set; } = ClusterState.Initial;
 
-    /// <summary>What this process may act on.</summary>
+    /// <summary>The leaderships that this process may act on.</summary>
     public LeadershipView Leaderships { get; }
 
     public bool IsAlive { get; private set; } = true;
@@ -59,17 +58,17 @@ internal sealed class MemberProcess
 
     public bool IsListening { get; private set; } = true;
 
-    /// <summary>After how many more outputs the process dies; null for not at all.</summary>
+    /// <summary>The number of further outputs after which the process crashes, or null.</summary>
     public int? CrashAfterOutputs { get; set; }
 
-    /// <summary>The process whose message was taken last.</summary>
+    /// <summary>The sender of the last processed message.</summary>
     public MemberProcess? LastSender { get; private set; }
 
     public TimeSpan Now => Host.Clock.Read(World.Scheduler.Now);
 
     private bool ElectsEarly => (World.Settings.ElectsEarly || World.IsHealed) && Log.HasVote;
 
-    /// <summary>Hands an input to the loop: at once, or when the process goes on.</summary>
+    /// <summary>Passes an input to the loop at once, or when the process resumes.</summary>
     public void Post(Action<TimeSpan> input)
     {
         if (!IsAlive)
@@ -90,7 +89,7 @@ internal sealed class MemberProcess
         }
     }
 
-    /// <summary>Runs something of this process that is not its loop: at once, or when the process goes on.</summary>
+    /// <summary>Runs an action outside the loop at once, or when the process resumes.</summary>
     public void Run(Action action)
     {
         if (IsPaused)
@@ -107,7 +106,7 @@ internal sealed class MemberProcess
 
     public void Pause() => _pauses++;
 
-    /// <summary>Goes on, first with what waited: as the driver does, without a look at the clock in between.</summary>
+    /// <summary>Resumes with the queued inputs. Like the driver, it fires no timers between them.</summary>
     public void Resume()
     {
         if (--_pauses > 0 || !IsAlive)
@@ -125,7 +124,7 @@ internal sealed class MemberProcess
         Tick();
     }
 
-    /// <summary>The process ends without a word; what the kernel says for it is up to the caller.</summary>
+    /// <summary>Ends the process. Unless that happens silently, the kernel closes its connections.</summary>
     public void Die(bool silently)
     {
         if (!IsAlive)
@@ -157,7 +156,7 @@ internal sealed class MemberProcess
         _channels.Clear();
     }
 
-    /// <summary>Rule 6: a member whose listener fails ends its session, and then the process; the address refuses only after that.</summary>
+    /// <summary>Rule 6: a member whose listener fails ends its session first. Only then does its address refuse connections.</summary>
     public void FailListener() => Post(now =>
     {
         World.Trace.Line($"{Host.Member}: listener fails");
@@ -167,7 +166,7 @@ internal sealed class MemberProcess
         After(5_000, _ => Die(silently: false));
     });
 
-    /// <summary>Stops as a host does at shutdown: hands over, says goodbye, and ends in any case after a while.</summary>
+    /// <summary>Shuts down like the host: hands over, closes the session, and exits after a timeout in any case.</summary>
     public void Shutdown()
     {
         Post(now => Session.Stop(now));
@@ -220,7 +219,7 @@ internal sealed class MemberProcess
         }
     }
 
-    /// <summary>Breaks every channel, as a router that forgets its connections does.</summary>
+    /// <summary>Breaks every channel, like a router that loses its connection table.</summary>
     public void BreakChannels()
     {
         foreach (var channel in _channels.Values.ToArray())
@@ -230,7 +229,7 @@ internal sealed class MemberProcess
         }
     }
 
-    /// <summary>Another machine gets the address: it knows nothing of the channels, and says so to whoever sends on them.</summary>
+    /// <summary>Another machine gets the address, and resets the connections that it does not know.</summary>
     public void LoseAddress()
     {
         foreach (var channel in _channels.Values.ToArray())
@@ -262,7 +261,7 @@ internal sealed class MemberProcess
         }
     });
 
-    /// <summary>As the driver does: where a member without a vote can be dialled is seen, not believed.</summary>
+    /// <summary>Like the driver, takes a non-voting member's address from its connection, not from its message.</summary>
     private static SessionMessage WithEndPoint(ChannelEnd channel, SessionMessage message) =>
         message is SessionMessage.Hello { Session.IsJoined: true } hello
             ? hello with { Session = hello.Session with { EndPoint = DnsTable.EndPointOf(channel.Other.Process.Host.Id) } }

@@ -2,7 +2,7 @@ using Failover.Simulation.Engine;
 
 namespace Failover.Simulation.Model;
 
-/// <summary>Who reaches whom, one way at a time, and how long it takes.</summary>
+/// <summary>The reachability and the latency between hosts, in each direction.</summary>
 internal sealed class Network(Scheduler scheduler, Prng random, int hosts, long maxDelay)
 {
     private const long MinDelay = 50;
@@ -10,17 +10,17 @@ internal sealed class Network(Scheduler scheduler, Prng random, int hosts, long 
     private readonly Dictionary<int, int> _movedAddresses = [];
     private int _slowness = 1;
 
-    /// <summary>Cuts one way; cuts add up, and each ends for itself.</summary>
+    /// <summary>Blocks one direction for a time. Overlapping cuts end independently.</summary>
     public void Cut(int from, int to, long duration)
     {
         _cuts[(from * hosts) + to]++;
         scheduler.After(duration, () => _cuts[(from * hosts) + to]--);
     }
 
-    /// <summary>Cuts one way until <see cref="Mend()"/>.</summary>
+    /// <summary>Blocks one direction until <see cref="Heal()"/>.</summary>
     public void Cut(int from, int to) => _cuts[(from * hosts) + to] = 1;
 
-    /// <summary>Ends a cut one way, however often it was cut.</summary>
+    /// <summary>Ends all cuts in one direction.</summary>
     public void Heal(int from, int to) => _cuts[(from * hosts) + to] = 0;
 
     public void Heal() => Array.Clear(_cuts);
@@ -31,14 +31,14 @@ internal sealed class Network(Scheduler scheduler, Prng random, int hosts, long 
         scheduler.After(duration, () => _slowness /= factor);
     }
 
-    /// <summary>For a while another machine has the address of a host, which then sends nothing and is sent nothing.</summary>
+    /// <summary>Temporarily gives a host's address to another machine. The host then neither sends nor receives.</summary>
     public void MoveAddress(int host, int machine, long duration)
     {
         _movedAddresses[host] = machine;
         scheduler.After(duration, () => _movedAddresses.Remove(host));
     }
 
-    /// <summary>Which machine has the address of a host now.</summary>
+    /// <summary>Returns the machine that currently has a host's address.</summary>
     public int FindMachine(int host) => _movedAddresses.GetValueOrDefault(host, host);
 
     public bool HasAddress(int host) => !_movedAddresses.ContainsKey(host);

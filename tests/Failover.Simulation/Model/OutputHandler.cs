@@ -127,7 +127,7 @@ internal sealed class OutputHandler(MemberProcess process)
                 ConfirmLeadership(barrier);
                 break;
             case CoordinatorOutput.Probe probe when probe.Member == Host.Member && process.State.VotersOr(World.ConfiguredVoters).Count == 1:
-                // The driver does not ask the network who the only member is.
+                // The driver does not probe the only member over the network.
                 Coordinator.Probed(probe.Id, new ProbeResponse(false, process.Id, DnsTable.EndPointOf(Host.Id)), process.Now);
                 break;
             case CoordinatorOutput.Watch watch:

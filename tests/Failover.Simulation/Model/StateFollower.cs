@@ -2,7 +2,9 @@ using Failover.Following;
 
 namespace Failover.Simulation.Model;
 
-/// <summary>How a member without a vote gets the state: it asks one of those that vote, and another when that one is gone or says nothing.</summary>
+/// <summary>
+/// The model of <c>NonVoterLog</c>: requests the state from one voter, and from another if that one fails or does not respond.
+/// </summary>
 internal sealed class StateFollower(World world, MemberProcess process)
 {
     private string? _origin;
@@ -22,14 +24,14 @@ internal sealed class StateFollower(World world, MemberProcess process)
         }
     }
 
-    /// <summary>Goes on from a state that the process has.</summary>
+    /// <summary>Continues from the state that the process already has.</summary>
     public void Start(ClusterState state)
     {
         (_origin, _index) = (state.Origin, state.Index);
         Request();
     }
 
-    /// <summary>Follows nobody any more.</summary>
+    /// <summary>Stops following.</summary>
     public void Stop() => _request++;
 
     private void Request()
@@ -118,13 +120,13 @@ internal sealed class StateFollower(World world, MemberProcess process)
 
         if (request != _request)
         {
-            // It got a vote with that.
+            // The update made this member a voter.
             return;
         }
 
         if (update.IsJoined)
         {
-            // Two such members could follow each other.
+            // Otherwise two non-voting members could follow each other.
             world.Scheduler.After(Timeout / 8, () => TryNextVoter(request));
             return;
         }

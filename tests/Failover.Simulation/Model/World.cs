@@ -5,7 +5,7 @@ using Failover.Simulation.Engine;
 
 namespace Failover.Simulation.Model;
 
-/// <summary>A whole simulated cluster: hosts, clocks, network, Raft, processes; one seed decides everything in it.</summary>
+/// <summary>A simulated cluster: hosts, clocks, network, Raft and processes. One seed determines everything in it.</summary>
 internal sealed class World
 {
     private const long ConnectTimeout = 500_000;
@@ -54,7 +54,7 @@ internal sealed class World
 
     public Scheduler Scheduler { get; } = new();
 
-    /// <summary>Decides what the plan of faults does not: delays, time-outs, ids.</summary>
+    /// <summary>Decides what the fault plan does not: delays, timeouts and ids.</summary>
     public Prng Random { get; }
 
     public Coverage Coverage { get; }
@@ -63,42 +63,42 @@ internal sealed class World
 
     public Network Network { get; }
 
-    /// <summary>Which machines the members' names stand for.</summary>
+    /// <summary>Resolves member names to machines.</summary>
     public DnsTable Dns { get; }
 
-    /// <summary>By which processes learn that others have ended.</summary>
+    /// <summary>The connections by which processes detect crashes.</summary>
     public IdleConnections IdleConnections { get; }
 
     public History History { get; }
 
-    /// <summary>The hosts of the members that vote, by place.</summary>
+    /// <summary>The hosts of the configured voters, by id.</summary>
     public List<Host> Hosts { get; } = [];
 
-    /// <summary>The hosts of those that do not.</summary>
+    /// <summary>The hosts of the members that are configured with <c>Join</c>.</summary>
     public List<Host> Joined { get; } = [];
 
     public IReadOnlyCollection<string> ConfiguredVoters => [.. Hosts.Select(host => host.Member)];
 
     public IEnumerable<Host> AllHosts => Hosts.Concat(Joined);
 
-    /// <summary>A process that uses a member's name at an address that is not the member's, or null.</summary>
+    /// <summary>A process that uses a member's name at another address, or null.</summary>
     public MemberProcess? Impostor { get; private set; }
 
-    /// <summary>How long a connection is kept whose packets do not arrive, in microseconds.</summary>
+    /// <summary>How long a connection survives while its packets are lost, in microseconds.</summary>
     public long ConnectionTimeout { get; }
 
     public int QuarantineMs => 1_000;
 
-    /// <summary>The policy that the application brings, which may fail.</summary>
+    /// <summary>The application's custom policy, which may fail.</summary>
     public CustomPolicy CustomPolicy { get; }
 
-    /// <summary>Whether nothing goes wrong any more.</summary>
+    /// <summary>Whether the faults have ended.</summary>
     public bool IsHealed { get; set; }
 
     /// <summary>The election that processes started from now on do not register for, or null.</summary>
     public string? DroppedElection { get; set; }
 
-    /// <summary>All living processes.</summary>
+    /// <summary>All running processes.</summary>
     public IEnumerable<MemberProcess> Processes
     {
         get
@@ -133,7 +133,7 @@ internal sealed class World
             host.Lease = Settings.LeasesDiffer ? Settings.Lease * Random.Between(2, 4) / 2 : Settings.Lease;
             if (host is { IsJoined: true, CanVote: false } && Random.Chance(50))
             {
-                // What is scaled up and down comes under ever new names.
+                // Autoscaled instances get a new name each time.
                 host.Member = $"j{host.Id}-{Scheduler.Now}";
             }
 
@@ -162,7 +162,7 @@ internal sealed class World
         host.StoredVoters = voters;
     }
 
-    /// <summary>What <c>Recovery</c> does in the product: the member of a stopped process goes on alone, with all that is on its disk.</summary>
+    /// <summary>Makes a stopped member the only voter, with everything on its disk, as the product's <c>Recovery</c> does.</summary>
     public void Recover(Host host)
     {
         var (state, log) = host.Raft!.Read();
@@ -176,7 +176,7 @@ internal sealed class World
         CreateLog(host, new FinalSnapshot(next, recovered.Index, host.Raft.Term, CoreCodec.Encode(recovered)), host.Raft.Term);
     }
 
-    /// <summary>A second process takes a member's name, elsewhere. It knows who coordinates, and nothing else.</summary>
+    /// <summary>Starts a second process with a member's name on another machine. It knows only the coordinator.</summary>
     public void StartImpostor(string member, long duration)
     {
         if (Impostor is { IsAlive: true })
@@ -222,7 +222,7 @@ internal sealed class World
         });
     }
 
-    /// <summary>Asks who answers as a member: at its configured address as that stands now, or where a process of it had answered.</summary>
+    /// <summary>Probes a member: at its configured name as that resolves now, or at the address where its process last responded.</summary>
     public void Probe(MemberProcess from, string member, string? endPoint, Action<ProbeResponse> respond)
     {
         var address = endPoint is null
@@ -232,7 +232,7 @@ internal sealed class World
         var silent = new ProbeResponse(false, null);
         if (hostId == DnsTable.EmptyMachine)
         {
-            // It is on, and nobody listens there.
+            // The machine is up, but nothing listens.
             Coverage.Mark(address == hostId ? "probe refused by another machine" : "probe refused by the next owner of an address");
             Scheduler.After(Network.Delay(from.Host.Id, from.Host.Id), () => respond(
                 Network.HasAddress(from.Host.Id) ? new ProbeResponse(true, null) : silent));
@@ -250,7 +250,7 @@ internal sealed class World
                 return;
             }
 
-            // Another member answers that it is not the one that is looked for, which proves nothing.
+            // A response from another member proves nothing.
             var found = process is not { IsListening: true } ? new ProbeResponse(true, null)
                 : target.Member == member ? new ProbeResponse(false, process.Id, DnsTable.EndPointOf(address))
                 : silent;
@@ -270,7 +270,7 @@ internal sealed class World
         });
     }
 
-    /// <summary>The machine at that place: a member's, or that of the second process.</summary>
+    /// <summary>Returns a member's host, or that of the impostor.</summary>
     public Host HostAt(int hostId) =>
         hostId < Hosts.Count ? Hosts[hostId] : hostId > Hosts.Count ? Joined[hostId - Hosts.Count - 1] : Impostor!.Host;
 

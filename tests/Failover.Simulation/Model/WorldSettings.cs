@@ -2,24 +2,24 @@ using Failover.Simulation.Engine;
 
 namespace Failover.Simulation.Model;
 
-/// <summary>How a simulated cluster is set up: drawn from the seed.</summary>
+/// <summary>The setup of a simulated cluster, drawn from the seed.</summary>
 internal sealed record WorldSettings
 {
     public required int Members { get; init; }
 
-    /// <summary>How many members without a vote there are besides.</summary>
+    /// <summary>The number of additional, non-voting members.</summary>
     public int Joined { get; init; }
 
-    /// <summary>Whether those can get a vote, and operators change who votes.</summary>
+    /// <summary>Whether operators change the voter set, which the non-voting members can then enter.</summary>
     public bool ChangesVoters { get; init; }
 
-    /// <summary>Whether most members are lost for good, and one that is left goes on alone, with a history of its own.</summary>
+    /// <summary>Whether the majority is lost permanently, and a survivor is recovered.</summary>
     public bool Recovers { get; init; }
 
     /// <summary>Whether the last election is removed and created again.</summary>
     public bool Removes { get; init; }
 
-    /// <summary>The number of elections; every member that is no witness is a candidate in each.</summary>
+    /// <summary>The number of elections. Every member except the witness is a candidate in each.</summary>
     public required int Elections { get; init; }
 
     /// <summary>The index of a member that is never a candidate, or -1.</summary>
@@ -29,13 +29,13 @@ internal sealed record WorldSettings
 
     public required bool ConfirmCrashes { get; init; }
 
-    /// <summary>How much too fast each member's clock runs, in parts per million.</summary>
+    /// <summary>The drift of each member's clock, in parts per million.</summary>
     public required IReadOnlyList<long> ClockRates { get; init; }
 
-    /// <summary>Whether the clocks keep to the bound that the settings promise; if not, one leader is not promised either.</summary>
+    /// <summary>Whether the drift is within the configured tolerance. If not, leaders may overlap.</summary>
     public required bool DriftIsTolerated { get; init; }
 
-    /// <summary>Whether a Raft leader without a quorum notices that, or goes on in its belief.</summary>
+    /// <summary>Whether a Raft leader steps down when it has lost its quorum.</summary>
     public required bool LeaderNoticesLostQuorum { get; init; }
 
     /// <inheritdoc cref="RaftGroup.UsesPreVote"/>
@@ -44,24 +44,24 @@ internal sealed record WorldSettings
     /// <summary>Whether voters elect early when the coordinator is gone. After the faults they always do, as in the product.</summary>
     public bool ElectsEarly { get; init; }
 
-    /// <summary>Whether members are configured with other lease durations from start to start, as in a rolling update.</summary>
+    /// <summary>Whether lease durations change between restarts, as in a rolling upgrade.</summary>
     public bool LeasesDiffer { get; init; }
 
-    /// <summary>The place of a member whose clock is far worse than the others', and whose settings say so; null for none.</summary>
+    /// <summary>The host whose clock drifts far more than the others, and whose tolerance allows for that; null for none.</summary>
     public int? DriftingHost { get; init; }
 
-    /// <summary>Whether lagging Raft members are sent their entries in parts, and so answer for a part.</summary>
+    /// <summary>Whether lagging Raft members receive and acknowledge the log in parts.</summary>
     public bool SendsInParts { get; init; }
 
-    /// <summary>Delay of a message between two hosts, in microseconds.</summary>
+    /// <summary>The maximum latency between two hosts, in microseconds.</summary>
     public required long MaxDelay { get; init; }
 
     public required IReadOnlyList<int> Priorities { get; init; }
 
-    /// <summary>The policies with which elections begin, by their place; automatic where there is none.</summary>
+    /// <summary>The initial policy of each election. The default is automatic promotion.</summary>
     public IReadOnlyList<PromotionPolicy> Policies { get; init; } = [];
 
-    /// <summary>The zones in which the members are, by their place.</summary>
+    /// <summary>The zone of each member.</summary>
     public IReadOnlyList<string> Zones { get; init; } = [];
 
     public static readonly TimeSpan HandOverTimeout = TimeSpan.FromSeconds(4);
@@ -72,10 +72,10 @@ internal sealed record WorldSettings
 
     public static TimeSpan SafetyMarginOf(TimeSpan lease) => lease / 20;
 
-    /// <summary>The clock tolerance with which the member at that place is configured.</summary>
+    /// <summary>The clock tolerance that is configured on a host.</summary>
     public double ToleranceOf(int hostId) => hostId == DriftingHost ? 0.15 : 0.02;
 
-    /// <summary>The same cluster with one clock that is a good tenth too slow or too fast.</summary>
+    /// <summary>Returns the same cluster with one clock that is 12% slow or fast.</summary>
     public WorldSettings WithDriftingHost(Prng random)
     {
         var hostId = random.Below(Members);
@@ -119,7 +119,7 @@ internal sealed record WorldSettings
         };
     }
 
-    /// <summary>Draws a policy, as an operator may set one at any time.</summary>
+    /// <summary>Draws a policy, which an operator may also set at any time.</summary>
     public static PromotionPolicy DrawPolicy(Prng random)
     {
         var name = random.Weighted([40, 30, 20, 10]) switch

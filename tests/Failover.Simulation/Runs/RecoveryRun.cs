@@ -5,8 +5,8 @@ using Failover.Simulation.Model;
 namespace Failover.Simulation.Runs;
 
 /// <summary>
-/// All members but one are lost, and an operator lets that one go on alone (docs/operations/disaster-recovery.md). Later one of the others turns up
-/// again, with what it has of the history before.
+/// All voters but one are lost, and an operator recovers the survivor (docs/operations/disaster-recovery.md). Later, one of the others
+/// returns with the previous history.
 /// </summary>
 internal static class RecoveryRun
 {
@@ -19,7 +19,7 @@ internal static class RecoveryRun
         FaultKind.SlowNetwork, FaultKind.SlowApply,
     ];
 
-    /// <summary>Returns the invariant that did not hold, or null.</summary>
+    /// <summary>Returns the violated invariant, or null.</summary>
     public static InvariantViolation? Run(ulong seed)
     {
         var random = new Prng(seed);
@@ -56,7 +56,7 @@ internal static class RecoveryRun
         Host[] others = [.. world.Hosts.Where(host => host != survivor)];
         Array.ForEach(others, Lose);
 
-        // It looks for a majority in vain, until somebody decides.
+        // The survivor runs without a majority until an operator decides.
         Advance(random.Between(0, 3_000_000));
         Lose(survivor);
         Advance(random.Between(0, 1_000_000));

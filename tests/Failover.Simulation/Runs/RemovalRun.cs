@@ -13,7 +13,7 @@ internal static class RemovalRun
     private const long DeploymentInterval = 6_000_000;
     private const long Timeout = 10_000_000;
 
-    /// <summary>Returns the invariant that did not hold, or null.</summary>
+    /// <summary>Returns the violated invariant, or null.</summary>
     public static InvariantViolation? Run(ulong seed, Coverage coverage)
     {
         var random = new Prng(seed);

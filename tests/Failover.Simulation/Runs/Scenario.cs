@@ -5,10 +5,7 @@ using Failover.Simulation.Model;
 
 namespace Failover.Simulation.Runs;
 
-/// <summary>A cluster and what goes wrong in it: everything that a run depends on.</summary>
-/// <param name="Seed">Decides whatever the others do not.</param>
-/// <param name="Settings">The cluster.</param>
-/// <param name="Plan">What goes wrong.</param>
+/// <summary>Everything that a run depends on: the cluster, its faults, and a seed for all other choices.</summary>
 internal sealed record Scenario(ulong Seed, WorldSettings Settings, IReadOnlyList<Fault> Plan)
 {
     /// <summary>Seeds that are equal modulo this number select the same kind of scenario.</summary>
@@ -18,8 +15,7 @@ internal sealed record Scenario(ulong Seed, WorldSettings Settings, IReadOnlyLis
     {
         var random = new Prng(seed);
 
-        // Not drawn: seeds that found something before members asked first, and are tests now, keep their histories.
-        // For the same reason only some seeds have members with other settings, answers for a part of the log, names that move, and policies that change in the settings, and members without a vote.
+        // These conditions follow from the seed's number, so that adding one does not change the runs of the other seeds.
         var settings = WorldSettings.Draw(random) with
         {
             UsesPreVote = seed % 4 != 1,
@@ -39,7 +35,7 @@ internal sealed record Scenario(ulong Seed, WorldSettings Settings, IReadOnlyLis
         {
             4 or 9 => [.. plan, .. FaultPlan.DrawMoves(settings, new Prng(~seed))],
             6 => [.. plan, .. FaultPlan.DrawUpdates(settings, new Prng(~seed))],
-            // Little else goes wrong there, so that what does is seen.
+            // No other faults, which would mask those of the membership changes.
             _ when settings.ChangesVoters && seed % Kinds == 15 => [.. FaultPlan.DrawChanges(settings, new Prng(~seed))],
             _ when settings.ChangesVoters => [.. plan, .. FaultPlan.DrawChanges(settings, new Prng(~seed))],
             _ => plan,
@@ -48,7 +44,7 @@ internal sealed record Scenario(ulong Seed, WorldSettings Settings, IReadOnlyLis
 
     private static bool ChangesVoters(ulong seed) => seed % Kinds is 11 or 15;
 
-    /// <summary>First the faults, under which nothing unsafe may happen; then, without them, progress within the bound.</summary>
+    /// <summary>Checks safety during the faults, and then progress within the bound.</summary>
     public RunResult Run(bool trace = false)
     {
         var coverage = new Coverage();

@@ -6,7 +6,7 @@ using Failover.Simulation.Engine;
 
 namespace Failover.Simulation.Runs;
 
-/// <summary>Many runs, on all processors, up to the first that fails. What comes of them is counted in the order of their seeds.</summary>
+/// <summary>Runs seeds on all cores until one fails. Results are counted in the order of the seeds.</summary>
 internal sealed class SeedRunner
 {
     private readonly SortedDictionary<string, long> _evaluations = new(StringComparer.Ordinal);
@@ -21,7 +21,7 @@ internal sealed class SeedRunner
     /// <summary>The first scenario that failed, and how.</summary>
     public (Scenario Scenario, InvariantViolation Violation)? Failure { get; private set; }
 
-    /// <summary>Runs seeds; returns whether all of them held. After each that did, its number and the digest of what happened are handed on.</summary>
+    /// <summary>Returns whether all seeds passed. <c>afterEach</c> receives each passing seed and the digest of its run.</summary>
     public bool Run(ulong from, long seeds, Action<ulong, ulong>? afterEach = null, ulong step = 1)
     {
         foreach (var (scenario, result) in RunInOrder(from, seeds, step))
@@ -61,7 +61,7 @@ internal sealed class SeedRunner
         return text.ToString();
     }
 
-    /// <summary>The failing scenario made short, with what happened in it.</summary>
+    /// <summary>Shrinks a failing scenario, and returns it with its trace.</summary>
     public static string Explain(Scenario scenario, InvariantViolation violation)
     {
         var shrunk = Shrinker.Shrink(scenario, violation.Invariant);

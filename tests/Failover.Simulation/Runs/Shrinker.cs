@@ -2,7 +2,7 @@ using Failover.Simulation.Faults;
 
 namespace Failover.Simulation.Runs;
 
-/// <summary>Makes a failing scenario shorter for as long as it fails in the same way.</summary>
+/// <summary>Shrinks a failing scenario for as long as it violates the same invariant.</summary>
 internal static class Shrinker
 {
     public static Scenario Shrink(Scenario failing, string invariant)
