@@ -125,7 +125,8 @@ public sealed class SimulationTests(ITestOutputHelper output)
         output.WriteLine(runner.Summary());
 
         Assert.True(held, runner.Failure is { } failure ? SeedRunner.Explain(failure.Scenario, failure.Violation) : "");
-        var missed = Required.Concat(Enum.GetNames<FaultKind>().Select(kind => $"fault: {kind}")).Where(mark => runner.Coverage[mark] == 0).ToArray();
+        var missed = Required.Concat(Enum.GetNames<FaultKind>().Select(kind => $"fault: {kind}")).Where(mark => runner.Coverage[mark] == 0)
+            .ToArray();
         Assert.True(seeds < 200 || missed.Length == 0, $"{seeds} seeds never reached: {string.Join("; ", missed)}");
     }
 

@@ -11,13 +11,17 @@ internal sealed class AgreementCheck(World world) : Check(world, "agreement")
     public override void Applied(MemberProcess process, AppliedEntry applied)
     {
         var digest = DigestOf(applied.After);
-        Require(_digests.TryAdd(applied.Index, digest) || _digests[applied.Index] == digest, $"{process.Host.Member} has another state after entry {applied.Index}");
+        Require(
+            _digests.TryAdd(applied.Index, digest) || _digests[applied.Index] == digest,
+            $"{process.Host.Member} has another state after entry {applied.Index}");
         Require(applied.After.Index == applied.Index, $"{process.Host.Member} counts {applied.After.Index} after entry {applied.Index}");
     }
 
     public override void Restored(MemberProcess process, ClusterState state)
     {
-        Require(_digests[state.Index] == DigestOf(state), $"the snapshot that {process.Host.Member} read differs from the state at {state.Index}");
+        Require(
+            _digests[state.Index] == DigestOf(state),
+            $"the snapshot that {process.Host.Member} read differs from the state at {state.Index}");
         Require(AuditChain.FirstBroken(state.Audit.Records) is null, $"the audit trail that {process.Host.Member} read is broken");
     }
 

@@ -11,7 +11,9 @@ internal sealed record AppliedEntry(long Index, LogEntry Entry, ClusterState Bef
         get
         {
             var ignored = Result.Events.OfType<ClusterEvent.CommandIgnored>().Select(change => change.Command).ToArray();
-            return ignored.Length == 0 ? Entry.Commands : Entry.Commands.Where(command => !ignored.Any(other => ReferenceEquals(other, command)));
+            return ignored.Length == 0
+                ? Entry.Commands
+                : Entry.Commands.Where(command => !ignored.Any(other => ReferenceEquals(other, command)));
         }
     }
 }

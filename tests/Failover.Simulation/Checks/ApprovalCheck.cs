@@ -50,7 +50,9 @@ internal sealed class ApprovalCheck(World world) : Check(world, "approval")
         foreach (var promoted in applied.Result.Events.OfType<ClusterEvent.Promoted>())
         {
             var ledger = _elections[promoted.Election];
-            Require(ledger.Leader == promoted.Leader && ledger.Term == promoted.Term, $"{promoted.Leader} leads {promoted.Election} in term {promoted.Term} by no command that promotes it");
+            Require(
+                ledger.Leader == promoted.Leader && ledger.Term == promoted.Term,
+                $"{promoted.Leader} leads {promoted.Election} in term {promoted.Term} by no command that promotes it");
         }
     }
 
@@ -80,7 +82,11 @@ internal sealed class ApprovalCheck(World world) : Check(world, "approval")
                 Vacate(_elections[c.Election], c.Cause, false);
                 break;
             case Command.BeginHandOver c:
-                _elections[c.Election].HandOver = new HandOver(c.Target, _elections[c.Election].Leader!.Value.Member, c.By) { IsResignation = c.ResignationMs is not null, Force = c.Force };
+                _elections[c.Election].HandOver = new HandOver(c.Target, _elections[c.Election].Leader!.Value.Member, c.By)
+                {
+                    IsResignation = c.ResignationMs is not null,
+                    Force = c.Force,
+                };
                 break;
             case Command.AbortHandOver c:
                 _elections[c.Election].HandOver = null;
@@ -112,7 +118,9 @@ internal sealed class ApprovalCheck(World world) : Check(world, "approval")
                 Propose(c.Election, c.Candidate, c.Evidence);
                 break;
             case Command.ReviseRequest c:
-                Require(IsOpen(c.Election, c.Request, c.Revision), $"request {c.Request}.{c.Revision} of {c.Election} is revised, and is not open");
+                Require(
+                    IsOpen(c.Election, c.Request, c.Revision),
+                    $"request {c.Request}.{c.Revision} of {c.Election} is revised, and is not open");
                 Propose(c.Election, c.Candidate, c.Evidence);
                 break;
             case Command.CloseRequest c:
@@ -122,17 +130,23 @@ internal sealed class ApprovalCheck(World world) : Check(world, "approval")
                 TimeOut(_elections[c.Election]);
                 break;
             case Command.RejectRequest c:
-                Require(IsOpen(c.Election, c.Request, c.Revision), $"[{c.By.Key}] rejects {c.Request}.{c.Revision} of {c.Election}, which is not open");
+                Require(
+                    IsOpen(c.Election, c.Request, c.Revision),
+                    $"[{c.By.Key}] rejects {c.Request}.{c.Revision} of {c.Election}, which is not open");
                 Reject(_elections[c.Election]);
                 break;
             case Command.ApproveRequest c:
-                Require(IsOpen(c.Election, c.Request, c.Revision), $"[{c.By.Key}] approves {c.Request}.{c.Revision} of {c.Election}, which is not open");
+                Require(
+                    IsOpen(c.Election, c.Request, c.Revision),
+                    $"[{c.By.Key}] approves {c.Request}.{c.Revision} of {c.Election}, which is not open");
                 _elections[c.Election].Request!.Approvals.Add((c.By.Actor, c.Candidate.Member, c.By.Key));
                 Approved(c, applied, later);
                 break;
             case Command.PromoteByOperator c:
                 var free = _elections[c.Election].Policy is { Name: PromotionPolicy.AutomaticName } or { Approvals: 1 };
-                Require(free && c.By.Method != OperatorNote.Application, $"{c.Candidate} is promoted in {c.Election} by {c.By.Actor} alone");
+                Require(
+                    free && c.By.Method != OperatorNote.Application,
+                    $"{c.Candidate} is promoted in {c.Election} by {c.By.Actor} alone");
                 Begin(c.Election, c.Candidate, c.Force ? "by an operator's force" : "by an operator", counts: false);
                 break;
             case Command.Promote c:
@@ -142,12 +156,15 @@ internal sealed class ApprovalCheck(World world) : Check(world, "approval")
         }
     }
 
-    private bool IsOpen(string election, long request, int revision) => _elections[election].Request is { } open && open.Number == request && open.Revision == revision;
+    private bool IsOpen(string election, long request, int revision) =>
+        _elections[election].Request is { } open && open.Number == request && open.Revision == revision;
 
     private void Propose(string election, SessionId? candidate, Evidence evidence)
     {
         var ledger = _elections[election];
-        Require(candidate is not { } proposed || !ledger.PassedOver.Contains(proposed), $"{candidate} is proposed in {election}, and was passed over");
+        Require(
+            candidate is not { } proposed || !ledger.PassedOver.Contains(proposed),
+            $"{candidate} is proposed in {election}, and was passed over");
         ledger.Request!.Revise(candidate, evidence);
     }
 
@@ -165,7 +182,8 @@ internal sealed class ApprovalCheck(World world) : Check(world, "approval")
         Require(
             given >= ledger.Policy.Approvals && command.By.Method != OperatorNote.Application,
             $"{command.Candidate} is promoted in {command.Election} with {given} of {ledger.Policy.Approvals} approvals of revision {ledger.Request!.Revision}");
-        Begin(command.Election, command.Candidate, command.Force ? "approved, with force" : given > 1 ? "approved by two" : "approved", counts: false);
+        var how = command.Force ? "approved, with force" : given > 1 ? "approved by two" : "approved";
+        Begin(command.Election, command.Candidate, how, counts: false);
     }
 
     private static bool IsDecision(Command command, string election) => command switch
@@ -192,20 +210,24 @@ internal sealed class ApprovalCheck(World world) : Check(world, "approval")
             return "automatic";
         }
 
-        if (ledger.Request is { } request && (request.ApprovalsOf(leader) >= ledger.Policy.Approvals || (request.IsTimedOut && request.Candidate == leader)))
+        if (ledger.Request is { } request
+            && (request.ApprovalsOf(leader) >= ledger.Policy.Approvals || (request.IsTimedOut && request.Candidate == leader)))
         {
             return request.IsTimedOut ? "timed out" : "approved before";
         }
 
-        if (ledger.HandOver is { IsResignation: false } handOver && handOver.By.Method != OperatorNote.Application && ledger.Policy.Approvals == 1
+        if (ledger.HandOver is { IsResignation: false } handOver && handOver.By.Method != OperatorNote.Application
+            && ledger.Policy.Approvals == 1
             && (handOver.Target ?? leader.Member) == leader.Member && (handOver.Target is not null || handOver.From != leader.Member))
         {
             return handOver.Force ? "forced hand-over" : "hand-over";
         }
 
-        return ledger.Policy.Name is PromotionPolicy.OperatorApprovedName or PromotionPolicy.WithinLimitsName ? FindBuiltInExemption(ledger, leader)
-            : command.AllowedBy == ledger.PolicyRevision && (_verdicts.Contains((command.Election, ledger.Term, leader.Member)) || _verdicts.Contains((command.Election, ledger.Term, null))) ? "custom policy"
-            : null;
+        var isAllowed = _verdicts.Contains((command.Election, ledger.Term, leader.Member))
+            || _verdicts.Contains((command.Election, ledger.Term, null));
+        return ledger.Policy.Name is PromotionPolicy.OperatorApprovedName or PromotionPolicy.WithinLimitsName
+            ? FindBuiltInExemption(ledger, leader)
+            : command.AllowedBy == ledger.PolicyRevision && isAllowed ? "custom policy" : null;
     }
 
     private string? FindBuiltInExemption(ElectionLedger ledger, SessionId leader)
@@ -230,7 +252,8 @@ internal sealed class ApprovalCheck(World world) : Check(world, "approval")
             return "return";
         }
 
-        return ledger.Policy.Name == PromotionPolicy.WithinLimitsName && (ledger.Policy.WithinLabel is not { } label || IsWithin(ledger, leader, label)) ? "within limits" : null;
+        return ledger.Policy.Name == PromotionPolicy.WithinLimitsName
+            && (ledger.Policy.WithinLabel is not { } label || IsWithin(ledger, leader, label)) ? "within limits" : null;
     }
 
     /// <summary>
@@ -243,7 +266,8 @@ internal sealed class ApprovalCheck(World world) : Check(world, "approval")
     }
 
     private bool IsWithin(ElectionLedger ledger, SessionId leader, string label) =>
-        _labels.GetValueOrDefault($"{ledger.Last}")?.GetValueOrDefault(label) is { } before && _open[leader.Member].Labels.GetValueOrDefault(label) == before;
+        _labels.GetValueOrDefault($"{ledger.Last}")?.GetValueOrDefault(label) is { } before
+            && _open[leader.Member].Labels.GetValueOrDefault(label) == before;
 
     private void Begin(string election, SessionId leader, string how, bool counts)
     {
@@ -291,17 +315,23 @@ internal sealed class ApprovalCheck(World world) : Check(world, "approval")
         if (command.By.Method == OperatorNote.Application)
         {
             World.Coverage.Mark("policy followed the settings");
-            Require(!_elections[command.Election].IsPolicySetByOperator, $"the settings change the policy of {command.Election}, which an operator has set");
-            Require(AgreedPolicy(command.Election) == command.Policy, $"the policy of {command.Election} follows settings that not every member has");
+            Require(
+                !_elections[command.Election].IsPolicySetByOperator,
+                $"the settings change the policy of {command.Election}, which an operator has set");
+            Require(
+                AgreedPolicy(command.Election) == command.Policy,
+                $"the policy of {command.Election} follows settings that not every member has");
         }
     }
 
     /// <summary>The policy that all members have configured; null while they differ or one has no session.</summary>
     private PromotionPolicy? AgreedPolicy(string election)
     {
-        var candidates = Enumerable.Range(0, World.Settings.Members).Where(hostId => hostId != World.Settings.Witness).Select(WorldSettings.NameOf);
+        var candidates = Enumerable.Range(0, World.Settings.Members).Where(hostId => hostId != World.Settings.Witness)
+            .Select(WorldSettings.NameOf);
         var configured = candidates
-            .Select(member => _open.TryGetValue(member, out var session) ? _configured.GetValueOrDefault((election, session.Process)) : null)
+            .Select(member =>
+                _open.TryGetValue(member, out var session) ? _configured.GetValueOrDefault((election, session.Process)) : null)
             .Distinct()
             .ToArray();
         return configured is [var agreed] ? agreed : null;
@@ -311,7 +341,9 @@ internal sealed class ApprovalCheck(World world) : Check(world, "approval")
     {
         foreach (var (election, ledger) in _elections.Where(pair => !pair.Value.IsPolicySetByOperator))
         {
-            Require(AgreedPolicy(election) is not { } agreed || agreed == ledger.Policy, $"the policy of {election} does not follow the settings of all members");
+            Require(
+                AgreedPolicy(election) is not { } agreed || agreed == ledger.Policy,
+                $"the policy of {election} does not follow the settings of all members");
         }
     }
 

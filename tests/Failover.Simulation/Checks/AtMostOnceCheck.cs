@@ -62,7 +62,9 @@ internal sealed class AtMostOnceCheck(World world) : Check(world, "at most once"
     {
         World.Coverage.Mark(result.Done ? "operator command done" : "operator command refused");
         World.Coverage.Mark($"answer: {result.Outcome}");
-        Require(_results.GetValueOrDefault(result.Key) == result, $"{process.Host.Member} is told '{result.Message}' of {result.Key}, which the log does not say");
+        Require(
+            _results.GetValueOrDefault(result.Key) == result,
+            $"{process.Host.Member} is told '{result.Message}' of {result.Key}, which the log does not say");
     }
 
     private static string? KeyOf(Command command) => command switch

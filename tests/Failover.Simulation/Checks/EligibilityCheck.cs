@@ -42,7 +42,8 @@ internal sealed class EligibilityCheck(World world) : Check(world, "eligibility"
 
         foreach (var vacate in applied.Entry.Commands.OfType<Command.Vacate>().Where(vacate => vacate.QuarantineMs > 0))
         {
-            if (applied.Result.Events.OfType<ClusterEvent.Vacated>().FirstOrDefault(vacated => vacated.Election == vacate.Election && vacated.Term == vacate.Term) is { } ended)
+            if (applied.Result.Events.OfType<ClusterEvent.Vacated>()
+                .FirstOrDefault(vacated => vacated.Election == vacate.Election && vacated.Term == vacate.Term) is { } ended)
             {
                 // Counted by the coordinator's clock, which may be fast.
                 _quarantinedUntil[(vacate.Election, ended.Leader.Member)] = World.Scheduler.Now + (vacate.QuarantineMs * 1_000L * 85 / 100);
@@ -53,7 +54,8 @@ internal sealed class EligibilityCheck(World world) : Check(world, "eligibility"
         {
             if (applied.Before.Elections[vacated.Election].HandOver is { IsResignation: true } resignation)
             {
-                _quarantinedUntil[(vacated.Election, vacated.Leader.Member)] = World.Scheduler.Now + (resignation.QuarantineMs * 1_000L * 85 / 100);
+                _quarantinedUntil[(vacated.Election, vacated.Leader.Member)] =
+                    World.Scheduler.Now + (resignation.QuarantineMs * 1_000L * 85 / 100);
             }
         }
 
@@ -66,7 +68,8 @@ internal sealed class EligibilityCheck(World world) : Check(world, "eligibility"
     private void Verify(AppliedEntry applied, ClusterEvent.Promoted promoted)
     {
         var name = promoted.Leader.Member;
-        var force = (applied.Before.Elections.GetValueOrDefault(promoted.Election)?.HandOver is { Force: true } handOver && handOver.Target == name)
+        var force =
+            (applied.Before.Elections.GetValueOrDefault(promoted.Election)?.HandOver is { Force: true } handOver && handOver.Target == name)
             || applied.Effective.Any(command => command is Command.ApproveRequest { Force: true } or Command.PromoteByOperator { Force: true } && CandidateOf(command) == promoted.Leader);
         World.Coverage.Mark(force ? "promoted by force" : "promoted without force");
         // A condition that holds only in the earlier state was removed by this entry.

@@ -40,7 +40,8 @@ internal sealed class EntryCoverage(Coverage coverage)
                 case ClusterEvent.CommandIgnored ignored:
                     coverage.Mark($"stale command ignored: {ignored.Command.GetType().Name}");
                     break;
-                case ClusterEvent.CommandCompleted { Result: { Done: false } result } when result.Message.Contains("could not be promoted", StringComparison.Ordinal):
+                case ClusterEvent.CommandCompleted { Result: { Done: false } result }
+                    when result.Message.Contains("could not be promoted", StringComparison.Ordinal):
                     coverage.Mark("hand-over missed its target");
                     break;
             }

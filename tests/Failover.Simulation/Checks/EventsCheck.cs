@@ -9,7 +9,9 @@ internal sealed class EventsCheck(World world) : Check(world, "events")
 
     public override void Beginning(MemberProcess process, string election, long term)
     {
-        Require(!process.Leaderships.Terms.ContainsKey(election), $"{process.Host.Member} is told of term {term} of {election} before the end of the one before");
+        Require(
+            !process.Leaderships.Terms.ContainsKey(election),
+            $"{process.Host.Member} is told of term {term} of {election} before the end of the one before");
         var last = _last.GetValueOrDefault((process.Id, election));
         Require(term > last, $"{process.Host.Member} is told of term {term} of {election} after term {last}");
         _last[(process.Id, election)] = term;

@@ -84,7 +84,8 @@ internal sealed class History
     /// <summary>A member was recovered, which starts another history.</summary>
     public void Recovered(Host host, ClusterState state) => Notify(check => check.Recovered(host, state));
 
-    public void Proposed(MemberProcess coordinator, IReadOnlyList<Command> commands) => Notify(check => check.Proposed(coordinator, commands));
+    public void Proposed(MemberProcess coordinator, IReadOnlyList<Command> commands) =>
+        Notify(check => check.Proposed(coordinator, commands));
 
     public void RoundConfirmed(MemberProcess coordinator, long generation, long startedAt) =>
         Notify(check => check.RoundConfirmed(coordinator, generation, startedAt));
@@ -108,7 +109,8 @@ internal sealed class History
 
     public void CommandCompleted(MemberProcess process, OperatorResult result) => Notify(check => check.CommandCompleted(process, result));
 
-    public void PolicyEvaluated(string election, long term, PromotionVerdict verdict) => Notify(check => check.PolicyEvaluated(election, term, verdict));
+    public void PolicyEvaluated(string election, long term, PromotionVerdict verdict) =>
+        Notify(check => check.PolicyEvaluated(election, term, verdict));
 
     public void LeaseConfirmed() => _world.Coverage.Mark("lease confirmed on request");
 

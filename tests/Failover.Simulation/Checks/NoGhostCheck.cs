@@ -14,7 +14,9 @@ internal sealed class NoGhostCheck(World world) : Check(world, "no ghost")
 
         foreach (var election in applied.After.Elections.Values)
         {
-            Require(election.Leader is not { } leader || applied.After.IsOpen(leader), $"{election.Name} is led by {election.Leader}, whose session is closed");
+            Require(
+                election.Leader is not { } leader || applied.After.IsOpen(leader),
+                $"{election.Name} is led by {election.Leader}, whose session is closed");
         }
     }
 }

@@ -25,8 +25,12 @@ internal sealed class NothingLostCheck(World world, ApprovalCheck approvals) : C
         {
             var state = process.State;
             Require(state.Index == _lastIndex, $"{process.Host.Member} ends at entry {state.Index} of {_lastIndex}");
-            Require(state.Elections.Values.Sum(election => election.Term) == _promotions, $"{process.Host.Member} does not know all {_promotions} promotions");
-            Require(state.LastRequest == approvals.Requests, $"{process.Host.Member} knows {state.LastRequest} of {approvals.Requests} requests");
+            Require(
+                state.Elections.Values.Sum(election => election.Term) == _promotions,
+                $"{process.Host.Member} does not know all {_promotions} promotions");
+            Require(
+                state.LastRequest == approvals.Requests,
+                $"{process.Host.Member} knows {state.LastRequest} of {approvals.Requests} requests");
             foreach (var (name, ledger) in approvals.Elections)
             {
                 Verify(process.Host.Member, ledger, state.Elections[name]);
@@ -43,8 +47,11 @@ internal sealed class NothingLostCheck(World world, ApprovalCheck approvals) : C
             election.Request?.Number == ledger.Request?.Number && election.Request?.Revision == ledger.Request?.Revision,
             $"{member} has another request of {election.Name}");
         Require(
-            (election.Request?.Approvals.Select(approval => approval.By.Key) ?? []).SequenceEqual(ledger.Request?.Approvals.Select(approval => approval.Key) ?? []),
+            (election.Request?.Approvals.Select(approval => approval.By.Key) ?? [])
+                .SequenceEqual(ledger.Request?.Approvals.Select(approval => approval.Key) ?? []),
             $"{member} has other approvals of {election.Name}");
-        Require(ledger.PassedOver.SetEquals(election.PassedOver.Select(passed => passed.Session)), $"{member} has passed over others in {election.Name}");
+        Require(
+            ledger.PassedOver.SetEquals(election.PassedOver.Select(passed => passed.Session)),
+            $"{member} has passed over others in {election.Name}");
     }
 }

@@ -33,7 +33,9 @@ internal sealed class OneLeaderCheck(World world) : Check(world, "one leader")
                 continue;
             }
 
-            Require(false, $"{process.Leaderships.Session} acts on {election} in term {term} while {other.Leaderships.Session} acts in term {otherTerm}");
+            Require(
+                false,
+                $"{process.Leaderships.Session} acts on {election} in term {term} while {other.Leaderships.Session} acts in term {otherTerm}");
         }
 
         Require(true, $"");

@@ -57,7 +57,8 @@ internal sealed class ProgressCheck(World world) : Check(world, "progress")
             }
 
             var process = World.AllHosts.FirstOrDefault(host => host.Member == leader.Member)?.Process;
-            if (process is null || process.Leaderships.Session != leader || !process.Leaderships.IsHeld(election.Name, out var term) || term != election.Term)
+            if (process is null || process.Leaderships.Session != leader || !process.Leaderships.IsHeld(election.Name, out var term)
+                || term != election.Term)
             {
                 return $"{election.Name} is led by {leader} in term {election.Term}, which does not act";
             }

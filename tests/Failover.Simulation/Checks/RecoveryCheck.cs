@@ -16,7 +16,9 @@ internal sealed class RecoveryCheck(World world) : Check(world, "recovery")
         if (_known.TryGetValue(host, out var known))
         {
             Require(state.Index > known.Index, $"{host.Member} goes on after entry {state.Index}, and knew {known.Index}");
-            Require(state.Audit.Count > known.Audit.Count, $"{host.Member} has {state.Audit.Count} audit records, and had {known.Audit.Count}");
+            Require(
+                state.Audit.Count > known.Audit.Count,
+                $"{host.Member} has {state.Audit.Count} audit records, and had {known.Audit.Count}");
             foreach (var election in known.Elections.Values)
             {
                 Require(

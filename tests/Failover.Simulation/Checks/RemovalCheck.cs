@@ -25,8 +25,11 @@ internal sealed class RemovalCheck(World world) : Check(world, "removal")
             Follow(command, applied.After);
         }
 
-        Require(_existing.SetEquals(applied.After.Elections.Keys), $"the elections after entry {applied.Index} do not follow from the commands");
-        foreach (var promoted in applied.Result.Events.OfType<ClusterEvent.Promoted>().Where(promoted => _removed.Remove(promoted.Election)))
+        Require(
+            _existing.SetEquals(applied.After.Elections.Keys),
+            $"the elections after entry {applied.Index} do not follow from the commands");
+        foreach (var promoted in applied.Result.Events.OfType<ClusterEvent.Promoted>()
+            .Where(promoted => _removed.Remove(promoted.Election)))
         {
             World.Coverage.Mark("led again after a removal");
         }

@@ -23,7 +23,8 @@ internal sealed class RequestLedger(long number)
     {
         Revision++;
         Candidate = candidate;
-        Shown = evidence.Candidates.Where(report => report.Rank is not null).ToDictionary(report => report.Member, report => report.Session!.Value);
+        Shown = evidence.Candidates.Where(report => report.Rank is not null)
+            .ToDictionary(report => report.Member, report => report.Session!.Value);
         Approvals.Clear();
         IsTimedOut = false;
     }

@@ -29,7 +29,9 @@ internal sealed class TermsRiseCheck(World world) : Check(world, "terms rise")
     {
         var session = process.Session.Id;
         var isPromoted = _owners.TryGetValue((election, term), out var owner);
-        Require(isPromoted && owner == session, $"{session} begins to lead {election} in term {term}, which the log gives to {(isPromoted ? owner : "nobody")}");
+        Require(
+            isPromoted && owner == session,
+            $"{session} begins to lead {election} in term {term}, which the log gives to {(isPromoted ? owner : "nobody")}");
         var last = _begun.GetValueOrDefault(election);
         Require(
             term > last || !World.Settings.DriftIsTolerated,

@@ -25,19 +25,22 @@ internal static class Describe
         Command.Promote c => $"promote {c.Leader} in {c.Election} after term {c.ExpectedTerm}",
         Command.LiftQuarantine c => $"lift the quarantine of {c.Member} in {c.Election}",
         Command.BeginHandOver { ResignationMs: not null } c => $"let the leader of {c.Election}/{c.Term} resign [{c.By.Key}]",
-        Command.BeginHandOver c => $"begin hand-over of {c.Election}/{c.Term} to {c.Target ?? "anybody"}{(c.Force ? " by force" : "")} [{c.By.Key}]",
+        Command.BeginHandOver c =>
+            $"begin hand-over of {c.Election}/{c.Term} to {c.Target ?? "anybody"}{(c.Force ? " by force" : "")} [{c.By.Key}]",
         Command.AbortHandOver c => $"abort hand-over of {c.Election}/{c.Term} ({c.Reason})",
         Command.Drain c => $"drain {c.Member} [{c.By.Key}]",
         Command.Undrain c => $"undrain {c.Member} [{c.By.Key}]",
         Command.SetPause c => $"pause {c.Election} [{c.By.Key}]",
         Command.ClearPause c => $"resume {c.Election} [{c.By?.Key ?? "its time is over"}]",
-        Command.OpenRequest c => $"open a request for {c.Candidate} in {c.Election} after term {c.ExpectedTerm} ({c.Why}; {Of(c.Evidence)})",
+        Command.OpenRequest c =>
+            $"open a request for {c.Candidate} in {c.Election} after term {c.ExpectedTerm} ({c.Why}; {Of(c.Evidence)})",
         Command.ReviseRequest c => $"revise request {c.Request}.{c.Revision} of {c.Election} for {(c.Candidate is { } candidate ? $"{candidate}" : "nobody")} ({c.Why}; {Of(c.Evidence)})",
         Command.CloseRequest c => $"withdraw request {c.Request} of {c.Election} ({c.Reason})",
         Command.TimeOutRequest c => $"the time of request {c.Request} of {c.Election} is over",
         Command.ApproveRequest c => $"{c.By.Actor} approves {c.Candidate} in request {c.Request}.{c.Revision} of {c.Election}{(c.Force ? " by force" : "")} [{c.By.Key}]",
         Command.RejectRequest c => $"{c.By.Actor} rejects request {c.Request}.{c.Revision} of {c.Election} [{c.By.Key}]",
-        Command.PromoteByOperator c => $"{c.By.Actor} promotes {c.Candidate} in {c.Election} after term {c.ExpectedTerm}{(c.Force ? " by force" : "")} [{c.By.Key}]",
+        Command.PromoteByOperator c =>
+            $"{c.By.Actor} promotes {c.Candidate} in {c.Election} after term {c.ExpectedTerm}{(c.Force ? " by force" : "")} [{c.By.Key}]",
         Command.ChangePolicy c => $"set the policy of {c.Election}: {Of(c.Policy)} [{c.By.Key}]",
         Command.ForgetPromotion c => $"term {c.Term} of {c.Election} leaves the window",
         Command.Refuse c => $"refuse [{c.By.Key}] ({c.Message})",
@@ -92,7 +95,8 @@ internal static class Describe
     private static string Of(Evidence evidence)
     {
         var sightings = evidence.Sightings.Select(sighting => $"{sighting.By} sees {sighting.Address}");
-        var candidates = evidence.Candidates.Select(report => report.Rank is { } rank ? $"{rank}. {report.Session}" : $"not {report.Member}: {report.Excluded}");
+        var candidates = evidence.Candidates.Select(report =>
+            report.Rank is { } rank ? $"{rank}. {report.Session}" : $"not {report.Member}: {report.Excluded}");
         return $"{evidence.OldLeader?.ToString() ?? "nobody"} {evidence.OldLeaderAddress} ({string.Join(", ", sightings)}); {string.Join(", ", candidates)}; {evidence.Connected} of {evidence.Members} connected";
     }
 
@@ -102,7 +106,8 @@ internal static class Describe
         OperatorCommand.DeposeLeader c => $"depose the leader of {c.Election}/{c.Term} [{c.By.Key}]",
         OperatorCommand.Approve c => $"{c.By.Actor} approves {c.Candidate ?? "the candidate"} in request {c.Request}.{c.Revision} of {c.Election}{(c.Force ? " by force" : "")} [{c.By.Key}]",
         OperatorCommand.Reject c => $"{c.By.Actor} rejects request {c.Request}.{c.Revision} of {c.Election} [{c.By.Key}]",
-        OperatorCommand.PromoteMember c => $"{c.By.Actor} promotes {c.Candidate} in {c.Election}{(c.Force ? " by force" : "")} [{c.By.Key}]",
+        OperatorCommand.PromoteMember c =>
+            $"{c.By.Actor} promotes {c.Candidate} in {c.Election}{(c.Force ? " by force" : "")} [{c.By.Key}]",
         OperatorCommand.ResignLeader c => $"let the leader of {c.Election} resign [{c.By.Key}]",
         OperatorCommand.SetPolicy c => $"set the policy of {c.Election}: {Of(c.Policy)} [{c.By.Key}]",
         OperatorCommand.DrainMember c => $"drain {c.Member} [{c.By.Key}]",

@@ -116,9 +116,11 @@ internal sealed class FaultInjector(World world, IReadOnlyList<Fault> plan)
 
     /// <summary>Four in ten faults hit the current leader, where they matter most.</summary>
     private Host HostOf(Fault fault) =>
-        (fault.Detail % 10 < 4 || fault.Kind == FaultKind.LateThenSilent) && world.AllHosts.FirstOrDefault(host => host.Process?.Leaderships.IsHeld("e1", out _) == true) is { } leader
+        (fault.Detail % 10 < 4 || fault.Kind == FaultKind.LateThenSilent)
+            && world.AllHosts.FirstOrDefault(host => host.Process?.Leaderships.IsHeld("e1", out _) == true) is { } leader
             ? leader
-            : fault.Detail % 10 < 7 && world.Joined.Count > 0 && fault.Kind != FaultKind.MoveName ? world.Joined[fault.Detail % world.Joined.Count]
+            : fault.Detail % 10 < 7 && world.Joined.Count > 0 && fault.Kind != FaultKind.MoveName
+                ? world.Joined[fault.Detail % world.Joined.Count]
             : world.Hosts[fault.Host];
 
     private void InjectIntoApplication(Fault fault, Host host)
@@ -159,7 +161,8 @@ internal sealed class FaultInjector(World world, IReadOnlyList<Fault> plan)
                 Resign(host, fault.Detail);
                 break;
             case FaultKind.Explain:
-                host.Process?.Post(_ => host.Process.Session.Submit(new SessionMessage.Query($"q-{fault.Id}", "e1", host.Process.State.Index)));
+                host.Process?.Post(_ =>
+                    host.Process.Session.Submit(new SessionMessage.Query($"q-{fault.Id}", "e1", host.Process.State.Index)));
                 break;
             default:
                 _operators.Command(fault);
@@ -334,7 +337,8 @@ internal sealed class FaultInjector(World world, IReadOnlyList<Fault> plan)
         foreach (var (election, term) in process.Leaderships.Terms.ToArray())
         {
             world.Coverage.Mark("resigned");
-            process.Post(_ => process.Session.Resign(election, term, VacancyCause.Resigned, "asked to", detail % 2 == 0 ? 0 : world.QuarantineMs));
+            process.Post(_ =>
+                process.Session.Resign(election, term, VacancyCause.Resigned, "asked to", detail % 2 == 0 ? 0 : world.QuarantineMs));
         }
     }
 }

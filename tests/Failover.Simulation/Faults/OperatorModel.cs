@@ -69,7 +69,8 @@ internal sealed class OperatorModel(World world)
             }
 
             _vacantSince.TryAdd(election.Name, world.Scheduler.Now);
-            var isLeftToWindow = election.Policy is { Name: PromotionPolicy.WithinLimitsName, WithinLabel: null } && election.PassedOver.Length == 0
+            var isLeftToWindow = election.Policy is { Name: PromotionPolicy.WithinLimitsName, WithinLabel: null }
+                && election.PassedOver.Length == 0
                 && !(election.Term == 0 && election.Policy.ApproveFirstLeader);
             if (election.Request is { Candidate: not null } request)
             {
@@ -78,7 +79,8 @@ internal sealed class OperatorModel(World world)
                     Approve(process, election, request);
                 }
             }
-            else if ((election.PassedOver.Length > 0 || election.Policy.Name == CustomPolicy.Name) && world.Scheduler.Now > _vacantSince[election.Name] + 1_500_000)
+            else if ((election.PassedOver.Length > 0 || election.Policy.Name == CustomPolicy.Name)
+                && world.Scheduler.Now > _vacantSince[election.Name] + 1_500_000)
             {
                 Intervene(process, election);
             }
@@ -91,7 +93,8 @@ internal sealed class OperatorModel(World world)
 
     private OperatorNote NewNote(string actor) => Note($"back-{++_freshKeys}", actor);
 
-    private MemberProcess Newest() => world.Hosts.Select(host => host.Process).Where(process => process is not null).MaxBy(process => process!.State.Index)!;
+    private MemberProcess Newest() =>
+        world.Hosts.Select(host => host.Process).Where(process => process is not null).MaxBy(process => process!.State.Index)!;
 
     private void Approve(MemberProcess process, ElectionState election, PromotionRequest request)
     {
@@ -109,10 +112,12 @@ internal sealed class OperatorModel(World world)
     private void Intervene(MemberProcess process, ElectionState election)
     {
         var by = NewNote("bob");
-        world.Coverage.Mark(election.Policy.Approvals == 1 ? "promoted where nobody was proposed" : "policy relaxed where nobody was proposed");
+        world.Coverage.Mark(
+            election.Policy.Approvals == 1 ? "promoted where nobody was proposed" : "policy relaxed where nobody was proposed");
         Submit(
             election.Policy.Approvals == 1
-                ? new OperatorCommand.PromoteMember(election.Name, election.Term, election.Candidates.Keys.ElementAt(_freshKeys % election.Candidates.Count), false, by)
+                ? new OperatorCommand.PromoteMember(
+                    election.Name, election.Term, election.Candidates.Keys.ElementAt(_freshKeys % election.Candidates.Count), false, by)
                 : new OperatorCommand.SetPolicy(election.Name, PromotionPolicy.Automatic, by),
             process);
     }
@@ -126,18 +131,23 @@ internal sealed class OperatorModel(World world)
         {
             FaultKind.Approve => Approvals(fault),
             FaultKind.Reject => Rejection(fault, by),
-            FaultKind.Promote => [new OperatorCommand.PromoteMember(election, TermOf(election) - (fault.Detail % 7 == 0 ? 1 : 0), other, false, by)],
-            FaultKind.PromoteByForce => [new OperatorCommand.PromoteMember(election, TermOf(election) - (fault.Detail % 7 == 0 ? 1 : 0), other, true, by)],
+            FaultKind.Promote =>
+                [new OperatorCommand.PromoteMember(election, TermOf(election) - (fault.Detail % 7 == 0 ? 1 : 0), other, false, by)],
+            FaultKind.PromoteByForce =>
+                [new OperatorCommand.PromoteMember(election, TermOf(election) - (fault.Detail % 7 == 0 ? 1 : 0), other, true, by)],
             FaultKind.LetResign => [new OperatorCommand.ResignLeader(election, by)],
             FaultKind.SetPolicy => [new OperatorCommand.SetPolicy(election, WorldSettings.DrawPolicy(new Prng((ulong)fault.Detail)), by)],
-            FaultKind.ResetPolicy => [new OperatorCommand.SetPolicy(election, WorldSettings.DrawPolicy(new Prng((ulong)fault.Detail)), by) { FollowsSettings = true }],
+            FaultKind.ResetPolicy => [new OperatorCommand.SetPolicy(
+                election, WorldSettings.DrawPolicy(new Prng((ulong)fault.Detail)), by) { FollowsSettings = true }],
             FaultKind.HandOver => [new OperatorCommand.HandOverLeadership(election, null, by)],
-            FaultKind.HandOverTo => [new OperatorCommand.HandOverLeadership(election, other, fault.Detail % 4 == 0 ? by with { Method = OperatorNote.Application } : by)],
+            FaultKind.HandOverTo => [new OperatorCommand.HandOverLeadership(
+                election, other, fault.Detail % 4 == 0 ? by with { Method = OperatorNote.Application } : by)],
             FaultKind.Depose => [new OperatorCommand.DeposeLeader(election, TermOf(election) - (fault.Detail % 7 == 0 ? 1 : 0), by)],
             FaultKind.Drain => [new OperatorCommand.DrainMember(fault.Detail % 20 == 0 ? "nobody" : other, by)],
             FaultKind.Undrain => [new OperatorCommand.UndrainMember(other, by)],
             FaultKind.ChangeMembers => [ChangeMembers(fault, by)],
-            FaultKind.PauseElection => [new OperatorCommand.PauseElection(election, fault.Detail % 3 == 0 ? null : fault.Duration / 1_000, by)],
+            FaultKind.PauseElection =>
+                [new OperatorCommand.PauseElection(election, fault.Detail % 3 == 0 ? null : fault.Duration / 1_000, by)],
             _ => [new OperatorCommand.ResumeElection(election, by)],
         };
     }
@@ -154,7 +164,8 @@ internal sealed class OperatorModel(World world)
             return new OperatorCommand.ReplaceMember(dead, others[fault.Detail % others.Length], by);
         }
 
-        var (inside, outside) = (voters[fault.Detail % voters.Length], others.Length == 0 ? "nobody" : others[fault.Detail % others.Length]);
+        var (inside, outside) =
+            (voters[fault.Detail % voters.Length], others.Length == 0 ? "nobody" : others[fault.Detail % others.Length]);
         return (fault.Detail / 7 % 6) switch
         {
             0 or 1 => new OperatorCommand.AddMember(outside, by),
@@ -171,7 +182,8 @@ internal sealed class OperatorModel(World world)
         var (candidate, force) = (fault.Detail % 11 < 3 ? WorldSettings.NameOf(fault.Other) : null, fault.Detail % 13 < 3);
         var method = fault.Detail % 17 == 0 ? OperatorNote.Application : "password";
         var first = Operators[fault.Detail % 3];
-        yield return new OperatorCommand.Approve(name, request, revision, candidate, force, Note($"op-{fault.Id}", first) with { Method = method });
+        yield return new OperatorCommand.Approve(
+            name, request, revision, candidate, force, Note($"op-{fault.Id}", first) with { Method = method });
         if (fault.Detail % 2 == 0)
         {
             var second = fault.Detail % 7 < 2 ? first : Operators[(fault.Detail + 1) % 3];

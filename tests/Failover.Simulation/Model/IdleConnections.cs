@@ -53,7 +53,8 @@ internal sealed class IdleConnections(World world)
 
         var hostId = world.Network.FindMachine(DnsTable.HostIdOf(to.EndPoint));
         var there = hostId == DnsTable.EmptyMachine ? null : world.HostAt(hostId).Process;
-        if (there?.Id != to.Process || there.IsPaused || !world.Network.Reaches(from.Host.Id, hostId) || !world.Network.Reaches(hostId, from.Host.Id))
+        if (there?.Id != to.Process || there.IsPaused || !world.Network.Reaches(from.Host.Id, hostId)
+            || !world.Network.Reaches(hostId, from.Host.Id))
         {
             world.Scheduler.After(RetryDelay, () => Open(from, to));
             return;

@@ -190,7 +190,8 @@ internal sealed class MemberLog(MemberProcess process) : IRaftProcess
             return;
         }
 
-        Host[] peers = [.. World.AllHosts.Where(host => host != Host && host.Process is { Log: var log } && (Knows(host) || log.Knows(Host)))];
+        Host[] peers =
+            [.. World.AllHosts.Where(host => host != Host && host.Process is { Log: var log } && (Knows(host) || log.Knows(Host)))];
         if (peers.Length > 0
             && World.Random.Pick(peers) is { IsOn: true, Process: { IsListening: true, IsPaused: false, Log: var peer } }
             && peer.Active.Generation > Active.Generation

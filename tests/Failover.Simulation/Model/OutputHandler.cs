@@ -93,7 +93,7 @@ internal sealed class OutputHandler(MemberProcess process)
                 break;
             case SessionOutput.Probe probe:
                 World.Probe(process, probe.Member, probe.EndPoint, response => process.Post(_ =>
-                    process.Session.Probed(probe.Member, response.Refused ? Reachability.Refuses : response.Process is null ? Reachability.Silent : Reachability.Answers, response.Process)));
+                    process.Session.Probed(probe.Member, ReachabilityOf(response), response.Process)));
                 break;
             case SessionOutput.Explained explained:
                 World.Coverage.Mark("explained");
@@ -104,7 +104,8 @@ internal sealed class OutputHandler(MemberProcess process)
                 break;
             case SessionOutput.Rejected rejected:
                 World.Trace.Line($"{Host.Member}: refused: {rejected.Reason}");
-                World.Coverage.Mark(rejected.Reason.Contains("two processes", StringComparison.Ordinal) ? "second process refused" : "session refused");
+                World.Coverage.Mark(
+                    rejected.Reason.Contains("two processes", StringComparison.Ordinal) ? "second process refused" : "session refused");
                 break;
             case SessionOutput.CoordinatorSteppedDown lost:
                 process.ReplaceCoordinator(lost.Member, lost.RaftTerm);
@@ -126,7 +127,8 @@ internal sealed class OutputHandler(MemberProcess process)
             case CoordinatorOutput.RaftRoundTrip barrier:
                 ConfirmLeadership(barrier);
                 break;
-            case CoordinatorOutput.Probe probe when probe.Member == Host.Member && process.State.VotersOr(World.ConfiguredVoters).Count == 1:
+            case CoordinatorOutput.Probe probe
+                when probe.Member == Host.Member && process.State.VotersOr(World.ConfiguredVoters).Count == 1:
                 // The driver does not probe the only member over the network.
                 Coordinator.Probed(probe.Id, new ProbeResponse(false, process.Id, DnsTable.EndPointOf(Host.Id)), process.Now);
                 break;
@@ -162,6 +164,9 @@ internal sealed class OutputHandler(MemberProcess process)
                 break;
         }
     }
+
+    private static Reachability ReachabilityOf(ProbeResponse response) =>
+        response.Refused ? Reachability.Refuses : response.Process is null ? Reachability.Silent : Reachability.Answers;
 
     private void ConfirmLeadership(CoordinatorOutput.RaftRoundTrip round)
     {
@@ -210,6 +215,7 @@ internal sealed class OutputHandler(MemberProcess process)
         {
             Origin = process.State.Origin is null ? $"{process.Id}" : null,
         };
-        Host.Raft!.Propose(CoreCodec.Encode(entry), propose.RaftTerm, applied => process.Post(now => Coordinator.Proposed(propose.Proposal, applied, now)));
+        Host.Raft!.Propose(CoreCodec.Encode(entry), propose.RaftTerm, applied =>
+            process.Post(now => Coordinator.Proposed(propose.Proposal, applied, now)));
     }
 }

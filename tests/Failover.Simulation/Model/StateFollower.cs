@@ -19,7 +19,9 @@ internal sealed class StateFollower(World world, MemberProcess process)
     {
         get
         {
-            Host[] known = process.State.Voters is { } voters ? [.. world.AllHosts.Where(host => voters.Has(host.Member))] : [.. world.Hosts];
+            Host[] known = process.State.Voters is { } voters
+                ? [.. world.AllHosts.Where(host => voters.Has(host.Member))]
+                : [.. world.Hosts];
             return known[_turn % known.Length];
         }
     }

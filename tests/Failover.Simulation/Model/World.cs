@@ -167,12 +167,15 @@ internal sealed class World
     {
         var (state, log) = host.Raft!.Read();
         var next = new VoterList(
-            state.Generation + 1, [new Voter(host.Member, DnsTable.EndPointOf(host.Id))], new OperatorNote("ann", "the others are lost", $"{Random.NextGuid()}", "file"));
+            state.Generation + 1,
+            [new Voter(host.Member, DnsTable.EndPointOf(host.Id))],
+            new OperatorNote("ann", "the others are lost", $"{Random.NextGuid()}", "file"));
         var entry = new LogEntry(host.Member, WallClock(host), []) { Origin = $"{Random.NextGuid()}" };
         var recovered = VoterRules.Recover(state, next, ConfiguredVoters, host.Raft.Term, entry, TermFloor.Choose(state, entry.At));
         Trace.Line($"{host.Member}: is recovered after entry {state.Index}");
         History.Recovered(host, recovered);
-        _later.Add(next.Id, RaftGroup.After(_raft, next.Names, [.. log.Take((int)recovered.Index - 1), new RaftEntry(host.Raft.Term, null)]));
+        _later.Add(
+            next.Id, RaftGroup.After(_raft, next.Names, [.. log.Take((int)recovered.Index - 1), new RaftEntry(host.Raft.Term, null)]));
         CreateLog(host, new FinalSnapshot(next, recovered.Index, host.Raft.Term, CoreCodec.Encode(recovered)), host.Raft.Term);
     }
 
@@ -258,7 +261,8 @@ internal sealed class World
             {
                 if (Network.Reaches(target.Id, from.Host.Id))
                 {
-                    Coverage.Mark(found.Refused ? "probe refused" : hostId != Settings.Members ? "probe answered" : "probe answered by a second process");
+                    Coverage.Mark(found.Refused ? "probe refused" : hostId != Settings.Members ? "probe answered"
+                        : "probe answered by a second process");
                     respond(found);
                 }
                 else
@@ -282,7 +286,8 @@ internal sealed class World
         CanVote = host.CanVote,
         Registrations = host.Id == Settings.Witness
             ? []
-            : [.. Enumerable.Range(1, Settings.Elections).Select(election => new Registration($"e{election}", PriorityOf(host), host.Policy ?? Settings.PolicyOf(election - 1)))
+            : [.. Enumerable.Range(1, Settings.Elections)
+                .Select(election => new Registration($"e{election}", PriorityOf(host), host.Policy ?? Settings.PolicyOf(election - 1)))
                 .Where(registration => registration.Election != DroppedElection)],
         Labels = Settings.LabelsOf(host.Id),
         Timing = new Timing

@@ -68,7 +68,8 @@ internal sealed class SeedRunner
         var result = shrunk.Run(trace: true);
         var text = new StringBuilder();
         text.AppendLine(CultureInfo.InvariantCulture, $"Seed {scenario.Seed} violates {violation.Message}");
-        text.AppendLine(CultureInfo.InvariantCulture, $"Shrunk to {shrunk.Plan.Count} of {scenario.Plan.Count} faults: {result.Violation?.Message}");
+        text.AppendLine(
+            CultureInfo.InvariantCulture, $"Shrunk to {shrunk.Plan.Count} of {scenario.Plan.Count} faults: {result.Violation?.Message}");
         text.AppendLine(CultureInfo.InvariantCulture, $"{shrunk.Settings}");
         foreach (var fault in shrunk.Plan)
         {
