@@ -139,9 +139,8 @@ internal sealed class OperatorModel(World world)
             FaultKind.SetPolicy => [new OperatorCommand.SetPolicy(election, WorldSettings.DrawPolicy(new Prng((ulong)fault.Detail)), by)],
             FaultKind.ResetPolicy => [new OperatorCommand.SetPolicy(
                 election, WorldSettings.DrawPolicy(new Prng((ulong)fault.Detail)), by) { FollowsSettings = true }],
-            FaultKind.HandOver => [new OperatorCommand.HandOverLeadership(election, null, by)],
-            FaultKind.HandOverTo => [new OperatorCommand.HandOverLeadership(
-                election, other, fault.Detail % 4 == 0 ? by with { Method = OperatorNote.Application } : by)],
+            FaultKind.HandOver => [new OperatorCommand.HandOverLeadership(election, null, HandOverBy(fault, election, by))],
+            FaultKind.HandOverTo => [new OperatorCommand.HandOverLeadership(election, other, HandOverBy(fault, election, by))],
             FaultKind.Depose => [new OperatorCommand.DeposeLeader(election, TermOf(election) - (fault.Detail % 7 == 0 ? 1 : 0), by)],
             FaultKind.Drain => [new OperatorCommand.DrainMember(fault.Detail % 20 == 0 ? "nobody" : other, by)],
             FaultKind.Undrain => [new OperatorCommand.UndrainMember(other, by)],
@@ -150,6 +149,14 @@ internal sealed class OperatorModel(World world)
                 [new OperatorCommand.PauseElection(election, fault.Detail % 3 == 0 ? null : fault.Duration / 1_000, by)],
             _ => [new OperatorCommand.ResumeElection(election, by)],
         };
+    }
+
+    /// <summary>The application requests some handovers, and half of those under a custom policy, which they must not bypass.</summary>
+    private OperatorNote HandOverBy(Fault fault, string election, OperatorNote by)
+    {
+        var isCustom = world.Hosts[fault.Host].Process?.State.Elections.GetValueOrDefault(election)?.Policy.Name == CustomPolicy.Name;
+        var isApplication = isCustom ? fault.Detail % 2 == 0 : fault.Kind == FaultKind.HandOverTo && fault.Detail % 4 == 0;
+        return isApplication ? by with { Method = OperatorNote.Application } : by;
     }
 
     /// <summary>The member's state may be stale. The coordinator rejects most changes that make no sense.</summary>
