@@ -13,6 +13,10 @@ internal sealed class MixedCluster : IAsyncDisposable
     // Reached only by a hang.
     private static readonly TimeSpan HangTimeout = TimeSpan.FromMinutes(5);
 
+    /// <summary>Members live for seconds, so they skip tiered optimization.</summary>
+    private static readonly ProcessSurroundings ShortLived =
+        new() { Environment = new Dictionary<string, string> { ["DOTNET_TC_CallCountThreshold"] = "10000" } };
+
     private readonly TempDirectory _directory = new();
     private readonly Dictionary<string, ReservedPort> _ports = InitialVoters.ToDictionary(name => name, _ => new ReservedPort());
     private readonly ConcurrentDictionary<string, MemberProcess> _processes = [];
@@ -47,7 +51,8 @@ internal sealed class MixedCluster : IAsyncDisposable
                 .. membership,
                 .. arguments,
             ],
-            line => _output.Enqueue((member, line)));
+            line => _output.Enqueue((member, line)),
+            ShortLived);
     }
 
     /// <summary>Sends an operator command through a member, and waits until it has succeeded.</summary>
