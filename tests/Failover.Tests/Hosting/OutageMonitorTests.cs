@@ -5,7 +5,6 @@ using Failover.Leases;
 using Failover.Membership;
 using Failover.Operations;
 using Failover.Testing;
-using Failover.Tests.Transport;
 using Failover.Transport;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Time.Testing;

@@ -1,5 +1,4 @@
 using Failover.Storage;
-using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Time.Testing;
 
 namespace Failover.Tests.Storage;

@@ -1,5 +1,4 @@
 using Failover.Diagnostics;
-using Failover.Transport;
 using Microsoft.Extensions.Logging;
 using Microsoft.Extensions.Time.Testing;
 
