@@ -1,2 +1,2 @@
-// Members mostly wait: for the disk, for each other, and for time-outs.
+// Members mostly wait for the disk, for each other, and for timeouts.
 [assembly: Xunit.v3.Parallelization(Mode = Xunit.Sdk.ParallelMode.All, MaxThreads = 6)]

@@ -23,7 +23,7 @@ internal static class DotNet
             RedirectStandardError = true,
         };
 
-        // The test platform's own settings are not the consumer's.
+        // The test platform's settings must not leak into the child process.
         foreach (var name in start.Environment.Keys.Where(name => name.StartsWith("MSBUILD", StringComparison.OrdinalIgnoreCase)).ToArray())
         {
             start.Environment.Remove(name);

@@ -4,7 +4,7 @@ using Failover.Transport;
 
 namespace Failover.TestSupport;
 
-/// <summary>Channels between the members of one process, on which frames can be lost without a sign, one way at a time.</summary>
+/// <summary>In-process channels between members, which can silently drop frames in one direction.</summary>
 internal sealed class MemberNetwork
 {
     private readonly ConcurrentDictionary<(string From, string To), bool> _cuts = new();
@@ -14,20 +14,22 @@ internal sealed class MemberNetwork
     private TaskCompletionSource _mended = new(TaskCreationOptions.RunContinuationsAsynchronously);
     private volatile string? _refusing;
 
-    /// <summary>Called for each frame that is sent, with who sends it to whom.</summary>
+    /// <summary>Called for each frame, with its sender and receiver.</summary>
     public Action<string, string, ReadOnlyMemory<byte>>? Sending { get; set; }
 
-    /// <summary>Whether a frame is lost, by who sends it to whom. It may block, as long as nothing else that its sender does waits for that.</summary>
+    /// <summary>
+    /// Decides by sender and receiver whether a frame is dropped. It may block, provided that nothing else in the sender waits for it.
+    /// </summary>
     public Func<string, string, ReadOnlyMemory<byte>, bool>? Loses { get; set; }
 
-    /// <summary>Lets a member take part, until the result is disposed of.</summary>
+    /// <summary>Attaches a member until the result is disposed.</summary>
     public Port Join(string member) => _ports[member] = new Port(this, member);
 
     public bool Reaches(string from, string to) => !_cuts.ContainsKey((from, to));
 
     public void Cut(string from, string to) => _cuts[(from, to)] = true;
 
-    /// <summary>Ends a cut. Channels between the two break: nobody sends again what was lost in them.</summary>
+    /// <summary>Heals a cut. Channels between the two members break, because dropped frames are never resent.</summary>
     public void Mend(string from, string to)
     {
         if (_cuts.TryRemove((from, to), out _))
@@ -37,7 +39,7 @@ internal sealed class MemberNetwork
         }
     }
 
-    /// <summary>Cuts a member off from everybody.</summary>
+    /// <summary>Partitions a member from all others.</summary>
     public void Silence(string member)
     {
         foreach (var other in _ports.Keys.Where(other => other != member))
@@ -67,7 +69,7 @@ internal sealed class MemberNetwork
 
     private async Task<IFrameChannel> DialAsync(string from, string to, CancellationToken cancellationToken)
     {
-        // Behind a cut one way a channel can be opened all the same, so that what is sent the other way arrives.
+        // A channel can still be opened across a one-way cut, so that frames in the other direction arrive.
         for (var mended = Volatile.Read(ref _mended); !Reaches(from, to) && !Reaches(to, from); mended = Volatile.Read(ref _mended))
         {
             await mended.Task.WaitAsync(cancellationToken);

@@ -1,11 +1,11 @@
 namespace Failover.TestSupport;
 
-/// <summary>What passed on a connection.</summary>
+/// <summary>The traffic of one connection.</summary>
 internal sealed class RecordedConnection
 {
-    /// <summary>From the side that dialled.</summary>
+    /// <summary>Sent by the client.</summary>
     public RecordedBytes Requests { get; } = new();
 
-    /// <summary>From the side that was dialled.</summary>
+    /// <summary>Sent by the server.</summary>
     public RecordedBytes Answers { get; } = new();
 }

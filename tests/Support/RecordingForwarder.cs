@@ -4,7 +4,7 @@ using System.Net.Sockets;
 
 namespace Failover.TestSupport;
 
-/// <summary>Stands before a port on loopback, passes everything on, and keeps it, as anybody on the network could.</summary>
+/// <summary>A proxy in front of a loopback port that forwards and records all traffic, as an eavesdropper could.</summary>
 internal sealed class RecordingForwarder : IAsyncDisposable
 {
     private readonly int _target;
@@ -13,7 +13,6 @@ internal sealed class RecordingForwarder : IAsyncDisposable
     private readonly ConcurrentQueue<RecordedConnection> _connections = new();
     private readonly Task _accepting;
 
-    /// <param name="target">The port, on loopback.</param>
     public RecordingForwarder(int target)
     {
         _target = target;
@@ -21,10 +20,10 @@ internal sealed class RecordingForwarder : IAsyncDisposable
         _accepting = AcceptAsync();
     }
 
-    /// <summary>Where others dial instead.</summary>
+    /// <summary>The address that clients use instead of the target.</summary>
     public EndPoint Address => _listener.LocalEndpoint;
 
-    /// <summary>What has passed so far.</summary>
+    /// <summary>The connections recorded so far.</summary>
     public IReadOnlyCollection<RecordedConnection> Connections => _connections;
 
     public async ValueTask DisposeAsync()
@@ -57,7 +56,7 @@ internal sealed class RecordingForwarder : IAsyncDisposable
             }
             catch (Exception error) when (error is SocketException or OperationCanceledException)
             {
-                // Nobody listens there, or the test is over.
+                // The target has no listener, or the test has ended.
             }
         }
     }
@@ -75,7 +74,7 @@ internal sealed class RecordingForwarder : IAsyncDisposable
         }
         catch (Exception error) when (error is IOException or OperationCanceledException or ObjectDisposedException or InvalidOperationException)
         {
-            // Either side has ended.
+            // One side has closed the connection.
         }
     }
 }

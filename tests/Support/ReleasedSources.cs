@@ -4,14 +4,13 @@ using System.Formats.Tar;
 
 namespace Failover.TestSupport;
 
-/// <summary>The repository's files as they were released: from its own history.</summary>
+/// <summary>Checks out the sources of a release from the repository's history.</summary>
 internal static class ReleasedSources
 {
-    /// <summary>Puts files of a commit into a new directory, all of them or none. Skips the test where git or the history is missing.</summary>
-    /// <param name="repository">The repository's directory.</param>
-    /// <param name="commit">The whole hash of the release's commit.</param>
-    /// <param name="directory">The directory to make.</param>
-    /// <param name="paths">Which files and folders; all by default.</param>
+    /// <summary>
+    /// Atomically extracts the given paths (by default, all) of a commit, identified by its full hash, into a new directory. Skips the test
+    /// if git or the history is missing.
+    /// </summary>
     public static async Task CheckOutAsync(string repository, string commit, string directory, params string[] paths)
     {
         var partial = $"{directory}.{Environment.ProcessId}";
@@ -28,7 +27,7 @@ internal static class ReleasedSources
         Directory.Move(partial, directory);
     }
 
-    /// <summary>Returns null, or what kept git from doing it.</summary>
+    /// <summary>Returns null on success, or else the error.</summary>
     private static async Task<string?> RunGitAsync(string repository, string[] arguments)
     {
         try

@@ -3,7 +3,7 @@ using System.Net.Sockets;
 
 namespace Failover.TestSupport;
 
-/// <summary>A loopback port whose connections are reset as soon as they are accepted, as those of a process that is just being killed.</summary>
+/// <summary>A loopback port that resets connections as soon as it accepts them, like a process that is being killed.</summary>
 internal sealed class ResettingPort : IAsyncDisposable
 {
     private readonly TcpListener _listener = new(IPAddress.Loopback, 0);

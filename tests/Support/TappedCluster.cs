@@ -4,7 +4,7 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace Failover.TestSupport;
 
-/// <summary>A <see cref="TestCluster"/> of three over TCP on loopback. Between the members somebody listens in.</summary>
+/// <summary>A <see cref="TestCluster"/> of three members over loopback TCP, whose traffic is recorded.</summary>
 internal sealed class TappedCluster : IAsyncDisposable
 {
     private readonly SortedDictionary<string, ReservedPort> _ports = new(StringComparer.Ordinal);
@@ -40,10 +40,10 @@ internal sealed class TappedCluster : IAsyncDisposable
 
     public TestCluster Members { get; }
 
-    /// <summary>What has passed between the members.</summary>
+    /// <summary>The recorded connections between the members.</summary>
     public IEnumerable<RecordedConnection> Connections => _taps.Values.SelectMany(tap => tap.Connections);
 
-    /// <summary>Where a member listens, without anybody between.</summary>
+    /// <summary>The port on which a member listens, bypassing the recorder.</summary>
     public int PortOf(string member) => _ports[member].Number;
 
     public async ValueTask DisposeAsync()

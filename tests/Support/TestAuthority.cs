@@ -3,9 +3,7 @@ using System.Security.Cryptography.X509Certificates;
 
 namespace Failover.TestSupport;
 
-/// <summary>
-/// An authority that issues certificates to members for as long as a test runs. Nothing but their keys tells two of one name apart.
-/// </summary>
+/// <summary>A CA that issues member certificates for one test. Two CAs with the same name differ only in their keys.</summary>
 internal sealed class TestAuthority
 {
     private static readonly DateTimeOffset Now = TimeProvider.System.GetUtcNow();
@@ -25,19 +23,18 @@ internal sealed class TestAuthority
         _root = issued.CopyWithPrivateKey(key);
     }
 
-    /// <summary>Where its certificates say that its own can be had; null for nowhere.</summary>
+    /// <summary>The CA issuer URL to put into issued certificates; null for none.</summary>
     public Uri? PublishedAt { get; init; }
 
     public X509Certificate2 Root => X509CertificateLoader.LoadCertificate(_root.RawData);
 
-    /// <summary>An authority that this one certifies.</summary>
+    /// <summary>Creates an intermediate CA.</summary>
     public TestAuthority Certify(string name) => new(name, this);
 
     /// <summary>A certificate for these host names or URIs, with its key.</summary>
     public X509Certificate2 Issue(params string[] names) => Issue(TimeSpan.FromDays(50), names);
 
-    /// <param name="validFor">From now on; negative for one that has expired.</param>
-    /// <param name="names">Host names or URIs.</param>
+    /// <summary>Issues a certificate for host names or URIs. A negative <paramref name="validFor"/> makes it expired.</summary>
     public X509Certificate2 Issue(TimeSpan validFor, params string[] names)
     {
         using var key = ECDsa.Create(ECCurve.NamedCurves.nistP256);

@@ -4,7 +4,7 @@ using Microsoft.Extensions.Logging.Abstractions;
 
 namespace Failover.TestSupport;
 
-/// <summary>Books of marks for members that nobody shakes hands with.</summary>
+/// <summary>Epoch registries for members that take part in no handshake.</summary>
 internal static class TestEpochs
 {
     public static EpochRegistry Create() => Create(() => VoterList.First);

@@ -7,7 +7,7 @@ namespace Failover.Core.Tests.Audit;
 public sealed class AuditTrailTests
 {
     [Fact]
-    public void Records_are_numbered_without_gaps_and_bound_to_each_other()
+    public void Records_are_numbered_without_gaps_and_hash_chained()
     {
         var trail = Trail();
 
@@ -17,7 +17,7 @@ public sealed class AuditTrailTests
     }
 
     [Fact]
-    public void A_changed_record_is_found_whichever_field_it_is()
+    public void A_change_to_any_field_of_a_record_is_detected()
     {
         var records = Trail().Records;
         Func<AuditRecord, AuditRecord>[] changes =
@@ -51,7 +51,7 @@ public sealed class AuditTrailTests
     }
 
     [Fact]
-    public void A_record_that_was_taken_out_or_put_in_is_found()
+    public void A_removed_or_inserted_record_is_detected()
     {
         var records = Trail().Records;
 
@@ -60,7 +60,7 @@ public sealed class AuditTrailTests
     }
 
     [Fact]
-    public void Fields_that_run_into_each_other_give_different_hashes()
+    public void Moving_a_field_boundary_changes_the_hash()
     {
         var record = Trail().Records[0];
 

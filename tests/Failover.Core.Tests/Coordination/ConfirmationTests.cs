@@ -3,7 +3,7 @@ namespace Failover.Core.Tests.Coordination;
 public sealed class ConfirmationTests
 {
     [Fact]
-    public void Rule2_a_renewal_is_confirmed_after_a_round_that_began_when_it_had_come()
+    public void Rule2_a_renewal_is_confirmed_only_by_a_round_that_began_after_it_arrived()
     {
         var coordinator = CoordinatorHarness.Settled();
         var first = coordinator.SendRenewal("a");
@@ -35,7 +35,7 @@ public sealed class ConfirmationTests
     }
 
     [Fact]
-    public void Where_somebody_waits_a_round_begins_at_once_and_serves_all()
+    public void An_urgent_renewal_starts_a_round_at_once_that_serves_all_members()
     {
         var coordinator = CoordinatorHarness.Settled();
         coordinator.SendRenewal("a");
@@ -53,7 +53,7 @@ public sealed class ConfirmationTests
     }
 
     [Fact]
-    public void Rule2_a_round_that_failed_confirms_nothing_and_the_next_renewal_asks_again()
+    public void Rule2_a_failed_round_confirms_nothing_and_the_next_renewal_starts_another()
     {
         var coordinator = CoordinatorHarness.Settled();
         coordinator.SendRenewal("a");
@@ -66,7 +66,7 @@ public sealed class ConfirmationTests
     }
 
     [Fact]
-    public void Rule2_what_was_proved_in_an_earlier_reign_confirms_nothing()
+    public void Rule2_a_round_from_an_earlier_Raft_term_confirms_nothing()
     {
         var coordinator = CoordinatorHarness.Settled();
         coordinator.SendRenewal("a");
@@ -95,7 +95,7 @@ public sealed class ConfirmationTests
     }
 
     [Fact]
-    public void Rule3_a_closing_that_failed_is_proposed_again_and_never_confirmed()
+    public void Rule3_a_failed_session_close_is_proposed_again_and_the_session_is_never_confirmed()
     {
         var coordinator = CoordinatorHarness.Settled();
         coordinator.At(2_040).Coordinator.Tick(coordinator.Now);
@@ -143,7 +143,7 @@ public sealed class ConfirmationTests
     }
 
     [Fact]
-    public void What_a_session_says_before_it_is_welcome_is_not_heard()
+    public void Messages_from_a_session_are_ignored_before_its_welcome()
     {
         var coordinator = new CoordinatorHarness(new StateBuilder());
         coordinator.Become();

@@ -5,7 +5,7 @@ namespace Failover.Core.Tests.Coordination;
 public sealed class DecisionTests
 {
     [Fact]
-    public void One_entry_is_under_way_at_a_time_and_what_comes_meanwhile_is_in_the_next()
+    public void One_entry_is_in_flight_at_a_time_and_later_commands_are_batched_into_the_next()
     {
         var coordinator = CoordinatorHarness.Settled(StateBuilder.ThreeCandidates().Lead("a"));
         coordinator.Receive("b", new SessionMessage.Goodbye());
@@ -17,7 +17,7 @@ public sealed class DecisionTests
     }
 
     [Fact]
-    public void A_proposal_names_the_raft_term_of_its_reign()
+    public void A_proposal_carries_the_Raft_term_of_its_coordinator()
     {
         var coordinator = CoordinatorHarness.Settled();
         coordinator.Receive("a", new SessionMessage.Goodbye());
@@ -39,7 +39,7 @@ public sealed class DecisionTests
     }
 
     [Fact]
-    public void No_release_is_hidden_by_the_repetition_of_an_older_one()
+    public void A_repeated_older_release_does_not_hide_a_newer_one()
     {
         var log = StateBuilder.ThreeCandidates().Lead("b").Apply(new Command.Vacate("e", 1, VacancyCause.Resigned, null, 0)).Lead("a");
         var coordinator = CoordinatorHarness.Settled(log);
@@ -52,7 +52,7 @@ public sealed class DecisionTests
     }
 
     [Fact]
-    public void A_release_that_comes_before_its_promotion_is_applied_here_is_kept()
+    public void A_release_that_arrives_before_its_promotion_is_applied_is_kept()
     {
         var coordinator = CoordinatorHarness.Settled(StateBuilder.ThreeCandidates().Lead("a"));
         coordinator.Receive("b", new SessionMessage.Released("e", 2, VacancyCause.Resigned, null, 0));
@@ -65,7 +65,7 @@ public sealed class DecisionTests
     }
 
     [Fact]
-    public void Rule8_who_does_not_say_that_it_hears_is_not_promoted()
+    public void Rule8_a_member_that_acknowledges_no_confirmations_is_not_promoted()
     {
         var coordinator = CoordinatorHarness.Settled(StateBuilder.ThreeCandidates().Lead("c"));
         foreach (var at in new[] { 400, 800, 1_200 })
@@ -82,7 +82,7 @@ public sealed class DecisionTests
     }
 
     [Fact]
-    public void Rule8_who_hears_again_is_promoted_at_once()
+    public void Rule8_a_member_that_acknowledges_again_is_promoted_at_once()
     {
         var coordinator = CoordinatorHarness.Settled(StateBuilder.ThreeCandidates().Lead("c").Apply(new Command.Drain("b", StateBuilder.By("k"))));
         coordinator.At(1_200);
@@ -97,7 +97,7 @@ public sealed class DecisionTests
     }
 
     [Fact]
-    public void A_quarantine_is_lifted_by_the_coordinator_after_its_time()
+    public void The_coordinator_lifts_a_quarantine_when_it_expires()
     {
         var coordinator = CoordinatorHarness.Settled(StateBuilder.ThreeCandidates().Lead("a"));
         coordinator.Receive("a", new SessionMessage.Released("e", 1, VacancyCause.Resigned, null, 500));
@@ -112,7 +112,7 @@ public sealed class DecisionTests
     }
 
     [Fact]
-    public void A_second_quarantine_is_not_taken_for_the_first()
+    public void A_second_quarantine_is_not_mistaken_for_the_first()
     {
         var log = StateBuilder.ThreeCandidates().Apply(new Command.Drain("b", StateBuilder.By("1")), new Command.Drain("c", StateBuilder.By("2"))).Lead("a");
         var coordinator = CoordinatorHarness.Settled(log);
@@ -131,7 +131,7 @@ public sealed class DecisionTests
     }
 
     [Fact]
-    public void A_leader_is_asked_to_release_once_the_hand_over_is_in_the_log()
+    public void A_release_is_requested_once_the_handover_is_in_the_log()
     {
         var coordinator = CoordinatorHarness.Settled(StateBuilder.ThreeCandidates().Lead("a"));
         coordinator.Receive("b", new SessionMessage.CommandRequest(new OperatorCommand.HandOverLeadership("e", "b", StateBuilder.By("k"))));
@@ -143,7 +143,7 @@ public sealed class DecisionTests
     }
 
     [Fact]
-    public void A_hand_over_ends_with_the_promotion_of_its_target_and_an_answer()
+    public void A_handover_ends_with_the_promotion_of_its_target_and_a_result()
     {
         var coordinator = CoordinatorHarness.Settled(StateBuilder.ThreeCandidates().Lead("a"));
         coordinator.Receive("b", new SessionMessage.CommandRequest(new OperatorCommand.HandOverLeadership("e", "c", StateBuilder.By("k"))));
@@ -156,7 +156,7 @@ public sealed class DecisionTests
     }
 
     [Fact]
-    public void A_hand_over_that_is_not_released_is_aborted_after_its_time()
+    public void A_handover_without_a_release_is_aborted_at_its_timeout()
     {
         var coordinator = CoordinatorHarness.Settled(StateBuilder.ThreeCandidates().Lead("a"));
         coordinator.Receive("b", new SessionMessage.CommandRequest(new OperatorCommand.HandOverLeadership("e", "c", StateBuilder.By("k"))));
@@ -182,7 +182,7 @@ public sealed class DecisionTests
     [InlineData("e", "a", "a leads e already")]
     [InlineData("e", "x", "x cannot lead e: it is not a candidate")]
     [InlineData("e", "b", "b cannot lead e: it is drained by ann")]
-    public void A_hand_over_that_can_not_be_is_refused_with_the_reason(string election, string? target, string reason)
+    public void An_impossible_handover_is_rejected_with_the_reason(string election, string? target, string reason)
     {
         var log = StateBuilder.ThreeCandidates().Lead("a").Apply(new Command.Drain("b", StateBuilder.By("d")));
         var coordinator = CoordinatorHarness.Settled(log);
@@ -195,7 +195,7 @@ public sealed class DecisionTests
     }
 
     [Fact]
-    public void At_most_once_a_repeated_command_gets_the_first_answer_without_an_entry()
+    public void At_most_once_a_repeated_command_returns_the_first_result_without_an_entry()
     {
         var ask = new SessionMessage.CommandRequest(new OperatorCommand.DrainMember("b", StateBuilder.By("k")));
         var coordinator = CoordinatorHarness.Settled();
@@ -209,7 +209,7 @@ public sealed class DecisionTests
     }
 
     [Fact]
-    public void A_leader_of_a_drained_member_is_asked_to_release_when_another_could_lead()
+    public void A_drained_leader_must_release_when_another_member_is_eligible()
     {
         var coordinator = CoordinatorHarness.Settled(StateBuilder.ThreeCandidates().Lead("a"));
         coordinator.Receive("b", new SessionMessage.CommandRequest(new OperatorCommand.DrainMember("a", StateBuilder.By("k"))));
@@ -219,7 +219,7 @@ public sealed class DecisionTests
     }
 
     [Fact]
-    public void An_unfit_leader_is_asked_to_release()
+    public void An_unhealthy_leader_must_release()
     {
         var coordinator = CoordinatorHarness.Settled(StateBuilder.ThreeCandidates().Lead("a"));
         coordinator.Renew("a", unfit: "disk");
@@ -229,7 +229,7 @@ public sealed class DecisionTests
     }
 
     [Fact]
-    public void A_member_that_leaves_is_not_promoted()
+    public void A_leaving_member_is_not_promoted()
     {
         var coordinator = CoordinatorHarness.Settled(StateBuilder.ThreeCandidates().Lead("c"));
         coordinator.Renew("a", leaving: true);
@@ -252,7 +252,7 @@ public sealed class DecisionTests
     }
 
     [Fact]
-    public void A_new_election_waits_a_little_for_better_candidates()
+    public void A_new_election_waits_briefly_for_better_candidates()
     {
         var coordinator = CoordinatorHarness.Settled(StateBuilder.ThreeCandidates().Lead("a"));
         coordinator.Receive("b", new SessionMessage.Registrations([new Registration("new", 0, PromotionPolicy.Automatic)]));
@@ -264,7 +264,7 @@ public sealed class DecisionTests
     }
 
     [Fact]
-    public void A_failover_of_many_elections_takes_entries_of_bounded_size()
+    public void A_failover_of_many_elections_uses_entries_of_bounded_size()
     {
         const int elections = EntryPlan.MaxCommands + 20;
         var (coordinator, _) = LeadingMany(elections);
@@ -277,7 +277,7 @@ public sealed class DecisionTests
     }
 
     [Fact]
-    public void Releases_in_any_number_become_entries_that_the_log_takes()
+    public void Any_number_of_releases_is_split_into_entries_within_the_size_limit()
     {
         const int elections = 2_000;
         var reason = new string('ä', 1_000);
@@ -294,7 +294,7 @@ public sealed class DecisionTests
     }
 
     [Fact]
-    public void Registrations_in_any_number_become_entries_that_the_log_takes()
+    public void Any_number_of_registrations_is_split_into_entries_within_the_size_limit()
     {
         const int elections = 10_000;
         var longName = new string('n', 90);
@@ -314,7 +314,7 @@ public sealed class DecisionTests
     }
 
     [Fact]
-    public void A_coordinator_that_ceased_says_so_on_every_channel_and_decides_nothing_more()
+    public void A_former_coordinator_notifies_every_channel_and_makes_no_more_decisions()
     {
         var coordinator = CoordinatorHarness.Settled(StateBuilder.ThreeCandidates().Lead("a"));
         coordinator.Clear();
@@ -329,7 +329,7 @@ public sealed class DecisionTests
     }
 
     [Fact]
-    public void A_coordinator_that_became_it_again_begins_anew()
+    public void A_reelected_coordinator_starts_with_fresh_state()
     {
         var coordinator = CoordinatorHarness.Settled(StateBuilder.ThreeCandidates().Lead("a"));
         coordinator.Become();
@@ -341,7 +341,7 @@ public sealed class DecisionTests
     }
 
     [Fact]
-    public void A_process_that_connects_anew_is_answered_on_the_newest_channel_only()
+    public void A_reconnected_process_receives_responses_only_on_its_newest_channel()
     {
         var coordinator = CoordinatorHarness.Settled(StateBuilder.ThreeCandidates().Lead("a"));
         coordinator.Greet("a", channel: 9);
@@ -350,7 +350,7 @@ public sealed class DecisionTests
         Assert.Equal(9, Assert.Single(coordinator.Outputs().OfType<CoordinatorOutput.Send>()).Channel);
     }
 
-    /// <summary>A coordinator of elections that a leads, and for which b is a candidate too.</summary>
+    /// <summary>A coordinator with many elections, all led by a and with b as a second candidate.</summary>
     private static (CoordinatorHarness Coordinator, Registration[] Elections) LeadingMany(int count)
     {
         var log = StateBuilder.ThreeCandidates();

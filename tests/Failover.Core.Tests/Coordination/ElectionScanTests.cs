@@ -2,7 +2,7 @@ using Failover.Coordination.Members;
 
 namespace Failover.Core.Tests.Coordination;
 
-/// <summary>An empty seat that could not be filled is looked at again when that may have changed, and not before.</summary>
+/// <summary>A vacancy that could not be filled is scanned again only when the outcome may have changed.</summary>
 public sealed class ElectionScanTests
 {
     private static readonly CoordinatorSettings Settings = new() { Self = "a", Members = ["a", "b", "c"], Timing = Timing.Default };
@@ -24,10 +24,10 @@ public sealed class ElectionScanTests
     }
 
     [Fact]
-    public void Nothing_changes_by_itself() => Assert.False(Visit());
+    public void An_election_is_not_rescanned_without_a_change() => Assert.False(Visit());
 
     [Fact]
-    public void Its_own_change_counts_and_that_of_another_election_does_not()
+    public void Only_a_change_to_the_election_itself_triggers_a_rescan()
     {
         _log.Apply(new Command.Register(StateBuilder.Id("a"), [new Registration("other", 0, PromotionPolicy.Automatic)]));
         Assert.False(Visit());
@@ -38,7 +38,7 @@ public sealed class ElectionScanTests
     }
 
     [Fact]
-    public void So_do_members_their_connections_and_what_was_learnt()
+    public void Changes_to_members_connections_and_reports_trigger_a_rescan()
     {
         _log.Apply(new Command.SetFitness(StateBuilder.Id("b"), "disk"));
         Assert.True(Visit());
@@ -55,7 +55,7 @@ public sealed class ElectionScanTests
     }
 
     [Fact]
-    public void It_is_due_when_a_timer_ends_and_the_coordinator_wakes_then()
+    public void An_expired_timer_triggers_a_rescan_and_wakes_the_coordinator()
     {
         var end = TimeSpan.FromMinutes(1);
         _scan.Invalidate();
@@ -70,7 +70,7 @@ public sealed class ElectionScanTests
         Assert.True(Visit());
     }
 
-    /// <summary>Looks at the election in vain, if that is due.</summary>
+    /// <summary>Scans the election without filling it, if a scan is due.</summary>
     private bool Visit(Action? during = null)
     {
         _context.State = _log.State;

@@ -2,7 +2,7 @@ using Failover.Coordination.Members;
 
 namespace Failover.Core.Tests.Coordination;
 
-/// <summary>An election that is led and wants nothing is not looked at, and every other one is.</summary>
+/// <summary>The coordinator skips elections with a stable leader and visits all others.</summary>
 public sealed class ElectionWorklistTests
 {
     private static readonly PromotionPolicy Limited = new() { Name = PromotionPolicy.WithinLimitsName, MostPromotions = 3 };
@@ -37,7 +37,7 @@ public sealed class ElectionWorklistTests
     };
 
     [Fact]
-    public void A_leader_that_wants_nothing_leaves_nothing_to_do()
+    public void An_election_with_a_stable_leader_is_skipped()
     {
         Assert.Empty(_worklist.Of(_log.State));
         Assert.Equal(1, _worklist.CountLeaderships(_log.State)["a"]);
@@ -45,7 +45,7 @@ public sealed class ElectionWorklistTests
 
     [Theory]
     [MemberData(nameof(Reasons))]
-    public void What_may_need_something_is_visited(string reason)
+    public void An_election_that_may_need_a_decision_is_visited(string reason)
     {
         Assert.Empty(_worklist.Of(_log.State));
         _log.Apply(Changes[reason]);
@@ -53,7 +53,7 @@ public sealed class ElectionWorklistTests
     }
 
     [Fact]
-    public void So_is_what_has_a_timer_that_must_be_forgotten()
+    public void An_election_with_an_obsolete_timer_is_visited()
     {
         _timers.Start(TimerKey.FirstLeader(_log.Election), TimeSpan.FromSeconds(1));
         Assert.Equal(["e"], _worklist.Of(_log.State).Select(election => election.Name));
@@ -64,7 +64,7 @@ public sealed class ElectionWorklistTests
     }
 
     [Fact]
-    public void What_was_only_planned_leaves_no_trace()
+    public void A_change_that_was_only_planned_leaves_no_trace()
     {
         var committed = _log.State;
         _log.Apply(Changes["quarantined"]).Apply(new Command.Register(StateBuilder.Id("a"), [new Registration("new", 0, PromotionPolicy.Automatic)]));

@@ -2,11 +2,11 @@ using static Failover.Core.Tests.Support.StateBuilder;
 
 namespace Failover.Core.Tests.Coordination;
 
-/// <summary>Who may hand over, and how a hand-over ends that can not promote.</summary>
+/// <summary>Who may hand over, and how a handover ends if it cannot promote.</summary>
 public sealed class HandOverTests
 {
     [Fact]
-    public void Only_an_operator_hands_over_where_operators_approve()
+    public void Only_an_operator_can_hand_over_under_operator_approval()
     {
         var coordinator = CoordinatorHarness.Settled(LedByA(Approved()));
         var refused = coordinator.Ask(new OperatorCommand.HandOverLeadership("e", "b", new OperatorNote("app", null, "k", OperatorNote.Application)));
@@ -19,11 +19,11 @@ public sealed class HandOverTests
         Assert.Equal(Id("b"), coordinator.Log.Election.Leader);
     }
 
-    /// <summary>The samples' members have no zone, so that no two share one.</summary>
+    /// <summary>The test members have no zone, so no two share one.</summary>
     [Theory]
     [InlineData("b")]
     [InlineData(null)]
-    public void An_application_does_not_hand_over_to_whom_operators_would_have_to_approve(string? target)
+    public void An_application_cannot_hand_over_to_a_target_that_needs_approval(string? target)
     {
         var coordinator = CoordinatorHarness.Settled(LedByA(new PromotionPolicy { Name = PromotionPolicy.WithinLimitsName, WithinLabel = "zone" }));
         var refused = coordinator.Ask(new OperatorCommand.HandOverLeadership("e", target, new OperatorNote("app", null, "k", OperatorNote.Application)));
@@ -47,7 +47,7 @@ public sealed class HandOverTests
     }
 
     [Fact]
-    public void A_hand_over_ends_when_its_successor_needs_approval_by_then()
+    public void A_handover_ends_if_its_successor_needs_approval_after_the_release()
     {
         var coordinator = CoordinatorHarness.Settled(LedByA(PromotionPolicy.Automatic));
         coordinator.Receive("c", new SessionMessage.CommandRequest(new OperatorCommand.HandOverLeadership("e", "b", Operator("ann", "h"))));
@@ -65,7 +65,7 @@ public sealed class HandOverTests
     }
 
     [Fact]
-    public void A_hand_over_ends_when_its_election_was_paused_before_the_leader_released()
+    public void A_handover_ends_when_its_election_was_paused_before_the_leader_released()
     {
         var coordinator = CoordinatorHarness.Settled(LedByA(PromotionPolicy.Automatic));
         coordinator.Receive("c", new SessionMessage.CommandRequest(new OperatorCommand.HandOverLeadership("e", "b", Operator("ann", "h"))));
@@ -85,7 +85,7 @@ public sealed class HandOverTests
     }
 
     [Fact]
-    public void A_hand_over_whose_approved_target_dies_promotes_nobody_else()
+    public void A_handover_whose_approved_target_dies_promotes_no_other_member()
     {
         var coordinator = CoordinatorHarness.Settled(LedByA(Approved()));
         coordinator.Receive("c", new SessionMessage.CommandRequest(new OperatorCommand.HandOverLeadership("e", "b", Operator("ann", "h"))));

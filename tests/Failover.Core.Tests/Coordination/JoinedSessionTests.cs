@@ -1,13 +1,13 @@
 namespace Failover.Core.Tests.Coordination;
 
-/// <summary>Members without a vote: "x" joins the cluster of a, b and c.</summary>
+/// <summary>The non-voting member x joins the cluster of a, b and c.</summary>
 public sealed class JoinedSessionTests
 {
     private const int Channel = 9;
     private static readonly SessionState Joined = StateBuilder.Session("x") with { IsJoined = true };
 
     [Fact]
-    public void It_gets_a_session_when_it_answers_where_it_speaks_from()
+    public void A_non_voting_member_gets_a_session_if_it_responds_at_its_source_address()
     {
         var coordinator = CoordinatorHarness.Settled();
 
@@ -21,7 +21,7 @@ public sealed class JoinedSessionTests
     }
 
     [Fact]
-    public void One_that_cannot_be_dialled_gets_a_session_whose_lease_alone_decides()
+    public void An_unreachable_non_voting_member_gets_an_expiry_only_session()
     {
         var coordinator = CoordinatorHarness.Settled();
 
@@ -34,7 +34,7 @@ public sealed class JoinedSessionTests
     }
 
     [Fact]
-    public void One_that_does_not_say_where_it_listens_is_not_dialled_at_all()
+    public void A_non_voting_member_without_a_listen_address_is_not_probed()
     {
         var coordinator = CoordinatorHarness.Settled();
 
@@ -46,7 +46,7 @@ public sealed class JoinedSessionTests
     }
 
     [Fact]
-    public void Its_name_belongs_to_whoever_has_the_open_session()
+    public void A_name_belongs_to_the_process_with_the_open_session()
     {
         var coordinator = WithJoined();
         coordinator.Clear();
@@ -59,7 +59,7 @@ public sealed class JoinedSessionTests
     }
 
     [Fact]
-    public void It_cannot_take_the_name_of_a_member_that_votes()
+    public void A_non_voting_member_cannot_take_the_name_of_a_voter()
     {
         var coordinator = CoordinatorHarness.Settled();
 
@@ -70,7 +70,7 @@ public sealed class JoinedSessionTests
     }
 
     [Fact]
-    public void One_that_still_follows_a_cluster_whose_data_is_gone_gets_no_session()
+    public void A_member_that_follows_a_lost_history_gets_no_session()
     {
         var coordinator = CoordinatorHarness.Settled();
 
@@ -80,7 +80,7 @@ public sealed class JoinedSessionTests
     }
 
     [Fact]
-    public void Rule6_its_crash_is_confirmed_as_that_of_others()
+    public void Rule6_the_crash_of_a_non_voting_member_is_confirmed_like_that_of_a_voter()
     {
         var coordinator = WithJoined();
 
@@ -92,7 +92,7 @@ public sealed class JoinedSessionTests
     }
 
     [Fact]
-    public void It_never_counts_for_a_majority()
+    public void A_non_voting_member_never_counts_toward_a_majority()
     {
         var coordinator = CoordinatorHarness.Settled(StateBuilder.LedByA(StateBuilder.Approved()));
         Greet(coordinator, Joined);

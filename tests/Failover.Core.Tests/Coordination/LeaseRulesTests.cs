@@ -1,12 +1,12 @@
 namespace Failover.Core.Tests.Coordination;
 
-/// <summary>Rules 3, 4 and 6 where members are configured differently, live at changing addresses, or run another version.</summary>
+/// <summary>Rules 3, 4 and 6 for members with different settings, changing addresses or different versions.</summary>
 public sealed class LeaseRulesTests
 {
     private static readonly LeaseRules Long = new(60_000, 0.02);
 
     [Fact]
-    public void Rule3_the_coordinator_waits_for_the_lease_that_the_member_has()
+    public void Rule3_the_coordinator_waits_for_the_lease_duration_of_the_member()
     {
         var coordinator = Led(StateBuilder.Session("a") with { Lease = Long });
 
@@ -15,7 +15,7 @@ public sealed class LeaseRulesTests
     }
 
     [Fact]
-    public void Rule3_the_greater_clock_tolerance_counts()
+    public void Rule3_the_greater_clock_tolerance_applies()
     {
         var coordinator = Led(StateBuilder.Session("a") with { Lease = new LeaseRules(2_000, 0.1) });
 
@@ -24,7 +24,7 @@ public sealed class LeaseRulesTests
     }
 
     [Fact]
-    public void Rule3_a_member_that_does_not_say_may_have_the_longest_lease_of_all()
+    public void Rule3_a_member_that_reports_no_lease_duration_is_assumed_to_have_the_longest()
     {
         var coordinator = Led(StateBuilder.Session("a"), StateBuilder.Session("b") with { Lease = new LeaseRules(10_000, 0) });
 
@@ -33,7 +33,7 @@ public sealed class LeaseRulesTests
     }
 
     [Fact]
-    public void Rule3_what_a_member_tells_when_it_connects_again_is_kept_for_the_next_coordinator()
+    public void Rule3_timings_reported_on_reconnect_are_kept_for_the_next_coordinator()
     {
         var coordinator = CoordinatorHarness.Settled();
         coordinator.Receive("a", new SessionMessage.Hello(StateBuilder.Session("a") with { Lease = Long }));
@@ -43,7 +43,7 @@ public sealed class LeaseRulesTests
     }
 
     [Fact]
-    public void Rule6_where_nobody_has_measured_where_a_process_answers_only_its_lease_decides()
+    public void Rule6_a_session_without_a_verified_endpoint_ends_only_by_expiry()
     {
         var coordinator = Led(StateBuilder.Session("a") with { EndPoint = null });
         coordinator.Coordinator.Disconnected(CoordinatorHarness.ChannelOf("a"), coordinator.Now);
@@ -52,11 +52,11 @@ public sealed class LeaseRulesTests
         Assert.True(IsClosedAt(coordinator, 2_040));
     }
 
-    /// <summary>Also by one that was the only member when its session was opened.</summary>
+    /// <summary>This also applies to a session that was opened in a single-member cluster.</summary>
     [Theory]
     [InlineData(null)]
     [InlineData(SessionState.LocalEndPoint)]
-    public void Rule6_a_coordinator_that_is_greeted_by_such_a_process_measures_it(string? endPoint)
+    public void Rule6_a_hello_for_an_unverified_session_triggers_a_probe(string? endPoint)
     {
         var coordinator = Led(StateBuilder.Session("a") with { EndPoint = endPoint });
         coordinator.Greet("a");
@@ -67,7 +67,7 @@ public sealed class LeaseRulesTests
     }
 
     [Fact]
-    public void Rule6_a_refusal_is_asked_for_where_the_process_had_answered()
+    public void Rule6_a_crash_is_confirmed_at_the_verified_endpoint()
     {
         var coordinator = CoordinatorHarness.Settled();
         coordinator.Lose("a");
@@ -76,7 +76,7 @@ public sealed class LeaseRulesTests
     }
 
     [Fact]
-    public void Rule6_a_member_that_trusts_its_lease_only_is_not_asked()
+    public void Rule6_an_expiry_only_member_is_not_probed()
     {
         var coordinator = Led(StateBuilder.Session("a") with { Lease = new LeaseRules(2_000, 0.02) { ExpiryOnly = true } });
         coordinator.Coordinator.Disconnected(CoordinatorHarness.ChannelOf("a"), coordinator.Now);
@@ -89,7 +89,8 @@ public sealed class LeaseRulesTests
     [InlineData("b", "10.0.0.9:7400", false)]
     [InlineData("b", null, false)]
     [InlineData("a", "10.0.0.1:7400", false)]
-    public void Rule4_a_new_process_ends_the_session_before_only_where_that_one_answered_and_leads_nothing(string leader, string? olderEndPoint, bool atOnce)
+    public void Rule4_a_new_process_closes_the_previous_session_only_at_its_endpoint_and_if_it_leads_nothing(
+        string leader, string? olderEndPoint, bool atOnce)
     {
         var coordinator = Led(leader, confirmsCrashes: true, StateBuilder.Session("a") with { EndPoint = olderEndPoint });
         coordinator.Greet("a", incarnation: 2, channel: 9);
@@ -101,7 +102,7 @@ public sealed class LeaseRulesTests
             return;
         }
 
-        // The process before, should it live, is confirmed no more: the new one does not wait for ever.
+        // The previous process, if still alive, gets no more confirmations, so the new one does not wait forever.
         coordinator.At(1_000).SendRenewal("a");
         coordinator.PassBarriers();
         Assert.Empty(coordinator.SentTo<SessionMessage.Confirmed>("a"));
@@ -111,7 +112,7 @@ public sealed class LeaseRulesTests
     }
 
     [Fact]
-    public void Rule4_a_process_that_begins_anew_ends_its_own_session_wherever_it_is()
+    public void Rule4_a_process_that_starts_a_new_session_closes_its_own_previous_one_at_any_address()
     {
         var coordinator = Led("a", confirmsCrashes: false, StateBuilder.Session("a") with { EndPoint = null });
         coordinator.Greet("a", incarnation: 2, process: StateBuilder.ProcessOf("a"));
@@ -147,7 +148,7 @@ public sealed class LeaseRulesTests
         }
     }
 
-    /// <summary>The member a leads, with these sessions instead of the usual ones; everybody is connected.</summary>
+    /// <summary>Member a leads, all members are connected, and these sessions replace the default ones.</summary>
     private static CoordinatorHarness Led(params SessionState[] sessions) => Led("a", confirmsCrashes: true, sessions);
 
     private static CoordinatorHarness Led(string leader, bool confirmsCrashes, params SessionState[] sessions)

@@ -3,7 +3,7 @@ using static Failover.Core.Tests.Support.StateBuilder;
 
 namespace Failover.Core.Tests.Coordination;
 
-/// <summary>Thousands of elections are seen to in small steps, and come to the same end as in one (docs/design/coordinator.md).</summary>
+/// <summary>Thousands of elections are processed in batches, with the same result as in one step (docs/design/coordinator.md).</summary>
 public sealed class ManyElectionsTests
 {
     private const int Count = 2_400;
@@ -30,20 +30,20 @@ public sealed class ManyElectionsTests
     }
 
     [Fact]
-    public void A_preferred_member_is_waited_for_while_its_registration_waits_for_room()
+    public void A_preferred_member_is_awaited_while_its_registration_is_queued()
     {
         var coordinator = CoordinatorHarness.Settled(Sessions());
         Announce(coordinator, member => member == "b" ? Registrations(PromotionPolicy.Automatic, 9).Reverse() : Registrations(PromotionPolicy.Automatic));
         coordinator.Commit();
 
-        // Longer than a new election waits for members that have said nothing.
+        // Longer than a new election waits for members that have not registered.
         coordinator.At(400).CommitAll();
 
         Assert.All(Elections(coordinator), election => Assert.Equal(Id("b"), election.Leader));
     }
 
     [Fact]
-    public void Nobody_is_promoted_under_a_policy_that_waiting_registrations_replace()
+    public void No_promotion_uses_a_policy_that_queued_registrations_replace()
     {
         var coordinator = CoordinatorHarness.Settled(Registered());
         Announce(coordinator, _ => Registrations(Approved()));
@@ -55,7 +55,7 @@ public sealed class ManyElectionsTests
     }
 
     [Fact]
-    public void A_member_that_returns_has_its_say_on_policies_before_they_change()
+    public void A_policy_does_not_change_before_a_returning_member_has_announced_its_own()
     {
         var coordinator = CoordinatorHarness.Settled(Registered());
         Announce(coordinator, member => Registrations(member == "b" ? PromotionPolicy.Automatic : Approved()));
@@ -73,7 +73,7 @@ public sealed class ManyElectionsTests
     }
 
     [Fact]
-    public void The_last_seat_is_filled_however_often_those_before_it_are_due()
+    public void The_last_vacancy_is_filled_however_often_earlier_ones_are_rescanned()
     {
         var log = Registered().Apply([.. Names[..^1].Select(name => new Command.SetPause(name, By(name), null))]);
         var coordinator = CoordinatorHarness.Settled(log);
@@ -82,7 +82,7 @@ public sealed class ManyElectionsTests
 
         for (var round = 0; round <= Count / ElectionScan.MaxPerRound; round++)
         {
-            // News of a candidate make every election due again.
+            // A report from a candidate makes every election due again.
             coordinator.Receive("b", new SessionMessage.Position(Names[0], round));
             coordinator.CommitAll();
             coordinator.Coordinator.Tick(coordinator.Now);
@@ -93,7 +93,7 @@ public sealed class ManyElectionsTests
     }
 
     [Fact]
-    public void A_round_that_breaks_off_goes_on_at_once()
+    public void An_interrupted_scan_continues_at_once()
     {
         var coordinator = CoordinatorHarness.Settled(Registered());
         coordinator.Renew("a", unfit: "its disk is slow");

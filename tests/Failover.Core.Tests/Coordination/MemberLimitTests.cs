@@ -4,13 +4,13 @@ using static Failover.Core.Tests.Support.StateBuilder;
 
 namespace Failover.Core.Tests.Coordination;
 
-/// <summary>What a coordinator keeps because a member said so has an end, and what the member needs goes on.</summary>
+/// <summary>The state that a coordinator keeps on behalf of a member is bounded, without blocking the member's normal work.</summary>
 public sealed class MemberLimitTests
 {
     private const int Beyond = 1_000_000;
 
     [Fact]
-    public void Questions_about_entries_that_never_come_are_answered_once_many_wait()
+    public void Requests_that_wait_for_missing_entries_get_a_response_when_too_many_are_pending()
     {
         var coordinator = CoordinatorHarness.Settled(ThreeCandidates().Lead("a"));
         for (var number = 0; number < MemberLimits.Queries; number++)
@@ -28,7 +28,7 @@ public sealed class MemberLimitTests
     }
 
     [Fact]
-    public void A_question_about_what_is_no_name_does_not_wait()
+    public void A_request_with_an_invalid_election_name_does_not_wait()
     {
         var coordinator = CoordinatorHarness.Settled();
         coordinator.Receive("b", new SessionMessage.Query("q", new string('x', 100_000), Beyond));
@@ -37,9 +37,9 @@ public sealed class MemberLimitTests
     }
 
     [Fact]
-    public void A_cluster_has_only_so_many_elections_and_the_audit_trail_says_who_wanted_more()
+    public void The_number_of_elections_is_limited_and_the_excess_is_audited()
     {
-        // As b is drained, nobody is promoted meanwhile.
+        // Because b is drained, no member is promoted meanwhile.
         var elections = Enumerable.Range(0, MemberLimits.Elections - 2).Select(number => new Registration($"n{number}", 0, PromotionPolicy.Automatic));
         var coordinator = CoordinatorHarness.Settled(ThreeCandidates().Lead("a").Apply(new Command.Drain("b", By("d")), new Command.Register(Id("b"), [.. elections])));
         coordinator.Receive("b", new SessionMessage.Registrations([new Registration("last", 0, PromotionPolicy.Automatic)]));
@@ -61,7 +61,7 @@ public sealed class MemberLimitTests
     }
 
     [Fact]
-    public void An_election_needs_a_name_that_is_one()
+    public void An_election_needs_a_valid_name()
     {
         var coordinator = CoordinatorHarness.Settled();
         coordinator.Receive("b", new SessionMessage.Registrations(
@@ -77,7 +77,7 @@ public sealed class MemberLimitTests
     }
 
     [Fact]
-    public void Of_two_registrations_in_one_election_the_later_counts()
+    public void The_later_of_two_registrations_in_one_election_wins()
     {
         var coordinator = CoordinatorHarness.Settled();
         coordinator.Receive("b", new SessionMessage.Registrations([new Registration("e", 1, PromotionPolicy.Automatic), new Registration("e", 2, PromotionPolicy.Automatic)]));
@@ -87,7 +87,7 @@ public sealed class MemberLimitTests
     }
 
     [Fact]
-    public void What_is_said_of_elections_that_nobody_registered_in_is_not_kept()
+    public void Reports_for_elections_without_registrations_are_discarded()
     {
         var coordinator = CoordinatorHarness.Settled(ThreeCandidates().Lead("c"));
         coordinator.Receive("a", new SessionMessage.Released("later", 1, VacancyCause.Resigned, null, 0));
@@ -97,13 +97,13 @@ public sealed class MemberLimitTests
             coordinator.Receive(member, new SessionMessage.Registrations([new Registration("later", 0, PromotionPolicy.Automatic)]));
         }
 
-        // Not b, which would be ahead; and a, which would have released.
+        // Otherwise b would rank first, and a would have released.
         coordinator.Until(1_000);
         Assert.Equal((Id("a"), 1), (coordinator.Log.State.Elections["later"].Leader, coordinator.Log.State.Elections["later"].Term));
     }
 
     [Fact]
-    public void A_position_counts_that_comes_before_the_log_has_the_registration()
+    public void A_position_that_arrives_before_its_registration_is_committed_is_kept()
     {
         var coordinator = CoordinatorHarness.Settled();
         foreach (var (member, position) in new[] { ("a", 1), ("b", 7), ("c", 2) })
@@ -117,7 +117,7 @@ public sealed class MemberLimitTests
     }
 
     [Fact]
-    public void Rule2_renewals_that_wait_are_only_so_many_and_the_last_is_confirmed()
+    public void Rule2_pending_renewals_are_bounded_and_the_last_is_confirmed()
     {
         var coordinator = CoordinatorHarness.Settled(ThreeCandidates().Lead("a"));
         var last = 0L;
@@ -134,7 +134,7 @@ public sealed class MemberLimitTests
     }
 
     [Fact]
-    public void Rule8_confirmations_that_are_never_acknowledged_are_only_so_many()
+    public void Rule8_unacknowledged_confirmations_are_bounded()
     {
         var link = new Link(1, Session("b"));
         for (var number = 1; number <= MemberLimits.Confirmations + 5; number++)
@@ -149,9 +149,9 @@ public sealed class MemberLimitTests
     }
 
     [Fact]
-    public void Commands_that_wait_take_only_so_much_and_one_too_many_is_answered_at_once()
+    public void Pending_commands_are_bounded_and_the_excess_is_rejected_at_once()
     {
-        // What is proposed is not committed: every command waits.
+        // Proposals are not committed, so every command stays pending.
         var coordinator = CoordinatorHarness.Settled(ThreeCandidates().Lead("a"));
         var reason = new string('r', 1_000);
         var sent = 0;
@@ -168,7 +168,7 @@ public sealed class MemberLimitTests
         Assert.Equal((OperatorOutcome.Unavailable, true), (refusal.Outcome, refusal.IsDryRun));
         Assert.Contains("too many commands from b are pending", refusal.Message, StringComparison.Ordinal);
 
-        // Not so for what waits already, and is sent again after a reconnection, nor for another member.
+        // The limit applies neither to a pending command that is resent after a reconnection nor to another member.
         coordinator.Clear();
         coordinator.Receive("b", new SessionMessage.CommandRequest(new OperatorCommand.DrainMember("b", Operator("ann", "k0", reason))));
         coordinator.Receive("c", new SessionMessage.CommandRequest(new OperatorCommand.UndrainMember("b", Operator("ann", "other"))));
@@ -177,7 +177,7 @@ public sealed class MemberLimitTests
     }
 
     [Fact]
-    public void Commands_in_any_number_become_entries_that_the_log_takes()
+    public void Any_number_of_commands_is_split_into_entries_within_the_size_limit()
     {
         var coordinator = CoordinatorHarness.Settled(ThreeCandidates().Lead("a"));
         const int commands = 2_000;
@@ -194,7 +194,7 @@ public sealed class MemberLimitTests
     }
 
     [Fact]
-    public void A_command_longer_than_any_is_refused_and_a_note_of_a_refusal_is_shortened()
+    public void An_oversized_command_is_rejected_and_a_denial_note_is_truncated()
     {
         var coordinator = CoordinatorHarness.Settled(ThreeCandidates().Lead("a"));
         var text = new string('x', 100_000);
@@ -206,7 +206,7 @@ public sealed class MemberLimitTests
     }
 
     [Fact]
-    public void Reasons_are_kept_as_long_as_members_give_them()
+    public void Reasons_of_the_maximum_length_that_members_send_are_kept()
     {
         var coordinator = CoordinatorHarness.Settled(ThreeCandidates().Lead("a"));
         var reason = $"{new string('x', 1_022)}\U0001F525{new string('x', 100_000)}";
@@ -224,7 +224,7 @@ public sealed class MemberLimitTests
     [InlineData(0, 1)]
     [InlineData(long.MaxValue, 1)]
     [InlineData(2, 1_000)]
-    public void A_greeting_that_no_member_sends_is_refused_with_a_reason(long incarnation, int labels)
+    public void An_invalid_hello_is_rejected_with_a_reason(long incarnation, int labels)
     {
         var coordinator = CoordinatorHarness.Settled();
         var described = Session("b", 2) with
@@ -238,7 +238,7 @@ public sealed class MemberLimitTests
     }
 
     [Fact]
-    public void Greetings_without_end_do_not_dial_without_end()
+    public void Repeated_hellos_cause_a_bounded_number_of_probes()
     {
         var coordinator = CoordinatorHarness.Settled(ThreeCandidates().Lead("a"));
         for (var number = 2; number < 1_000; number++)
@@ -247,7 +247,7 @@ public sealed class MemberLimitTests
             coordinator.Greet("b");
         }
 
-        // For the session that it wants, and for the one that it seems to have left.
+        // One probe for the requested session, and one for the session that it appears to have left.
         Assert.InRange(coordinator.Outputs().OfType<CoordinatorOutput.Probe>().Count(), 2, 2 * MemberLimits.Probes);
         Assert.NotEmpty(coordinator.SentTo<SessionMessage.Rejected>("b"));
     }

@@ -3,11 +3,11 @@ using static Failover.Core.Tests.Support.StateBuilder;
 
 namespace Failover.Core.Tests.Coordination;
 
-/// <summary>What operators ask of a coordinator.</summary>
+/// <summary>Operator commands at the coordinator.</summary>
 public sealed class OperatorTests
 {
     [Fact]
-    public void A_resignation_frees_the_seat_and_leaves_the_rest_to_the_policy()
+    public void A_resignation_vacates_the_election_and_the_policy_decides_the_successor()
     {
         var coordinator = CoordinatorHarness.Settled(LedByA(Approved()));
         coordinator.Receive("b", new SessionMessage.CommandRequest(new OperatorCommand.ResignLeader("e", Operator("ann", "r"))));
@@ -23,7 +23,7 @@ public sealed class OperatorTests
     }
 
     [Fact]
-    public void A_seat_without_a_leader_or_with_a_hand_over_is_not_resigned()
+    public void A_resignation_is_rejected_during_a_vacancy_or_a_handover()
     {
         Assert.Equal(OperatorOutcome.Conflict, Crashed(Approved()).Ask(new OperatorCommand.ResignLeader("e", Operator("ann", "k"))).Outcome);
 
@@ -32,7 +32,7 @@ public sealed class OperatorTests
     }
 
     [Fact]
-    public void A_command_that_means_another_term_is_refused()
+    public void A_command_that_expects_another_term_is_rejected()
     {
         var coordinator = CoordinatorHarness.Settled(LedByA(Approved()));
         OperatorCommand[] commands =
@@ -49,7 +49,7 @@ public sealed class OperatorTests
     }
 
     [Fact]
-    public void Of_two_operators_who_change_a_policy_at_once_the_second_is_told()
+    public void The_second_of_two_concurrent_policy_changes_gets_a_conflict()
     {
         var coordinator = CoordinatorHarness.Settled(LedByA(Approved()));
         var seen = coordinator.Log.Election.PolicyRevision;
@@ -65,7 +65,7 @@ public sealed class OperatorTests
     }
 
     [Fact]
-    public void Who_shares_a_key_is_answered_too()
+    public void Every_caller_with_the_same_key_gets_a_result()
     {
         var coordinator = CoordinatorHarness.Settled(LedByA(Approved()));
         OperatorNote By(string digest) => Operator("ann", "same") with { Digest = digest };
@@ -82,7 +82,7 @@ public sealed class OperatorTests
     }
 
     [Fact]
-    public void Two_operators_are_not_replaced_by_one_who_hands_over_or_forces()
+    public void A_handover_or_force_does_not_bypass_two_required_approvals()
     {
         var coordinator = CoordinatorHarness.Settled(LedByA(Approved(2)));
         OperatorCommand[] commands =
@@ -117,7 +117,7 @@ public sealed class OperatorTests
         coordinator.Coordinator.Tick(coordinator.Now);
         Assert.Empty(coordinator.SentTo<SessionMessage.Release>("b"));
 
-        // What force has overridden does not count again; what an operator says later does.
+        // An exclusion that force has overridden does not apply again, but a later operator decision does.
         Assert.StartsWith(
             "would be done: b is drained and releases e",
             coordinator.Ask(new OperatorCommand.DrainMember("b", Operator("ann", "4")) { DryRun = true }).Message,
@@ -127,7 +127,7 @@ public sealed class OperatorTests
     }
 
     [Fact]
-    public void Force_asks_a_live_leader_first_and_then_promotes_what_was_asked()
+    public void Force_requests_a_release_from_a_live_leader_and_then_promotes_the_target()
     {
         var coordinator = CoordinatorHarness.Settled(LedByA(Approved()).Apply(new Command.Drain("b", By("d"))));
         coordinator.Receive("c", new SessionMessage.CommandRequest(new OperatorCommand.PromoteMember("e", 1, "b", true, Operator("ann", "f"))));
@@ -161,7 +161,7 @@ public sealed class OperatorTests
     }
 
     [Fact]
-    public void Rule7_a_new_coordinator_deposes_nobody_who_is_only_on_the_way_to_it()
+    public void Rule7_a_new_coordinator_does_not_depose_a_leader_that_is_still_connecting()
     {
         var coordinator = new CoordinatorHarness(LedByA(Approved()).Apply(new Command.BeginHandOver("e", 1, "b", Operator("ann", "f")) { Force = true }));
         coordinator.Become();
@@ -186,7 +186,7 @@ public sealed class OperatorTests
 
     [Theory]
     [MemberData(nameof(Commands))]
-    public void A_dry_run_says_what_would_be_and_changes_nothing(int which)
+    public void A_dry_run_reports_the_outcome_and_changes_nothing(int which)
     {
         var command = AllOn("k", dryRun: true)[which];
         var coordinator = command is OperatorCommand.HandOverLeadership or OperatorCommand.ResignLeader or OperatorCommand.DeposeLeader
@@ -202,7 +202,7 @@ public sealed class OperatorTests
     }
 
     [Fact]
-    public void A_dry_run_says_why_it_would_be_refused()
+    public void A_dry_run_reports_why_the_command_would_be_rejected()
     {
         var coordinator = Crashed(Approved());
         var result = coordinator.Ask(new OperatorCommand.Approve("e", 1, 3, null, false, Operator("ann", "k")) { DryRun = true });
@@ -213,7 +213,7 @@ public sealed class OperatorTests
     }
 
     [Fact]
-    public void A_dry_run_of_a_hand_over_names_who_would_be_next()
+    public void A_dry_run_of_a_handover_names_the_successor()
     {
         var coordinator = CoordinatorHarness.Settled(LedByA(Approved()));
 
@@ -230,7 +230,7 @@ public sealed class OperatorTests
     }
 
     [Fact]
-    public void At_most_once_another_command_under_the_same_key_is_told_apart()
+    public void At_most_once_a_different_command_with_the_same_key_is_detected()
     {
         var coordinator = Crashed(Approved(2));
         var by = Operator("ann", "k");
@@ -243,7 +243,7 @@ public sealed class OperatorTests
     }
 
     [Fact]
-    public void What_does_not_exist_is_not_found()
+    public void An_unknown_target_is_not_found()
     {
         var coordinator = CoordinatorHarness.Settled(LedByA(Approved()));
 
@@ -256,7 +256,7 @@ public sealed class OperatorTests
     }
 
     [Fact]
-    public void A_refusal_elsewhere_and_a_drill_are_recorded()
+    public void A_denied_request_and_a_drill_are_recorded()
     {
         var coordinator = CoordinatorHarness.Settled(LedByA(Approved()));
         var refused = coordinator.Ask(new OperatorCommand.NoteRefusal("approve", "none", "revision", "it is no number", Operator("ann", "1")));
@@ -269,7 +269,7 @@ public sealed class OperatorTests
     }
 
     [Fact]
-    public void Explain_says_why_nobody_leads_and_why_each_candidate_does_not()
+    public void Explain_reports_the_cause_of_a_vacancy_and_why_each_candidate_is_not_promoted()
     {
         var coordinator = Crashed(Approved(2));
         coordinator.Ask(new OperatorCommand.Approve("e", 1, 1, null, false, Operator("ann", "k")));
@@ -282,7 +282,7 @@ public sealed class OperatorTests
     }
 
     [Fact]
-    public void What_a_member_has_applied_is_explained_when_the_coordinator_has_applied_it_too()
+    public void Explain_waits_until_the_coordinator_has_applied_the_index_of_the_caller()
     {
         var coordinator = CoordinatorHarness.Settled(LedByA(PromotionPolicy.Automatic));
         coordinator.Log.Apply(new Command.Vacate("e", 1, VacancyCause.Resigned, null, 0));
@@ -298,7 +298,7 @@ public sealed class OperatorTests
     }
 
     [Fact]
-    public void Explain_says_why_a_leader_leads()
+    public void Explain_reports_why_the_leader_was_promoted()
     {
         var explanation = Explain(CoordinatorHarness.Settled(LedByA(new PromotionPolicy { Name = PromotionPolicy.WithinLimitsName, MostPromotions = 3 })), "e")!;
 

@@ -3,13 +3,13 @@ using static Failover.Core.Tests.Support.StateBuilder;
 
 namespace Failover.Core.Tests.Coordination;
 
-/// <summary>Policies of the application: what they are asked, and what becomes of their answers.</summary>
+/// <summary>Custom policies: their input, and the effect of their verdicts.</summary>
 public sealed class OwnPolicyTests
 {
     private static readonly PromotionPolicy Own = new() { Name = "own" };
 
     [Fact]
-    public void An_own_policy_is_asked_once_with_the_evidence_and_promotes()
+    public void A_custom_policy_is_invoked_once_with_the_evidence_and_promotes()
     {
         var coordinator = Crashed(Own);
         var consult = coordinator.Take<CoordinatorOutput.EvaluatePolicy>()!;
@@ -23,7 +23,7 @@ public sealed class OwnPolicyTests
     }
 
     [Fact]
-    public void An_own_policy_may_take_the_best()
+    public void A_custom_policy_may_choose_the_best_candidate()
     {
         var coordinator = Crashed(Own);
         Decide(coordinator, coordinator.Take<CoordinatorOutput.EvaluatePolicy>()!, PromotionVerdict.Promote());
@@ -33,7 +33,7 @@ public sealed class OwnPolicyTests
     [Theory]
     [InlineData("a", "its policy chose a, which cannot be promoted: it has no session")]
     [InlineData("x", "its policy chose x, which cannot be promoted: it is not a candidate")]
-    public void A_choice_that_can_not_be_is_for_operators(string choice, string why)
+    public void An_invalid_choice_falls_back_to_operator_approval(string choice, string why)
     {
         var coordinator = Crashed(Own);
         Decide(coordinator, coordinator.Take<CoordinatorOutput.EvaluatePolicy>()!, PromotionVerdict.Promote(choice));
@@ -42,7 +42,7 @@ public sealed class OwnPolicyTests
     }
 
     [Fact]
-    public void An_own_policy_that_wants_approval_or_failed_is_followed_by_a_request()
+    public void A_custom_policy_that_requires_approval_or_fails_opens_a_request()
     {
         var coordinator = Crashed(Own);
         Decide(coordinator, coordinator.Take<CoordinatorOutput.EvaluatePolicy>()!, PromotionVerdict.RequireApproval("the policy 'own' failed: boom"));
@@ -53,7 +53,7 @@ public sealed class OwnPolicyTests
     }
 
     [Fact]
-    public void An_own_policy_that_waits_closes_the_request_and_is_asked_again_when_candidates_change()
+    public void A_custom_policy_that_waits_closes_the_request_and_is_invoked_again_when_candidates_change()
     {
         var coordinator = Crashed(Own);
         Decide(coordinator, coordinator.Take<CoordinatorOutput.EvaluatePolicy>()!, PromotionVerdict.RequireApproval("ask"));
@@ -66,7 +66,7 @@ public sealed class OwnPolicyTests
     }
 
     [Fact]
-    public void A_request_stands_while_an_own_policy_decides_anew()
+    public void A_request_stays_open_while_a_custom_policy_is_evaluated_again()
     {
         var log = Vacant(Own with { Approvals = 2 });
         log.Apply(new Command.OpenRequest("e", 1, log.Election.PolicyRevision, Id("b"), "ask", EvidenceOf("b", "c"))).Approve("b", "ann");
@@ -77,7 +77,7 @@ public sealed class OwnPolicyTests
     }
 
     [Fact]
-    public void An_answer_to_an_older_question_counts_no_more()
+    public void A_verdict_for_an_older_evaluation_is_ignored()
     {
         var coordinator = Crashed(Own);
         var first = coordinator.Take<CoordinatorOutput.EvaluatePolicy>()!;
@@ -91,7 +91,7 @@ public sealed class OwnPolicyTests
     }
 
     [Fact]
-    public void An_answer_after_the_policy_was_changed_counts_no_more()
+    public void A_verdict_after_a_policy_change_is_ignored()
     {
         var coordinator = Crashed(Own);
         var consult = coordinator.Take<CoordinatorOutput.EvaluatePolicy>()!;
@@ -103,7 +103,7 @@ public sealed class OwnPolicyTests
 
     /// <summary>A voter that runs without the application.</summary>
     [Fact]
-    public void Without_the_policy_the_best_candidate_is_asked()
+    public void A_coordinator_without_the_policy_delegates_to_the_best_candidate()
     {
         var coordinator = Crashed(Own);
         coordinator.Coordinator.PolicyUnavailable("own", coordinator.Now);
@@ -120,7 +120,7 @@ public sealed class OwnPolicyTests
     }
 
     [Fact]
-    public void Who_was_asked_on_a_channel_that_is_lost_is_asked_again()
+    public void An_evaluation_is_requested_again_after_its_channel_is_lost()
     {
         var coordinator = Crashed(Own);
         coordinator.Coordinator.PolicyUnavailable("own", coordinator.Now);
@@ -133,9 +133,9 @@ public sealed class OwnPolicyTests
         Assert.Equal("the policy asks for it", coordinator.Log.Request.Why);
     }
 
-    /// <summary>They would close the channel at such a question.</summary>
+    /// <summary>They would close the channel on such a request.</summary>
     [Fact]
-    public void Candidates_of_an_earlier_release_are_not_asked()
+    public void Candidates_of_an_earlier_release_receive_no_evaluation_request()
     {
         var coordinator = Crashed(Own);
         Return(coordinator, "b", hasPolicies: false);
@@ -148,7 +148,7 @@ public sealed class OwnPolicyTests
         Assert.StartsWith("the policy 'own' is not registered on the member that coordinates", coordinator.Log.Request.Why, StringComparison.Ordinal);
     }
 
-    /// <summary>The same session comes on a new channel.</summary>
+    /// <summary>Reconnects the same session on a new channel.</summary>
     private static void Return(CoordinatorHarness coordinator, string member, bool hasPolicies)
     {
         coordinator.Greet(member, hasPolicies: hasPolicies);

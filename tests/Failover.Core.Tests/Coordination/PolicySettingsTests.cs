@@ -4,7 +4,9 @@ using static Failover.Core.Tests.Support.StateBuilder;
 
 namespace Failover.Core.Tests.Coordination;
 
-/// <summary>A policy follows the members' settings, once all of them say the same, unless an operator has set it (docs/design/coordinator.md).</summary>
+/// <summary>
+/// A policy follows the members' settings once they all agree, unless an operator has set it (docs/design/coordinator.md).
+/// </summary>
 public sealed class PolicySettingsTests
 {
     private readonly CoordinatorHarness _coordinator = CoordinatorHarness.Settled(StateBuilder.ThreeCandidates().Lead("a"));
@@ -23,13 +25,13 @@ public sealed class PolicySettingsTests
         Assert.Empty(Configured.ConfiguredOtherwise);
         Assert.Equal(("policy-set", "settings"), (_coordinator.Log.State.Audit.Records[^1].Verb, _coordinator.Log.State.Audit.Records[^1].Actor));
 
-        // And again, with any of its settings.
+        // It also follows later changes to any of its settings.
         Announce(Approved(2), "a", "b", "c");
         Assert.Equal((Approved(2), 3), (Election.Policy, Election.PolicyRevision));
     }
 
     [Fact]
-    public void Nobody_is_promoted_under_the_old_policy_in_the_entry_that_has_the_last_announcement()
+    public void The_entry_with_the_last_announcement_promotes_no_member_under_the_old_policy()
     {
         Announce(Approved(), "a", "b");
         _coordinator.Receive("c", Announcement(Approved()));
@@ -40,7 +42,7 @@ public sealed class PolicySettingsTests
     }
 
     [Fact]
-    public void A_member_that_is_away_is_waited_for()
+    public void A_policy_change_waits_for_an_absent_member()
     {
         Announce(Approved(), "a", "b", "c");
         _coordinator.Crash("b");
@@ -49,7 +51,7 @@ public sealed class PolicySettingsTests
     }
 
     [Fact]
-    public void A_member_of_an_earlier_release_is_waited_for()
+    public void A_policy_change_waits_for_a_member_of_an_earlier_release()
     {
         Announce(Approved(), "a", "b");
         _coordinator.Receive("c", Announcement(Approved()) with { IsLast = false });
@@ -58,9 +60,9 @@ public sealed class PolicySettingsTests
     }
 
     [Fact]
-    public void A_member_that_is_no_candidate_has_no_say()
+    public void A_member_that_is_not_a_candidate_does_not_affect_the_policy()
     {
-        // The process that was one has ended, and the next has no such election in its settings.
+        // The candidate's process has ended, and its successor does not configure the election.
         _coordinator.Crash("b");
         _coordinator.Greet("b", incarnation: 2);
         _coordinator.Answer(refused: false, ProcessOf("b", 2));
@@ -74,7 +76,7 @@ public sealed class PolicySettingsTests
     }
 
     [Fact]
-    public void What_an_operator_has_set_stays_until_one_gives_it_back()
+    public void A_policy_set_by_an_operator_stays_until_it_is_reset()
     {
         _coordinator.Ask(new OperatorCommand.SetPolicy("e", Approved(2), Operator("ann", "set")));
         Announce(Approved(), "a", "b", "c");
@@ -88,7 +90,7 @@ public sealed class PolicySettingsTests
     [Theory]
     [InlineData(false)]
     [InlineData(true)]
-    public void In_the_state_of_an_earlier_release_a_policy_that_was_changed_is_an_operators(bool changed)
+    public void A_changed_policy_in_the_state_of_an_earlier_release_counts_as_set_by_an_operator(bool changed)
     {
         var log = StateBuilder.ThreeCandidates();
         var state = JsonNode.Parse(CoreCodec.Encode((changed ? log.Under(Approved()) : log).State))!;

@@ -103,7 +103,7 @@ public sealed class RemovalTests
     public void Other_elections_keep_consecutive_terms() => Assert.Equal(2, Removed().Apply(Close("a")).Lead("b").Term());
 
     [Fact]
-    public void A_recovery_leaps_over_the_terms_of_removed_elections_even_if_the_clock_is_wrong() =>
+    public void A_recovery_skips_the_terms_of_removed_elections_even_if_the_clock_is_wrong() =>
         Assert.Equal(LastTerm + TermFloor.Gap, TermFloor.Choose(Removed().State, DateTimeOffset.UnixEpoch));
 
     [Fact]

@@ -8,7 +8,7 @@ namespace Failover.Core.Tests.Coordination;
 public sealed class RequestEvidenceTests
 {
     [Fact]
-    public void A_request_opens_with_what_the_others_saw_of_the_old_leader()
+    public void A_request_opens_with_the_probe_results_for_the_old_leader()
     {
         var coordinator = CoordinatorHarness.Settled(LedByA(Approved(2)));
         coordinator.Lose("a");
@@ -29,7 +29,7 @@ public sealed class RequestEvidenceTests
     }
 
     [Fact]
-    public void A_new_process_at_the_old_leaders_address_is_not_taken_for_the_old_leader()
+    public void A_new_process_at_the_address_of_the_old_leader_is_not_mistaken_for_it()
     {
         var coordinator = CoordinatorHarness.Settled(LedByA(Approved()));
         coordinator.Lose("a");
@@ -44,7 +44,7 @@ public sealed class RequestEvidenceTests
         var evidence = coordinator.Log.Request.Evidence;
         Assert.True(evidence.IsOldLeaderReplaced);
 
-        // A member of the first release does not know of it, and must come to the same audit trail.
+        // A member of the first release does not know this field, and must compute the same audit trail.
         Assert.Equal(coordinator.Log.Request.EvidenceDigest, EvidenceDigest.Of(evidence with { IsOldLeaderReplaced = false }));
         coordinator.Clear();
         coordinator.Receive("b", new SessionMessage.Query("q", "e", 0));
@@ -52,7 +52,7 @@ public sealed class RequestEvidenceTests
     }
 
     [Fact]
-    public void That_a_new_process_answers_is_told_also_when_it_is_known_late()
+    public void A_new_process_is_reported_even_if_it_is_detected_late()
     {
         var (coordinator, at) = (Crashed(Approved()), 0);
         SeeUntilRevised(process: null);
@@ -78,7 +78,7 @@ public sealed class RequestEvidenceTests
     }
 
     [Fact]
-    public void Who_does_not_look_in_time_is_not_waited_for()
+    public void A_request_does_not_wait_for_late_probes()
     {
         var coordinator = Crashed(Approved(), seen: false);
         coordinator.At(299).Coordinator.Tick(coordinator.Now);
@@ -90,7 +90,7 @@ public sealed class RequestEvidenceTests
     }
 
     [Fact]
-    public void One_who_is_answered_counts_more_than_those_who_are_not()
+    public void One_response_outweighs_unanswered_probes()
     {
         var coordinator = Crashed(Approved(), seen: false);
         coordinator.Receive("b", new SessionMessage.ProbeResult("a", Reachability.Silent, null));
@@ -101,7 +101,7 @@ public sealed class RequestEvidenceTests
     }
 
     [Fact]
-    public void What_was_seen_before_the_old_leader_led_again_is_no_evidence()
+    public void Probes_from_before_the_old_leader_was_reinstated_are_not_evidence()
     {
         var coordinator = Crashed(Approved());
         ComeBack(coordinator);
@@ -116,7 +116,7 @@ public sealed class RequestEvidenceTests
     }
 
     [Fact]
-    public void A_frozen_leader_whose_connection_stands_is_not_counted_as_connected()
+    public void A_frozen_leader_with_an_open_connection_is_not_counted_as_connected()
     {
         var coordinator = CoordinatorHarness.Settled(LedByA(Approved()));
         MissUntilAsked(coordinator, 250);
@@ -126,7 +126,7 @@ public sealed class RequestEvidenceTests
     }
 
     [Fact]
-    public void What_the_old_leader_s_address_answers_is_material_and_looked_at_again()
+    public void The_address_of_the_old_leader_is_probed_again_and_a_change_is_material()
     {
         var coordinator = Crashed(Approved());
         coordinator.Clear();
@@ -139,7 +139,7 @@ public sealed class RequestEvidenceTests
     }
 
     [Fact]
-    public void Silence_after_an_answer_is_material_when_it_is_met_again()
+    public void Silence_after_a_response_is_material_once_it_is_repeated()
     {
         var coordinator = Crashed(Approved());
         coordinator.Clear();
@@ -162,7 +162,7 @@ public sealed class RequestEvidenceTests
         Assert.Equal((answered + 1, Reachability.Silent), (coordinator.Log.Request.Revision, coordinator.Log.Request.Evidence.OldLeaderAddress));
     }
 
-    /// <summary>Nothing is heard from a until an operator is asked.</summary>
+    /// <summary>Keeps a silent until a promotion request opens.</summary>
     private static void MissUntilAsked(CoordinatorHarness coordinator, int from)
     {
         for (var at = from; coordinator.Log.Election.Request is null && at < from + 4_000; at += 250)

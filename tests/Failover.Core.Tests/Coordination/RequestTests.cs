@@ -3,7 +3,7 @@ using static Failover.Core.Tests.Support.StateBuilder;
 
 namespace Failover.Core.Tests.Coordination;
 
-/// <summary>The life of a promotion request, as the coordinator drives it.</summary>
+/// <summary>The lifecycle of a promotion request at the coordinator.</summary>
 public sealed class RequestTests
 {
     [Fact]
@@ -19,7 +19,7 @@ public sealed class RequestTests
     }
 
     [Fact]
-    public void A_revision_comes_with_a_material_change_and_not_before_its_time()
+    public void A_material_change_causes_a_revision_only_after_the_delay()
     {
         var coordinator = Crashed(Approved());
         coordinator.At(100).Renew("b", unfit: "disk");
@@ -55,7 +55,7 @@ public sealed class RequestTests
     }
 
     [Fact]
-    public void Nothing_material_changes_nothing()
+    public void An_immaterial_change_causes_no_revision()
     {
         var coordinator = Crashed(Approved());
         coordinator.Receive("b", new SessionMessage.Position("e", 7));
@@ -67,7 +67,7 @@ public sealed class RequestTests
     }
 
     [Fact]
-    public void Another_number_of_approvals_is_a_revision()
+    public void Changing_the_required_approvals_causes_a_revision()
     {
         var coordinator = Crashed(Approved());
         coordinator.Ask(new OperatorCommand.SetPolicy("e", Approved(2), Operator("root", "two")));
@@ -77,7 +77,7 @@ public sealed class RequestTests
     }
 
     [Fact]
-    public void A_request_that_can_propose_nobody_stays_open_and_says_so()
+    public void A_request_without_an_eligible_candidate_stays_open_and_reports_that()
     {
         var coordinator = Crashed(Approved());
         coordinator.Renew("b", unfit: "disk");
@@ -91,7 +91,7 @@ public sealed class RequestTests
     }
 
     [Fact]
-    public void The_old_leader_is_reinstated_before_anybody_decided()
+    public void The_old_leader_is_reinstated_before_an_operator_decides()
     {
         var coordinator = Crashed(Approved(2));
         coordinator.Ask(Approve("ann"));
@@ -104,7 +104,7 @@ public sealed class RequestTests
     }
 
     [Fact]
-    public void The_old_leader_is_one_candidate_among_others_where_returns_need_approval()
+    public void The_old_leader_is_an_ordinary_candidate_if_reinstatement_needs_approval()
     {
         var coordinator = Crashed(Approved() with { ApproveReturn = true });
         ComeBack(coordinator);
@@ -115,7 +115,7 @@ public sealed class RequestTests
     }
 
     [Fact]
-    public void A_rejection_proposes_the_next_and_then_nobody()
+    public void A_rejection_proposes_the_next_candidate_until_none_is_left()
     {
         var coordinator = Crashed(Approved());
         Assert.True(coordinator.Ask(new OperatorCommand.Reject("e", 1, 1, Operator("ann", "1"))).Done);
@@ -131,7 +131,7 @@ public sealed class RequestTests
     }
 
     [Fact]
-    public void An_approval_waits_for_members_that_a_new_coordinator_has_not_heard_yet()
+    public void An_approval_waits_for_members_that_have_not_yet_connected_to_a_new_coordinator()
     {
         var coordinator = new CoordinatorHarness(Asked(Approved()));
         coordinator.Become();
@@ -151,7 +151,7 @@ public sealed class RequestTests
     }
 
     [Fact]
-    public void An_approval_does_not_wait_for_who_does_not_come()
+    public void An_approval_stops_waiting_for_a_member_that_does_not_connect()
     {
         var coordinator = new CoordinatorHarness(Asked(Approved()));
         coordinator.Become();
@@ -167,7 +167,7 @@ public sealed class RequestTests
     }
 
     [Fact]
-    public void A_policy_that_becomes_automatic_fills_the_seat_at_once()
+    public void A_policy_that_becomes_automatic_fills_the_vacancy_at_once()
     {
         var coordinator = Crashed(Approved());
         coordinator.Ask(new OperatorCommand.SetPolicy("e", PromotionPolicy.Automatic, Operator("root", "auto")));
@@ -176,7 +176,7 @@ public sealed class RequestTests
     }
 
     [Fact]
-    public void A_window_forgets_after_its_time_and_the_seat_is_filled()
+    public void The_vacancy_is_filled_when_the_limit_window_expires()
     {
         var limited = new PromotionPolicy { Name = PromotionPolicy.WithinLimitsName, MostPromotions = 1, WindowMs = 3_000 };
         var log = ThreeCandidates().Under(limited).Lead("c");
@@ -192,7 +192,7 @@ public sealed class RequestTests
     }
 
     [Fact]
-    public void The_first_leader_is_asked_about_where_the_policy_says_so()
+    public void The_first_leader_needs_a_request_if_the_policy_requires_it()
     {
         var coordinator = CoordinatorHarness.Settled(ThreeCandidates().Under(Approved() with { ApproveFirstLeader = true }));
         coordinator.Until(500);

@@ -3,7 +3,6 @@ using static Failover.Core.Tests.Support.StateBuilder;
 
 namespace Failover.Core.Tests.Coordination;
 
-/// <summary>What happens to a promotion request that nobody decides in time.</summary>
 public sealed class RequestTimeoutTests
 {
     [Fact]
@@ -20,7 +19,7 @@ public sealed class RequestTimeoutTests
     }
 
     [Fact]
-    public void A_request_is_withdrawn_until_another_candidate_turns_up()
+    public void A_request_is_withdrawn_until_another_candidate_appears()
     {
         var coordinator = Crashed(Approved() with { RequestTimeoutMs = 2_000, OnRequestTimeout = RequestTimeoutAction.Withdraw, ApproveReturn = true });
         coordinator.Until(4_000);
@@ -31,7 +30,7 @@ public sealed class RequestTimeoutTests
     }
 
     [Fact]
-    public void A_request_whose_time_is_over_promotes_where_its_policy_says_so()
+    public void A_timed_out_request_promotes_if_the_policy_allows_it()
     {
         var coordinator = Crashed(Approved() with { RequestTimeoutMs = 2_000, OnRequestTimeout = RequestTimeoutAction.Promote });
         coordinator.Until(1_999);
@@ -43,7 +42,7 @@ public sealed class RequestTimeoutTests
     }
 
     [Fact]
-    public void The_time_of_a_request_begins_anew_with_another_policy()
+    public void The_request_timeout_restarts_after_a_policy_change()
     {
         var coordinator = Crashed(Approved());
         coordinator.Until(5_000);
@@ -57,7 +56,7 @@ public sealed class RequestTimeoutTests
 
     /// <summary>See docs/design/coordinator.md.</summary>
     [Fact]
-    public void The_time_of_a_request_does_not_begin_with_a_policy_that_is_only_proposed()
+    public void The_request_timeout_does_not_start_for_an_uncommitted_policy()
     {
         var coordinator = Crashed(Approved());
         coordinator.Receive("b", new SessionMessage.CommandRequest(new OperatorCommand.SetPolicy(
@@ -74,7 +73,7 @@ public sealed class RequestTimeoutTests
     }
 
     [Fact]
-    public void A_new_coordinator_counts_the_time_of_a_request_anew_and_keeps_its_approvals()
+    public void A_new_coordinator_restarts_the_request_timeout_and_keeps_the_approvals()
     {
         var log = Asked(Approved(2) with { RequestTimeoutMs = 2_000, OnRequestTimeout = RequestTimeoutAction.Promote }).Approve("b", "ann");
         log.Apply(new Command.ReviseRequest("e", 1, 1, Id("b"), "every change of leader needs approval", EvidenceOf("b", "c"))).Approve("b", "ann", key: "again");
@@ -88,7 +87,7 @@ public sealed class RequestTimeoutTests
     }
 
     [Fact]
-    public void A_pause_stops_the_clock_of_nobody_and_promotes_nobody()
+    public void A_pause_prevents_promotion_but_does_not_stop_the_timeout()
     {
         var coordinator = Crashed(Approved() with { RequestTimeoutMs = 2_000, OnRequestTimeout = RequestTimeoutAction.Promote });
         coordinator.Ask(new OperatorCommand.PauseElection("e", null, Operator("ann", "p")));

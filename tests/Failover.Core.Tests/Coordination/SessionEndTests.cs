@@ -24,7 +24,7 @@ public sealed class SessionEndTests
     }
 
     [Fact]
-    public void Rule3_a_new_coordinator_waits_the_full_time_itself()
+    public void Rule3_a_new_coordinator_waits_the_full_lease_again()
     {
         var coordinator = new CoordinatorHarness(StateBuilder.ThreeCandidates().Lead("a"));
         coordinator.At(500).Become();
@@ -36,7 +36,7 @@ public sealed class SessionEndTests
     }
 
     [Fact]
-    public void Rule3_each_renewal_starts_the_wait_anew()
+    public void Rule3_each_renewal_restarts_the_wait()
     {
         var coordinator = CoordinatorHarness.Settled();
         coordinator.At(1_000).Renew("a");
@@ -55,7 +55,7 @@ public sealed class SessionEndTests
     }
 
     [Fact]
-    public void Rule4_a_session_is_opened_after_its_address_answered_as_its_process()
+    public void Rule4_a_session_is_opened_after_its_process_responded_at_its_address()
     {
         var coordinator = CoordinatorHarness.Settled();
         coordinator.Greet("b", incarnation: 2);
@@ -82,7 +82,7 @@ public sealed class SessionEndTests
     }
 
     [Fact]
-    public void Rule4_another_process_does_not_go_on_with_an_open_session()
+    public void Rule4_another_process_cannot_resume_an_open_session()
     {
         var coordinator = CoordinatorHarness.Settled();
         coordinator.Greet("a", process: Guid.NewGuid(), channel: 9);
@@ -92,7 +92,7 @@ public sealed class SessionEndTests
     }
 
     [Fact]
-    public void Rule4_a_name_that_is_not_configured_is_refused()
+    public void Rule4_a_name_that_is_not_configured_is_rejected()
     {
         var coordinator = CoordinatorHarness.Settled();
         coordinator.Greet("x", channel: 9);
@@ -115,7 +115,7 @@ public sealed class SessionEndTests
     }
 
     [Fact]
-    public void Rule6_the_end_of_the_idle_connection_and_a_refusal_end_the_session_and_promote_in_one_entry()
+    public void Rule6_a_closed_idle_connection_and_a_refused_probe_end_the_session_and_promote_in_one_entry()
     {
         var coordinator = CoordinatorHarness.Settled(StateBuilder.ThreeCandidates().Lead("a"));
         coordinator.Lose("a");
@@ -127,9 +127,9 @@ public sealed class SessionEndTests
             promote => Assert.Equal("b", Assert.IsType<Command.Promote>(promote).Leader.Member));
     }
 
-    /// <summary>Another host may have the address, and refuse.</summary>
+    /// <summary>Another host may have taken the address and refuse the connection.</summary>
     [Fact]
-    public void Rule6_without_the_end_of_the_idle_connection_nothing_is_dialled()
+    public void Rule6_no_probe_is_sent_while_the_idle_connection_is_open()
     {
         var coordinator = CoordinatorHarness.Settled(StateBuilder.ThreeCandidates().Lead("a"));
         coordinator.Coordinator.Disconnected(CoordinatorHarness.ChannelOf("a"), coordinator.Now);
@@ -139,7 +139,7 @@ public sealed class SessionEndTests
     }
 
     [Fact]
-    public void Rule6_another_process_that_answers_after_the_end_of_the_idle_connection_proves_a_crash_too()
+    public void Rule6_a_response_from_another_process_after_the_idle_connection_closed_proves_a_crash()
     {
         var coordinator = CoordinatorHarness.Settled(StateBuilder.ThreeCandidates().Lead("a"));
         coordinator.Lose("a");
@@ -149,7 +149,7 @@ public sealed class SessionEndTests
     }
 
     [Fact]
-    public void Rule6_silence_proves_nothing_and_the_lease_decides()
+    public void Rule6_a_probe_timeout_proves_nothing_and_the_lease_decides()
     {
         var coordinator = CoordinatorHarness.Settled(StateBuilder.ThreeCandidates().Lead("a"));
         coordinator.Lose("a");
@@ -161,9 +161,9 @@ public sealed class SessionEndTests
         Assert.Empty(coordinator.Proposed());
     }
 
-    /// <summary>Something in between had ended the connection.</summary>
+    /// <summary>A middlebox had closed the connection.</summary>
     [Fact]
-    public void Rule6_a_process_that_answers_has_not_crashed()
+    public void Rule6_a_process_that_responds_has_not_crashed()
     {
         var coordinator = CoordinatorHarness.Settled(StateBuilder.ThreeCandidates().Lead("a"));
         coordinator.Lose("a");
@@ -174,11 +174,11 @@ public sealed class SessionEndTests
         Assert.Empty(coordinator.Proposed());
     }
 
-    /// <summary>Something in between may have ended the connection, and refused the dial, for a moment.</summary>
+    /// <summary>A middlebox may briefly close the connection and refuse the probe.</summary>
     [Theory]
     [InlineData(true)]
     [InlineData(false)]
-    public void Rule6_an_end_that_is_older_than_a_lease_no_longer_counts(bool refused)
+    public void Rule6_an_idle_connection_that_closed_more_than_a_lease_ago_is_ignored(bool refused)
     {
         var coordinator = new CoordinatorHarness(StateBuilder.ThreeCandidates().Lead("a"));
         coordinator.Coordinator.Applied(coordinator.Log.State, [], coordinator.Now);
@@ -201,7 +201,7 @@ public sealed class SessionEndTests
     }
 
     [Fact]
-    public void Rule6_a_new_coordinator_knows_who_crashed_before()
+    public void Rule6_a_new_coordinator_detects_earlier_crashes()
     {
         var coordinator = new CoordinatorHarness(StateBuilder.ThreeCandidates().Lead("a"));
         coordinator.Coordinator.Applied(coordinator.Log.State, [], coordinator.Now);

@@ -2,11 +2,11 @@ using static Failover.Core.Tests.Support.StateBuilder;
 
 namespace Failover.Core.Tests.Coordination;
 
-/// <summary>See docs/design/raft.md: a coordinator that also leads gives up coordinating, while Raft's rounds are quick.</summary>
+/// <summary>A coordinator that also leads an election steps down, provided that Raft rounds are fast (docs/design/raft.md).</summary>
 public sealed class StepDownTests
 {
     [Fact]
-    public void A_coordinator_that_leads_steps_down_after_a_while()
+    public void A_coordinator_that_leads_an_election_steps_down_after_a_delay()
     {
         var coordinator = Leading("c");
         coordinator.Until(999);
@@ -17,7 +17,7 @@ public sealed class StepDownTests
     }
 
     [Fact]
-    public void One_that_leads_nothing_stays()
+    public void A_coordinator_that_leads_no_election_stays()
     {
         var coordinator = Leading("a");
         coordinator.Until(10_000);
@@ -25,7 +25,7 @@ public sealed class StepDownTests
     }
 
     [Fact]
-    public void The_while_begins_with_its_leadership_so_that_a_drill_finds_the_same_coordinator()
+    public void The_delay_starts_with_the_leadership_so_that_a_drill_keeps_its_coordinator()
     {
         var coordinator = Leading("a");
         coordinator.Until(5_000);
@@ -44,7 +44,7 @@ public sealed class StepDownTests
     [Theory]
     [InlineData(true)]
     [InlineData(false)]
-    public void It_waits_for_as_long_after_a_round_that_took_long_or_failed(bool succeeded)
+    public void The_delay_restarts_after_a_slow_or_failed_round(bool succeeded)
     {
         var coordinator = Leading("c");
         coordinator.Until(500);
@@ -64,7 +64,7 @@ public sealed class StepDownTests
     }
 
     [Fact]
-    public void A_frozen_member_whose_connection_stands_is_none_of_the_others()
+    public void A_frozen_member_with_an_open_connection_does_not_count_as_available()
     {
         var coordinator = CoordinatorHarness.Settled(ThreeCandidates().Lead("c"), firstStepDownDelay: TimeSpan.FromSeconds(3));
         while (coordinator.Log.State.SessionOf("b") is not null)
@@ -82,7 +82,7 @@ public sealed class StepDownTests
     }
 
     [Fact]
-    public void It_stays_while_the_others_would_all_be_needed_to_elect_another_and_for_as_long_after()
+    public void A_coordinator_stays_while_all_other_voters_are_needed_for_an_election_and_for_the_delay_afterwards()
     {
         var coordinator = Leading("c");
         coordinator.At(500).Crash("b");
@@ -102,7 +102,7 @@ public sealed class StepDownTests
     [InlineData(500, 1_000)]
     [InlineData(600, 24_000)]
     [InlineData(9_000, 300_000)]
-    public void After_an_election_that_took_long_it_waits_in_proportion(int missed, int stepsDownAt)
+    public void The_delay_grows_in_proportion_after_a_slow_election(int missed, int stepsDownAt)
     {
         var coordinator = Leading("c", TimeSpan.FromMilliseconds(missed));
         coordinator.Until(stepsDownAt - 1);

@@ -6,14 +6,15 @@ public sealed class SuccessionTests
     [InlineData("c", "b,a")]
     [InlineData("b", "c,a")]
     [InlineData("a", "b,c")]
-    public void Who_leads_nothing_stands_first_then_by_name(string lost, string order) => AssertOrder(StateBuilder.ThreeCandidates().Lead("a"), lost, order);
+    public void Voters_that_lead_nothing_campaign_first_in_name_order(string lost, string order) =>
+        AssertOrder(StateBuilder.ThreeCandidates().Lead("a"), lost, order);
 
     [Fact]
-    public void Who_has_no_session_stands_last() =>
+    public void A_voter_without_a_session_campaigns_last() =>
         AssertOrder(StateBuilder.ThreeCandidates().Lead("a").Apply(new Command.CloseSession(StateBuilder.Id("b"), VacancyCause.CrashConfirmed, "gone")), "c", "a,b");
 
     [Fact]
-    public void Of_members_that_the_log_does_not_know_names_decide() => AssertOrder(new StateBuilder(), "b", "a,c");
+    public void Unknown_members_are_ordered_by_name() => AssertOrder(new StateBuilder(), "b", "a,c");
 
     private static void AssertOrder(StateBuilder log, string lost, string order)
     {

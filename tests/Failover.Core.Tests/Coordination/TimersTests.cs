@@ -31,7 +31,7 @@ public sealed class TimersTests
     }
 
     [Fact]
-    public void Asking_starts_nothing()
+    public void Querying_a_timer_does_not_start_it()
     {
         Assert.False(_timers.HasElapsed(Key));
         _context.Now = 10 * Second;
@@ -41,7 +41,7 @@ public sealed class TimersTests
     }
 
     [Fact]
-    public void A_timer_is_forgotten_with_what_it_is_about_and_not_before()
+    public void A_timer_is_removed_with_its_subject_and_not_before()
     {
         _timers.Start(Key, Second);
         _timers.Forget(_election);

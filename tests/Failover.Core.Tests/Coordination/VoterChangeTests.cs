@@ -2,7 +2,7 @@ using static Failover.Core.Tests.Support.StateBuilder;
 
 namespace Failover.Core.Tests.Coordination;
 
-/// <summary>What operators are told when they change who votes, and before. Members a, b and c vote; x has joined.</summary>
+/// <summary>The results of membership changes and their dry runs. The voters are a, b and c; x is a non-voting member.</summary>
 public sealed class VoterChangeTests
 {
     private const string Now = "now a, b, c vote, and 1 of 3 may fail";
@@ -11,7 +11,7 @@ public sealed class VoterChangeTests
     private int _commands;
 
     [Fact]
-    public void A_dry_run_says_who_would_vote_and_how_many_may_fail()
+    public void A_dry_run_reports_the_new_voters_and_the_fault_tolerance()
     {
         var coordinator = Coordinate();
         Connect(coordinator, "x");
@@ -30,7 +30,7 @@ public sealed class VoterChangeTests
     }
 
     [Fact]
-    public void What_cannot_be_done_is_refused_with_the_way_out()
+    public void An_impossible_change_is_rejected_with_the_fix()
     {
         var coordinator = Coordinate();
 
@@ -47,7 +47,7 @@ public sealed class VoterChangeTests
             Try(coordinator, by => new OperatorCommand.AddMember("x", by), through: "c"));
     }
 
-    /// <summary>Both come while another entry is on its way, so both could get into the next one.</summary>
+    /// <summary>Both arrive while another entry is in flight, so both could be batched into the next one.</summary>
     [Fact]
     public void Only_one_change_is_made_at_a_time()
     {
@@ -66,7 +66,7 @@ public sealed class VoterChangeTests
     }
 
     [Fact]
-    public void The_audit_trail_says_what_became_of_whom()
+    public void The_audit_trail_records_the_effect_on_each_member()
     {
         var log = Voting();
 
@@ -77,11 +77,11 @@ public sealed class VoterChangeTests
         Assert.Equal(5, log.State.Generation);
     }
 
-    /// <summary>Who has a session may be alive, but have come to a new coordinator after the operator.</summary>
+    /// <summary>A member with a session may be alive, but connect to a new coordinator later than the operator.</summary>
     [Theory]
     [InlineData(true, "b is alive: stop it first, ")]
     [InlineData(false, "a, c, b would vote, and a, b are not connected: ")]
-    public void A_new_coordinator_waits_for_those_who_may_come_yet(bool comes, string expected)
+    public void A_new_coordinator_waits_for_voters_that_may_still_connect(bool comes, string expected)
     {
         var coordinator = new CoordinatorHarness(Voting());
         coordinator.Become();
@@ -103,7 +103,7 @@ public sealed class VoterChangeTests
     }
 
     [Fact]
-    public void A_dry_run_at_a_new_coordinator_says_whom_it_waits_for()
+    public void A_dry_run_at_a_new_coordinator_names_the_awaited_voters()
     {
         var coordinator = new CoordinatorHarness(Voting());
         coordinator.Become();
@@ -202,7 +202,7 @@ public sealed class VoterChangeTests
 
     private string Move(CoordinatorHarness coordinator, string address) => Try(coordinator, by => new OperatorCommand.MoveMember("b", address, by));
 
-    /// <summary>A coordinator that has been one for long enough to know who is there.</summary>
+    /// <summary>A coordinator that has been in place long enough to know which members are live.</summary>
     private static CoordinatorHarness Coordinate()
     {
         var coordinator = CoordinatorHarness.Settled(Voting()).At(2_000);
@@ -223,7 +223,7 @@ public sealed class VoterChangeTests
             new Command.OpenSession(Session("pod") with { IsJoined = true }));
     }
 
-    /// <summary>The next list, as a coordinator that its members have elected would have it.</summary>
+    /// <summary>Applies the next voter set, as a coordinator elected by its voters would.</summary>
     private static (string? About, string? Detail) Change(StateBuilder log, params string[] next)
     {
         var generation = log.State.Generation + 1;

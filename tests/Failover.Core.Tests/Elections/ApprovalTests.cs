@@ -2,12 +2,14 @@ using static Failover.Core.Tests.Support.StateBuilder;
 
 namespace Failover.Core.Tests.Elections;
 
-/// <summary>Invariant <em>approval</em>, in the state machine: log order decides, and the loser is told who won.</summary>
+/// <summary>Invariant <em>approval</em> in the state machine: log order decides, and the losing command returns the winner.</summary>
 public sealed class ApprovalTests
 {
-    /// <summary>See docs/design/coordinator.md: the coordinator that proposes a request may not have seen the rejection that its own entry brings about.</summary>
+    /// <summary>
+    /// The coordinator that proposes a request may not have seen a rejection in the same entry (docs/design/coordinator.md).
+    /// </summary>
     [Fact]
-    public void Whom_an_operator_rejected_is_not_proposed_again()
+    public void A_rejected_candidate_is_not_proposed_again()
     {
         var log = Asked(Approved());
         log.Apply(
@@ -24,7 +26,7 @@ public sealed class ApprovalTests
     }
 
     [Fact]
-    public void One_approval_promotes_where_one_is_asked_for()
+    public void One_approval_promotes_if_one_is_required()
     {
         var log = Asked(Approved()).Approve("b", "ann");
 
@@ -73,7 +75,7 @@ public sealed class ApprovalTests
     }
 
     [Fact]
-    public void A_revision_takes_the_approvals_with_it()
+    public void A_revision_discards_the_approvals()
     {
         var log = Asked(Approved(2)).Approve("b", "ann");
         log.Apply(new Command.ReviseRequest("e", 1, 1, Id("b"), "c is lost", EvidenceOf("b")));
@@ -96,7 +98,7 @@ public sealed class ApprovalTests
     }
 
     [Fact]
-    public void A_candidate_that_came_back_since_is_another_than_the_one_that_was_seen()
+    public void An_approval_does_not_apply_to_a_candidate_that_has_restarted()
     {
         var log = Asked(Approved());
         log.Apply(new Command.OpenSession(Session("b", 2)), new Command.Register(Id("b", 2), [new Registration("e", 0, PromotionPolicy.Automatic)]));
@@ -108,7 +110,7 @@ public sealed class ApprovalTests
     }
 
     [Fact]
-    public void Who_decides_after_another_is_told_who_won()
+    public void A_late_decision_returns_the_winning_one()
     {
         var log = Asked(Approved()).Approve("b", "ann");
         log.Apply(new Command.RejectRequest("e", 1, 1, Operator("bob", "late")));
@@ -120,7 +122,7 @@ public sealed class ApprovalTests
     }
 
     [Fact]
-    public void A_request_that_never_was_is_not_found()
+    public void An_unknown_request_is_not_found()
     {
         var log = Asked(Approved());
         log.Apply(new Command.RejectRequest("e", 9, 1, Operator("bob", "k")), new Command.RejectRequest("none", 1, 1, Operator("bob", "l")));
@@ -130,7 +132,7 @@ public sealed class ApprovalTests
     }
 
     [Fact]
-    public void A_rejected_candidate_is_passed_over_and_the_others_are_not()
+    public void Only_the_rejected_candidate_is_passed_over()
     {
         var log = Asked(Approved());
         log.Apply(new Command.RejectRequest("e", 1, 1, Operator("bob", "k", "its disk is old")));
@@ -143,7 +145,7 @@ public sealed class ApprovalTests
     }
 
     [Fact]
-    public void What_was_passed_over_is_forgotten_with_the_vacancy()
+    public void Rejections_are_cleared_when_the_vacancy_ends()
     {
         var log = Asked(Approved());
         log.Apply(new Command.RejectRequest("e", 1, 1, Operator("bob", "k"))).Open("c", "b", "c").Approve("c", "ann");
@@ -154,7 +156,7 @@ public sealed class ApprovalTests
     [Theory]
     [InlineData(RequestTimeoutAction.Escalate, "request-escalated")]
     [InlineData(RequestTimeoutAction.Promote, "request-timed-out")]
-    public void A_request_whose_time_is_over_stays_open(RequestTimeoutAction action, string verb)
+    public void A_timed_out_request_stays_open(RequestTimeoutAction action, string verb)
     {
         var log = Asked(Approved() with { RequestTimeoutMs = 1_000, OnRequestTimeout = action });
         log.Apply(new Command.TimeOutRequest("e", 1, log.Election.PolicyRevision));
@@ -165,7 +167,7 @@ public sealed class ApprovalTests
     }
 
     [Fact]
-    public void A_timed_out_request_lets_its_own_candidate_be_promoted_and_nobody_else()
+    public void A_timed_out_request_allows_only_its_own_candidate_to_be_promoted()
     {
         var log = Asked(Approved() with { RequestTimeoutMs = 1_000, OnRequestTimeout = RequestTimeoutAction.Promote });
         log.Apply(new Command.TimeOutRequest("e", 1, log.Election.PolicyRevision));
@@ -176,7 +178,7 @@ public sealed class ApprovalTests
     }
 
     [Fact]
-    public void A_revision_of_a_timed_out_request_promotes_nobody()
+    public void A_revised_timed_out_request_promotes_no_candidate()
     {
         var log = Asked(Approved() with { RequestTimeoutMs = 1_000, OnRequestTimeout = RequestTimeoutAction.Promote });
         log.Apply(
@@ -187,7 +189,7 @@ public sealed class ApprovalTests
     }
 
     [Fact]
-    public void A_withdrawn_request_passes_over_all_who_could_have_been_chosen()
+    public void A_withdrawn_request_passes_over_all_eligible_candidates()
     {
         var log = Asked(Approved() with { RequestTimeoutMs = 1_000, OnRequestTimeout = RequestTimeoutAction.Withdraw });
         log.Apply(new Command.TimeOutRequest("e", 1, log.Election.PolicyRevision));
@@ -198,7 +200,7 @@ public sealed class ApprovalTests
     }
 
     [Fact]
-    public void Time_that_ran_under_an_earlier_policy_does_not_count()
+    public void A_timeout_under_an_earlier_policy_is_ignored()
     {
         var timed = Approved() with { RequestTimeoutMs = 1_000, OnRequestTimeout = RequestTimeoutAction.Promote };
         var log = Asked(timed);
@@ -212,7 +214,7 @@ public sealed class ApprovalTests
     }
 
     [Fact]
-    public void Approvals_are_counted_by_the_policy_that_counts_when_they_come()
+    public void Approvals_are_counted_under_the_current_policy()
     {
         var log = Asked(Approved()).Under(Approved(2), "two").Approve("b", "ann");
 
@@ -221,7 +223,7 @@ public sealed class ApprovalTests
     }
 
     [Fact]
-    public void What_is_paused_or_not_open_is_not_approved()
+    public void An_approval_is_rejected_if_the_election_is_paused_or_the_request_is_not_open()
     {
         var log = Asked(Approved()).Apply(new Command.SetPause("e", By("p"), null)).Approve("b", "ann");
         Assert.Contains("paused by ann", log.Answer("ann approves b").Message, StringComparison.Ordinal);
@@ -232,7 +234,7 @@ public sealed class ApprovalTests
     }
 
     [Fact]
-    public void Force_overrides_what_is_a_matter_of_judgement_by_all_who_must_approve()
+    public void Force_overrides_soft_exclusions_only_with_all_required_approvals()
     {
         var log = Asked(Approved(2)).Approve("b", "ann");
         log.Apply(new Command.Drain("b", By("d"))).Approve("b", "bob");
@@ -246,7 +248,7 @@ public sealed class ApprovalTests
     }
 
     [Fact]
-    public void Code_of_a_member_approves_nothing()
+    public void Application_code_cannot_approve()
     {
         var code = new OperatorNote("app", "in a hurry", "k", OperatorNote.Application);
         var log = Asked(Approved()).Apply(new Command.ApproveRequest("e", 1, 1, Id("b"), false, code));
@@ -258,7 +260,7 @@ public sealed class ApprovalTests
     }
 
     [Fact]
-    public void An_operator_promotes_without_a_request_where_one_operator_decides()
+    public void An_operator_promotes_without_a_request_if_one_approval_is_required()
     {
         var log = Vacant(Approved()).Apply(new Command.PromoteByOperator("e", 1, Id("c"), false, Operator("ann", "k")));
         Assert.Equal((Id("c"), 2L), (log.Election.Leader, log.Answer("k").Term));
@@ -269,7 +271,7 @@ public sealed class ApprovalTests
     }
 
     [Fact]
-    public void An_operator_s_promotion_names_the_term_it_is_about()
+    public void An_operator_promotion_must_match_the_expected_term()
     {
         var log = Vacant(Approved()).Apply(new Command.PromoteByOperator("e", 0, Id("c"), false, Operator("ann", "k")));
         Assert.Equal(OperatorOutcome.Stale, log.Answer("k").Outcome);
@@ -280,7 +282,7 @@ public sealed class ApprovalTests
     }
 
     [Fact]
-    public void An_operator_s_promotion_closes_the_request()
+    public void An_operator_promotion_closes_the_request()
     {
         var log = Asked(Approved()).Apply(new Command.PromoteByOperator("e", 1, Id("c"), false, Operator("ann", "k")));
 
@@ -321,7 +323,7 @@ public sealed class ApprovalTests
     }
 
     [Fact]
-    public void A_request_is_opened_for_a_vacancy_once_and_under_its_own_policy()
+    public void A_request_is_opened_once_per_vacancy_and_under_the_current_policy()
     {
         var log = Asked(Approved());
         log.RefusalOf(new Command.OpenRequest("e", 1, log.Election.PolicyRevision, Id("c"), "late", EvidenceOf("c")));
@@ -334,7 +336,7 @@ public sealed class ApprovalTests
     }
 
     [Fact]
-    public void The_audit_trail_says_who_decided_on_what()
+    public void The_audit_trail_records_the_operator_and_the_evidence()
     {
         var log = Asked(Approved(2));
         var evidence = log.Request.EvidenceDigest;
@@ -349,7 +351,7 @@ public sealed class ApprovalTests
     }
 
     [Fact]
-    public void The_digest_is_of_the_evidence()
+    public void The_digest_depends_on_the_evidence()
     {
         var log = Asked(Approved());
         var first = log.Request.EvidenceDigest;

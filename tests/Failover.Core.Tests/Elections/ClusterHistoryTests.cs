@@ -43,7 +43,7 @@ public sealed class ClusterHistoryTests
     [InlineData(0, 0, 1_800_000_000_000_000)]
     [InlineData(1_800_000_000_000_000, 0, 1_800_000_001_000_000)]
     [InlineData(5, 2_000_000_000_000_000, 2_000_000_000_000_000)]
-    public void The_floor_is_the_greatest_of_the_leap_the_time_and_the_minimum(long known, long minimum, long floor) =>
+    public void The_floor_is_the_greatest_of_the_term_jump_the_time_and_the_minimum(long known, long minimum, long floor) =>
         Assert.Equal(floor, TermFloor.Choose(ClusterState.Initial with { LowestTerm = known }, Now, minimum));
 
     private static ClusterHistory Of(string origin) => ClusterHistory.Of(origin)!.Value;

@@ -22,7 +22,7 @@ public sealed class DeterminismTests
     }
 
     [Fact]
-    public void Agreement_a_state_read_from_a_snapshot_goes_on_like_the_one_it_was_made_of()
+    public void Agreement_a_state_restored_from_a_snapshot_behaves_like_the_original()
     {
         var state = Busy();
         var restored = CoreCodec.DecodeState(CoreCodec.Encode(state));

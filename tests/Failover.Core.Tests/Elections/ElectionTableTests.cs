@@ -1,12 +1,12 @@
 namespace Failover.Core.Tests.Elections;
 
-/// <summary>Whoever follows the state looks only at the elections that a table names as changed.</summary>
+/// <summary>Readers of the state examine only the elections that a table lists as changed.</summary>
 public sealed class ElectionTableTests
 {
     private int _changes;
 
     [Fact]
-    public void A_change_names_no_other_election()
+    public void A_change_lists_only_the_changed_election()
     {
         var before = ElectionTable.Of(Enumerable.Range(0, 100).Select(Election));
 
@@ -15,11 +15,11 @@ public sealed class ElectionTableTests
         Assert.Equal(["e100", "e7"], before.With(Election(7)).FindChanged(before.With(Election(100))).Order(StringComparer.Ordinal));
     }
 
-    /// <summary>Tables branch as plans do, and change so often that their journals begin anew.</summary>
+    /// <summary>Tables branch as they do during planning, and change often enough to reset their journals.</summary>
     [Theory]
     [InlineData(1)]
     [InlineData(2)]
-    public void Any_two_tables_know_how_they_differ(int seed)
+    public void The_difference_between_any_two_tables_is_correct(int seed)
     {
         var random = new Random(seed);
         List<ElectionTable> tables = [ElectionTable.Empty];

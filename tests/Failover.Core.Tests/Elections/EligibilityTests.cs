@@ -10,7 +10,7 @@ public sealed class EligibilityTests
         reason => Assert.StartsWith("it", new Ineligibility(reason, "ann").Describe(), StringComparison.Ordinal));
 
     [Fact]
-    public void What_only_the_coordinator_knows_counts_for_nobody_else()
+    public void Facts_local_to_the_coordinator_apply_only_there()
     {
         var log = ThreeCandidates();
         var facts = new FakeCandidateTracker();
@@ -21,14 +21,14 @@ public sealed class EligibilityTests
     }
 
     [Fact]
-    public void What_force_does_not_override_is_said_first()
+    public void Reasons_that_force_cannot_override_are_reported_first()
     {
         var log = ThreeCandidates().Apply(new Command.Drain("a", By("d")), new Command.Depose(Id("a"), null, By("x")));
         Assert.Equal(new Ineligibility(IneligibilityReason.Deposed), Eligibility.Check(log.State, log.Election, "a"));
     }
 
     [Fact]
-    public void Who_has_not_registered_is_no_candidate()
+    public void An_unregistered_member_is_not_a_candidate()
     {
         var log = ThreeCandidates().Apply(new Command.OpenSession(Session("d")));
         Assert.Equal(new Ineligibility(IneligibilityReason.NotACandidate), Eligibility.Check(log.State, log.Election, "d"));

@@ -1,10 +1,10 @@
 namespace Failover.Core.Tests.Elections;
 
-/// <summary>What the state remembers of members without a vote.</summary>
+/// <summary>What the state keeps about non-voting members.</summary>
 public sealed class JoinedMemberTests
 {
     [Fact]
-    public void One_that_has_left_is_forgotten_with_its_candidacies()
+    public void A_departed_member_is_removed_with_its_candidacies()
     {
         var log = Join(StateBuilder.ThreeCandidates(), "x", 1).Lead("x");
 
@@ -16,7 +16,7 @@ public sealed class JoinedMemberTests
     }
 
     [Fact]
-    public void A_thousand_names_leave_nothing_behind()
+    public void A_thousand_departed_members_leave_no_state()
     {
         var log = StateBuilder.ThreeCandidates();
         var (members, elections) = (log.State.Members, log.Election.Candidates);
@@ -31,7 +31,7 @@ public sealed class JoinedMemberTests
     }
 
     [Fact]
-    public void Rule4_no_session_id_is_used_twice_though_its_member_is_forgotten()
+    public void Rule4_a_session_id_is_not_reused_after_its_member_is_removed()
     {
         var log = Join(StateBuilder.ThreeCandidates(), "x", 5);
         log.Apply(new Command.CloseSession(StateBuilder.Id("x", 5), VacancyCause.LeaseExpired, "silent"));
@@ -41,7 +41,7 @@ public sealed class JoinedMemberTests
     }
 
     [Fact]
-    public void What_an_operator_decided_about_it_stays_until_it_is_taken_back()
+    public void An_operator_decision_about_a_member_stays_until_it_is_revoked()
     {
         var log = Join(StateBuilder.ThreeCandidates(), "x", 1).Apply(new Command.Drain("x", StateBuilder.By("drain")));
         log.Apply(new Command.CloseSession(StateBuilder.Id("x"), VacancyCause.Goodbye, "it said goodbye"));

@@ -30,7 +30,7 @@ public sealed class LeadershipCommandTests
     }
 
     [Fact]
-    public void A_held_seat_is_given_to_nobody() =>
+    public void An_election_with_a_leader_rejects_a_promotion() =>
         ThreeCandidates().Lead("a").RefusalOf(new Command.Promote("e", 1, Id("b")));
 
     [Fact]
@@ -38,7 +38,7 @@ public sealed class LeadershipCommandTests
         ThreeCandidates().RefusalOf(new Command.Promote("none", 0, Id("a")));
 
     [Fact]
-    public void Nobody_is_promoted_who_may_not_lead()
+    public void An_ineligible_member_is_not_promoted()
     {
         AssertRefused("not open", Id("a", 2));
         AssertRefused("deposed", Id("a"), new Command.Depose(Id("a"), null, By("k")));
@@ -64,7 +64,7 @@ public sealed class LeadershipCommandTests
     }
 
     [Fact]
-    public void A_vacant_seat_is_not_vacated_again()
+    public void A_vacant_election_is_not_vacated_again()
     {
         var builder = ThreeCandidates().Lead("a").Apply(new Command.Vacate("e", 1, VacancyCause.Resigned, "tired", 0));
 
@@ -73,7 +73,7 @@ public sealed class LeadershipCommandTests
     }
 
     [Fact]
-    public void A_quarantine_keeps_its_member_out_until_it_is_lifted()
+    public void A_quarantine_excludes_its_member_until_it_is_lifted()
     {
         var builder = ThreeCandidates().Lead("a").Apply(new Command.Vacate("e", 1, VacancyCause.Resigned, null, 500));
         builder.RefusalOf(new Command.Promote("e", 1, Id("a")));
@@ -82,9 +82,9 @@ public sealed class LeadershipCommandTests
         builder.Apply(new Command.LiftQuarantine("e", "a", 1)).Lead("a");
     }
 
-    /// <summary>See docs/design/coordinator.md: a lifting that comes late means the quarantine that there was.</summary>
+    /// <summary>A late lift refers to the earlier quarantine (docs/design/coordinator.md).</summary>
     [Fact]
-    public void A_quarantine_that_began_anew_is_not_lifted_for_the_older_one()
+    public void Lifting_an_older_quarantine_does_not_end_a_newer_one()
     {
         var builder = ThreeCandidates().Lead("a").Apply(new Command.Vacate("e", 1, VacancyCause.Resigned, null, 500))
             .Apply(new Command.PromoteByOperator("e", 1, Id("a"), true, By("force")))

@@ -15,7 +15,7 @@ public sealed class OperatorCommandTests
     }
 
     [Fact]
-    public void At_most_once_a_refused_command_stays_refused()
+    public void At_most_once_a_rejected_command_stays_rejected()
     {
         var builder = ThreeCandidates();
         builder.RefusalOf(new Command.ClearPause("e", By("k")));
@@ -27,7 +27,7 @@ public sealed class OperatorCommandTests
     }
 
     [Fact]
-    public void At_most_once_a_hand_over_that_is_proposed_twice_is_under_way_once_and_answered_once()
+    public void At_most_once_a_handover_that_is_proposed_twice_starts_once_and_has_one_result()
     {
         var begin = new Command.BeginHandOver("e", 1, "b", By("k"));
         var builder = ThreeCandidates().Lead("a").Apply(begin);
@@ -41,7 +41,7 @@ public sealed class OperatorCommandTests
     }
 
     [Fact]
-    public void A_key_that_two_commands_share_keeps_its_first_answer()
+    public void A_key_that_two_commands_share_keeps_its_first_result()
     {
         var builder = ThreeCandidates().Lead("a")
             .Apply(new Command.BeginHandOver("e", 1, "b", By("k")))
@@ -53,7 +53,7 @@ public sealed class OperatorCommandTests
     }
 
     [Fact]
-    public void Old_results_are_forgotten_and_the_state_can_still_be_written()
+    public void Old_results_are_evicted_and_the_state_stays_serializable()
     {
         var builder = ThreeCandidates();
         for (var i = 0; i <= ClusterState.ResultsLength; i++)
@@ -67,7 +67,7 @@ public sealed class OperatorCommandTests
     }
 
     [Fact]
-    public void A_hand_over_names_the_term_it_is_about()
+    public void A_handover_must_match_the_expected_term()
     {
         var builder = ThreeCandidates().Lead("a");
 
@@ -76,7 +76,7 @@ public sealed class OperatorCommandTests
     }
 
     [Fact]
-    public void One_hand_over_of_an_election_is_under_way_at_a_time()
+    public void An_election_has_one_handover_in_progress_at_a_time()
     {
         var builder = ThreeCandidates().Lead("a").Apply(new Command.BeginHandOver("e", 1, "b", By("k")));
 
@@ -85,7 +85,7 @@ public sealed class OperatorCommandTests
     }
 
     [Fact]
-    public void An_aborted_hand_over_is_answered_and_its_leader_stays()
+    public void An_aborted_handover_has_a_result_and_its_leader_stays()
     {
         var builder = ThreeCandidates().Lead("a")
             .Apply(new Command.BeginHandOver("e", 1, "b", By("k")))
@@ -102,7 +102,7 @@ public sealed class OperatorCommandTests
     [InlineData(null, "c", true)]
     [InlineData(null, "a", false)]
     [InlineData("b", "a", false)]
-    public void A_hand_over_is_done_when_it_ended_where_it_was_to(string? target, string promoted, bool done)
+    public void A_handover_succeeds_only_if_it_promotes_the_intended_target(string? target, string promoted, bool done)
     {
         var builder = ThreeCandidates().Lead("a")
             .Apply(new Command.BeginHandOver("e", 1, target, By("k")))
@@ -112,7 +112,7 @@ public sealed class OperatorCommandTests
     }
 
     [Fact]
-    public void A_pause_is_not_set_twice_and_not_on_what_does_not_exist()
+    public void A_pause_is_rejected_if_the_election_is_already_paused_or_unknown()
     {
         var builder = ThreeCandidates();
         Assert.Contains("no election", builder.RefusalOf(new Command.SetPause("none", By("k"), null)), StringComparison.Ordinal);
@@ -132,7 +132,7 @@ public sealed class OperatorCommandTests
     }
 
     [Fact]
-    public void Who_is_not_drained_is_not_undrained() =>
+    public void A_member_that_is_not_drained_cannot_be_undrained() =>
         Assert.Contains("not drained", ThreeCandidates().RefusalOf(new Command.Undrain("a", By("k"))), StringComparison.Ordinal);
 
     [Fact]

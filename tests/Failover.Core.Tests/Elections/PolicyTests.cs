@@ -2,7 +2,7 @@ using static Failover.Core.Tests.Support.StateBuilder;
 
 namespace Failover.Core.Tests.Elections;
 
-/// <summary>Which promotions the state machine lets pass without an operator (invariant <em>approval</em>).</summary>
+/// <summary>Which promotions the state machine accepts without an operator (invariant <em>approval</em>).</summary>
 public sealed class PolicyTests
 {
     private static readonly PromotionPolicy Limited = new() { Name = PromotionPolicy.WithinLimitsName, MostPromotions = 2 };
@@ -10,20 +10,21 @@ public sealed class PolicyTests
     private static readonly PromotionPolicy Zoned = new() { Name = PromotionPolicy.WithinLimitsName, WithinLabel = "zone" };
 
     [Fact]
-    public void Automatic_needs_nobody() => Assert.Equal(2, Vacant(PromotionPolicy.Automatic).Lead("b").Term());
+    public void The_automatic_policy_needs_no_approval() => Assert.Equal(2, Vacant(PromotionPolicy.Automatic).Lead("b").Term());
 
     [Fact]
-    public void Operator_approved_needs_somebody() => Refused(Vacant(Approved()), "b", "every change of leader needs approval");
+    public void The_operator_approved_policy_needs_an_approval() =>
+        Refused(Vacant(Approved()), "b", "every change of leader needs approval");
 
     [Fact]
-    public void A_late_promotion_does_not_get_round_a_policy_that_was_changed_meanwhile()
+    public void A_late_promotion_does_not_bypass_a_changed_policy()
     {
         Refused(Vacant(PromotionPolicy.Automatic).Under(Approved(), "late"), "b", "every change of leader needs approval");
         Refused(Vacant(new PromotionPolicy { Name = "own" }), "b", "the policy 'own' has not allowed it");
     }
 
     [Fact]
-    public void An_own_policy_allows_for_its_own_revision_only()
+    public void A_custom_verdict_applies_only_to_its_policy_revision()
     {
         var log = Vacant(new PromotionPolicy { Name = "own" });
         var allowed = log.Election.PolicyRevision;
@@ -35,7 +36,7 @@ public sealed class PolicyTests
     }
 
     [Fact]
-    public void What_an_own_policy_allowed_is_nothing_to_a_policy_of_ours()
+    public void A_custom_verdict_does_not_apply_under_a_built_in_policy()
     {
         var log = Vacant(Approved());
         log.RefusalOf(new Command.Promote("e", 1, Id("b"), log.Election.PolicyRevision));
@@ -44,7 +45,7 @@ public sealed class PolicyTests
     [Theory]
     [InlineData(false)]
     [InlineData(true)]
-    public void The_first_leader_needs_approval_where_the_policy_says_so(bool needed)
+    public void The_first_leader_needs_approval_if_the_policy_requires_it(bool needed)
     {
         var log = ThreeCandidates().Under(Approved() with { ApproveFirstLeader = needed });
         log.Apply(new Command.Promote("e", 0, Id("b")));
@@ -58,7 +59,7 @@ public sealed class PolicyTests
     [InlineData(VacancyCause.Goodbye, true)]
     [InlineData(VacancyCause.Operator, false)]
     [InlineData(VacancyCause.Unhealthy, false)]
-    public void The_last_leader_comes_back_by_itself_after_an_end_that_nobody_wanted(VacancyCause cause, bool free)
+    public void The_last_leader_is_reinstated_after_an_unplanned_vacancy(VacancyCause cause, bool free)
     {
         var log = Vacant(Approved(), cause);
         Return(log);
@@ -70,14 +71,14 @@ public sealed class PolicyTests
     [InlineData(VacancyCause.Resigned)]
     [InlineData(VacancyCause.ServiceFailed)]
     [InlineData(VacancyCause.HandedOver)]
-    public void Who_gave_up_does_not_come_back_by_itself(VacancyCause cause)
+    public void A_leader_that_resigned_is_not_reinstated(VacancyCause cause)
     {
         var log = LedByA(Approved()).Apply(new Command.Vacate("e", 1, cause, null, 0));
         Refused(log, "a", "every change of leader needs approval");
     }
 
     [Fact]
-    public void A_return_may_need_approval_too()
+    public void Reinstatement_may_require_approval()
     {
         var log = Vacant(Approved() with { ApproveReturn = true });
         Return(log);
@@ -85,7 +86,7 @@ public sealed class PolicyTests
     }
 
     [Fact]
-    public void Who_was_deposed_does_not_come_back_by_itself_however_its_session_ended()
+    public void A_deposed_leader_is_not_reinstated_however_its_session_ended()
     {
         var log = LedByA(Approved()).Apply(new Command.Depose(Id("a"), "e", Operator("ann", "d")));
         Return(log);
@@ -95,7 +96,7 @@ public sealed class PolicyTests
     }
 
     [Fact]
-    public void Who_was_to_resign_and_crashed_does_not_come_back_by_itself()
+    public void A_leader_that_crashed_during_a_requested_resignation_is_not_reinstated()
     {
         var log = LedByA(Approved()).Apply(new Command.BeginHandOver("e", 1, null, Operator("ann", "r")) { ResignationMs = 500 });
         log.Apply(new Command.CloseSession(Id("a"), VacancyCause.CrashConfirmed, "gone"));
@@ -108,7 +109,7 @@ public sealed class PolicyTests
     }
 
     [Fact]
-    public void Who_was_passed_over_does_not_come_back_by_itself()
+    public void A_rejected_candidate_is_not_reinstated()
     {
         var log = Vacant(Approved());
         Return(log);
@@ -134,7 +135,7 @@ public sealed class PolicyTests
     }
 
     [Fact]
-    public void Within_limits_does_not_count_what_operators_decided()
+    public void Within_limits_does_not_count_operator_decisions()
     {
         var log = ThreeCandidates().Under(Limited).Lead("a");
         Vacate(log).Apply(new Command.PromoteByOperator("e", 1, Id("b"), false, Operator("ann", "k")));
@@ -146,7 +147,7 @@ public sealed class PolicyTests
     }
 
     [Fact]
-    public void Within_limits_a_return_counts_too()
+    public void Within_limits_counts_a_reinstatement()
     {
         var log = ThreeCandidates().Lead("a").Under(Limited with { MostPromotions = 1 });
         log.Apply(new Command.CloseSession(Id("a"), VacancyCause.CrashConfirmed, "gone"));
@@ -159,7 +160,7 @@ public sealed class PolicyTests
     }
 
     [Fact]
-    public void Another_policy_begins_to_count_anew()
+    public void A_policy_change_resets_the_count()
     {
         var log = ThreeCandidates().Under(Limited).Lead("a");
         Change(log, "b");
@@ -203,7 +204,7 @@ public sealed class PolicyTests
     }
 
     [Fact]
-    public void An_operator_s_hand_over_is_the_approval_of_its_target_and_of_nobody_else()
+    public void An_operator_handover_approves_only_its_target()
     {
         var log = LedByA(Approved()).Apply(new Command.BeginHandOver("e", 1, "b", Operator("ann", "h")));
         Vacate(log).RefusalOf(new Command.Promote("e", 1, Id("c")));
@@ -212,7 +213,7 @@ public sealed class PolicyTests
     }
 
     [Fact]
-    public void An_operator_s_hand_over_to_anybody_is_no_approval_of_the_old_leader()
+    public void An_operator_handover_without_a_target_does_not_approve_the_old_leader()
     {
         var log = LedByA(Approved()).Apply(new Command.BeginHandOver("e", 1, null, Operator("ann", "h")));
         Vacate(log).RefusalOf(new Command.Promote("e", 1, Id("a")));
@@ -220,21 +221,21 @@ public sealed class PolicyTests
     }
 
     [Fact]
-    public void A_hand_over_of_the_application_s_is_no_approval()
+    public void An_application_handover_is_not_an_approval()
     {
         var log = LedByA(Approved()).Apply(new Command.BeginHandOver("e", 1, "b", new OperatorNote("app", null, "h", OperatorNote.Application)));
         Refused(Vacate(log), "b", "every change of leader needs approval");
     }
 
     [Fact]
-    public void A_hand_over_is_no_approval_where_two_operators_decide()
+    public void A_handover_is_not_an_approval_if_two_are_required()
     {
         var log = LedByA(Approved()).Apply(new Command.BeginHandOver("e", 1, "b", Operator("ann", "h"))).Under(Approved(2), "two");
         Refused(Vacate(log), "b", "every change of leader needs approval");
     }
 
     [Fact]
-    public void A_resignation_is_no_approval()
+    public void A_resignation_is_not_an_approval()
     {
         var log = LedByA(Approved()).Apply(new Command.BeginHandOver("e", 1, null, Operator("ann", "r")) { ResignationMs = 500 });
         Vacate(log);
@@ -245,7 +246,7 @@ public sealed class PolicyTests
     }
 
     [Fact]
-    public void The_policy_change_is_answered_audited_and_told()
+    public void A_policy_change_produces_a_result_an_audit_record_and_an_event()
     {
         var log = ThreeCandidates().Under(Approved(2));
 

@@ -16,7 +16,7 @@ public sealed class SessionCommandTests
     [Theory]
     [InlineData(3)]
     [InlineData(2)]
-    public void Rule4_an_incarnation_that_has_been_opens_no_session(long incarnation)
+    public void Rule4_a_used_incarnation_opens_no_session(long incarnation)
     {
         var builder = new StateBuilder().Apply(new Command.OpenSession(Session("a", 3)));
 
@@ -94,7 +94,7 @@ public sealed class SessionCommandTests
     }
 
     [Fact]
-    public void Fitness_belongs_to_the_session_that_reported_it()
+    public void Health_belongs_to_the_session_that_reported_it()
     {
         var builder = ThreeCandidates().Apply(new Command.SetFitness(Id("a"), "disk"));
         Assert.Equal("disk", builder.State.SessionOf("a")?.Unfit);
@@ -114,7 +114,7 @@ public sealed class SessionCommandTests
     }
 
     [Fact]
-    public void Rule7_deposing_a_session_that_has_ended_is_answered_and_does_nothing()
+    public void Rule7_deposing_an_ended_session_has_a_result_and_no_effect()
     {
         var builder = ThreeCandidates();
 

@@ -2,21 +2,22 @@ using static Failover.Core.Tests.Support.StateBuilder;
 
 namespace Failover.Core.Tests.Elections;
 
-/// <summary>An operator reads why nobody leads, and the line that helps.</summary>
+/// <summary>The cause of a vacancy and the advice that an operator reads.</summary>
 public sealed class VacancyReportTests
 {
     [Fact]
-    public void Somebody_leads() => Assert.Null(VacancyReport.Of(LedByA(Approved()).State, LedByA(Approved()).Election));
+    public void An_election_with_a_leader_is_reported_as_led() =>
+        Assert.Null(VacancyReport.Of(LedByA(Approved()).State, LedByA(Approved()).Election));
 
     [Fact]
-    public void A_request_waits() => AssertReport(Asked(Approved()), "request 1 is awaiting approval", "approve e");
+    public void An_open_request_is_reported() => AssertReport(Asked(Approved()), "request 1 is awaiting approval", "approve e");
 
     [Fact]
-    public void It_is_paused() =>
+    public void A_pause_is_reported() =>
         AssertReport(Vacant(Approved()).Apply(new Command.SetPause("e", By("p"), null)), "it is paused by ann (maintenance)", "resume e");
 
     [Fact]
-    public void Everybody_was_rejected()
+    public void The_rejection_of_all_candidates_is_reported()
     {
         var state = Asked(Approved())
             .Apply(new Command.RejectRequest("e", 1, 1, Operator("bob", "r1")))
@@ -27,7 +28,7 @@ public sealed class VacancyReportTests
     }
 
     [Fact]
-    public void What_the_service_said_is_told_and_after_the_second_time_that_it_will_go_on()
+    public void A_service_failure_is_reported_and_a_repeated_one_is_marked_as_recurring()
     {
         const string Reason = "the database has seen term 6";
         var state = ThreeCandidates().Lead("a").Apply(new Command.Vacate("e", 1, VacancyCause.ServiceFailed, Reason, 30_000));

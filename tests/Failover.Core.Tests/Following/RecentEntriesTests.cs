@@ -9,7 +9,7 @@ public sealed class RecentEntriesTests
     private ClusterState _state = ClusterState.Initial;
 
     [Fact]
-    public void Who_has_nothing_gets_the_whole_state()
+    public void A_member_without_state_gets_the_whole_state()
     {
         Apply(3);
 
@@ -20,7 +20,7 @@ public sealed class RecentEntriesTests
     }
 
     [Fact]
-    public void Who_follows_gets_what_came_after_and_then_nothing()
+    public void A_follower_gets_only_later_entries()
     {
         Apply(3);
 
@@ -32,7 +32,7 @@ public sealed class RecentEntriesTests
     }
 
     [Fact]
-    public void Who_has_missed_more_than_is_kept_gets_the_whole_state()
+    public void A_member_that_missed_more_than_the_buffer_holds_gets_the_whole_state()
     {
         Apply(100);
 
@@ -41,7 +41,7 @@ public sealed class RecentEntriesTests
     }
 
     [Fact]
-    public void Nobody_is_taken_back_by_a_member_that_lags_behind()
+    public void A_lagging_member_never_rolls_back_a_follower()
     {
         Assert.True(_recent.FindUpdate(new StateQuery("first", 10, 0)).IsEmpty);
 
@@ -51,7 +51,7 @@ public sealed class RecentEntriesTests
     }
 
     [Fact]
-    public void Who_knows_another_history_gets_this_one()
+    public void A_follower_of_another_history_gets_the_current_one()
     {
         Apply(3);
 

@@ -1,6 +1,6 @@
 namespace Failover.Core.Tests.Operations;
 
-/// <summary>Each operator command says itself what it is called, and what is wrong with its fields.</summary>
+/// <summary>Each operator command provides its own name and validates its own fields.</summary>
 public sealed class OperatorCommandTests
 {
     private static readonly OperatorNote By = new("ann", "maintenance", "key");
@@ -28,19 +28,19 @@ public sealed class OperatorCommandTests
     ];
 
     [Fact]
-    public void Every_command_is_here() => Assert.Equal(
+    public void The_test_data_covers_every_command() => Assert.Equal(
         typeof(OperatorCommand).GetNestedTypes().Where(type => type.IsSubclassOf(typeof(OperatorCommand)) && !type.IsAbstract).Select(type => type.Name).Order(),
         Commands.Select(command => command.GetType().Name).Order());
 
     [Fact]
-    public void Every_command_has_a_verb_and_is_well_formed_as_it_stands() => Assert.All(Commands, command =>
+    public void Every_command_has_a_verb_and_passes_validation() => Assert.All(Commands, command =>
     {
         Assert.NotEqual("command", command.VerbName);
         Assert.Null(command.FindProblem());
     });
 
     [Fact]
-    public void A_name_that_cannot_be_one_is_refused_wherever_one_is_needed()
+    public void An_invalid_name_is_rejected_in_every_name_field()
     {
         OperatorCommand[] wrong =
         [
@@ -54,7 +54,7 @@ public sealed class OperatorCommandTests
     }
 
     [Fact]
-    public void An_address_is_a_short_plain_text()
+    public void An_address_must_be_short_plain_text()
     {
         string?[] wrong = [null, "", "host\n:1", new string('a', 261)];
 
@@ -68,7 +68,7 @@ public sealed class OperatorCommandTests
     [InlineData("ann", "two words", null, "Idempotency-Key")]
     [InlineData("ann", "k", "first\nsecond", "reason")]
     [InlineData("ann", "k", null, "reason")]
-    public void Who_asks_why_and_under_which_key_is_checked_for_all(string actor, string key, string? reason, string field) =>
+    public void Actor_reason_and_key_are_validated_for_all_commands(string actor, string key, string? reason, string field) =>
         Assert.Equal(field, new OperatorCommand.DrainMember("a", new OperatorNote(actor, reason, key)).FindProblem()?.Field);
 
     [Theory]

@@ -6,10 +6,10 @@ namespace Failover.Core.Tests.Promotion;
 public sealed class BalanceRulesTests
 {
     [Fact]
-    public void Everybody_who_can_lead_may_hold_it() => AssertHolders(ThreeCandidates().Lead("a"), "a", "b", "c");
+    public void Every_eligible_member_may_hold_a_leadership() => AssertHolders(ThreeCandidates().Lead("a"), "a", "b", "c");
 
     [Fact]
-    public void A_preferred_member_gets_it_back()
+    public void A_preferred_member_gets_the_leadership_back()
     {
         var builder = ThreeCandidates().Lead("a").Apply(new Command.Register(Id("c"), [new Registration("e", 5, PromotionPolicy.Automatic)]));
         AssertHolders(builder, "c");
@@ -17,7 +17,7 @@ public sealed class BalanceRulesTests
     }
 
     [Fact]
-    public void Who_cannot_lead_gets_nothing()
+    public void An_ineligible_member_gets_no_leadership()
     {
         AssertHolders(ThreeCandidates().Lead("a").Apply(new Command.Drain("b", By("k"))), "a", "c");
         AssertHolders(ThreeCandidates().Lead("a").Apply(new Command.SetFitness(Id("b"), "disk")), "a", "c");
@@ -27,7 +27,7 @@ public sealed class BalanceRulesTests
     }
 
     [Fact]
-    public void What_an_operator_decided_stays()
+    public void A_leader_chosen_by_an_operator_stays()
     {
         var chosen = HandedOver(isRoutine: false);
         AssertLeftOut(chosen, "ann chose the leader");
@@ -35,15 +35,15 @@ public sealed class BalanceRulesTests
         AssertLeftOut(ThreeCandidates().Lead("a").Apply(new Command.SetPause("e", By("k"), null)), "paused");
         AssertLeftOut(ThreeCandidates().Lead("a").Apply(new Command.BeginHandOver("e", 1, "b", Operator("ann", "h"))), "a handover is in progress");
 
-        // It is over with that leadership.
+        // The operator's choice ends with that leadership.
         AssertHolders(chosen.Apply(new Command.Vacate("e", 2, VacancyCause.LeaseExpired, null, 0)).Lead("a"), "a", "b", "c");
     }
 
     [Fact]
-    public void Nobody_chose_where_a_balance_handed_over() => AssertHolders(HandedOver(isRoutine: true), "a", "b", "c");
+    public void A_balancing_handover_is_not_an_operator_choice() => AssertHolders(HandedOver(isRoutine: true), "a", "b", "c");
 
     [Fact]
-    public void Where_operators_approve_it_does_not_go_around_them()
+    public void Balancing_does_not_bypass_operator_approval()
     {
         AssertLeftOut(LedByA(Approved()), "promotions require approval");
         AssertLeftOut(LedByA(new PromotionPolicy { Name = "mine" }), "the policy 'mine' chooses the leader");

@@ -18,17 +18,17 @@ public sealed class LeadershipSpreadTests
     }
 
     [Fact]
-    public void What_is_even_stays() =>
+    public void An_even_distribution_is_unchanged() =>
         Assert.Empty(LeadershipSpread.Plan(
             [.. Enumerable.Range(0, 10).Select(n => new LeadershipPlacement($"e{n}", Members[n % 3], ["a", "b", "c"]))]));
 
     [Fact]
-    public void Nothing_to_spread_is_no_fault() => Assert.Empty(LeadershipSpread.Plan([]));
+    public void An_empty_input_is_accepted() => Assert.Empty(LeadershipSpread.Plan([]));
 
     [Fact]
-    public void A_leadership_goes_by_way_of_a_member_that_passes_one_on()
+    public void A_leadership_moves_through_an_intermediate_member()
     {
-        // c may have only f, which b leads; b makes room for what a cannot give to c.
+        // c can lead only f, which b leads; b then takes over what a cannot give to c.
         LeadershipPlacement[] seats = [new("e1", "a", ["a", "b"]), new("e2", "a", ["a", "b"]), new("f", "b", ["b", "c"])];
 
         var moves = LeadershipSpread.Plan(seats);
@@ -41,9 +41,9 @@ public sealed class LeadershipSpreadTests
     public void A_leader_that_must_not_keep_it_is_replaced_even_if_the_spread_gets_worse() =>
         Assert.Equal([new LeadershipMove("e2", "b", "a")], LeadershipSpread.Plan([new("e1", "a", ["a"]), new("e2", "b", ["a"])]));
 
-    /// <summary>Where everybody may lead everything, the numbers differ by one at the most, and nobody both gives and takes.</summary>
+    /// <summary>If every member is eligible everywhere, the counts differ by at most one, and no member both gives and receives.</summary>
     [Fact]
-    public void Equals_differ_by_one_at_the_most_without_a_needless_move()
+    public void Equal_members_differ_by_at_most_one_without_needless_moves()
     {
         var random = new Random(1);
         for (var round = 0; round < 2_000; round++)
@@ -62,7 +62,7 @@ public sealed class LeadershipSpreadTests
         }
     }
 
-    /// <summary>With any mixture of who may lead what, no other assignment is more even, and none as even needs fewer moves.</summary>
+    /// <summary>For any eligibility, no other assignment is more even, and none that is equally even needs fewer moves.</summary>
     [Fact]
     public void No_assignment_is_better()
     {

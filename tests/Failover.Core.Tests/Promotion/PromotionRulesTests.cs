@@ -12,21 +12,21 @@ public sealed class PromotionRulesTests
         Assert.Equal(new PromotionDecision.Promote(Id("b")), Decide(Vacant(PromotionPolicy.Automatic)));
 
     [Fact]
-    public void Operator_approved_asks_about_the_best() =>
+    public void Operator_approved_proposes_the_best_candidate() =>
         Assert.Equal(new PromotionDecision.RequestApproval(Id("b"), "every change of leader needs approval"), Decide(Vacant(Approved())));
 
     [Fact]
-    public void An_own_policy_is_consulted() => Assert.IsType<PromotionDecision.EvaluatePolicy>(Decide(Vacant(Own)));
+    public void A_custom_policy_is_consulted() => Assert.IsType<PromotionDecision.EvaluatePolicy>(Decide(Vacant(Own)));
 
     [Fact]
-    public void An_own_policy_is_not_consulted_about_what_an_operator_has_approved()
+    public void A_custom_policy_is_not_consulted_about_an_approved_promotion()
     {
         var log = LedByA(Own).Apply(new Command.BeginHandOver("e", 1, "c", Operator("ann", "h")), new Command.Vacate("e", 1, VacancyCause.HandedOver, null, 0));
         Assert.Equal(new PromotionDecision.Promote(Id("c")), Decide(log));
     }
 
     [Fact]
-    public void Under_an_own_policy_too_the_candidate_of_a_timed_out_request_is_promoted()
+    public void A_timed_out_request_also_promotes_its_candidate_under_a_custom_policy()
     {
         var log = Asked(Own with { RequestTimeoutMs = 1_000, OnRequestTimeout = RequestTimeoutAction.Promote });
         log.Apply(new Command.TimeOutRequest("e", 1, log.Election.PolicyRevision));
@@ -35,14 +35,14 @@ public sealed class PromotionRulesTests
     }
 
     [Fact]
-    public void Nobody_eligible_waits()
+    public void An_election_without_an_eligible_candidate_waits()
     {
         var log = Vacant(Approved()).Apply(new Command.Drain("b", By("1")), new Command.Drain("c", By("2")));
         Assert.Equal(new PromotionDecision.Wait("no candidate is eligible"), Decide(log));
     }
 
     [Fact]
-    public void After_a_rejection_the_next_is_proposed_and_in_the_end_nobody()
+    public void A_rejection_proposes_the_next_candidate_until_none_is_left()
     {
         var log = Asked(Approved()).Apply(new Command.RejectRequest("e", 1, 1, Operator("ann", "k")));
         Assert.Equal(Id("c"), Assert.IsType<PromotionDecision.RequestApproval>(Decide(log)).Session);
@@ -54,7 +54,7 @@ public sealed class PromotionRulesTests
     }
 
     [Fact]
-    public void Within_limits_who_needs_no_approval_goes_before_who_is_better()
+    public void Within_limits_a_candidate_that_needs_no_approval_precedes_a_better_one()
     {
         var log = new StateBuilder();
         foreach (var (member, zone, priority) in new[] { ("a", "1", 0), ("b", "2", 5), ("c", "1", 0) })
@@ -72,7 +72,7 @@ public sealed class PromotionRulesTests
     }
 
     [Fact]
-    public void In_a_hand_over_to_anybody_the_old_leader_comes_last()
+    public void A_handover_without_a_target_ranks_the_old_leader_last()
     {
         var log = LedByA(PromotionPolicy.Automatic).Apply(new Command.BeginHandOver("e", 1, null, Operator("ann", "h")), new Command.Vacate("e", 1, VacancyCause.HandedOver, null, 0));
         var ranking = Ranking.Of(log.State, log.Election, new FakeCandidateTracker());
@@ -88,7 +88,7 @@ public sealed class PromotionRulesTests
     [InlineData("unheard", false)]
     [InlineData("drained and unheard", false)]
     [InlineData("no session", false)]
-    public void What_force_overrides_is_what_is_a_matter_of_judgement(string what, bool canForce)
+    public void Force_overrides_only_soft_exclusions(string what, bool canForce)
     {
         var (log, facts) = (LedByA(Approved()).Apply(new Command.Vacate("e", 1, VacancyCause.Resigned, null, what == "quarantined" ? 500 : 0)), new FakeCandidateTracker());
         if (what.Contains("drained", StringComparison.Ordinal))

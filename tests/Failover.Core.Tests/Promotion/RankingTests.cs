@@ -73,7 +73,7 @@ public sealed class RankingTests
     [InlineData("c", "c")]
     [InlineData(null, "b")]
     [InlineData("gone", "a")]
-    public void A_hand_over_promotes_its_target_or_another_than_before_or_the_best(string? target, string promoted)
+    public void A_handover_prefers_its_target_then_another_member_then_the_best(string? target, string promoted)
     {
         var builder = ThreeCandidates().Lead("a")
             .Apply(new Command.BeginHandOver("e", 1, target, By("k")), new Command.Vacate("e", 1, VacancyCause.HandedOver, null, 0));

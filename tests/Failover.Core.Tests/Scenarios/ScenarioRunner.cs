@@ -6,8 +6,8 @@ using Failover.Simulation.Model;
 namespace Failover.Core.Tests.Scenarios;
 
 /// <summary>
-/// Runs a scenario: blocks of verbs, a line of dashes, and what came of them. "leader" is whoever leads e1 then, "coordinator"
-/// whoever coordinates, "other" the first who does neither; "quiet" leaves out what came of the block so far.
+/// Runs a scenario, which consists of blocks of commands, each followed by a line of dashes and its output. "leader" is the current leader
+/// of e1, "coordinator" the current coordinator, and "other" the first member that is neither. "quiet" discards the block's output so far.
 /// </summary>
 internal sealed class ScenarioRunner
 {
@@ -26,7 +26,7 @@ internal sealed class ScenarioRunner
         _verbs = new ScenarioVerbs(_world);
     }
 
-    /// <summary>Returns the scenario with what comes of it now.</summary>
+    /// <summary>Returns the scenario with its current output.</summary>
     public static string Run(string scenario)
     {
         var members = scenario.StartsWith("# five", StringComparison.Ordinal) ? 5 : 3;

@@ -3,8 +3,8 @@ using System.Reflection;
 namespace Failover.Core.Tests.Scenarios;
 
 /// <summary>
-/// Each file here is a scenario with its whole outcome. <c>FAILOVER_REWRITE=1</c> writes the present outcome into the files; the
-/// difference is what there is to review.
+/// Each file here is a scenario with its expected output. <c>FAILOVER_REWRITE=1</c> writes the current output into the files, so that the
+/// diff can be reviewed.
 /// </summary>
 public sealed class ScenarioTests
 {
@@ -16,7 +16,7 @@ public sealed class ScenarioTests
 
     [Theory]
     [MemberData(nameof(Files))]
-    public void A_scenario_has_the_outcome_that_is_written_down(string file)
+    public void A_scenario_produces_its_recorded_outcome(string file)
     {
         var path = Path.Combine(Folder, file);
         var expected = File.ReadAllText(path).ReplaceLineEndings("\n");

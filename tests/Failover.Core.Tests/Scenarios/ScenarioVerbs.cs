@@ -3,7 +3,7 @@ using Failover.Simulation.Model;
 
 namespace Failover.Core.Tests.Scenarios;
 
-/// <summary>The verbs of scenarios.</summary>
+/// <summary>The commands of the scenario language.</summary>
 internal sealed class ScenarioVerbs(World world)
 {
     private const string Election = "e1";
@@ -92,7 +92,10 @@ internal sealed class ScenarioVerbs(World world)
         }
     }
 
-    /// <summary>Operators speak through the first process that goes on; the last word is the key. Of a decision the first is who decides.</summary>
+    /// <summary>
+    /// Operator commands go through the first running process. The last argument is the key; the first argument of a decision is the
+    /// operator.
+    /// </summary>
     private void Ask(string verb, string[] arguments)
     {
         var by = new OperatorNote("ann", "maintenance", arguments[^1]);

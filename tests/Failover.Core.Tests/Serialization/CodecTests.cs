@@ -41,7 +41,7 @@ public sealed class CodecTests
     };
 
     [Fact]
-    public void Every_command_reads_as_it_was_written()
+    public void Every_command_round_trips()
     {
         Command[] commands =
         [
@@ -91,7 +91,7 @@ public sealed class CodecTests
     [Theory]
     [InlineData("{}")]
     [InlineData("""{"name":"automatic","approvals":1,"requestTimeoutMs":null,"onRequestTimeout":"Escalate","approveFirstLeader":false,"approveReturn":false,"mostPromotions":null,"windowMs":600000,"withinLabel":null}""")]
-    public void The_automatic_policy_is_written_short_and_read_in_both_forms(string written)
+    public void The_automatic_policy_is_written_in_short_form_and_read_in_both_forms(string written)
     {
         var entry = new LogEntry("c", At, [new Command.Register(Id("a"), [new Registration("e", 3, PromotionPolicy.Automatic)])]);
         var text = Encoding.UTF8.GetString(CoreCodec.Encode(entry));
@@ -117,7 +117,7 @@ public sealed class CodecTests
     }
 
     [Fact]
-    public void A_policy_that_is_written_in_part_has_the_defaults_for_the_rest()
+    public void A_partial_policy_uses_defaults_for_missing_fields()
     {
         var policy = System.Text.Json.JsonSerializer.Deserialize("""{"name":"operator-approved"}""", FailoverJson.Default.PromotionPolicy);
 
@@ -125,7 +125,7 @@ public sealed class CodecTests
     }
 
     [Fact]
-    public void Every_message_reads_as_it_was_written()
+    public void Every_message_round_trips()
     {
         SessionMessage[] messages =
         [
@@ -164,7 +164,7 @@ public sealed class CodecTests
     }
 
     [Fact]
-    public void Every_operator_command_reads_as_it_was_written()
+    public void Every_operator_command_round_trips()
     {
         OperatorCommand[] commands =
         [
@@ -214,7 +214,7 @@ public sealed class CodecTests
     [InlineData("""{"say":"enrol","items":null}""")]
     [InlineData("""{"say":"ask","command":{"ask":"drain","member":"a"}}""")]
     [InlineData("""{"say":"goodbye"} {"say":"goodbye"}""")]
-    public void What_is_no_message_is_refused(string text) =>
+    public void An_invalid_message_is_rejected(string text) =>
         Assert.Throws<InvalidDataException>(() => CoreCodec.DecodeMessage(Encoding.UTF8.GetBytes(text)));
 
     [Theory]
@@ -223,7 +223,7 @@ public sealed class CodecTests
     [InlineData("""{"coordinator":"c","at":"2026-03-01T12:00:00+00:00","commands":[null]}""")]
     [InlineData("""{"coordinator":"c","at":"2026-03-01T12:00:00+00:00","commands":[{"do":"sing"}]}""")]
     [InlineData("""{"coordinator":"c","at":"2026-03-01T12:00:00+00:00","commands":[{"do":"promote","election":"e"}]}""")]
-    public void What_is_no_entry_is_refused(string text) =>
+    public void An_invalid_entry_is_rejected(string text) =>
         Assert.Throws<InvalidDataException>(() => CoreCodec.DecodeEntry(Encoding.UTF8.GetBytes(text)));
 
     [Fact]
@@ -235,7 +235,7 @@ public sealed class CodecTests
     }
 
     [Fact]
-    public void A_truncated_entry_is_refused_wherever_it_was_cut()
+    public void A_truncated_entry_is_rejected_wherever_it_was_cut()
     {
         var written = CoreCodec.Encode(new LogEntry("c", At, [new Command.Promote("e", 1, Id("a"))]));
         for (var length = 0; length < written.Length; length++)
@@ -245,7 +245,7 @@ public sealed class CodecTests
     }
 
     [Fact]
-    public void A_snapshot_of_another_format_says_what_to_do()
+    public void A_snapshot_in_an_unknown_format_is_rejected_with_advice()
     {
         var text = Encoding.UTF8.GetString(CoreCodec.Encode(ClusterState.Initial)).Replace("\"format\":1", "\"format\":4", StringComparison.Ordinal);
 
@@ -254,7 +254,7 @@ public sealed class CodecTests
     }
 
     [Fact]
-    public void A_snapshot_reads_as_it_was_written()
+    public void A_snapshot_round_trips()
     {
         var state = ThreeCandidates().Apply(new Command.OpenSession(Full with { Id = Id("d") })).Lead("a")
             .Apply(new Command.BeginHandOver("e", 1, "b", By("1")), new Command.SetPause("e", By("2"), 5), new Command.Drain("c", By("3")))
@@ -272,7 +272,7 @@ public sealed class CodecTests
     }
 
     [Fact]
-    public void Only_a_snapshot_with_other_voters_than_those_of_the_settings_has_a_form_that_earlier_releases_refuse()
+    public void Only_a_snapshot_with_a_changed_voter_set_uses_a_format_that_earlier_releases_reject()
     {
         var changed = ThreeCandidates().Apply(new Command.ChangeVoters(["a", "b", "c"], new VoterList(2, [new Voter("a", "host:1")], By("k")))).State;
 
@@ -283,7 +283,7 @@ public sealed class CodecTests
     }
 
     [Fact]
-    public void A_snapshot_keeps_requests_approvals_policies_and_answers()
+    public void A_snapshot_keeps_requests_approvals_policies_and_results()
     {
         var log = new StateBuilder();
         foreach (var member in new[] { "a", "b", "c" })
@@ -316,7 +316,7 @@ public sealed class CodecTests
         Assert.Equal((OperatorOutcome.NotFound, "digest of late", 9L), (read.Results["late"].Outcome, read.Results["late"].Digest, read.Results["late"].Request));
         Assert.Null(Failover.Audit.AuditChain.FirstBroken(read.Audit.Records));
 
-        // And it goes on from there: the second approval counts on top of the first.
+        // The restored state continues: the second approval adds to the first.
         var applied = StateMachine.Apply(read, read.Index + 1, 8, new LogEntry("c", At, [new Command.ApproveRequest("e", 2, 1, Id("c"), false, Operator("bob", "bob"))]));
         Assert.Equal(Id("c"), applied.State.Elections["e"].Leader);
     }

@@ -2,7 +2,7 @@ using Failover.Serialization;
 
 namespace Failover.Core.Tests.Serialization;
 
-/// <summary>What would end one coordinator after the other is refused where it arrives.</summary>
+/// <summary>A message that would crash one coordinator after another is rejected on arrival.</summary>
 public sealed class MessageRulesTests
 {
     private static readonly OperatorNote By = StateBuilder.By("key");
@@ -11,7 +11,7 @@ public sealed class MessageRulesTests
     [InlineData(60_000, true)]
     [InlineData(-1, false)]
     [InlineData(long.MaxValue, false)]
-    public void Times_are_such_that_they_can_be_waited_for(long milliseconds, bool isSound)
+    public void Durations_must_be_within_the_range_of_timers(long milliseconds, bool isSound)
     {
         var policy = new PromotionPolicy { Name = PromotionPolicy.OperatorApprovedName, RequestTimeoutMs = milliseconds };
         SessionMessage[] messages =
@@ -28,7 +28,7 @@ public sealed class MessageRulesTests
     }
 
     [Fact]
-    public void What_cannot_be_written_again_is_not_read()
+    public void A_message_that_cannot_be_serialized_again_is_rejected()
     {
         var seen = CoreCodec.Encode(new SessionMessage.ProbeResult("b", Reachability.Silent, 12.5));
         var text = System.Text.Encoding.UTF8.GetString(seen).Replace("12.5", "1e999", StringComparison.Ordinal);

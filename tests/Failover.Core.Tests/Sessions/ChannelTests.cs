@@ -5,7 +5,7 @@ public sealed class ChannelTests
     private readonly MemberHarness _member = new();
 
     [Fact]
-    public void A_late_dial_of_the_former_coordinator_is_closed()
+    public void A_late_connection_to_the_former_coordinator_is_closed()
     {
         _member.Session.SetCoordinator("b", _member.Now);
         _member.Session.SetCoordinator("c", _member.Now);
@@ -19,7 +19,7 @@ public sealed class ChannelTests
     }
 
     [Fact]
-    public void A_failed_dial_is_tried_again_after_a_delay()
+    public void A_failed_connect_is_retried_after_a_delay()
     {
         _member.Session.SetCoordinator("c", _member.Now);
         _member.Session.ConnectFailed("c", _member.Now);
@@ -32,9 +32,9 @@ public sealed class ChannelTests
         Assert.Single(_member.Outputs().OfType<SessionOutput.Connect>());
     }
 
-    /// <summary>Its number would mean something else to another coordinator.</summary>
+    /// <summary>The request id would mean something else to another coordinator.</summary>
     [Fact]
-    public void What_a_policy_decides_goes_to_the_coordinator_that_asked_and_to_no_other()
+    public void A_policy_verdict_goes_only_to_the_coordinator_that_requested_it()
     {
         var member = MemberHarness.Leased();
         member.Receive(new SessionMessage.EvaluatePolicy(7, "own", new PromotionContext("e", 1, StateBuilder.EvidenceOf("b"), [])));
@@ -50,7 +50,7 @@ public sealed class ChannelTests
     }
 
     [Fact]
-    public void Rule4_an_outdated_incarnation_greets_again_with_a_greater_one()
+    public void Rule4_an_outdated_incarnation_sends_a_new_hello_with_a_greater_one()
     {
         _member.Session.SetCoordinator("c", _member.Now);
         _member.Session.Connected("c", 1, _member.Now);
@@ -60,7 +60,7 @@ public sealed class ChannelTests
     }
 
     [Fact]
-    public void Rule4_a_late_answer_to_an_older_greeting_changes_nothing()
+    public void Rule4_a_late_response_to_an_older_hello_changes_nothing()
     {
         _member.Session.SetCoordinator("c", _member.Now);
         _member.Session.Connected("c", 1, _member.Now);
@@ -71,7 +71,7 @@ public sealed class ChannelTests
     }
 
     [Fact]
-    public void Rule4_a_new_process_greets_above_what_the_log_knows_of_its_member()
+    public void Rule4_a_new_process_uses_an_incarnation_above_the_one_in_the_log()
     {
         _member.Log.Apply(new Command.CloseSession(StateBuilder.Id("a"), VacancyCause.CrashConfirmed, "refused"));
         _member.Session.Applied(_member.Log.State, null, _member.Now);
@@ -82,7 +82,7 @@ public sealed class ChannelTests
     }
 
     [Fact]
-    public void A_refused_session_is_tried_again_later()
+    public void A_rejected_session_is_retried_later()
     {
         _member.Session.SetCoordinator("c", _member.Now);
         _member.Session.Connected("c", 1, _member.Now);
@@ -93,7 +93,7 @@ public sealed class ChannelTests
     }
 
     [Fact]
-    public void A_coordinator_that_says_that_it_ceased_is_believed_on_its_own_channel_only()
+    public void A_step_down_message_is_accepted_only_on_the_channel_of_that_coordinator()
     {
         var member = MemberHarness.Leased();
         member.Receive(new SessionMessage.SteppedDown(7), channel: 2);
@@ -104,7 +104,7 @@ public sealed class ChannelTests
     }
 
     [Fact]
-    public void An_operator_command_is_sent_again_after_a_reconnection_until_it_is_answered()
+    public void An_operator_command_is_resent_after_a_reconnection_until_it_has_a_result()
     {
         var member = MemberHarness.Leased();
         member.Session.Submit(new OperatorCommand.DrainMember("b", StateBuilder.By("k")));
@@ -122,7 +122,7 @@ public sealed class ChannelTests
     }
 
     [Fact]
-    public void An_answer_that_nobody_waits_for_is_not_passed_on()
+    public void A_response_without_a_waiter_is_dropped()
     {
         var member = MemberHarness.Leased();
         member.Clear();
@@ -132,7 +132,7 @@ public sealed class ChannelTests
     }
 
     [Fact]
-    public void A_coordinator_is_missed_from_the_end_of_its_channel_until_the_next_one_welcomes()
+    public void The_coordinator_is_missing_from_the_close_of_its_channel_until_the_next_welcome()
     {
         var member = new MemberHarness();
         member.Session.SetCoordinator("b", member.Now);
@@ -153,7 +153,7 @@ public sealed class ChannelTests
     }
 
     [Fact]
-    public void Fitness_is_told_at_once_and_once()
+    public void A_health_change_is_reported_immediately_and_once()
     {
         var member = MemberHarness.Leased();
         member.Clear();
@@ -164,7 +164,7 @@ public sealed class ChannelTests
     }
 
     [Fact]
-    public void A_confirmation_is_of_a_renewal_that_was_sent_after_it_was_asked_for()
+    public void A_confirmation_needs_a_renewal_that_was_sent_after_the_request()
     {
         var member = MemberHarness.Leased();
         var before = member.LastRenewal;

@@ -3,7 +3,7 @@ namespace Failover.Core.Tests.Sessions;
 public sealed class LeaseTests
 {
     [Fact]
-    public void Rule1_a_lease_runs_from_the_sending_of_the_renewal_not_from_its_confirmation()
+    public void Rule1_a_lease_starts_when_the_renewal_is_sent_and_not_when_it_is_confirmed()
     {
         var member = MemberHarness.Leased();
         var sentAt = member.At(250).Now;
@@ -32,7 +32,7 @@ public sealed class LeaseTests
     }
 
     [Fact]
-    public void Rule1_a_confirmation_after_the_lapse_does_not_revive_the_lease()
+    public void Rule1_a_confirmation_after_expiry_does_not_revive_the_lease()
     {
         var member = MemberHarness.Leading();
         member.At(250).Session.Tick(member.Now);
@@ -46,7 +46,7 @@ public sealed class LeaseTests
     }
 
     [Fact]
-    public void Rule1_a_lapse_is_told_with_the_next_message_which_greets_as_a_new_session()
+    public void Rule1_an_expiry_is_reported_on_the_next_message_and_starts_a_new_session()
     {
         var member = MemberHarness.Leading();
         member.TickUntil(900);
@@ -57,7 +57,7 @@ public sealed class LeaseTests
     }
 
     [Fact]
-    public void Rule1_a_confirmation_for_the_session_before_confirms_nothing_of_the_next()
+    public void Rule1_a_confirmation_for_the_previous_session_does_not_apply_to_the_next()
     {
         var member = MemberHarness.Leading();
         var number = member.Session.Id.Incarnation;
@@ -73,7 +73,7 @@ public sealed class LeaseTests
     }
 
     [Fact]
-    public void Rule1_what_comes_on_an_old_channel_confirms_nothing()
+    public void Rule1_a_message_on_an_old_channel_confirms_nothing()
     {
         var member = MemberHarness.Leased();
         member.Session.SetCoordinator("b", member.Now);
@@ -117,7 +117,7 @@ public sealed class LeaseTests
     }
 
     [Fact]
-    public void Rule5_a_promotion_of_another_life_of_this_member_is_not_its_own()
+    public void Rule5_a_promotion_of_another_incarnation_is_ignored()
     {
         var member = MemberHarness.Leased();
         member.Session.Abandon("the listener failed", member.Now);
@@ -149,7 +149,7 @@ public sealed class LeaseTests
     }
 
     [Fact]
-    public void Rule8_a_renewal_carries_the_last_confirmation_that_came()
+    public void Rule8_a_renewal_acknowledges_the_last_received_confirmation()
     {
         var member = MemberHarness.Leased();
         var confirmed = member.LastRenewal - 1;
@@ -160,7 +160,7 @@ public sealed class LeaseTests
     }
 
     [Fact]
-    public void A_renewal_is_urgent_first_on_a_channel_and_when_somebody_waits_for_its_confirmation()
+    public void A_renewal_is_urgent_if_it_is_the_first_on_a_channel_or_a_caller_awaits_it()
     {
         var member = MemberHarness.Leased();
         member.TickUntil(250);
@@ -174,7 +174,7 @@ public sealed class LeaseTests
     }
 
     [Fact]
-    public void Rule8_a_silent_channel_is_given_up_and_dialled_anew()
+    public void Rule8_a_silent_channel_is_closed_and_reconnected()
     {
         var member = MemberHarness.Leased();
         member.Clear();
@@ -196,7 +196,7 @@ public sealed class LeaseTests
     }
 
     [Fact]
-    public void A_session_that_the_log_does_not_know_yet_here_goes_on()
+    public void A_session_that_is_not_yet_in_the_local_log_continues()
     {
         var member = new MemberHarness();
         member.Connect();

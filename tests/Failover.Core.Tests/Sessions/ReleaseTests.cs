@@ -5,7 +5,7 @@ public sealed class ReleaseTests
     private static readonly SessionMessage.Release Release = new("e", 1, VacancyCause.HandedOver, "planned");
 
     [Fact]
-    public void A_release_asks_the_application_and_waits_for_it()
+    public void A_release_notifies_the_application_and_waits_for_it()
     {
         var member = MemberHarness.Leading();
         member.Receive(Release);
@@ -16,7 +16,7 @@ public sealed class ReleaseTests
     }
 
     [Fact]
-    public void A_released_term_is_told_after_its_end_and_not_acted_on_again()
+    public void A_released_term_is_reported_after_it_ends_and_is_not_resumed()
     {
         var member = MemberHarness.Leading();
         member.Receive(Release);
@@ -33,7 +33,7 @@ public sealed class ReleaseTests
     }
 
     [Fact]
-    public void A_second_request_asks_the_application_once()
+    public void A_second_release_request_does_not_notify_the_application_again()
     {
         var member = MemberHarness.Leading();
         member.Receive(Release);
@@ -43,7 +43,7 @@ public sealed class ReleaseTests
     }
 
     [Fact]
-    public void A_request_for_a_released_term_is_answered_again()
+    public void A_request_for_a_released_term_is_acknowledged_again()
     {
         var member = MemberHarness.Leading();
         member.Session.Released("e", 1, member.Now);
@@ -63,7 +63,7 @@ public sealed class ReleaseTests
     }
 
     [Fact]
-    public void A_release_is_told_again_on_the_next_channel_until_the_log_shows_it()
+    public void A_release_is_resent_on_the_next_channel_until_it_is_in_the_log()
     {
         var member = MemberHarness.Leading();
         member.Session.Released("e", 1, member.Now);
@@ -92,7 +92,7 @@ public sealed class ReleaseTests
     }
 
     [Fact]
-    public void A_stopping_member_releases_then_says_goodbye_then_has_stopped()
+    public void A_stopping_member_releases_then_sends_a_goodbye_then_stops()
     {
         var member = MemberHarness.Leading();
         member.Session.Stop(member.Now);
@@ -111,7 +111,7 @@ public sealed class ReleaseTests
     }
 
     [Fact]
-    public void A_goodbye_that_was_lost_is_said_again()
+    public void A_lost_goodbye_is_resent()
     {
         var member = MemberHarness.Leased();
         member.Session.Stop(member.Now);
@@ -124,7 +124,7 @@ public sealed class ReleaseTests
     }
 
     [Fact]
-    public void A_stopping_member_that_reaches_nobody_has_stopped_when_its_lease_is_over()
+    public void A_partitioned_stopping_member_stops_when_its_lease_expires()
     {
         var member = MemberHarness.Leased();
         member.Session.SetCoordinator(null, member.Now);
@@ -136,7 +136,7 @@ public sealed class ReleaseTests
     }
 
     [Fact]
-    public void A_member_that_closes_asks_for_no_other_session()
+    public void A_closing_member_requests_no_new_session()
     {
         var member = MemberHarness.Leading();
         member.Clear();
@@ -148,7 +148,7 @@ public sealed class ReleaseTests
     }
 
     [Fact]
-    public void A_stopping_member_gives_back_what_it_is_promoted_to()
+    public void A_stopping_member_releases_any_new_promotion()
     {
         var member = MemberHarness.Leased();
         member.Session.Stop(member.Now);

@@ -1,8 +1,8 @@
 namespace Failover.Core.Tests.Support;
 
 /// <summary>
-/// The coordinator "c" of members a, b and c, a log that commits when it is told to, and a clock in milliseconds. Lease 2,000 ms,
-/// clock tolerance 2 %. The channel of a member is its place: a is 1, b is 2, c is 3.
+/// The coordinator "c" of members a, b and c, with a manually committed log and a clock in milliseconds. The lease is 2,000 ms and the
+/// clock tolerance 2 %. The channel ids are 1 for a, 2 for b and 3 for c.
 /// </summary>
 internal sealed class CoordinatorHarness
 {
@@ -58,7 +58,7 @@ internal sealed class CoordinatorHarness
 
     public TimeSpan Now { get; private set; } = TimeSpan.FromSeconds(100);
 
-    /// <summary>Coordinating in Raft term 5, with all three sessions connected, confirmed and heard to hear.</summary>
+    /// <summary>A coordinator in Raft term 5 whose three sessions are connected and have acknowledged a confirmation.</summary>
     public static CoordinatorHarness Settled(
         StateBuilder? log = null,
         bool confirmCrashes = true,
@@ -106,14 +106,14 @@ internal sealed class CoordinatorHarness
     public void Receive(string member, SessionMessage message, int? channel = null) =>
         Coordinator.Received(channel ?? ChannelOf(member), message, Now);
 
-    /// <summary>A renewal that is confirmed, and says that the one before was.</summary>
+    /// <summary>Sends a renewal that acknowledges the previous confirmation, and confirms it.</summary>
     public void Renew(string member, string? unfit = null, bool leaving = false, bool urgent = false)
     {
         SendRenewal(member, unfit, leaving, urgent);
         PassBarriers();
     }
 
-    /// <summary>A renewal, of which nothing comes yet. Returns its number.</summary>
+    /// <summary>Sends a renewal without confirming it, and returns its sequence number.</summary>
     public long SendRenewal(string member, string? unfit = null, bool leaving = false, bool urgent = false)
     {
         var (number, lastConfirmed) = _renewals.GetValueOrDefault(member);
@@ -122,7 +122,7 @@ internal sealed class CoordinatorHarness
         return number + 1;
     }
 
-    /// <summary>Whatever the coordinator wants proved is proved, or cannot be.</summary>
+    /// <summary>Completes all pending ReadIndex rounds.</summary>
     public void PassBarriers(bool succeeded = true)
     {
         while (Take<CoordinatorOutput.RaftRoundTrip>() is { } barrier)
@@ -147,7 +147,7 @@ internal sealed class CoordinatorHarness
         }
     }
 
-    /// <summary>Asks through a member, commits what comes of it, and returns the answer.</summary>
+    /// <summary>Sends a command through a member, commits the resulting entries, and returns the result.</summary>
     public OperatorResult Ask(OperatorCommand command, string through = "b")
     {
         Clear();
@@ -156,7 +156,7 @@ internal sealed class CoordinatorHarness
         return Assert.Single(SentTo<SessionMessage.CommandResponse>(through)).Result;
     }
 
-    /// <summary>The member's process crashes, which is confirmed; the others look for it, and see that.</summary>
+    /// <summary>Crashes a member's process, confirms the crash, and delivers the other members' probe results.</summary>
     public void Crash(string member)
     {
         Lose(member);
@@ -165,21 +165,21 @@ internal sealed class CoordinatorHarness
         See(member, Reachability.Refuses);
     }
 
-    /// <summary>All connections to the process of a member's session end.</summary>
+    /// <summary>Closes all connections to the process of a member's session.</summary>
     public void Lose(string member)
     {
         Coordinator.Disconnected(ChannelOf(member), Now);
         EndIdle(member);
     }
 
-    /// <summary>The idle connection to the process of a member's session ends.</summary>
+    /// <summary>Closes the idle connection to the process of a member's session.</summary>
     public void EndIdle(string member)
     {
         var session = Log.State.SessionOf(member)!;
         Coordinator.WatchEnded(new ProcessAddress(member, session.Process, session.EndPoint!), Now);
     }
 
-    /// <summary>Those who were asked to look for the member saw that.</summary>
+    /// <summary>Reports this result from every member that received a request to probe the member.</summary>
     public void See(string member, Reachability address)
     {
         foreach (var other in Members.Where(other => SentTo<SessionMessage.Probe>(other).Any(look => look.Member == member)).ToArray())
@@ -191,7 +191,7 @@ internal sealed class CoordinatorHarness
         CommitAll();
     }
 
-    /// <summary>Time passes up to then, with renewals meanwhile.</summary>
+    /// <summary>Advances the clock to the given time, with renewals on the way.</summary>
     public CoordinatorHarness Until(int milliseconds)
     {
         while (Now < TimeSpan.FromSeconds(100) + TimeSpan.FromMilliseconds(milliseconds))
@@ -206,7 +206,7 @@ internal sealed class CoordinatorHarness
         return this;
     }
 
-    /// <summary>Answers the next probe.</summary>
+    /// <summary>Completes the next probe.</summary>
     public CoordinatorOutput.Probe Answer(bool refused, Guid? process = null)
     {
         var probe = Take<CoordinatorOutput.Probe>() ?? throw new InvalidOperationException("Nothing is being probed.");
@@ -249,7 +249,7 @@ internal sealed class CoordinatorHarness
                 : new AddressFinding(AddressOutcome.NoResponse, Problem: "timed out"));
     }
 
-    /// <summary>The next proposal gets lost, as far as anybody knows; returns its commands.</summary>
+    /// <summary>Fails the next proposal with an unknown outcome, and returns its commands.</summary>
     public IReadOnlyList<Command> Fail()
     {
         var propose = Take<CoordinatorOutput.Propose>() ?? throw new InvalidOperationException("Nothing is proposed.");
@@ -285,6 +285,6 @@ internal sealed class CoordinatorHarness
         _outputs.Clear();
     }
 
-    /// <summary>The commands of the proposals that are waiting.</summary>
+    /// <summary>The commands of the pending proposals.</summary>
     public IEnumerable<Command> Proposed() => Outputs().OfType<CoordinatorOutput.Propose>().SelectMany(propose => propose.Commands);
 }

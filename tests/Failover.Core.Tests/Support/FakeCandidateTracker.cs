@@ -1,6 +1,6 @@
 namespace Failover.Core.Tests.Support;
 
-/// <summary>What a coordinator would know of candidates, made up.</summary>
+/// <summary>A stub of the coordinator's knowledge about candidates.</summary>
 internal sealed class FakeCandidateTracker : ICandidateTracker
 {
     public Dictionary<string, IneligibilityReason> Reasons { get; } = [];

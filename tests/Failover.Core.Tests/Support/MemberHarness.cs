@@ -1,8 +1,8 @@
 namespace Failover.Core.Tests.Support;
 
 /// <summary>
-/// The session of member a, which coordinator "c" has welcomed on channel 1, and a clock in milliseconds. Lease 2,000 ms, safety
-/// margin 100 ms, renewals each 250 ms.
+/// The session of member a, which coordinator "c" has welcomed on channel 1, with a clock in milliseconds. The lease is 2,000 ms, the
+/// safety margin 100 ms and the renewal interval 250 ms.
 /// </summary>
 internal sealed class MemberHarness
 {
@@ -33,7 +33,7 @@ internal sealed class MemberHarness
     /// <summary>The number of the newest renewal that was sent.</summary>
     public long LastRenewal => Sent<SessionMessage.Renew>().LastOrDefault()?.Number ?? 0;
 
-    /// <summary>A session that is open in the log, welcomed, and has a lease from the present time.</summary>
+    /// <summary>A session that is open in the log, welcomed, and has a lease that starts now.</summary>
     public static MemberHarness Leased(bool endsWithServices = false)
     {
         var harness = new MemberHarness(endsWithServices);
@@ -43,7 +43,7 @@ internal sealed class MemberHarness
         return harness;
     }
 
-    /// <summary>The same, leading the election "e" in term 1.</summary>
+    /// <summary>A leased session that leads the election "e" in term 1.</summary>
     public static MemberHarness Leading(bool endsWithServices = false)
     {
         var harness = Leased(endsWithServices);
@@ -58,7 +58,7 @@ internal sealed class MemberHarness
         return this;
     }
 
-    /// <summary>Time goes on in small steps, as far as that.</summary>
+    /// <summary>Advances the clock to the given time in small steps.</summary>
     public MemberHarness TickUntil(int milliseconds)
     {
         for (var at = (int)(Now - TimeSpan.FromSeconds(100)).TotalMilliseconds; at <= milliseconds; at += 10)
@@ -84,7 +84,7 @@ internal sealed class MemberHarness
         Session.Applied(Log.State, Log.Events, Now);
     }
 
-    /// <summary>All outputs so far, also those that were looked at.</summary>
+    /// <summary>All outputs so far, including those that the test has already read.</summary>
     public IReadOnlyList<SessionOutput> Outputs()
     {
         _outputs.AddRange(Session.TakeOutputs());

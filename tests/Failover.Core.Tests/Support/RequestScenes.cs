@@ -2,12 +2,13 @@ using static Failover.Core.Tests.Support.StateBuilder;
 
 namespace Failover.Core.Tests.Support;
 
-/// <summary>Situations in which an operator is asked, for the tests of promotion requests.</summary>
+/// <summary>Setups with an open promotion request.</summary>
 internal static class RequestScenes
 {
-    /// <summary>The leader a has crashed, and an operator is asked who follows.</summary>
-    /// <param name="policy">Under which the others are candidates.</param>
-    /// <param name="seen">Whether the others have looked at its address.</param>
+    /// <summary>
+    /// The leader a has crashed, and a promotion request is open. <paramref name="seen"/> is whether the other members have probed its
+    /// address.
+    /// </summary>
     public static CoordinatorHarness Crashed(PromotionPolicy policy, bool seen = true)
     {
         var coordinator = CoordinatorHarness.Settled(LedByA(policy));
@@ -22,7 +23,7 @@ internal static class RequestScenes
         return coordinator;
     }
 
-    /// <summary>A new process of a is a candidate.</summary>
+    /// <summary>Restarts a as a candidate.</summary>
     public static void ComeBack(CoordinatorHarness coordinator)
     {
         coordinator.Greet("a", 2);
@@ -37,7 +38,6 @@ internal static class RequestScenes
 
     public static OperatorCommand.Approve Approve(string actor) => new("e", 1, 1, null, false, Operator(actor, $"{actor} approves"));
 
-    /// <summary>What an operator reads about the election.</summary>
     public static Explanation Explain(CoordinatorHarness coordinator)
     {
         coordinator.Clear();

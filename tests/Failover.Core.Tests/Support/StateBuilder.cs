@@ -1,16 +1,16 @@
 namespace Failover.Core.Tests.Support;
 
-/// <summary>A replicated state, made the only way there is: by applying commands.</summary>
+/// <summary>Builds a replicated state by applying commands.</summary>
 internal sealed class StateBuilder
 {
     public static readonly DateTimeOffset At = new(2026, 3, 1, 12, 0, 0, TimeSpan.Zero);
 
     public ClusterState State { get; private set; } = ClusterState.Initial;
 
-    /// <summary>What the last entry led to.</summary>
+    /// <summary>The events of the last entry.</summary>
     public IReadOnlyList<ClusterEvent> Events { get; private set; } = [];
 
-    /// <summary>Members a, b and c with open sessions, candidates of the election "e", which nobody leads.</summary>
+    /// <summary>Members a, b and c with open sessions, as candidates of the vacant election "e".</summary>
     public static StateBuilder ThreeCandidates()
     {
         var builder = new StateBuilder();
@@ -23,14 +23,14 @@ internal sealed class StateBuilder
         return builder;
     }
 
-    /// <summary>The same, led by a under that policy.</summary>
+    /// <summary>Three candidates, with a as the leader under the policy.</summary>
     public static StateBuilder LedByA(PromotionPolicy policy) => ThreeCandidates().Lead("a").Under(policy);
 
-    /// <summary>The same, after a crashed.</summary>
+    /// <summary>Three candidates, after the leader a has crashed.</summary>
     public static StateBuilder Vacant(PromotionPolicy policy, VacancyCause cause = VacancyCause.CrashConfirmed) =>
         LedByA(policy).Apply(new Command.CloseSession(Id("a"), cause, "gone"));
 
-    /// <summary>The same, with a request for b open; c is eligible too.</summary>
+    /// <summary>A vacancy with an open request for b; c is also eligible.</summary>
     public static StateBuilder Asked(PromotionPolicy policy, VacancyCause cause = VacancyCause.CrashConfirmed) => Vacant(policy, cause).Open("b", "b", "c");
 
     public static PromotionPolicy Approved(int approvals = 1) => new() { Name = PromotionPolicy.OperatorApprovedName, Approvals = approvals };
@@ -54,10 +54,10 @@ internal sealed class StateBuilder
     public static SessionState Session(string member, long incarnation = 1) =>
         new() { Id = Id(member, incarnation), Process = ProcessOf(member, incarnation), EndPoint = EndPointOf(member) };
 
-    /// <summary>Where the processes of a member answer in tests.</summary>
+    /// <summary>The endpoint of a member's processes in tests.</summary>
     public static string EndPointOf(string member) => $"10.0.0.{member[0] - 'a' + 1}:7400";
 
-    /// <summary>The id of the process that is behind a session in tests.</summary>
+    /// <summary>The process id of a session in tests.</summary>
     public static Guid ProcessOf(string member, long incarnation = 1) => new(member[0], 0, 0, 0, 0, 0, 0, 0, 0, 0, (byte)incarnation);
 
     public static OperatorNote By(string key) => new("ann", "maintenance", key);
@@ -83,7 +83,7 @@ internal sealed class StateBuilder
 
     public StateBuilder Under(PromotionPolicy policy, string key = "policy") => Apply(new Command.ChangePolicy("e", policy, Operator("root", key)));
 
-    /// <summary>Opens a request for the candidate; those are its evidence's eligible candidates.</summary>
+    /// <summary>Opens a request for the candidate, with the given eligible candidates as its evidence.</summary>
     public StateBuilder Open(string candidate, params IReadOnlyList<string> ranked)
     {
         Apply(new Command.OpenRequest("e", Election.Term, Election.PolicyRevision, Id(candidate), "asked", EvidenceOf(ranked)));
@@ -94,7 +94,7 @@ internal sealed class StateBuilder
     public StateBuilder Approve(string candidate, string actor, int? revision = null, bool force = false, string? key = null) =>
         Apply(new Command.ApproveRequest("e", Request.Number, revision ?? Request.Revision, Id(candidate), force, Operator(actor, key ?? $"{actor} approves {candidate}")));
 
-    /// <summary>How the command with that key was answered.</summary>
+    /// <summary>The result of the command with this key.</summary>
     public OperatorResult Answer(string key) => State.Results[key];
 
     public long Term(string election = "e") => State.Elections[election].Term;
@@ -102,7 +102,7 @@ internal sealed class StateBuilder
     /// <summary>Why the last entry's only command changed nothing.</summary>
     public string Refusal() => Assert.Single(Events.OfType<ClusterEvent.CommandIgnored>()).Reason;
 
-    /// <summary>Applies a command that must change nothing but may be answered or audited.</summary>
+    /// <summary>Applies a command that must have no effect other than a result or an audit record.</summary>
     public string RefusalOf(Command command)
     {
         var before = State;

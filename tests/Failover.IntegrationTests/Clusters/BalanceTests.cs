@@ -2,7 +2,7 @@ using Failover.Testing;
 
 namespace Failover.IntegrationTests.Clusters;
 
-/// <summary>Leaderships are spread again after a member came back, on a whole cluster in this process.</summary>
+/// <summary>Leaderships are rebalanced after a member returns, on an in-process cluster.</summary>
 public sealed class BalanceTests
 {
     private static readonly string[] Elections = ["e1", "e2", "e3", "e4", "e5", "e6"];
@@ -14,7 +14,7 @@ public sealed class BalanceTests
     private static CancellationToken Cancelled => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task A_member_that_returned_leads_its_share_again_and_what_was_decided_stays()
+    public async Task A_returning_member_gets_its_share_again_and_operator_decisions_stay()
     {
         var crashes = new CrashWatch();
         await using var cluster = new TestCluster(
@@ -44,7 +44,7 @@ public sealed class BalanceTests
         Assert.All(planned.Moves, move => Assert.Equal((gone, null), (move.To, move.Outcome)));
         Assert.DoesNotContain(gone, Loads(operations).Keys);
 
-        // Where the machine is busy, the coordinator may not hear a member for a moment, and leaves out what it would get.
+        // On a busy machine the coordinator may briefly miss a member and skip its share.
         List<BalanceMove> made = [];
         var tries = 0;
         while (!IsEven(operations))
@@ -69,7 +69,7 @@ public sealed class BalanceTests
         .CountBy(election => election.Leader!.Member)
         .ToDictionary();
 
-    /// <summary>Those that stay where they are count, too.</summary>
+    /// <summary>Leaderships that do not move also count.</summary>
     private static bool IsEven(IFailoverOperations operations)
     {
         var elections = operations.Status.Elections;

@@ -8,10 +8,10 @@ using Microsoft.Extensions.Hosting;
 
 namespace Failover.IntegrationTests.Clusters;
 
-/// <summary>Whole hosts in one process, over a network in memory with faults.</summary>
+/// <summary>Whole hosts in one process, over an in-memory network with fault injection.</summary>
 public sealed class ClusterTests : IAsyncLifetime
 {
-    /// <summary>No other class of this process has it: what happens to it is traced.</summary>
+    /// <summary>Unique in this process, because the test inspects its traces.</summary>
     private const string Election = "traced";
 
     private readonly WorkIntervals _acts = new();
@@ -31,7 +31,7 @@ public sealed class ClusterTests : IAsyncLifetime
             TolerantTimings.Apply);
     }
 
-    /// <summary>Waits for a first act: some tests end sooner than a leader service begins.</summary>
+    /// <summary>Waits for the first recorded work, because some tests end before a leader service starts.</summary>
     public async ValueTask InitializeAsync()
     {
         await _cluster.StartAsync();
@@ -45,7 +45,7 @@ public sealed class ClusterTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task One_member_is_elected_and_all_know_it()
+    public async Task One_member_is_elected_and_all_members_observe_it()
     {
         var leader = await _cluster.WaitForLeaderAsync(Election);
 
@@ -81,7 +81,7 @@ public sealed class ClusterTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task A_member_with_an_older_copy_of_its_directory_refuses_to_take_part_until_it_may_rejoin()
+    public async Task A_member_with_a_rolled_back_directory_is_blocked_until_it_may_rejoin()
     {
         var leader = await _cluster.WaitForLeaderAsync(Election);
         var member = Others(leader.Name).First(name => name != leader.Coordinator);
@@ -94,7 +94,7 @@ public sealed class ClusterTests : IAsyncLifetime
         Directory.Move(directory, directory + "-newest");
         Directory.Move(directory + "-backup", directory);
 
-        // It is found out while it starts, or soon after.
+        // The rollback is detected during startup or soon after.
         var foundOut = await Record.ExceptionAsync(() => _cluster.StartAsync(member));
         if (foundOut is null)
         {
@@ -113,7 +113,7 @@ public sealed class ClusterTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task In_a_calm_cluster_everybody_remembers_what_the_others_promised_last()
+    public async Task In_an_idle_cluster_every_member_knows_the_latest_storage_epoch_of_the_others()
     {
         await _cluster.WaitForLeaderAsync(Election);
 
@@ -140,7 +140,7 @@ public sealed class ClusterTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task A_slow_member_disturbs_nobody()
+    public async Task A_slow_member_does_not_disturb_the_others()
     {
         var leader = await _cluster.WaitForLeaderAsync(Election);
         var slow = Others(leader.Name).First(name => name != leader.Coordinator);
@@ -198,7 +198,7 @@ public sealed class ClusterTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task A_hand_over_to_nobody_known_is_refused_and_says_why()
+    public async Task A_handover_to_an_unknown_member_is_rejected_with_the_reason()
     {
         var leader = await _cluster.WaitForLeaderAsync(Election);
 
@@ -237,7 +237,7 @@ public sealed class ClusterTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task What_happens_is_traced()
+    public async Task Leadership_changes_are_traced()
     {
         var spans = new ConcurrentQueue<Activity>();
         using var listener = new ActivityListener
@@ -266,7 +266,7 @@ public sealed class ClusterTests : IAsyncLifetime
         Assert.All(spans.Where(span => span.OperationName is "failover.renewal" or "failover.session"), span => Assert.True(span.Duration > TimeSpan.Zero));
         Assert.All(spans, span => Assert.Null(span.Parent));
 
-        // Other tests of this process are traced, too, with elections of their own.
+        // Other tests in this process are also traced, with their own elections.
         bool IsNext(Activity span) => Equals(span.GetTagItem("failover.election"), Election) && Equals(span.GetTagItem("failover.term"), next.Term);
 
         bool HasSpan(string operation, Func<Activity, bool> condition) =>

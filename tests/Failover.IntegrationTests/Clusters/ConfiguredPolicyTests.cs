@@ -4,13 +4,15 @@ using Microsoft.Extensions.Logging;
 
 namespace Failover.IntegrationTests.Clusters;
 
-/// <summary>A policy follows the settings when every member runs with the same; until then each that is ahead says for whom it waits.</summary>
+/// <summary>
+/// A policy follows the settings once all members agree. Until then, each changed member logs which members it waits for.
+/// </summary>
 public sealed class ConfiguredPolicyTests
 {
     private const int PolicyDiffers = 1511;
 
     [Fact]
-    public async Task A_policy_that_is_changed_in_a_rolling_update_counts_when_the_last_member_has_it()
+    public async Task A_policy_changed_in_a_rolling_restart_applies_when_the_last_member_has_it()
     {
         using var log = new LogRecorder();
         var policy = PromotionPolicy.AutomaticName;

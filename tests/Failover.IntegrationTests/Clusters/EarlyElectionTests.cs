@@ -4,7 +4,7 @@ using Microsoft.Extensions.Logging;
 
 namespace Failover.IntegrationTests.Clusters;
 
-/// <summary>See docs/design/raft.md, with election timeouts that are long enough to be out of play.</summary>
+/// <summary>Uses election timeouts that never expire during the test; see docs/design/raft.md.</summary>
 public sealed class EarlyElectionTests
 {
     private const string Election = "work";
@@ -13,7 +13,7 @@ public sealed class EarlyElectionTests
     [Theory]
     [InlineData(true)]
     [InlineData(false)]
-    public async Task A_coordinator_that_crashed_or_left_is_replaced_before_any_election_time_out(bool crashes)
+    public async Task A_coordinator_that_crashed_or_left_is_replaced_before_any_election_timeout(bool crashes)
     {
         using var events = new LogRecorder();
         await using var cluster = new TestCluster(

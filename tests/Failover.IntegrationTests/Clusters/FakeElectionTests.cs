@@ -10,7 +10,7 @@ public sealed class FakeElectionTests
     private static CancellationToken Cancelled => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task A_service_runs_while_the_test_lets_it_lead()
+    public async Task A_service_runs_while_the_fake_election_is_led()
     {
         var service = new Counting();
         var running = _election.RunAsync(service);
@@ -27,7 +27,7 @@ public sealed class FakeElectionTests
     }
 
     [Fact]
-    public void A_lapse_is_known_before_anything_is_cancelled()
+    public void An_expiry_is_known_before_anything_is_cancelled()
     {
         var leadership = _election.Grant();
 
@@ -38,7 +38,7 @@ public sealed class FakeElectionTests
     }
 
     [Fact]
-    public async Task Terms_rise_whoever_leads_and_watchers_see_each_change()
+    public async Task Terms_rise_with_every_leader_and_watchers_see_each_change()
     {
         await using var watcher = _election.WatchAsync(Cancelled).GetAsyncEnumerator(Cancelled);
         Assert.True(await watcher.MoveNextAsync());

@@ -4,7 +4,7 @@ using Microsoft.Extensions.Logging;
 
 namespace Failover.IntegrationTests.Clusters;
 
-/// <summary>A member that stops as it should is information for the other members, not a warning.</summary>
+/// <summary>The other members log a graceful stop as information, not as a warning.</summary>
 public sealed class GracefulStopTests
 {
     private const string Election = "work";
@@ -13,7 +13,7 @@ public sealed class GracefulStopTests
     [InlineData(true, false)]
     [InlineData(false, true)]
     [InlineData(false, false)]
-    public async Task Nobody_logs_a_warning(bool isLeader, bool isCoordinator)
+    public async Task No_member_logs_a_warning(bool isLeader, bool isCoordinator)
     {
         var logs = new LogRecorder();
         await using var cluster = new TestCluster(

@@ -2,7 +2,7 @@ using Failover.Testing;
 
 namespace Failover.IntegrationTests.Clusters;
 
-/// <summary>Members in different regions, with default settings: as far apart as docs/reference/configuration.md says.</summary>
+/// <summary>Members in different regions with default settings, at the latency limit in docs/reference/configuration.md.</summary>
 public sealed class HighLatencyTests
 {
     private const string Election = "work";

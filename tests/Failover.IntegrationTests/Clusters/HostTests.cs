@@ -6,7 +6,7 @@ using Microsoft.Extensions.Logging;
 
 namespace Failover.IntegrationTests.Clusters;
 
-/// <summary>Hosts as applications and their tests build them, without any settings of Failover, from their start to their end.</summary>
+/// <summary>The lifecycle of hosts without Failover settings, as applications and their tests build them.</summary>
 public sealed class HostTests : IDisposable
 {
     private readonly string _application = $"failover-host-tests-{Guid.NewGuid():N}";
@@ -27,7 +27,7 @@ public sealed class HostTests : IDisposable
     [Theory]
     [InlineData(true)]
     [InlineData(false)]
-    public async Task A_host_that_is_only_disposed_of_leads_no_longer_and_the_next_one_starts(bool isAsync)
+    public async Task A_host_that_is_disposed_without_a_stop_gives_up_leadership_and_the_next_one_starts(bool isAsync)
     {
         for (var term = 1; term <= 2; term++)
         {
@@ -54,7 +54,7 @@ public sealed class HostTests : IDisposable
     }
 
     [Fact]
-    public async Task Two_hosts_without_settings_run_beside_each_other_in_one_process()
+    public async Task Two_hosts_without_settings_run_side_by_side_in_one_process()
     {
         using var one = Build();
         using var other = Build();
@@ -67,7 +67,7 @@ public sealed class HostTests : IDisposable
     }
 
     [Fact]
-    public async Task A_host_that_stops_says_nothing_alarming()
+    public async Task A_stopping_host_logs_no_warning()
     {
         using var host = Build(services => services.AddFailover().AddLeadershipHandler<Silent>("jobs"));
         await host.StartAsync(TestContext.Current.CancellationToken);
@@ -81,18 +81,18 @@ public sealed class HostTests : IDisposable
     }
 
     [Fact]
-    public async Task A_host_that_is_stopped_twice_at_the_same_time_has_ended_for_both()
+    public async Task Two_concurrent_stops_both_wait_until_the_host_has_stopped()
     {
         var isEarly = false;
         using var hasReturned = new ManualResetEventSlim();
 
-        // Time for the other to return too soon.
+        // Gives the other call time to return too early.
         _logs.When("has stopped listening", () => isEarly = hasReturned.Wait(TimeSpan.FromMilliseconds(200)));
         using var host = Build();
         await host.StartAsync(TestContext.Current.CancellationToken);
         await LeadAsync(host);
 
-        // As where a test stops an application whose Main waits for the shutdown, and then stops the host as well.
+        // As when a test stops an application whose Main waits for the shutdown and then also stops the host.
         var main = host.WaitForShutdownAsync(TestContext.Current.CancellationToken);
         var test = host.StopAsync(TestContext.Current.CancellationToken);
         await Task.WhenAny(main, test);
@@ -104,7 +104,7 @@ public sealed class HostTests : IDisposable
     }
 
     [Fact]
-    public async Task No_service_stops_under_a_leader_service_when_the_host_is_stopped_twice_at_the_same_time()
+    public async Task Two_concurrent_stops_do_not_stop_other_services_before_the_leader_service()
     {
         _runs.Ending = TimeSpan.FromMilliseconds(200);
         using var host = Build(services => services.AddHostedService<Database>());
@@ -118,7 +118,7 @@ public sealed class HostTests : IDisposable
     }
 
     [Fact]
-    public async Task A_leader_service_may_stop_the_host_that_stops()
+    public async Task A_leader_service_may_stop_a_host_that_is_already_stopping()
     {
         using var host = Build(services => services.AddFailover().AddLeaderService<Last>("jobs"));
         await host.StartAsync(TestContext.Current.CancellationToken);
@@ -138,7 +138,7 @@ public sealed class HostTests : IDisposable
         using var next = Build();
         await next.StartAsync(TestContext.Current.CancellationToken);
 
-        // Only now, as at the end of a block with "using".
+        // Disposed late, as at the end of a using block.
         earlier.Dispose();
         using var third = Build();
         await third.StartAsync(TestContext.Current.CancellationToken);
@@ -149,7 +149,7 @@ public sealed class HostTests : IDisposable
     [Theory]
     [InlineData("listens on")]
     [InlineData("The log is open")]
-    public async Task A_host_that_is_asked_to_stop_while_it_starts_ends_in_good_order(string moment)
+    public async Task A_host_that_is_stopped_during_startup_shuts_down_cleanly(string moment)
     {
         var host = Build();
         var lifetime = host.Services.GetRequiredService<IHostApplicationLifetime>();
@@ -162,7 +162,7 @@ public sealed class HostTests : IDisposable
     }
 
     [Fact]
-    public async Task A_hosted_service_that_waits_for_leadership_in_its_start_is_told_what_to_do_instead()
+    public async Task Waiting_for_leadership_in_StartAsync_fails_with_advice()
     {
         using var host = Build(services => services.AddHostedService<Impatient>());
 
@@ -173,7 +173,7 @@ public sealed class HostTests : IDisposable
     }
 
     [Fact]
-    public async Task A_position_that_is_reported_from_the_first_moment_on_is_known_when_the_member_has_joined()
+    public async Task A_position_reported_during_startup_is_known_once_the_member_has_joined()
     {
         using var host = Build(services => services.AddHostedService<Replica>());
         await host.StartAsync(TestContext.Current.CancellationToken);
@@ -185,7 +185,7 @@ public sealed class HostTests : IDisposable
     }
 
     [Fact]
-    public async Task A_test_cluster_ends_without_alarm()
+    public async Task A_test_cluster_stops_without_warnings()
     {
         await using (var cluster = new TestCluster(
             3,
@@ -202,7 +202,7 @@ public sealed class HostTests : IDisposable
             _logs.Clear();
         }
 
-        // The log may say meanwhile that the machine is busy: event ids from 4000 on.
+        // Event ids from 4000 on may report a busy machine.
         Assert.DoesNotContain(_logs.Warnings, line => !line.StartsWith('4'));
     }
 

@@ -5,7 +5,7 @@ using Microsoft.Extensions.Hosting;
 
 namespace Failover.IntegrationTests.Clusters;
 
-/// <summary>Hosted services that exist already, on the leader only.</summary>
+/// <summary>Existing hosted services that run only on the leader.</summary>
 public sealed class HostedServiceTests
 {
     private const string Election = "orders";
@@ -34,7 +34,7 @@ public sealed class HostedServiceTests
     }
 
     [Fact]
-    public void A_service_that_runs_everywhere_is_refused()
+    public void A_service_that_is_also_registered_on_every_member_is_rejected()
     {
         var services = new ServiceCollection();
         services.AddHostedService<Report>();

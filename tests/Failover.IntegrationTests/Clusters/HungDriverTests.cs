@@ -5,14 +5,14 @@ using Microsoft.Extensions.Logging;
 
 namespace Failover.IntegrationTests.Clusters;
 
-/// <summary>See docs/design/raft.md: a coordinator whose threads all live, but for the one that decides.</summary>
+/// <summary>A coordinator whose driver thread hangs while all other threads run (docs/design/raft.md).</summary>
 public sealed class HungDriverTests
 {
     private const string Election = "work";
     private const int GaveUpHung = 4010;
 
     [Fact]
-    public async Task A_coordinator_that_is_blocked_by_who_listens_to_its_metrics_is_replaced_and_the_leader_leads_on()
+    public async Task A_coordinator_blocked_by_a_metrics_listener_is_replaced_and_the_leader_stays()
     {
         using var events = new LogRecorder();
         await using var cluster = new TestCluster(
@@ -31,7 +31,7 @@ public sealed class HungDriverTests
         var leader = await cluster.WaitForLeaderAsync(Election);
         var leadership = leader.Election(Election).Leadership!;
 
-        // A coordinator that leads yields (docs/design/raft.md).
+        // A coordinator that leads an election steps down (docs/design/raft.md).
         await cluster.AllKnowCoordinatorAsync(name => name != leader.Name);
         var coordinator = leader.Coordinator!;
         using var block = new MetricsBlock(cluster[coordinator]);
@@ -47,7 +47,7 @@ public sealed class HungDriverTests
         Assert.True(leadership.IsHeld);
     }
 
-    /// <summary>A listener to one member's metrics that lets its driver wait, as an exporter does that cannot get rid of what it has.</summary>
+    /// <summary>A metrics listener that blocks one member's driver, like an exporter that cannot flush.</summary>
     private sealed class MetricsBlock : IDisposable
     {
         private readonly MeterListener _listener = new();

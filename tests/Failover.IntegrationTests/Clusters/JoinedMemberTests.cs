@@ -6,7 +6,7 @@ using Microsoft.Extensions.Logging;
 
 namespace Failover.IntegrationTests.Clusters;
 
-/// <summary>Members without a vote in a cluster whose members prove who they are.</summary>
+/// <summary>Non-voting members in a cluster with mutual TLS.</summary>
 public sealed class JoinedMemberTests : IDisposable
 {
     private const string Election = "orders";
@@ -18,9 +18,9 @@ public sealed class JoinedMemberTests : IDisposable
     private readonly TestAuthority _authority = new();
     private readonly LogRecorder _log = new();
 
-    /// <summary>The certificate of each of the others has another form, and each of these meets another one first.</summary>
+    /// <summary>Each voter's certificate has a different form, and each non-voting member connects to a different voter first.</summary>
     [Fact]
-    public async Task They_lead_and_are_followed_whatever_the_certificates_of_the_others_name()
+    public async Task Non_voting_members_lead_and_fail_over_with_any_form_of_voter_certificate()
     {
         string[] joined = ["x1", "x2", "x3"];
         await using var cluster = await StartAsync(options =>
@@ -66,7 +66,8 @@ public sealed class JoinedMemberTests : IDisposable
         true, "n1",
         "it is joining as 'n1', which is the name of a voter",
         "'n1' is the name of a voter: give this process a different name")]
-    public async Task Without_a_certificate_or_under_the_name_of_another_it_is_refused(bool isCertified, string name, string reason, string told)
+    public async Task A_member_without_a_certificate_or_with_the_name_of_another_is_rejected(
+        bool isCertified, string name, string reason, string told)
     {
         await using var cluster = await StartAsync(options =>
         {
@@ -91,9 +92,9 @@ public sealed class JoinedMemberTests : IDisposable
             () => operations.Status.Outage?.Contains(told, StringComparison.Ordinal) == true, () => $"it says: {operations.Status.Outage}");
     }
 
-    /// <summary>Those that vote run without the application, and know neither its election nor its policy.</summary>
+    /// <summary>The voters run without the application, and know neither its election nor its policy.</summary>
     [MoreFact]
-    public async Task They_bring_their_elections_and_a_policy_of_their_own()
+    public async Task Non_voting_members_bring_their_own_elections_and_a_custom_policy()
     {
         var hasApplication = false;
         await using var cluster = new TestCluster(

@@ -9,7 +9,7 @@ public sealed class LeaderServiceCommandTests
     private const string Election = "work";
 
     [Fact]
-    public async Task A_hand_over_of_its_own_leadership_is_answered_at_once_and_takes_place_when_the_service_ends()
+    public async Task A_handover_of_its_own_leadership_returns_at_once_and_completes_when_the_service_ends()
     {
         var answer = new TaskCompletionSource<OperatorResult>(TaskCreationOptions.RunContinuationsAsynchronously);
         await using var cluster = new TestCluster(
@@ -35,7 +35,7 @@ public sealed class LeaderServiceCommandTests
         Assert.Equal(OperatorOutcome.Done, repeated.Outcome);
     }
 
-    /// <summary>Hands the first leadership over, as soon as somebody else could lead, and awaits that.</summary>
+    /// <summary>Hands over the first leadership as soon as another member is eligible, and awaits the result.</summary>
     private sealed class Restless(IFailoverOperations operations, TaskCompletionSource<OperatorResult> answer) : LeaderService
     {
         public static Task<OperatorResult> HandOverAsync(IFailoverOperations operations) => operations.ExecuteAsync(

@@ -20,7 +20,7 @@ public sealed class LeaseExpiryTests : IAsyncLifetime
         });
     }
 
-    /// <summary>Waits for a first act: some tests end sooner than a leader service begins.</summary>
+    /// <summary>Waits for the first recorded work, because some tests end before a leader service starts.</summary>
     public async ValueTask InitializeAsync()
     {
         await _cluster.StartAsync();
@@ -34,7 +34,7 @@ public sealed class LeaseExpiryTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task A_leader_that_is_cut_off_stops_by_itself_and_is_replaced()
+    public async Task A_partitioned_leader_stops_by_itself_and_is_replaced()
     {
         var leader = await _cluster.WaitForLeaderAsync(Election);
         var leadership = leader.Election(Election).Leadership!;
@@ -50,7 +50,7 @@ public sealed class LeaseExpiryTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task Without_a_majority_nobody_leads_until_the_network_heals()
+    public async Task Without_a_majority_there_is_no_leader_until_the_network_heals()
     {
         var leader = await _cluster.WaitForLeaderAsync(Election);
         var leadership = leader.Election(Election).Leadership!;
@@ -69,7 +69,7 @@ public sealed class LeaseExpiryTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task A_leader_that_hears_nothing_back_is_replaced()
+    public async Task A_leader_that_receives_no_responses_is_replaced()
     {
         var leader = await _cluster.WaitForLeaderAsync(Election);
         var term = leader.Election(Election).Current.Term;

@@ -12,7 +12,7 @@ public sealed class ManyElectionsTests
     private const int Count = 90;
 
     [Fact]
-    public async Task Its_crash_is_one_warning_on_each_member_and_one_of_the_coordinator()
+    public async Task A_leader_crash_logs_one_warning_on_each_member_and_one_on_the_coordinator()
     {
         using var logs = new LogRecorder();
         var crashes = new CrashWatch();

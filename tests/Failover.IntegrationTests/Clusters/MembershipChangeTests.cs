@@ -5,7 +5,6 @@ using Microsoft.Extensions.Hosting;
 
 namespace Failover.IntegrationTests.Clusters;
 
-/// <summary>The list of members that vote changes while the cluster runs.</summary>
 public sealed class MembershipChangeTests : IAsyncDisposable
 {
     private const string Election = "desk";
@@ -17,7 +16,7 @@ public sealed class MembershipChangeTests : IAsyncDisposable
     public MembershipChangeTests() => _cluster = new TestCluster(3, failover => failover.AddElection(Election), Join);
 
     [Fact]
-    public async Task Three_members_become_five_and_one_and_nobody_loses_a_leadership()
+    public async Task Three_voters_become_five_and_then_one_without_losing_a_leadership()
     {
         await _cluster.StartAsync();
         await _cluster.WaitForCandidatesAsync(Election);
@@ -52,7 +51,7 @@ public sealed class MembershipChangeTests : IAsyncDisposable
     }
 
     [Fact]
-    public async Task A_member_that_was_away_learns_of_the_change_and_all_know_it_after_a_restart()
+    public async Task An_absent_member_learns_of_the_change_and_all_members_keep_it_after_a_restart()
     {
         await _cluster.StartAsync();
         await _cluster.WaitForCandidatesAsync(Election);
@@ -66,14 +65,14 @@ public sealed class MembershipChangeTests : IAsyncDisposable
         await Task.WhenAll(all.Select(_cluster.StartAsync));
         await SeesAsync(all);
 
-        // Three of the four are needed, and the one that was away is one of them.
+        // Three of the four voters are needed, including the one that was absent.
         await _cluster.CrashAsync("n1");
         await DoAsync(by => new OperatorCommand.RemoveMember("n1", by));
         await SeesAsync("n2", "n3", "n4");
     }
 
     [Fact]
-    public async Task A_dead_member_is_replaced_and_has_no_vote_when_it_comes_back()
+    public async Task A_dead_voter_is_replaced_and_returns_as_a_non_voting_member()
     {
         await _cluster.StartAsync();
         await _cluster.WaitForCandidatesAsync(Election);
@@ -90,7 +89,7 @@ public sealed class MembershipChangeTests : IAsyncDisposable
     }
 
     [Fact]
-    public async Task A_list_that_could_decide_nothing_is_refused()
+    public async Task A_voter_set_without_a_live_majority_is_rejected()
     {
         await _cluster.StartAsync();
         await _cluster.WaitForCandidatesAsync(Election);
@@ -104,7 +103,7 @@ public sealed class MembershipChangeTests : IAsyncDisposable
     }
 
     [Fact]
-    public async Task A_member_whose_data_is_gone_comes_back_only_when_an_operator_lets_it()
+    public async Task A_member_that_lost_its_data_rejoins_only_when_an_operator_allows_it()
     {
         await _cluster.StartAsync();
         await _cluster.WaitForCandidatesAsync(Election);
@@ -145,7 +144,7 @@ public sealed class MembershipChangeTests : IAsyncDisposable
     }
 
     [Fact]
-    public async Task The_last_member_goes_on_alone_when_an_operator_says_so_and_others_join_it()
+    public async Task An_operator_recovers_the_last_member_as_the_only_voter_and_others_join_it()
     {
         await _cluster.StartAsync();
         await _cluster.WaitForCandidatesAsync(Election);
@@ -162,7 +161,7 @@ public sealed class MembershipChangeTests : IAsyncDisposable
         Assert.Equal("both other sites burnt down", Assert.Single(audit, record => record.Verb == "recovered").Reason);
         Assert.False(File.Exists(word));
 
-        // One of the lost ones comes back, and must not mix the two histories.
+        // One of the lost voters returns, and must not mix the two histories.
         await AddAsync("n4");
         await _cluster.StartAsync("n2");
         await DoAsync(by => new OperatorCommand.MoveMember("n4", _cluster.Network.AddressOf("n4").ToString()!, by));
@@ -172,7 +171,7 @@ public sealed class MembershipChangeTests : IAsyncDisposable
 
     public ValueTask DisposeAsync() => _cluster.DisposeAsync();
 
-    /// <summary>Those that are not among the first three join them.</summary>
+    /// <summary>Members after the first three use Join.</summary>
     private void Join(FailoverOptions options)
     {
         options.LeaseDuration = TimeSpan.FromSeconds(10); // A busy machine is not what is tested.

@@ -6,19 +6,19 @@ using Microsoft.Extensions.DependencyInjection.Extensions;
 
 namespace Failover.IntegrationTests.Clusters;
 
-/// <summary>The invariant "one leader" where hosts disagree: about addresses, about timings, about whether a service has stopped.</summary>
+/// <summary>The invariant "one leader" when hosts disagree about addresses, timings or whether a service has stopped.</summary>
 public sealed class OneLeaderTests
 {
     private const string Election = "seat";
 
     /// <summary>
-    /// A record was changed too early, or one host has an old answer in its cache: the next coordinator finds nobody where it looks for the leader, which
-    /// lives. Of five members, since a coordinator needs a majority without that one.
+    /// A DNS record changed too early or is cached, so the next coordinator finds no listener at the address of a live leader. Five members
+    /// are used because a coordinator needs a majority without that leader.
     /// </summary>
     [Theory]
     [InlineData(true)]
     [InlineData(false)]
-    public async Task A_leader_whose_address_points_elsewhere_is_not_replaced_before_its_lease_has_run_out(bool forEverybody)
+    public async Task A_leader_whose_address_points_elsewhere_is_not_replaced_before_its_lease_expires(bool forEverybody)
     {
         var (acts, addresses) = (new WorkIntervals(), new FakeDns());
         TestCluster? cluster = null;
@@ -51,7 +51,7 @@ public sealed class OneLeaderTests
                 leader = await cluster.WaitForLeaderAsync(Election, leader.Election(Election).Current.Term - 1);
             }
 
-            // Who leads nothing follows as coordinator, in the order of their names.
+            // Members that lead nothing become the coordinator in name order.
             var held = leader.Election(Election).Leadership!;
             var others = cluster.Names.Where(name => name != coordinator && name != leader.Name).ToArray();
             foreach (var other in forEverybody ? others : others[..1])
@@ -62,7 +62,8 @@ public sealed class OneLeaderTests
             await cluster.CrashAsync(coordinator);
             await cluster.AllKnowCoordinatorAsync(name => name != coordinator, leader.Name);
 
-            // To the end of its leadership, so that all it does is noted; or to the next coordinator, if that is one who finds it, such as itself.
+            // Wait until the leadership ends, so that all its work is recorded, or until a coordinator that can reach it (such as itself)
+            // is elected.
             await cluster.WaitUntilAsync(
                 () => !held.IsHeld || (leader.Coordinator is { } next && next != coordinator),
                 () => $"{leader.Name} leads on and knows no coordinator");
@@ -75,7 +76,7 @@ public sealed class OneLeaderTests
         acts.AssertOneLeader();
     }
 
-    /// <summary>A rolling update raises the duration of leases: the first member that has the new one leads, and is cut off.</summary>
+    /// <summary>A rolling restart raises the lease duration. The first member with the new duration leads and is partitioned.</summary>
     [Fact]
     public async Task A_leader_with_a_longer_lease_than_its_coordinator_is_waited_for()
     {
@@ -144,7 +145,7 @@ public sealed class OneLeaderTests
         }
     }
 
-    /// <summary>Does not look at its token.</summary>
+    /// <summary>Ignores its cancellation token.</summary>
     private sealed class Stuck(Stuck.Runs runs) : LeaderService
     {
         protected internal override Task ExecuteAsync(Leadership leadership, CancellationToken lost)
@@ -165,7 +166,7 @@ public sealed class OneLeaderTests
         }
     }
 
-    /// <summary>Notes when a process would have ended.</summary>
+    /// <summary>Records when a process would have been terminated.</summary>
     private sealed class Terminations : IProcessTerminator
     {
         private long _at;

@@ -4,7 +4,7 @@ using Failover.Testing;
 
 namespace Failover.IntegrationTests.Clusters;
 
-/// <summary>What operators do, on a whole cluster in this process.</summary>
+/// <summary>Operator commands on an in-process cluster.</summary>
 public sealed class OperationsTests : IAsyncLifetime
 {
     private const string Election = "ledger";
@@ -34,7 +34,7 @@ public sealed class OperationsTests : IAsyncLifetime
                 options.PolicyTimeout = TimeSpan.FromSeconds(5);
                 options.OperationTimeout = TimeSpan.FromSeconds(8);
 
-                // Nobody has to lose it here, however busy the processors are.
+                // No lease may expire in these tests, however busy the CPU is.
                 options.LeaseDuration = TimeSpan.FromSeconds(10);
             });
     }
@@ -62,16 +62,16 @@ public sealed class OperationsTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task Nobody_is_promoted_until_an_operator_approves_and_then_the_approved_one_is()
+    public async Task No_candidate_is_promoted_until_an_operator_approves_one()
     {
         var (request, via) = await KillLeaderAsync();
 
-        // Where the machine is busy, the lease may have run out before the crash was confirmed.
+        // On a busy machine the lease may expire before the crash is confirmed.
         Assert.True(request.Evidence.Cause is VacancyCause.CrashConfirmed or VacancyCause.LeaseExpired, $"{request.Evidence.Cause}");
         Assert.Equal(Reachability.Refuses, request.Evidence.OldLeaderAddress);
         Assert.NotEmpty(request.Evidence.Sightings);
 
-        // The coordinator dies meanwhile, and comes back: the request is still there.
+        // The request survives a crash and restart of the coordinator.
         var coordinator = _cluster.Running.First(member => member.Name == member.Coordinator);
         await _cluster.CrashAsync(coordinator.Name);
         await _cluster.StartAsync(coordinator.Name);
@@ -90,7 +90,7 @@ public sealed class OperationsTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task Two_operators_are_two()
+    public async Task Two_approvals_need_two_different_operators()
     {
         await DoneAsync(new OperatorCommand.SetPolicy(Election, new PromotionPolicy { Name = PromotionPolicy.OperatorApprovedName, Approvals = 2 }, By("ann", "four eyes")));
         var (request, _) = await KillLeaderAsync();
@@ -104,7 +104,7 @@ public sealed class OperationsTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task The_old_leader_is_reinstated_when_it_is_back_before_anybody_decided()
+    public async Task The_old_leader_is_reinstated_if_it_returns_before_a_decision()
     {
         var leader = (await _cluster.WaitForLeaderAsync(Election)).Name;
         await KillLeaderAsync();
@@ -116,7 +116,7 @@ public sealed class OperationsTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task A_repeated_command_has_one_effect_and_one_answer_and_its_key_is_for_no_other()
+    public async Task A_repeated_command_has_one_effect_and_one_result_and_its_key_cannot_be_reused()
     {
         var by = By("ann") with { Digest = "d1" };
         var first = await DoneAsync(new OperatorCommand.PauseElection(Election, null, by with { Reason = "release day" }));
@@ -129,7 +129,7 @@ public sealed class OperationsTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task What_is_malformed_is_refused_with_its_field_and_recorded()
+    public async Task A_malformed_command_is_rejected_with_its_field_and_recorded()
     {
         var refused = await DoAsync(new OperatorCommand.PromoteMember(Election, 1, "not a name", false, By("ann", "why not")));
         Assert.Equal((OperatorOutcome.Invalid, "candidate"), (refused.Outcome, refused.Field));
@@ -173,7 +173,7 @@ public sealed class OperationsTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task A_dry_run_says_what_would_happen_and_changes_nothing()
+    public async Task A_dry_run_reports_the_outcome_and_changes_nothing()
     {
         var before = StatusOf(_cluster["n1"]);
         var result = await DoAsync(new OperatorCommand.HandOverLeadership(Election, null, By("ann")) { DryRun = true });
@@ -183,7 +183,7 @@ public sealed class OperationsTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task A_drill_goes_there_and_back_and_is_recorded_with_its_gaps()
+    public async Task A_drill_fails_over_and_back_and_is_recorded_with_its_gaps()
     {
         var leader = await _cluster.WaitForLeaderAsync(Election);
         var result = await _cluster["n2"].Operations().DrillAsync(new OperatorCommand.HandOverLeadership(Election, null, By("ann", new string('x', 1_024)) with { Key = new string('k', 100) }), Cancelled);
@@ -214,7 +214,7 @@ public sealed class OperationsTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task A_policy_of_the_application_promotes()
+    public async Task A_custom_policy_promotes()
     {
         await DoneAsync(new OperatorCommand.SetPolicy(Election, new PromotionPolicy { Name = "allowing" }, By("ann", "try it")));
         var leader = await _cluster.WaitForLeaderAsync(Election);
@@ -224,7 +224,7 @@ public sealed class OperationsTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task Without_a_majority_operators_are_told_who_is_missing_and_after_it_the_same_key_decides()
+    public async Task Without_a_majority_the_result_names_the_missing_voters_and_the_same_key_works_afterwards()
     {
         await _cluster.CrashAsync("n2");
         await _cluster.CrashAsync("n3");
@@ -240,7 +240,7 @@ public sealed class OperationsTests : IAsyncLifetime
     }
 
     [Fact]
-    public async Task Everything_restarted_in_the_middle_of_a_request_goes_on_with_it_and_its_approvals()
+    public async Task A_request_and_its_approvals_survive_a_restart_of_all_members()
     {
         await DoneAsync(new OperatorCommand.SetPolicy(
             Election, new PromotionPolicy { Name = PromotionPolicy.OperatorApprovedName, Approvals = 2, ApproveReturn = true }, By("ann", "four eyes")));
@@ -294,7 +294,7 @@ public sealed class OperationsTests : IAsyncLifetime
         return result;
     }
 
-    /// <summary>The session of a member that was started again.</summary>
+    /// <summary>The session of a restarted member.</summary>
     private async Task<SessionId> ReturnedAsync(string name)
     {
         SessionId? session = null;
@@ -311,7 +311,7 @@ public sealed class OperationsTests : IAsyncLifetime
         return (await RequestAsync(IsSettled), _cluster.Running.First());
     }
 
-    /// <summary>Whether all that is to be seen after a crash has been seen: then the request is revised no more.</summary>
+    /// <summary>Whether the evidence of a crash is complete, after which the request is no longer revised.</summary>
     private static bool IsSettled(PromotionRequest request) => request.Evidence is { OldLeaderAddress: Reachability.Refuses, Sightings.Count: > 0 }
         && request.Evidence.Candidates.Count(candidate => candidate.Rank is not null) == 2;
 

@@ -5,7 +5,7 @@ using Microsoft.Extensions.Logging;
 
 namespace Failover.IntegrationTests.Clusters;
 
-/// <summary>An update that starts the new process before it stops the old one.</summary>
+/// <summary>An upgrade that starts the new process before it stops the old one.</summary>
 public sealed class OverlappingRestartTests : IDisposable
 {
     private readonly TempDirectory _directory = new();
@@ -21,7 +21,7 @@ public sealed class OverlappingRestartTests : IDisposable
     [InlineData("data directory", true, true)]
     [InlineData("data directory", false, true)]
     [InlineData("port 127.0.0.1:", true, false)]
-    public async Task The_new_one_waits_for_what_the_old_one_has_and_leads_next(string held, bool hasPort, bool hasDirectory)
+    public async Task The_new_process_waits_for_the_resources_of_the_old_one_and_leads_next(string held, bool hasPort, bool hasDirectory)
     {
         using var port = new ReservedPort();
         using var old = Build(hasPort ? port.Number : null, "data");
@@ -44,7 +44,7 @@ public sealed class OverlappingRestartTests : IDisposable
     }
 
     [Fact]
-    public async Task A_directory_that_stays_in_use_is_reported_when_a_stop_would_have_ended()
+    public async Task A_directory_that_stays_in_use_is_reported_after_the_shutdown_timeout()
     {
         using var old = Build(port: null, "data");
         await old.StartAsync(TestContext.Current.CancellationToken);

@@ -11,10 +11,10 @@ public sealed class RefusedMemberTests(ITestOutputHelper output)
     private const string Election = "orders";
     private const string Refused = "n3";
 
-    /// <summary>For all three members. One that nothing holds back makes as many alone.</summary>
+    /// <summary>The total for all three members. One member without backoff would reach it alone.</summary>
     private const int MostConnections = 100;
 
-    /// <summary>On a busy machine the others may lose each other for a while, and connect anew, too.</summary>
+    /// <summary>On a busy machine the other members may also reconnect to each other.</summary>
     private const int Tries = 6;
 
     private static readonly TimeSpan Time = TimeSpan.FromSeconds(5);
@@ -24,7 +24,7 @@ public sealed class RefusedMemberTests(ITestOutputHelper output)
     private volatile bool _isRefused;
 
     [MoreFact]
-    public async Task It_does_not_keep_the_others_busy_and_joins_when_it_has_a_good_one()
+    public async Task A_rejected_member_backs_off_and_joins_once_it_has_a_valid_certificate()
     {
         await using var cluster = new TappedCluster(failover => failover.AddElection(Election), Certify);
         await cluster.Members.StartAsync();

@@ -4,13 +4,13 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace Failover.IntegrationTests.Clusters;
 
-/// <summary>What a member tells its application when it comes back.</summary>
+/// <summary>What a restarted member reports to its application.</summary>
 public sealed class RestartTests
 {
     private const string Election = "desk";
 
     [Fact]
-    public async Task A_restarted_member_tells_who_leads_now_and_not_who_led_before()
+    public async Task A_restarted_member_reports_the_current_leader_and_not_the_previous_one()
     {
         ConcurrentQueue<Listener> listeners = new();
         await using var cluster = new TestCluster(
@@ -41,7 +41,7 @@ public sealed class RestartTests
     }
 
     [Fact]
-    public async Task A_member_that_comes_back_before_the_others_does_not_tell_what_it_knew_when_it_ended()
+    public async Task A_member_that_restarts_before_the_others_does_not_report_stale_state()
     {
         ConcurrentQueue<Listener> listeners = new();
         Action<FailoverOptions>? timings = TolerantTimings.Apply;
@@ -75,7 +75,7 @@ public sealed class RestartTests
         Assert.DoesNotContain(told, snapshot => snapshot.Term < 2);
     }
 
-    /// <summary>One for each life of a member.</summary>
+    /// <summary>One instance for each run of a member.</summary>
     private sealed class Listener : ILeadershipHandler
     {
         public Listener(ConcurrentQueue<Listener> all) => all.Enqueue(this);

@@ -11,7 +11,7 @@ public sealed class SingleMemberTests
     [Theory]
     [InlineData("Members:n1")]
     [InlineData("Join:0")]
-    public async Task It_leads_without_the_configured_voters(string key)
+    public async Task A_single_member_leads_without_the_configured_voters(string key)
     {
         var builder = Host.CreateEmptyApplicationBuilder(null);
         builder.Configuration.AddInMemoryCollection([KeyValuePair.Create<string, string?>($"Failover:{key}", "127.0.0.1:1")]);

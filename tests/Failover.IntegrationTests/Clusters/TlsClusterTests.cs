@@ -7,15 +7,15 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace Failover.IntegrationTests.Clusters;
 
-/// <summary>Whole clusters whose members encrypt and prove who they are.</summary>
+/// <summary>Whole clusters with mutual TLS.</summary>
 public sealed class TlsClusterTests(ITestOutputHelper output)
 {
     private const string Election = "orders";
 
-    /// <summary>A member without a vote.</summary>
+    /// <summary>A non-voting member.</summary>
     private const string Joined = "x";
 
-    /// <summary>Far more than a hand-over takes, and far less than a hang.</summary>
+    /// <summary>Far longer than a handover, and far shorter than a hang.</summary>
     private static readonly TimeSpan MaxGap = TimeSpan.FromSeconds(10);
 
     private readonly TestAuthority _authority = new();
@@ -27,7 +27,7 @@ public sealed class TlsClusterTests(ITestOutputHelper output)
     private TlsMode? _mode = TlsMode.Required;
 
     [Fact]
-    public async Task A_crashed_leader_is_followed()
+    public async Task A_crashed_leader_is_replaced()
     {
         await using var cluster = await StartAsync();
         var first = await cluster.WaitForLeaderAsync(Election);
@@ -38,9 +38,9 @@ public sealed class TlsClusterTests(ITestOutputHelper output)
         Assert.NotEqual(first.Name, (await cluster.WaitForLeaderAsync(Election, term)).Name);
     }
 
-    /// <summary>Two rolling restarts: first everybody accepts both, then everybody encrypts. And two back.</summary>
+    /// <summary>Two rolling restarts: first all members accept both modes, then all encrypt. Two more revert that.</summary>
     [MoreFact]
-    public async Task A_plain_cluster_goes_over_and_back_while_it_takes_commands_and_every_leader_hands_over()
+    public async Task A_cluster_migrates_to_TLS_and_back_under_load_and_every_leader_hands_over()
     {
         _mode = null;
         await using var cluster = await StartAsync();
@@ -62,9 +62,9 @@ public sealed class TlsClusterTests(ITestOutputHelper output)
         Assert.InRange(_acts.MaxGap, TimeSpan.Zero, MaxGap);
     }
 
-    /// <summary>First the new authority beside the old, then the certificates one by one, then the new authority alone.</summary>
+    /// <summary>First trust both CAs, then replace the certificates one by one, then trust only the new CA.</summary>
     [Fact]
-    public async Task Certificates_and_their_authority_change_while_it_takes_commands_and_nobody_loses_a_leadership()
+    public async Task Certificates_and_their_CA_rotate_under_load_without_losing_a_leadership()
     {
         await using var cluster = await StartAsync();
         var leader = await cluster.WaitForLeaderAsync(Election);
@@ -123,7 +123,7 @@ public sealed class TlsClusterTests(ITestOutputHelper output)
 
     private void Configure(FailoverOptions options)
     {
-        // A busy machine is not what is tested.
+        // Tolerate a busy machine.
         options.LeaseDuration = TimeSpan.FromSeconds(10);
         if (_mode is { } mode)
         {
@@ -134,7 +134,7 @@ public sealed class TlsClusterTests(ITestOutputHelper output)
         }
     }
 
-    /// <summary>Starts a member again, and waits until all is as it was: anybody could lead, somebody does, and commands are done.</summary>
+    /// <summary>Restarts a member, and waits until all members are eligible, there is a leader, and commands succeed.</summary>
     private async Task RestartAsync(TestCluster cluster, string name)
     {
         await (name == Joined ? cluster.JoinAsync(name) : cluster.StartAsync(name));
@@ -143,7 +143,7 @@ public sealed class TlsClusterTests(ITestOutputHelper output)
         await WaitForCommandsAsync(cluster);
     }
 
-    /// <summary>Does at once on every member what happens once a minute.</summary>
+    /// <summary>Triggers the periodic certificate reload on every member.</summary>
     private async Task RefreshAsync(TestCluster cluster)
     {
         foreach (var member in cluster.Running)

@@ -8,7 +8,7 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace Failover.IntegrationTests.Clusters;
 
-/// <summary>What others on the network can read, and what they can do to a cluster that they are not a part of.</summary>
+/// <summary>What outsiders on the network can read, and how they can affect a cluster.</summary>
 public sealed class UntrustedNetworkTests(ITestOutputHelper output)
 {
     private const string Election = "dispatcher-of-orders";
@@ -19,11 +19,11 @@ public sealed class UntrustedNetworkTests(ITestOutputHelper output)
 
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
-    /// <summary>Without certificates the name can be read: so the search looks where it would be.</summary>
+    /// <summary>The plaintext case finds the name, which proves that the search works.</summary>
     [Theory]
     [InlineData(true)]
     [InlineData(false)]
-    public async Task Only_certificates_hide_the_elections_and_idle_connections_hurt_nobody(bool hasCertificates)
+    public async Task Only_TLS_hides_election_names_and_idle_connections_are_harmless(bool hasCertificates)
     {
         await using var cluster = new TappedCluster(Register, options => Configure(options, hasCertificates));
         await cluster.Members.StartAsync();
@@ -48,7 +48,7 @@ public sealed class UntrustedNetworkTests(ITestOutputHelper output)
 
     private static string TextOf(RecordedBytes bytes) => Encoding.Latin1.GetString(bytes.ToArray());
 
-    /// <summary>A connection that says nothing until the port has closed it.</summary>
+    /// <summary>Opens a connection that sends nothing, and waits until the port closes it.</summary>
     private static async Task ConnectAndWaitForEndAsync(int port)
     {
         using var client = new TcpClient();
@@ -59,7 +59,7 @@ public sealed class UntrustedNetworkTests(ITestOutputHelper output)
         }
         catch (Exception error) when (error is IOException or SocketException)
         {
-            // It was reset, which is an end, too.
+            // A reset also closes the connection.
         }
     }
 

@@ -6,7 +6,7 @@ namespace Failover.IntegrationTests.Histories;
 public sealed class ReinitializationTests
 {
     [Fact]
-    public async Task A_replaced_founder_that_bootstrapped_alone_stops_leading_and_rejoins()
+    public async Task A_replaced_initial_voter_that_bootstrapped_alone_stops_leading_and_rejoins()
     {
         await using var cluster = new HistoryCluster(1);
         await GrowAndLoseFounderAsync(cluster);

@@ -10,7 +10,7 @@ using TaskDispatch.Records;
 
 namespace Failover.IntegrationTests.Processes;
 
-/// <summary>The invariant <em>approval</em> on real processes: nobody is promoted for as long as nobody approves, whoever dies meanwhile.</summary>
+/// <summary>The invariant <em>approval</em> on real processes: there is no promotion without an approval, whichever process dies.</summary>
 [UnsupportedOSPlatform("windows")]
 [Collection<MemberProcesses>]
 public sealed class ApprovalProcessTests : IAsyncLifetime
@@ -35,7 +35,7 @@ public sealed class ApprovalProcessTests : IAsyncLifetime
     }
 
     [MoreFact]
-    public async Task Nobody_leads_until_an_operator_approves_although_leader_and_coordinator_die()
+    public async Task There_is_no_leader_until_an_operator_approves_even_if_leader_and_coordinator_die()
     {
         var leader = (await BeganAsync(1)).Member;
         await KillAsync(leader);
@@ -57,7 +57,7 @@ public sealed class ApprovalProcessTests : IAsyncLifetime
         Assert.Empty(RecordChecker.Check(TaskDispatchOptions.Election, _cluster.Records.Lines).Violations);
     }
 
-    /// <summary>Approves as an operator would: when the evidence has changed meanwhile, it is looked at again.</summary>
+    /// <summary>Approves as an operator would, and rereads the evidence if it has changed.</summary>
     private async Task ApproveAsync(PromotionRequest request, string candidate, string via)
     {
         using var client = new HttpClient { BaseAddress = _cluster.HttpAddress(via), Timeout = Eventually.Limit };
@@ -99,7 +99,7 @@ public sealed class ApprovalProcessTests : IAsyncLifetime
         }
     }
 
-    /// <summary>The open request, as one member has it, once it is as expected.</summary>
+    /// <summary>Waits until a member reports an open request that matches the condition.</summary>
     private async Task<PromotionRequest> RequestAsync(string asked, Func<PromotionRequest, bool> isAsExpected)
     {
         using var timer = new PeriodicTimer(TimeSpan.FromMilliseconds(50));
@@ -118,7 +118,7 @@ public sealed class ApprovalProcessTests : IAsyncLifetime
         throw new TimeoutException("The request is not as expected.");
     }
 
-    /// <summary>A member that starts, or has just been killed, does not answer.</summary>
+    /// <summary>A member that is starting or has just been killed does not respond.</summary>
     private static async Task<T?> TryAsync<T>(Func<Task<T>> ask)
         where T : class?
     {

@@ -4,14 +4,14 @@ using TaskDispatch.Cluster;
 
 namespace Failover.IntegrationTests.Processes;
 
-/// <summary>The tool <c>failover</c> beside the members of a cluster: as one of them, and as its operator has it.</summary>
+/// <summary>Runs the CLI against a cluster, either as a member or as an operator's client.</summary>
 internal static class CliProcess
 {
     private const string Token = "a-token-for-alice";
 
     private static readonly string Program = Path.Combine(AppContext.BaseDirectory, "Failover.Cli.dll");
 
-    /// <summary>Starts a member that only votes, in the place of an application. The caller disposes of it.</summary>
+    /// <summary>Starts a standalone voter instead of an application. The caller disposes it.</summary>
     public static MemberProcess Serve(DispatchCluster cluster, string name, params string[] settings) => cluster.Start(
         name,
         $"{name}.out",
@@ -30,7 +30,7 @@ internal static class CliProcess
         ],
         Program);
 
-    /// <summary>A client that such members admit.</summary>
+    /// <summary>A client that standalone voters authorize.</summary>
     public static HttpClient CreateClient() => new()
     {
         Timeout = TimeSpan.FromSeconds(1),

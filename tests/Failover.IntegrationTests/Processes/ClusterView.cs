@@ -4,12 +4,12 @@ using TaskDispatch.Cluster;
 
 namespace Failover.IntegrationTests.Processes;
 
-/// <summary>The cluster as its members have it.</summary>
+/// <summary>The cluster as its members report it.</summary>
 internal static class ClusterView
 {
     private static readonly TimeSpan HangTimeout = TimeSpan.FromMinutes(5);
 
-    /// <summary>Waits until each of the asked members says that these have a session, and no others are there.</summary>
+    /// <summary>Waits until each queried member reports sessions for exactly these members.</summary>
     public static async Task SeesAsync(
         this HttpClient client, DispatchCluster cluster, IEnumerable<string> asked, IEnumerable<string> members)
     {
@@ -39,7 +39,7 @@ internal static class ClusterView
         }
         catch (Exception error) when (error is HttpRequestException or TaskCanceledException && !TestContext.Current.CancellationToken.IsCancellationRequested)
         {
-            // It starts.
+            // The member is still starting.
             return [];
         }
     }

@@ -11,7 +11,7 @@ namespace Failover.IntegrationTests.Processes;
 public sealed class DataDirectoryTests
 {
     [Fact]
-    public async Task A_second_process_is_told_the_directory_and_the_process_that_holds_it()
+    public async Task A_second_process_reports_the_directory_and_the_process_that_holds_it()
     {
         await using var cluster = new DispatchCluster(1);
         await cluster.Store.InitializeAsync(CancellationToken.None);
@@ -27,7 +27,7 @@ public sealed class DataDirectoryTests
     }
 
     [Fact]
-    public async Task A_process_whose_file_locks_do_nothing_is_refused()
+    public async Task A_process_with_file_locking_disabled_is_rejected()
     {
         await using var cluster = new DispatchCluster(1);
         await cluster.Store.InitializeAsync(CancellationToken.None);
@@ -39,7 +39,7 @@ public sealed class DataDirectoryTests
         Assert.Contains("DOTNET_SYSTEM_IO_DISABLEFILELOCKING turns locks off: remove it", text, StringComparison.Ordinal);
     }
 
-    /// <summary>Runs a member that must not start, to its end.</summary>
+    /// <summary>Runs a member that must fail to start, until it exits.</summary>
     private static async Task<(int ExitCode, string Output)> RunSecondAsync(DispatchCluster cluster, string directory, string? switchedOn = null)
     {
         using var clusterPort = new ReservedPort();
@@ -51,7 +51,7 @@ public sealed class DataDirectoryTests
             [
                 "--EndWithParent=true",
 
-                // A directory is waited for as long as its earlier process may take to stop.
+                // A member waits for a directory for as long as the previous process may take to stop.
                 "--shutdownTimeoutSeconds=1",
                 "--TaskDispatch:Member=n1",
                 $"--TaskDispatch:Address=http://127.0.0.1:{httpPort.Number}",

@@ -5,7 +5,7 @@ using Failover.Testing;
 
 namespace Failover.IntegrationTests.Processes;
 
-/// <summary>How the process of a host ends, whatever it is busy with.</summary>
+/// <summary>How the process of a host exits, whatever it is doing.</summary>
 [UnsupportedOSPlatform("windows")]
 [Collection<MemberProcesses>]
 public sealed class HostExitTests : IDisposable
@@ -19,7 +19,7 @@ public sealed class HostExitTests : IDisposable
     public void Dispose() => _directory.Dispose();
 
     [Fact]
-    public async Task A_host_that_is_asked_to_stop_while_it_starts_ends_with_exit_code_0()
+    public async Task A_host_that_is_stopped_during_startup_exits_with_code_0()
     {
         var lines = Channel.CreateUnbounded<string>();
         await using var host = MemberProcess.Start("host", Child, Settings, line => lines.Writer.TryWrite(line));
@@ -31,7 +31,7 @@ public sealed class HostExitTests : IDisposable
         Assert.Equal(0, host.ExitCode);
     }
 
-    /// <summary>Nobody may follow before the process is gone, so nothing may hold up its end.</summary>
+    /// <summary>No successor may lead before the process is gone, so nothing may delay its exit.</summary>
     [Fact]
     public async Task A_process_with_a_stuck_service_ends_although_its_standard_error_is_a_full_pipe()
     {
@@ -48,7 +48,7 @@ public sealed class HostExitTests : IDisposable
             process.BeginOutputReadLine();
             await AwaitAsync(lines.Reader, "full");
 
-            // Its lease of two seconds runs out meanwhile.
+            // Its two-second lease expires meanwhile.
             await SignalAsync("STOP", process.Id);
             await Task.Delay(TimeSpan.FromSeconds(3), TimeProvider.System, TestContext.Current.CancellationToken);
             await SignalAsync("CONT", process.Id);

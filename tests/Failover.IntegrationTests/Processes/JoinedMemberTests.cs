@@ -6,7 +6,7 @@ using TaskDispatch.Records;
 
 namespace Failover.IntegrationTests.Processes;
 
-/// <summary>Three processes without code that only vote, and others that join them, lead, and wait for an operator's approval.</summary>
+/// <summary>Three standalone voters, and non-voting members that join them and lead after an operator's approval.</summary>
 [UnsupportedOSPlatform("windows")]
 [Collection<MemberProcesses>]
 public sealed class JoinedMemberTests : IAsyncDisposable
@@ -24,7 +24,7 @@ public sealed class JoinedMemberTests : IAsyncDisposable
     private readonly HttpClient _http = CliProcess.CreateClient();
 
     [MoreFact]
-    public async Task They_lead_come_and_go_and_outlive_the_members_that_they_follow()
+    public async Task Non_voting_members_lead_join_leave_and_outlive_the_voters_that_they_follow()
     {
         Directory.CreateDirectory(_cluster.RecordDirectory);
         foreach (var voter in _cluster.Names)
@@ -40,7 +40,7 @@ public sealed class JoinedMemberTests : IAsyncDisposable
         var leader = await LeaderAfterAsync(null);
         await SeesAsync(["n1", "n2", "n3", "x1", "x2", "x3"]);
 
-        // Among them are the coordinator and the one whose state the leader follows.
+        // The voters include the coordinator and the one from which the leader receives the state.
         foreach (var voter in _cluster.Names)
         {
             await EndAsync(_voters, voter, ProcessSignal.Kill);
@@ -51,7 +51,7 @@ public sealed class JoinedMemberTests : IAsyncDisposable
         _cluster.Records.Read();
         Assert.DoesNotContain(_cluster.Records.Lines, line => line.Kind == RecordKind.LeadershipEnded);
 
-        // A crash, and another one under a new name instead, as it is where processes are scaled.
+        // A crashed process is replaced under a new name, as with autoscaling.
         await EndAsync(_joined, leader.Member, ProcessSignal.Kill);
         Join("x4");
         await ApproveAsync();
@@ -105,7 +105,7 @@ public sealed class JoinedMemberTests : IAsyncDisposable
         processes.Remove(name);
     }
 
-    /// <summary>As an operator does it. What the request rests on may change meanwhile, and then it is looked at again.</summary>
+    /// <summary>Approves as an operator would, and rereads the evidence if it has changed.</summary>
     private async Task ApproveAsync()
     {
         const int Stale = 4;

@@ -9,7 +9,7 @@ using TaskDispatch.Records;
 
 namespace Failover.IntegrationTests.Processes;
 
-/// <summary>One evening of an operator: from one process to three and to five, and back to three, while the application works.</summary>
+/// <summary>A cluster grows from one process to three and five, and shrinks to three, while the application works.</summary>
 [UnsupportedOSPlatform("windows")]
 [Collection<MemberProcesses>]
 public sealed class MembershipChangeTests : IAsyncDisposable
@@ -24,7 +24,7 @@ public sealed class MembershipChangeTests : IAsyncDisposable
     private static CancellationToken Cancelled => TestContext.Current.CancellationToken;
 
     [MoreFact]
-    public async Task A_cluster_grows_loses_a_machine_and_shrinks_while_it_works()
+    public async Task A_cluster_grows_loses_a_machine_and_shrinks_under_load()
     {
         await _cluster.Store.InitializeAsync(Cancelled);
         Directory.CreateDirectory(_cluster.RecordDirectory);
@@ -35,7 +35,7 @@ public sealed class MembershipChangeTests : IAsyncDisposable
         await AddAsync("n3");
         await SeesAsync("n1", "n2", "n3");
 
-        // A machine burns down, with its disk.
+        // A machine is lost with its disk.
         await KillAsync("n3");
         Directory.Delete(_cluster.DataDirectory("n3"), recursive: true);
         Join("n4");
@@ -46,7 +46,7 @@ public sealed class MembershipChangeTests : IAsyncDisposable
         await AddAsync("n6");
         await SeesAsync("n1", "n2", "n4", "n5", "n6");
 
-        // One crashes in the middle of a change, and finds its way when it comes back.
+        // A member crashes during a change and catches up after its restart.
         var change = ChangeAsync("n6", "remove", []);
         await KillAsync("n4");
         await change;
@@ -93,7 +93,10 @@ public sealed class MembershipChangeTests : IAsyncDisposable
         _processes.Remove(name);
     }
 
-    /// <summary>Asks n1 for a change, again under the same key while there is no answer, and anew while it is refused: a new member may not have joined yet.</summary>
+    /// <summary>
+    /// Requests a change through n1. Retries with the same key if there is no response, and with a new key after a rejection, because a new
+    /// member may not have joined yet.
+    /// </summary>
     private async Task ChangeAsync(string member, string verb, JsonObject body)
     {
         body["reason"] = "as planned";
@@ -141,7 +144,7 @@ public sealed class MembershipChangeTests : IAsyncDisposable
                 }
                 catch (HttpRequestException)
                 {
-                    // It starts.
+                    // The member is still starting.
                 }
             }
         }

@@ -34,11 +34,11 @@ public sealed class ProcessFaultTests(WorkingCluster shared) : IClassFixture<Wor
     }
 
     [Fact]
-    public async Task A_leader_that_hangs_is_replaced_and_does_no_harm_when_it_goes_on()
+    public async Task A_paused_leader_is_replaced_and_is_harmless_when_it_resumes()
     {
         var outcome = await _faults.PauseLeaderAsync();
 
-        // It joins again as another session, and sees the term that came meanwhile.
+        // It rejoins with a new session, and sees the term that began meanwhile.
         var back = await _cluster.Records.WaitForAsync(
             line => line.Member == outcome.From && line.Kind == RecordKind.LeaderSeen && line.Term >= outcome.Term, 0, Eventually.Limit);
         Assert.NotNull(back);
@@ -67,7 +67,10 @@ public sealed class ProcessFaultTests(WorkingCluster shared) : IClassFixture<Wor
         await shared.CheckAsync(Eventually.Limit);
     }
 
-    /// <summary>Lets somebody lead who does not coordinate. If that is refused the cluster does it by itself, after ten seconds at least.</summary>
+    /// <summary>
+    /// Moves the leadership away from the coordinator. If that is rejected, the cluster separates the roles itself after at least ten
+    /// seconds.
+    /// </summary>
     private async Task PartLeaderFromCoordinatorAsync()
     {
         var leader = (await _faults.LeaderAsync()).Member;

@@ -6,7 +6,7 @@ using TaskDispatch.Records;
 
 namespace Failover.IntegrationTests.Processes;
 
-/// <summary>Two machines with the application, and a third that only votes.</summary>
+/// <summary>Two machines with the application, and a standalone voter.</summary>
 [UnsupportedOSPlatform("windows")]
 [Collection<MemberProcesses>]
 public sealed class StandaloneVoterTests : IAsyncDisposable
@@ -22,7 +22,7 @@ public sealed class StandaloneVoterTests : IAsyncDisposable
     public StandaloneVoterTests() => _voter = Serve();
 
     [Fact]
-    public async Task They_survive_the_loss_of_any_one()
+    public async Task Two_applications_and_a_standalone_voter_survive_the_loss_of_any_one()
     {
         Directory.CreateDirectory(_cluster.RecordDirectory);
         _cluster.Start("n1");
@@ -30,13 +30,13 @@ public sealed class StandaloneVoterTests : IAsyncDisposable
         var first = await LeaderAfterAsync(0);
         await _http.SeesAsync(_cluster, [first.Member], _cluster.Names);
 
-        // The two machines decide without the third.
+        // The two application members form a majority without the voter.
         await _voter.DisposeAsync();
         Assert.Equal(0, await CliProcess.RunAsync(_cluster, first.Member, "hand-over", TaskDispatchOptions.Election, "--yes"));
         var second = await LeaderAfterAsync(first.Term);
         Assert.NotEqual(first.Member, second.Member);
 
-        // And either of them with the third, without the other.
+        // Either of them also forms a majority with the voter.
         _voter = Serve();
         await _http.SeesAsync(_cluster, [second.Member], _cluster.Names);
         _cluster.Member(second.Member).Send(ProcessSignal.Kill);

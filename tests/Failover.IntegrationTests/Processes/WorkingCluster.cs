@@ -10,7 +10,7 @@ using TaskDispatch.Records;
 
 namespace Failover.IntegrationTests.Processes;
 
-/// <summary>Three members that work for a client. The tests of a class do harm to them one after the other; the history goes on.</summary>
+/// <summary>Three members under client load. The tests of a class inject faults one after another, and share one history.</summary>
 [UnsupportedOSPlatform("windows")]
 public sealed class WorkingCluster : IAsyncDisposable
 {
@@ -27,17 +27,19 @@ public sealed class WorkingCluster : IAsyncDisposable
         _feed = new TaskFeed(Members.Store, tasksPerSecond: 50, rounds: 1_000);
     }
 
-    /// <summary>With a lease that a busy machine does not end.</summary>
+    /// <summary>The lease is long enough for a busy machine.</summary>
     internal DispatchCluster Members { get; } = new(3, "--Failover:LeaseDuration=00:00:06");
 
     internal FaultInjector Faults { get; }
 
-    /// <summary>Waits until all members have joined and somebody leads, whatever the test before did to them; then there is work.</summary>
+    /// <summary>
+    /// Waits until all members have joined and there is a leader, whatever the previous test did, and then starts the load.
+    /// </summary>
     public async Task ReadyAsync()
     {
         if (_isStarted)
         {
-            // A test that failed has left the client working.
+            // A failed test may have left the client running.
             await _feed.FinishAsync(TimeSpan.Zero);
             foreach (var name in Members.Names.Except(Members.Running).ToArray())
             {
@@ -63,7 +65,7 @@ public sealed class WorkingCluster : IAsyncDisposable
         _feed.Start();
     }
 
-    /// <summary>The promises, on everything that has happened so far.</summary>
+    /// <summary>Checks the guarantees against the whole history so far.</summary>
     public async Task CheckAsync(TimeSpan patience)
     {
         var verdict = await _feed.FinishAsync(patience);
@@ -90,7 +92,7 @@ public sealed class WorkingCluster : IAsyncDisposable
         }
         catch (Exception error) when (error is HttpRequestException or TaskCanceledException && !TestContext.Current.CancellationToken.IsCancellationRequested)
         {
-            // It starts.
+            // The member is still starting.
             return false;
         }
     }

@@ -81,7 +81,7 @@ public sealed class DurabilityTests
         {
             await cluster.StartAsync(late);
 
-            // The model has one of its own by now, DotNext has not.
+            // The model has taken its own snapshot by now, but DotNext has not.
             restored = cluster.View(late).Restored;
         }
         else
@@ -111,7 +111,7 @@ public sealed class DurabilityTests
         await cluster.CrashAsync(leader.Name);
         await cluster.CrashAsync(longer);
 
-        // The one with the shorter log is there first.
+        // The member with the shorter log starts first.
         await cluster.StartAsync(shorter);
         await cluster.StartAsync(longer);
         var next = await cluster.LeaderAsync(shorter, longer);
@@ -121,7 +121,8 @@ public sealed class DurabilityTests
     });
 
     [Fact]
-    public Task Of_two_the_better_log_leads_though_the_other_has_the_higher_Raft_term() => Differential.RunAsync(3, async (cluster, note) =>
+    public Task Of_two_members_the_better_log_wins_although_the_other_has_the_higher_Raft_term() =>
+        Differential.RunAsync(3, async (cluster, note) =>
     {
         await cluster.StartAllAsync();
         var leader = await cluster.LeaderAsync();

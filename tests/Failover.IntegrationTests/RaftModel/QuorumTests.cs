@@ -93,7 +93,8 @@ public sealed class QuorumTests
     });
 
     [Fact]
-    public Task Of_five_three_make_progress_without_the_leader_and_two_do_not_with_it() => Differential.RunAsync(5, async (cluster, note) =>
+    public Task Of_five_members_three_progress_without_the_leader_and_two_with_it_do_not() =>
+        Differential.RunAsync(5, async (cluster, note) =>
     {
         await cluster.StartAllAsync();
         await cluster.CommitAsync([], "a");

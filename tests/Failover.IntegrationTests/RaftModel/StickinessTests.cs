@@ -6,7 +6,7 @@ namespace Failover.IntegrationTests.RaftModel;
 public sealed class StickinessTests
 {
     [Fact]
-    public Task A_member_that_returns_from_a_partition_disturbs_nobody() => RunAsync(async (cluster, stable, other, note) =>
+    public Task A_member_that_returns_from_a_partition_does_not_disrupt_the_leader() => RunAsync(async (cluster, stable, other, note) =>
     {
         cluster.Isolate(other);
         await stable.UntilAsync(() => cluster.View(other).Coordinator is null, "it has lost a pre-vote");
@@ -16,7 +16,7 @@ public sealed class StickinessTests
     });
 
     [Fact]
-    public Task A_member_that_is_restarted_disturbs_nobody() => RunAsync(async (cluster, stable, other, note) =>
+    public Task A_restarted_member_does_not_disrupt_the_leader() => RunAsync(async (cluster, stable, other, note) =>
     {
         await cluster.CrashAsync(other);
         await cluster.StartAsync(other);
@@ -25,7 +25,8 @@ public sealed class StickinessTests
     });
 
     [Fact]
-    public Task A_member_that_the_leader_cannot_reach_gets_nothing_and_disturbs_nobody() => RunAsync(async (cluster, stable, other, note) =>
+    public Task A_member_that_the_leader_cannot_reach_receives_nothing_and_does_not_disrupt_it() =>
+        RunAsync(async (cluster, stable, other, note) =>
     {
         cluster.Cut(stable.Leader, other);
         await stable.UntilAsync(() => cluster.View(other).Coordinator is null, "it has lost a pre-vote");
@@ -46,7 +47,7 @@ public sealed class StickinessTests
     });
 
     [Fact]
-    public Task Between_two_that_do_not_reach_each_other_a_third_keeps_the_leader() => RunAsync(async (cluster, stable, other, note) =>
+    public Task The_leader_stays_if_two_members_reach_each_other_only_through_a_third() => RunAsync(async (cluster, stable, other, note) =>
     {
         cluster.Cut(stable.Leader, other);
         cluster.Cut(other, stable.Leader);

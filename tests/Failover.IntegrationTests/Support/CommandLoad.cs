@@ -2,10 +2,10 @@ using Microsoft.Extensions.Hosting;
 
 namespace Failover.IntegrationTests;
 
-/// <summary>Has its member change the replicated log all the time, as operators do, only faster.</summary>
+/// <summary>Sends operator commands continuously through its member, so that the replicated log keeps changing.</summary>
 internal sealed class CommandLoad(IFailoverOperations operations, CommandLoad.Counter counter) : BackgroundService
 {
-    /// <summary>An election that the commands are about.</summary>
+    /// <summary>The election that the commands target.</summary>
     public const string Election = "load";
 
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(5);
@@ -28,12 +28,12 @@ internal sealed class CommandLoad(IFailoverOperations operations, CommandLoad.Co
             }
             catch (Exception error) when (error is FailoverException or OperationCanceledException)
             {
-                // This member starts or stops.
+                // This member is starting or stopping.
             }
         }
     }
 
-    /// <summary>How many commands of all members were done.</summary>
+    /// <summary>Counts the completed commands of all members.</summary>
     internal sealed class Counter
     {
         private int _done;

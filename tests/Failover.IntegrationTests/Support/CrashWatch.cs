@@ -30,7 +30,7 @@ internal sealed class CrashWatch
         failover.Services.AddLogging(logging => logging.AddProvider(log).AddFilter<LogRecorder>(level => level >= LogLevel.Debug));
     }
 
-    /// <summary>Waits until all others that vote watch a member's process, and crashes it.</summary>
+    /// <summary>Waits until all other voters watch a member's process, and crashes it.</summary>
     public async Task CrashAsync(TestCluster cluster, string name)
     {
         await cluster.WaitUntilAsync(

@@ -8,19 +8,19 @@ using Microsoft.Extensions.DependencyInjection.Extensions;
 
 namespace Failover.IntegrationTests;
 
-/// <summary>A name server between the members and their network: what a member's address stands for can change, for everybody or for one host only.</summary>
+/// <summary>A DNS layer over the members' network. An address can resolve differently for each host.</summary>
 internal sealed class FakeDns
 {
     private readonly ConcurrentDictionary<(string By, EndPoint Address), EndPoint> _moved = new();
 
-    /// <summary>The address of a member as the configuration has it.</summary>
+    /// <summary>The configured address of a member.</summary>
     public static string AddressOf(string member) => $"10.77.0.{member[1..]}:7400";
 
-    /// <summary>From now on that member's address stands for a host where nothing listens, as one of the others sees it.</summary>
+    /// <summary>Resolves the member's address to a host without a listener, for one other member.</summary>
     public void Move(string member, string asSeenBy) =>
         _moved[(asSeenBy, IPEndPoint.Parse(AddressOf(member)))] = new IPEndPoint(IPAddress.Parse("127.77.0.99"), 7400);
 
-    /// <summary>Puts this name server before the network of a member that is being built.</summary>
+    /// <summary>Wraps the network of a member that is being built.</summary>
     public void Serve(IServiceCollection services, Func<InMemoryNetwork> memory)
     {
         var network = (IClusterNetwork)services.Last(service => service.ServiceType == typeof(IClusterNetwork)).ImplementationInstance!;

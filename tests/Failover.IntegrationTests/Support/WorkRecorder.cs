@@ -3,7 +3,7 @@ using System.Diagnostics;
 
 namespace Failover.IntegrationTests;
 
-/// <summary>A leader service that notes from when to when it acted, on one clock for all members of the process.</summary>
+/// <summary>A leader service that records when it acted, on one clock for all members of the process.</summary>
 public sealed class WorkRecorder(WorkIntervals acts) : LeaderService
 {
     protected internal override async Task ExecuteAsync(Leadership leadership, CancellationToken lost)
@@ -22,15 +22,17 @@ public sealed class WorkRecorder(WorkIntervals acts) : LeaderService
     }
 }
 
-/// <summary>Who acted when. Shared by all members of a test.</summary>
+/// <summary>The intervals in which each leader acted. Shared by all members of a test.</summary>
 public sealed class WorkIntervals
 {
     private readonly ConcurrentQueue<(long Term, long At)> _acts = new();
 
-    /// <summary>Whether anybody has acted yet.</summary>
+    /// <summary>Whether any leader has acted yet.</summary>
     public bool HaveBegun => !_acts.IsEmpty;
 
-    /// <summary>Notes that a leadership was held: the stamp is taken before the question, so that it was held at the stamp.</summary>
+    /// <summary>
+    /// Records that a leadership was held. The timestamp is taken before the check, so the leadership was held at that time.
+    /// </summary>
     public void Note(Leadership leadership)
     {
         var at = Stopwatch.GetTimestamp();
@@ -40,7 +42,7 @@ public sealed class WorkIntervals
         }
     }
 
-    /// <summary>The longest time from the last act of one term to the first of the next.</summary>
+    /// <summary>The longest time from the last work of one term to the first of the next.</summary>
     public TimeSpan MaxGap
     {
         get
@@ -53,7 +55,7 @@ public sealed class WorkIntervals
         }
     }
 
-    /// <summary>One leader, and rising terms: the acts of each term lie before all acts of the next.</summary>
+    /// <summary>Asserts one leader at a time and rising terms: all work of a term precedes all work of the next.</summary>
     public void AssertOneLeader()
     {
         var terms = _acts.GroupBy(act => act.Term).OrderBy(term => term.Key).ToArray();

@@ -2,7 +2,7 @@ using Failover.Administration;
 
 namespace Failover.Tests.Administration;
 
-/// <summary>A program that will not be able to tell an alert is found out before the emergency, with a reason that helps.</summary>
+/// <summary>A program that cannot deliver alerts is detected at startup, with a useful reason.</summary>
 public sealed class AlertCommandTests : IDisposable
 {
     private static readonly Alert Alert = new("shop/test", Alert.Test, "shop", null, "n1", "a test");
@@ -19,7 +19,7 @@ public sealed class AlertCommandTests : IDisposable
     [InlineData("#!/usr/bin/there-is-none\n", true, "'/usr/bin/there-is-none' does not exist")]
     [InlineData("exit 0\n", true, "such as #!/bin/sh")]
     [InlineData("\ufeff#!/bin/sh\nexit 0\n", true, "byte order mark")]
-    public async Task A_script_that_cannot_be_started_says_why(string text, bool isExecutable, string reason)
+    public async Task A_script_that_cannot_be_started_reports_why(string text, bool isExecutable, string reason)
     {
         Assert.SkipWhen(OperatingSystem.IsWindows(), "Windows has no such scripts.");
         var command = new AlertCommand(Write(text, isExecutable));
@@ -35,14 +35,14 @@ public sealed class AlertCommandTests : IDisposable
     [InlineData("~/page.sh", "'~'")]
     [InlineData("/bin/sh -c true", "Arguments are not supported")]
     [InlineData("/", "directory")]
-    public async Task A_path_that_leads_nowhere_says_why(string command, string reason)
+    public async Task A_missing_path_reports_why(string command, string reason)
     {
         Assert.SkipWhen(OperatingSystem.IsWindows(), "These are paths of Unix.");
         Assert.Contains(reason, (await new AlertCommand(command).CheckAsync(Cancelled))!.Text, StringComparison.Ordinal);
     }
 
     [Fact]
-    public async Task A_program_that_fails_is_quoted()
+    public async Task The_output_of_a_failing_program_is_reported()
     {
         Assert.SkipWhen(OperatingSystem.IsWindows(), "The program is a shell script.");
         var command = new AlertCommand(Write("#!/bin/sh\necho 'no key' >&2\nexit 3\n", isExecutable: true));
@@ -52,7 +52,7 @@ public sealed class AlertCommandTests : IDisposable
     }
 
     [Fact]
-    public async Task A_program_of_the_path_or_beside_the_application_is_found()
+    public async Task A_program_on_the_PATH_or_in_the_application_directory_is_found()
     {
         Assert.SkipWhen(OperatingSystem.IsWindows(), "The programs are those of Unix.");
         var beside = Path.GetRelativePath(Path.GetDirectoryName(Environment.ProcessPath)!, Write("#!/bin/sh\n", isExecutable: true));

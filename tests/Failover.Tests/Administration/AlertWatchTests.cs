@@ -3,7 +3,7 @@ using Failover.Operations;
 
 namespace Failover.Tests.Administration;
 
-/// <summary>Which member tells what, and when.</summary>
+/// <summary>Which member sends which alert, and when.</summary>
 public sealed class AlertWatchTests
 {
     private static readonly TimeSpan Patience = TimeSpan.FromSeconds(30);
@@ -11,7 +11,7 @@ public sealed class AlertWatchTests
     private readonly AlertWatch _watch = new(Patience);
 
     [Fact]
-    public void The_coordinator_tells_a_vacancy_once_when_it_has_lasted()
+    public void The_coordinator_reports_a_lasting_vacancy_once()
     {
         Assert.Empty(Look(0, coordinator: "n1"));
         Assert.Empty(Look(29, coordinator: "n1"));
@@ -19,7 +19,7 @@ public sealed class AlertWatchTests
         Assert.Equal("shop/orders-after-term-4-1000", told.Id);
         Assert.Empty(Look(31, coordinator: "n1"));
 
-        // It is told, too, that somebody leads again, and what is over with that. The next vacancy is another event.
+        // The receiver is also notified of the new leader and the resolved alerts. The next vacancy is a new event.
         var over = Assert.Single(Look(32, coordinator: "n1", leader: "n2"));
         Assert.Equal((Alert.LeadsAgain, "n2 leads orders again, in term 4."), (over.Event, over.Text));
         Assert.Equal([told.Id], over.Ends);
@@ -50,7 +50,7 @@ public sealed class AlertWatchTests
     }
 
     [Fact]
-    public void The_next_coordinator_tells_what_the_last_had_no_time_for()
+    public void The_next_coordinator_sends_an_alert_that_its_predecessor_had_no_time_to_send()
     {
         Assert.Empty(Look(0, coordinator: "n2"));
         Assert.Empty(Look(35, coordinator: "n2"));
@@ -58,7 +58,7 @@ public sealed class AlertWatchTests
     }
 
     [Fact]
-    public void The_next_coordinator_leaves_alone_what_the_last_had_time_for()
+    public void The_next_coordinator_does_not_repeat_an_alert_that_its_predecessor_had_time_to_send()
     {
         Assert.Empty(Look(0, coordinator: "n2"));
         Assert.Empty(Look(30 + AlertWatch.Window.TotalSeconds, coordinator: "n2"));
@@ -66,14 +66,14 @@ public sealed class AlertWatchTests
     }
 
     [Fact]
-    public void What_nobody_was_told_of_does_not_end_either()
+    public void An_alert_that_was_never_sent_is_not_resolved()
     {
         Assert.Empty(Look(0, coordinator: "n1"));
         Assert.Empty(Look(29, coordinator: "n1", leader: "n2"));
     }
 
     [Fact]
-    public void Only_the_coordinator_tells_that_somebody_leads_again()
+    public void Only_the_coordinator_reports_a_new_leader()
     {
         Assert.Empty(Look(0, coordinator: "n2"));
         Assert.Empty(Look(31, coordinator: "n2"));
@@ -103,7 +103,7 @@ public sealed class AlertWatchTests
     }
 
     [Fact]
-    public void Without_a_majority_a_member_speaks_for_itself_and_of_nothing_else()
+    public void Without_a_majority_a_member_reports_only_its_own_outage()
     {
         Assert.Empty(Look(0, coordinator: "n1"));
         Assert.Single(Look(30, coordinator: "n1"));
@@ -116,7 +116,7 @@ public sealed class AlertWatchTests
         Assert.Equal(Alert.MajorityAgain, over.Event);
         Assert.Equal([told.Id], over.Ends);
 
-        // Another loss is another event: a receiver that knows the first must not drop it.
+        // A second outage is a new event, so a receiver that deduplicates must not drop it.
         Assert.Empty(Look(90, coordinator: null, hasSession: false, index: 9));
         Assert.Equal("shop/no-majority-after-9", Assert.Single(Look(120, coordinator: null, hasSession: false, index: 9)).Id);
     }

@@ -3,13 +3,13 @@ using Failover.Audit;
 
 namespace Failover.Tests.Administration;
 
-/// <summary>A sink gets the oldest records that this member has anywhere.</summary>
+/// <summary>A sink gets the oldest records that this member still has.</summary>
 public sealed class AuditBacklogTests
 {
     private readonly AuditBacklog _backlog = new();
 
     [Fact]
-    public void What_the_state_has_dropped_is_there_until_the_sink_has_it()
+    public void Records_evicted_from_the_state_are_kept_until_the_sink_has_them()
     {
         _backlog.Add(Records(1, 9));
 
@@ -20,7 +20,7 @@ public sealed class AuditBacklogTests
     }
 
     [Fact]
-    public void What_came_in_a_snapshot_takes_its_place_between_the_others()
+    public void Records_from_a_snapshot_are_merged_in_order()
     {
         _backlog.Add([.. Records(1, 2), .. Records(8, 9)]);
 
@@ -29,7 +29,7 @@ public sealed class AuditBacklogTests
     }
 
     [Fact]
-    public void A_sink_that_takes_nothing_costs_no_more_memory_than_the_limit()
+    public void A_stalled_sink_uses_no_more_memory_than_the_limit()
     {
         var records = Records(1, AuditBacklog.Length + 5);
         _backlog.Add(records);

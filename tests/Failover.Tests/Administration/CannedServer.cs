@@ -8,7 +8,7 @@ using System.Threading.Channels;
 
 namespace Failover.Tests.Administration;
 
-/// <summary>Answers each request on a loopback port with the next of some prepared answers, and keeps what it was sent.</summary>
+/// <summary>Responds to each request on a loopback port with the next prepared response, and records the requests.</summary>
 internal sealed class CannedServer : IAsyncDisposable
 {
     private readonly TcpListener _listener = new(IPAddress.Loopback, 0);
@@ -28,7 +28,7 @@ internal sealed class CannedServer : IAsyncDisposable
 
     public string Authority => _listener.LocalEndpoint.ToString()!;
 
-    /// <summary>The next connection's request; empty where it ended before anything was sent.</summary>
+    /// <summary>The next connection's request; empty if the connection closed before anything was sent.</summary>
     public async Task<string> NextAsync() => await _received.Reader.ReadAsync(TestContext.Current.CancellationToken);
 
     public bool HasReceived => _received.Reader.TryPeek(out _);
@@ -53,7 +53,7 @@ internal sealed class CannedServer : IAsyncDisposable
         }
         catch (OperationCanceledException)
         {
-            // The end.
+            // The server is stopping.
         }
     }
 
@@ -78,7 +78,7 @@ internal sealed class CannedServer : IAsyncDisposable
         }
         catch (Exception error) when (error is IOException or System.Security.Authentication.AuthenticationException)
         {
-            // The caller did not trust the certificate, or hung up.
+            // The client did not trust the certificate, or disconnected.
             _received.Writer.TryWrite("");
         }
     }

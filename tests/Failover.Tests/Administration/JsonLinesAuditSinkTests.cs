@@ -3,7 +3,7 @@ using Failover.Audit;
 
 namespace Failover.Tests.Administration;
 
-/// <summary>The audit file goes on where it was, whatever a crash left of its last line.</summary>
+/// <summary>The audit file resumes where it ended, even if a crash truncated its last line.</summary>
 public sealed class JsonLinesAuditSinkTests : IDisposable
 {
     private readonly TempDirectory _directory = new();
@@ -15,7 +15,7 @@ public sealed class JsonLinesAuditSinkTests : IDisposable
     public void Dispose() => _directory.Dispose();
 
     [Fact]
-    public async Task It_begins_with_nothing_and_goes_on_after_the_last_record()
+    public async Task The_sink_starts_empty_and_resumes_after_the_last_record()
     {
         var sink = new JsonLinesAuditSink(FileName);
         Assert.Equal(0, await sink.ReadLastNumberAsync(Cancelled));
@@ -47,7 +47,7 @@ public sealed class JsonLinesAuditSinkTests : IDisposable
     [Theory]
     [InlineData(1)]
     [InlineData(40)]
-    public async Task A_line_that_was_cut_short_is_removed(int missing)
+    public async Task A_truncated_line_is_removed(int missing)
     {
         var sink = new JsonLinesAuditSink(FileName);
         await sink.WriteAsync([Record(1), Record(2)], Cancelled);
@@ -63,7 +63,7 @@ public sealed class JsonLinesAuditSinkTests : IDisposable
     }
 
     [Fact]
-    public async Task Damage_within_the_file_is_an_error_that_names_it_and_removes_nothing()
+    public async Task Corruption_inside_the_file_is_reported_and_nothing_is_removed()
     {
         await new JsonLinesAuditSink(FileName).WriteAsync([Record(1), Record(2)], Cancelled);
         var lines = File.ReadAllLines(FileName);

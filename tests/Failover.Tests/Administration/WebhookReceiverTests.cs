@@ -10,7 +10,7 @@ using Microsoft.Extensions.Time.Testing;
 
 namespace Failover.Tests.Administration;
 
-/// <summary>What is posted, and what becomes of each answer.</summary>
+/// <summary>What is posted, and how each response is handled.</summary>
 public sealed class WebhookReceiverTests
 {
     private const string Taken = "200 OK\r\nContent-Length: 0\r\nConnection: close\r\n\r\n";
@@ -20,7 +20,7 @@ public sealed class WebhookReceiverTests
     private static CancellationToken Cancelled => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task Name_and_password_of_the_address_sign_in_and_are_not_shown()
+    public async Task Credentials_in_the_address_authenticate_and_are_redacted()
     {
         await using var server = new CannedServer(null, Taken);
         using var webhook = new WebhookReceiver(new Uri($"http://ops:s%40cret@{server.Authority}/hook"));
@@ -38,7 +38,7 @@ public sealed class WebhookReceiverTests
     [InlineData("308 Moved\r\nLocation: http://other.test/secret\r\nContent-Length: 0\r\n\r\n", false, null, "at other.test. Redirects")]
     [InlineData("429 Busy\r\nRetry-After: 3\r\nContent-Length: 0\r\n\r\n", true, 3, "it returned HTTP 429")]
     [InlineData("503 Down\r\nContent-Type: text/html\r\nContent-Length: 6\r\n\r\n<html>", true, null, "it returned HTTP 503")]
-    public async Task What_the_receiver_says_decides_whether_and_when_it_is_tried_again(
+    public async Task The_response_determines_whether_and_when_to_retry(
         string answer, bool mayPass, int? seconds, string reason)
     {
         await using var server = new CannedServer(null, answer);
@@ -52,7 +52,7 @@ public sealed class WebhookReceiverTests
     }
 
     [Fact]
-    public async Task The_check_at_the_start_connects_and_sends_nothing()
+    public async Task The_startup_check_connects_and_sends_nothing()
     {
         await using var server = new CannedServer(null);
         using var webhook = new WebhookReceiver(new Uri($"http://{server.Authority}/hook"));
@@ -62,7 +62,7 @@ public sealed class WebhookReceiverTests
     }
 
     [Fact]
-    public async Task The_check_at_the_start_finds_what_would_be_in_the_way()
+    public async Task The_startup_check_detects_delivery_problems()
     {
         using var key = ECDsa.Create(ECCurve.NamedCurves.nistP256);
         var request = new CertificateRequest("CN=company", key, HashAlgorithmName.SHA256);
@@ -72,7 +72,7 @@ public sealed class WebhookReceiverTests
         using var webhook = new WebhookReceiver(new Uri($"https://{server.Authority}/hook"));
         Assert.Contains("its certificate was rejected", (await webhook.CheckAsync(Cancelled))!.Text, StringComparison.Ordinal);
 
-        // A port that is taken, and on which nobody listens.
+        // A bound port without a listener.
         using var silent = new Socket(SocketType.Stream, ProtocolType.Tcp);
         silent.Bind(new IPEndPoint(IPAddress.Loopback, 0));
         using var nobody = new WebhookReceiver(new Uri($"http://{silent.LocalEndPoint}/hook"));
@@ -80,7 +80,7 @@ public sealed class WebhookReceiverTests
     }
 
     [Fact]
-    public async Task A_receiver_that_asks_for_a_pause_gets_it_and_the_next_alert_waits_behind()
+    public async Task A_requested_retry_delay_is_honored_and_holds_back_the_next_alert()
     {
         await using var server = new CannedServer(null, "429 Busy\r\nRetry-After: 30\r\nContent-Length: 0\r\nConnection: close\r\n\r\n", Taken, Taken);
         var options = new FailoverOptions();
@@ -99,7 +99,7 @@ public sealed class WebhookReceiverTests
         await log.WaitForAsync(1531);
         Assert.Equal(1531, log.Entries[0].Id);
 
-        // The pause begins a moment after the message.
+        // The retry delay starts shortly after the message.
         while (!server.HasReceived)
         {
             time.Advance(TimeSpan.FromSeconds(1));
@@ -119,13 +119,13 @@ public sealed class WebhookReceiverTests
     [InlineData("https://prod-15.uksouth.logic.azure.com/workflows/x", "attachments")]
     [InlineData("https://default1.2.environment.api.powerplatform.com/workflows/x", "attachments")]
     [InlineData("https://hooks.slack.com/services/x", "text")]
-    public void Each_service_gets_the_message_that_it_takes(string address, string field)
+    public void Each_service_gets_its_own_message_format(string address, string field)
     {
         using var body = JsonDocument.Parse(WebhookBody.Create(new Uri(address), Alert));
 
         Assert.Contains(Alert.Text, body.RootElement.GetProperty(field).ToString(), StringComparison.Ordinal);
 
-        // Google refuses what it does not know.
+        // Google rejects unknown fields.
         Assert.Equal(address.Contains("google", StringComparison.Ordinal), body.RootElement.EnumerateObject().Count() == 1);
     }
 }

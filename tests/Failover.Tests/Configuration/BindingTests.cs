@@ -10,7 +10,7 @@ namespace Failover.Tests.Configuration;
 public sealed class BindingTests
 {
     [Fact]
-    public void The_defaults_are_valid_and_mean_a_cluster_of_one_on_loopback()
+    public void The_defaults_are_valid_and_mean_a_single_member_cluster_on_loopback()
     {
         var settings = OptionsTester.Accept();
 
@@ -120,7 +120,7 @@ public sealed class BindingTests
     }
 
     [Fact]
-    public void An_even_number_of_members_is_accepted_with_a_remark()
+    public void An_even_number_of_voters_is_accepted_with_a_warning()
     {
         var settings = OptionsTester.Accept(("Member", "n1"), ("Members:n1", "127.0.0.1:1"), ("Members:n2", "127.0.0.1:2"));
 

@@ -3,7 +3,7 @@ using System.Security.Cryptography.X509Certificates;
 
 namespace Failover.Tests.Configuration;
 
-/// <summary>Certificates at the start: what is wrong is said of the setting that is to be corrected.</summary>
+/// <summary>Certificate problems at startup are reported with the setting to correct.</summary>
 public sealed class CertificateRulesTests : IDisposable
 {
     private readonly TempDirectory _folder = new();
@@ -30,7 +30,7 @@ public sealed class CertificateRulesTests : IDisposable
     public void Dispose() => _folder.Dispose();
 
     [Fact]
-    public void Those_that_fit_are_accepted() => Assert.NotNull(OptionsTester.Accept(Settings("n1.crt", "n1.key", "ca.crt")).Tls);
+    public void Valid_certificates_are_accepted() => Assert.NotNull(OptionsTester.Accept(Settings("n1.crt", "n1.key", "ca.crt")).Tls);
 
     [Theory]
     [InlineData("n1.crt", "encrypted.key", "ca.crt", null, "Tls:Password = (not set): is missing: the private key is encrypted.")]
@@ -42,7 +42,8 @@ public sealed class CertificateRulesTests : IDisposable
         "n1.crt", "n1.key", "other.crt", null,
         "Tls:Certificate = '{0}n1.crt': the other members would reject it: " +
         "the certificate was issued by CN=Test authority, but only CN=Other is trusted.")]
-    public void What_is_wrong_is_said_of_its_setting(string certificate, string key, string authority, string? password, string problem) =>
+    public void A_certificate_problem_is_reported_with_its_setting(
+        string certificate, string key, string authority, string? password, string problem) =>
         Assert.Equal(
             [$"Failover:{problem.Replace("{0}", _folder.FullName + Path.DirectorySeparatorChar, StringComparison.Ordinal)}"],
             OptionsTester.Refuse([.. Settings(certificate, key, authority), ("Tls:Password", password)]));

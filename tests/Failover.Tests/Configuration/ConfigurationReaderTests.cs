@@ -3,7 +3,7 @@ using Failover.Configuration;
 
 namespace Failover.Tests.Configuration;
 
-/// <summary>Keys and values that the binder would drop or stumble over.</summary>
+/// <summary>Keys and values that the binder would ignore or fail on.</summary>
 public sealed class ConfigurationReaderTests
 {
     [Theory]
@@ -25,20 +25,20 @@ public sealed class ConfigurationReaderTests
     [InlineData("CrashDetection", "Never", "'Never': must be one of ConnectionRefused, LeaseExpiryOnly, ConnectionRefusedByProxy.")]
     [InlineData("Elections:orders", "on", "is a section and cannot have a single value. Set the keys below it.")]
     [InlineData("Member:Name", "n1", "Failover:Member = (not set): must be a single value, not a section.")]
-    public void Are_reported(string key, string value, string message) =>
+    public void Invalid_keys_and_values_are_reported(string key, string value, string message) =>
         Assert.EndsWith(message, Assert.Single(OptionsTester.Refuse((key, value))), StringComparison.Ordinal);
 
     [Fact]
-    public void What_can_be_read_is_bound_all_the_same() => Assert.Equal(
+    public void Valid_settings_are_bound_despite_invalid_ones() => Assert.Equal(
         [
             "Failover:RenewalInterval = '5': is not a duration: a plain number would mean 5 days. Use hh:mm:ss.fff, for example 00:00:02.500.",
             "Failover:ConfirmTimeout = 0 ms: must be from 1 ms to 00:05:00.",
         ],
         OptionsTester.Refuse(("RenewalInterval", "5"), ("ConfirmTimeout", "00:00:00")));
 
-    /// <summary>Whoever writes 00:02 may mean two minutes, which it is, or two seconds.</summary>
+    /// <summary>00:02 is two minutes, but its author may mean two seconds.</summary>
     [Fact]
-    public void A_time_of_two_parts_is_taken_as_hours_and_minutes_and_questioned()
+    public void A_two_part_duration_is_read_as_hours_and_minutes_with_a_warning()
     {
         var settings = OptionsTester.Accept(("LeaseDuration", "00:02"));
 
@@ -49,7 +49,7 @@ public sealed class ConfigurationReaderTests
     }
 
     [Fact]
-    public void The_question_comes_with_the_problems_that_such_a_time_leads_to() => Assert.Equal(
+    public void The_warning_accompanies_the_errors_that_a_two_part_duration_causes() => Assert.Equal(
         [
             "Failover:ConfirmTimeout = 00:30:00: must be from 1 ms to 00:05:00.",
             "Failover:ConfirmTimeout = '00:30' is read as 00:30:00. Specify all three parts, hh:mm:ss, if you mean 00:00:30.",
@@ -63,7 +63,7 @@ public sealed class ConfigurationReaderTests
     [InlineData("ClockRateTolerance", " 2e-2 ")]
     [InlineData("Elections:orders:Priority", " 3 ")]
     [InlineData("Labels:motto", "\"first\"")]
-    public void What_the_binder_reads_is_accepted(string key, string value) => OptionsTester.Accept((key, value));
+    public void Every_value_that_the_binder_reads_is_accepted(string key, string value) => OptionsTester.Accept((key, value));
 
     [Theory]
     [InlineData("24:00:00", 86_400_000)]
@@ -94,9 +94,9 @@ public sealed class ConfigurationReaderTests
     public void Keys_are_not_case_sensitive() =>
         Assert.Equal("shop", OptionsTester.Accept(("clusterid", "shop"), ("elections:orders:PRIORITY", "3")).ClusterId);
 
-    /// <summary>A program that was trimmed or compiled natively has only what is asked for.</summary>
+    /// <summary>A trimmed or Native AOT program keeps only the members that are declared as needed.</summary>
     [Fact]
-    public void Every_type_of_settings_is_kept_whole_when_the_program_is_trimmed()
+    public void Every_options_type_is_preserved_when_trimming()
     {
         var kept = typeof(ConfigurationReader).GetMethod(nameof(ConfigurationReader.Bind))!
             .GetCustomAttributesData()
@@ -117,5 +117,5 @@ public sealed class ConfigurationReaderTests
     [InlineData("kitten", "sitting", 3)]
     [InlineData("same", "SAME", 0)]
     [InlineData("", "abc", 3)]
-    public void Words_are_compared_by_edits(string a, string b, int distance) => Assert.Equal(distance, EditDistance.Between(a, b));
+    public void Words_are_compared_by_edit_distance(string a, string b, int distance) => Assert.Equal(distance, EditDistance.Between(a, b));
 }

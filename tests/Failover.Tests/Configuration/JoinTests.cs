@@ -3,7 +3,7 @@ using Failover.Configuration;
 
 namespace Failover.Tests.Configuration;
 
-/// <summary>A member without a vote needs nothing but addresses of some that vote.</summary>
+/// <summary>A non-voting member needs only the addresses of some voters.</summary>
 public sealed class JoinTests
 {
     [Fact]
@@ -20,7 +20,7 @@ public sealed class JoinTests
     }
 
     [Fact]
-    public void The_list_of_those_that_vote_can_be_used_as_it_is()
+    public void The_voter_list_can_be_used_unchanged_as_Join()
     {
         var settings = OptionsTester.Accept(("Join:0", "n1=localhost:7101"), ("Join:1", "127.0.0.1:7102"));
 
@@ -29,7 +29,7 @@ public sealed class JoinTests
     }
 
     [Fact]
-    public void Over_a_network_it_listens_on_every_address_and_may_have_a_name()
+    public void A_member_on_a_network_listens_on_all_addresses_and_may_have_a_name()
     {
         var settings = OptionsTester.Accept(("Join:0", "n1:7101"), ("Member", "web"), ("TrustNetwork", "true"));
 
@@ -47,7 +47,7 @@ public sealed class JoinTests
     [InlineData("Join:1", "n2:7101", "Failover:TrustNetwork = False: Failover:Join:1 ('n2:7101') is reached over a network")]
     [InlineData("Tls:Certificate", "x.crt", "Failover:Tls:Authority = (not set): is missing")]
     [InlineData("ListenAddress", "*:7101", "Failover:ListenAddress ('*:7101') is reached over a network")]
-    public void What_does_not_go_with_it_is_named_with_the_way_out(string key, string value, string problem) =>
+    public void A_setting_that_conflicts_with_Join_is_reported_with_the_fix(string key, string value, string problem) =>
         Assert.Contains(problem, Assert.Single(OptionsTester.Refuse(("Join:0", "127.0.0.1:7101"), (key, value))), StringComparison.Ordinal);
 
     [Theory]
@@ -70,7 +70,7 @@ public sealed class JoinTests
         Assert.False(OptionsTester.Accept(("Join:0", "127.0.0.1:7101"), ("DataDirectory", "")).CanVote);
 
     [Fact]
-    public void It_learns_who_votes_and_keeps_to_the_addresses_that_answered()
+    public void A_member_learns_the_voters_and_keeps_the_addresses_that_responded()
     {
         var (first, moved) = (new DnsEndPoint("outside", 7101), new DnsEndPoint("n3", 7103));
         var voters = new VoterConfiguration([]).WithResponse("n1", first);

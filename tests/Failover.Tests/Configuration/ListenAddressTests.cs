@@ -12,7 +12,7 @@ public sealed class ListenAddressTests
     [InlineData("*:7101")]
     [InlineData(" *:7101 ")]
     [InlineData("127.0.0.1:7101")]
-    public void Every_address_of_the_machine_will_do(string text)
+    public void A_wildcard_address_is_accepted(string text)
     {
         Assert.True(MemberAddress.TryParseListen(text, out var address, out _));
         Assert.Equal(text.Contains("127", StringComparison.Ordinal), address.IsLoopback);
@@ -23,14 +23,14 @@ public sealed class ListenAddressTests
     [InlineData("0.0.0.0")]
     [InlineData("*:70000")]
     [InlineData("**:7101")]
-    public void A_wrong_one_is_refused(string text)
+    public void An_invalid_listen_address_is_rejected(string text)
     {
         Assert.False(MemberAddress.TryParseListen(text, out _, out var problem));
         Assert.NotEmpty(problem);
     }
 
     [Fact]
-    public void Other_machines_reach_it_so_the_network_must_be_trusted() => Assert.Contains(
+    public void A_reachable_listen_address_requires_a_trusted_network() => Assert.Contains(
         "other machines can reach Failover:ListenAddress ('0.0.0.0:7101')",
         Assert.Single(OptionsTester.Refuse(("Member", "n1"), ("Members:n1", "127.0.0.1:7101"), ("ListenAddress", "0.0.0.0:7101"))),
         StringComparison.Ordinal);

@@ -6,26 +6,27 @@ using Microsoft.Extensions.Options;
 
 namespace Failover.Tests.Configuration;
 
-/// <summary>A host that finds no settings, and one whose settings miss what was meant.</summary>
+/// <summary>A host without settings, and one with misspelled or incomplete settings.</summary>
 public sealed class MissingSettingsTests
 {
     private static readonly string Root = AppContext.BaseDirectory;
 
     [Fact]
-    public void A_cluster_of_one_says_that_every_such_process_leads() => Assert.Equal(
+    public void A_single_member_cluster_warns_that_every_such_process_leads() => Assert.Equal(
         "Failover:Members and Failover:Join are not set, so this is a cluster of one and every replica leads. " +
         "List all voters in Members, even if there is only one, or set Join. " +
         $"appsettings.json is read from the content root, which is '{Root}'.",
         Assert.Single(Advice("Production")));
 
     [Fact]
-    public void It_says_nothing_in_development() => Assert.Empty(Advice("Development"));
+    public void No_warning_is_logged_in_development() => Assert.Empty(Advice("Development"));
 
     [Fact]
-    public void It_says_nothing_when_the_one_member_is_listed() => Assert.Empty(Advice("Production", ("Members:n1", "127.0.0.1:7101"), ("Member", "n1")));
+    public void No_warning_is_logged_if_the_single_member_is_listed() =>
+        Assert.Empty(Advice("Production", ("Members:n1", "127.0.0.1:7101"), ("Member", "n1")));
 
     [Fact]
-    public void A_member_without_members_is_refused()
+    public void A_member_name_without_Members_is_rejected()
     {
         var error = Assert.Throws<OptionsValidationException>(() => Advice("Production", ("Member", "n2")));
 
@@ -41,7 +42,7 @@ public sealed class MissingSettingsTests
     [InlineData("oders", true)]
     [InlineData("billing", false)]
     [InlineData("orders2", false)]
-    public void An_election_that_is_nearly_one_of_the_applications_is_remarked_on(string name, bool isSlip) => Assert.Equal(
+    public void A_misspelled_election_name_causes_a_warning(string name, bool isSlip) => Assert.Equal(
         isSlip ? [$"Failover:Elections:{name} defines a separate election that exists only in the configuration; did you mean orders?"] : [],
         Advice("Development", ($"Elections:{name}:Priority", "1")));
 

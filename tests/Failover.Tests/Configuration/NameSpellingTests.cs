@@ -6,7 +6,7 @@ using Microsoft.Extensions.Hosting;
 
 namespace Failover.Tests.Configuration;
 
-/// <summary>A name that differs by letter case only is that one.</summary>
+/// <summary>Names are case-insensitive.</summary>
 public sealed class NameSpellingTests
 {
     private static readonly Dictionary<string, string?> InFile = new()
@@ -19,7 +19,7 @@ public sealed class NameSpellingTests
         ["Failover:Elections:stock:Promotion:WithinLabel"] = "zone",
     };
 
-    /// <summary>As environment variables have them, which come after the files.</summary>
+    /// <summary>Spelled as in environment variables, which override the files.</summary>
     private static readonly Dictionary<string, string?> InVariables = new()
     {
         ["FAILOVER:MEMBER"] = "N2 ",
@@ -30,7 +30,7 @@ public sealed class NameSpellingTests
     };
 
     [Fact]
-    public void Variables_in_upper_case_mean_the_names_in_the_file()
+    public void Upper_case_variables_match_the_names_in_the_file()
     {
         using var host = Build(builder => builder.AddElection("dispatcher"));
         var settings = host.Services.GetRequiredService<ClusterSettings>();

@@ -15,7 +15,7 @@ internal static class OptionsTester
     public static DriverSettings AcceptForDriver(params (string Key, string? Value)[] configuration) =>
         Provide(Section(configuration)).GetRequiredService<DriverSettings>();
 
-    /// <summary>The messages of the validation, which must fail.</summary>
+    /// <summary>Returns the validation errors, of which there must be at least one.</summary>
     public static IEnumerable<string> Refuse(params (string Key, string? Value)[] configuration) =>
         Refusal(Provide(Section(configuration)));
 

@@ -3,7 +3,7 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace Failover.Tests.Configuration;
 
-/// <summary>Paths that would lead elsewhere than they seem to.</summary>
+/// <summary>Paths that resolve to a different location than they appear to.</summary>
 public sealed class PathTests
 {
     [Theory]
@@ -19,7 +19,7 @@ public sealed class PathTests
     [InlineData(" /data", "begins or ends with a space or a line break, which would be part of the name. Remove it.")]
     [InlineData("/data\r", "begins or ends with a space or a line break, which would be part of the name. Remove it.")]
     [InlineData("file:///data", "is a URL. Use a file system path.")]
-    public void Are_refused_with_the_reason(string path, string reason)
+    public void Misleading_paths_are_rejected_with_the_reason(string path, string reason)
     {
         Assert.Equal(reason, PathRules.FindProblem(path));
         Assert.EndsWith(reason, Assert.Single(OptionsTester.Refuse(options => options.DataDirectory = path)), StringComparison.Ordinal);
@@ -37,7 +37,7 @@ public sealed class PathTests
     public void Unusual_names_are_accepted(string path) => Assert.Null(PathRules.FindProblem(path));
 
     [Fact]
-    public void Paths_of_windows_are_for_windows()
+    public void Windows_paths_are_accepted_only_on_Windows()
     {
         foreach (var path in new[] { @"C:\ProgramData\Shop", "D:/Shop", @"\\server\data$\shop" })
         {
@@ -45,9 +45,9 @@ public sealed class PathTests
         }
     }
 
-    /// <summary>An update must not leave behind what the member has promised.</summary>
+    /// <summary>An upgrade must not abandon the member's persisted Raft state.</summary>
     [Fact]
-    public void A_directory_that_was_made_by_mistake_is_pointed_to()
+    public void A_directory_that_was_created_by_mistake_is_reported()
     {
         var parent = Directory.CreateTempSubdirectory("failover-path-");
         try

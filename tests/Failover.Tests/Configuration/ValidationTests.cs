@@ -1,6 +1,6 @@
 namespace Failover.Tests.Configuration;
 
-/// <summary>Every rule of the options, with the words that a user reads.</summary>
+/// <summary>Every validation rule of the options, with the message that a user reads.</summary>
 public sealed class ValidationTests
 {
     private const string NameRule = "must be 1 to 100 letters (a-z, A-Z), digits, '-', '_' or '.'.";
@@ -40,11 +40,11 @@ public sealed class ValidationTests
     [InlineData("Elections:orders:Promotion:Window", "00:00:00", "must be from 1 s to 7.00:00:00.")]
     [InlineData("Elections:orders:Promotion:WithinLabel", "my zone", $"a label's name {NameRule}")]
     [InlineData("Elections:orders:RestartDelay", "00:00:31", "must be at most MaxRestartDelay (30 s).")]
-    public void A_value_alone(string key, string value, string rule)
+    public void An_invalid_value_is_rejected(string key, string value, string rule)
     {
         var message = Assert.Single(OptionsTester.Refuse((key, value)));
 
-        // Names are their own value; spans are shown with a unit.
+        // Names are shown as they are; durations are shown with a unit.
         Assert.StartsWith($"Failover:{(key.Contains("my ", StringComparison.Ordinal) && !key.EndsWith("Label", StringComparison.Ordinal) ? key.Replace(":Priority", string.Empty, StringComparison.Ordinal) : key)} = ", message, StringComparison.Ordinal);
         Assert.EndsWith($": {rule}", message, StringComparison.Ordinal);
     }
@@ -69,42 +69,42 @@ public sealed class ValidationTests
     [InlineData("[fe80::2%eth0]:7000", "'[fe80::2%eth0]' " + LinkLocalRule)]
     [InlineData("a b:7000", "'a b' is neither a host name nor an IP address.")]
     [InlineData("http://a:7000", "is a URL, but members do not use HTTP between them. Specify the host and the cluster port, for example 'a:7101'.")]
-    public void An_address(string address, string rule) => Assert.Equal(
+    public void An_invalid_address_is_rejected(string address, string rule) => Assert.Equal(
         [$"Failover:Members:n2 = '{address}': {rule}"],
         OptionsTester.Refuse(("Member", "n1"), ("Members:n1", "127.0.0.1:7001"), ("Members:n2", address)));
 
     [Fact]
-    public void A_witness_that_nobody_finds() => Assert.Equal(
+    public void An_unreachable_witness_is_rejected() => Assert.Equal(
         ["Failover:Witness = True: a witness never leads, and no member could join this one because its port is random. List all voters in Failover:Members, or remove this setting."],
         OptionsTester.Refuse(("Witness", "true")));
 
     [Fact]
-    public void Limits_without_a_limit() => Assert.Equal(
+    public void Within_limits_without_a_limit_is_rejected() => Assert.Equal(
         ["Failover:Elections:orders:Promotion:MostPromotions = (not set): the policy automatic-within-limits needs a limit: MostPromotions, WithinLabel, or both."],
         OptionsTester.Refuse(("Elections:orders:Promotion:Policy", "automatic-within-limits")));
 
     [Fact]
-    public void Two_members_with_one_address() => Assert.Equal(
+    public void Two_members_with_one_address_are_rejected() => Assert.Equal(
         ["Failover:Members:n2 = 'localhost:7001': the same address as Failover:Members:n1; addresses must be unique."],
         OptionsTester.Refuse(("Member", "n1"), ("Members:n1", "127.0.0.1:7001"), ("Members:n2", "localhost:7001")));
 
     [Fact]
-    public void Two_members_with_one_name() => Assert.Equal(
+    public void Two_members_with_one_name_are_rejected() => Assert.Equal(
         ["Failover:Members:1 = 'N1': the same name as in Failover:Members:0; names are case-insensitive and must be unique."],
         OptionsTester.Refuse(("Member", "n1"), ("Members:0", "n1=127.0.0.1:7001"), ("Members:1", "N1=127.0.0.1:7002")));
 
     [Fact]
-    public void A_member_list_without_this_member() => Assert.Equal(
+    public void A_member_list_without_this_member_is_rejected() => Assert.Equal(
         ["Failover:Member = 'n9': is not in Failover:Members: n1, n2. Correct the name. To run an additional member, set its ListenAddress and DataDirectory, and then run 'failover members add'."],
         OptionsTester.Refuse(("Member", "n9"), ("Members:n1", "127.0.0.1:7001"), ("Members:n2", "127.0.0.1:7002")));
 
     [Fact]
-    public void A_member_list_and_nobody_said_which_one_this_is() => Assert.Equal(
+    public void A_member_list_without_a_member_name_is_rejected() => Assert.Equal(
         ["Failover:Member = (not set): must be the name of this member, one of n1, n2."],
         OptionsTester.Refuse(("Members:n1", "127.0.0.1:7001"), ("Members:n2", "127.0.0.1:7002")));
 
     [Fact]
-    public void Too_many_members() => Assert.Equal(
+    public void Too_many_members_are_rejected() => Assert.Equal(
         ["Failover:Members = 16: a cluster has at most 15 members; 3 or 5 are usual."],
         OptionsTester.Refuse(
             [("Member", "n1"), .. Enumerable.Range(1, 16).Select(i => ($"Members:n{i}", (string?)$"127.0.0.1:{7000 + i}"))]));
@@ -121,7 +121,7 @@ public sealed class ValidationTests
             ("Member", "n1"), ("Members:n1", "10.0.0.1:7000"), ("Members:n2", "db:7000"), ("Members:n3", "127.0.0.1:7000")));
 
     [Fact]
-    public void Election_timeouts_in_the_wrong_order() => Assert.Equal(
+    public void Election_timeouts_in_the_wrong_order_are_rejected() => Assert.Equal(
         [
             "Failover:ElectionTimeoutLower = 300 ms: must be less than Failover:ElectionTimeoutUpper (300 ms); " +
             "voters that time out together split the vote.",
@@ -131,7 +131,7 @@ public sealed class ValidationTests
     [Theory]
     [InlineData("RequestTimeout")]
     [InlineData("ConnectTimeout")]
-    public void A_request_timeout_too_close_to_the_election_timeout(string key) => Assert.Equal(
+    public void A_request_timeout_too_close_to_the_election_timeout_is_rejected(string key) => Assert.Equal(
         [
             $"Failover:{key} = 100 ms: must be at most a third of Failover:ElectionTimeoutLower (150 ms / 3 = 50 ms), " +
             "so that a round of voting ends before the next one starts. Lower it to 50 ms, or raise ElectionTimeoutLower to 300 ms.",
@@ -139,7 +139,7 @@ public sealed class ValidationTests
         OptionsTester.Refuse((key, "00:00:00.100")));
 
     [Fact]
-    public void Renewals_too_rare_for_the_lease() => Assert.Equal(
+    public void A_renewal_interval_too_long_for_the_lease_is_rejected() => Assert.Equal(
         [
             "Failover:RenewalInterval = 800 ms: must be at most a quarter of Failover:LeaseDuration (3 s / 4 = 750 ms), " +
             "so that the lease survives a few lost renewals. Lower it to 750 ms, or raise LeaseDuration to 3.2 s.",
@@ -147,7 +147,7 @@ public sealed class ValidationTests
         OptionsTester.Refuse(("LeaseDuration", "00:00:03"), ("RenewalInterval", "00:00:00.800")));
 
     [Fact]
-    public void A_lease_shorter_than_the_coordinators_failover() => Assert.Equal(
+    public void A_lease_shorter_than_a_coordinator_failover_is_rejected() => Assert.Equal(
         [
             "Failover:LeaseDuration = 2 s: must be at least 4 x ElectionTimeoutUpper + 2 x RenewalInterval + LeaseSafetyMargin " +
             "(4 x 400 ms + 2 x 250 ms + 200 ms = 2.3 s), or leaders are lost whenever the coordinator fails. " +
@@ -156,14 +156,14 @@ public sealed class ValidationTests
         OptionsTester.Refuse(("ElectionTimeoutUpper", "00:00:00.400")));
 
     [Fact]
-    public void A_margin_that_eats_the_lease() => Assert.Equal(
+    public void A_safety_margin_too_large_for_the_lease_is_rejected() => Assert.Equal(
         [
             "Failover:LeaseSafetyMargin = 5 s: must be less than half of Failover:LeaseDuration (10 s / 2 = 5 s).",
         ],
         OptionsTester.Refuse(("LeaseDuration", "00:00:10"), ("LeaseSafetyMargin", "00:00:05")));
 
     [Fact]
-    public void Absurd_times_are_reported_and_not_calculated_with() => Assert.Equal(
+    public void Extreme_durations_are_reported_and_not_used_in_calculations() => Assert.Equal(
         [
             "Failover:RenewalInterval = 10675199.02:48:05.4775807: must be from 10 ms to 00:05:00.",
             "Failover:ElectionTimeoutUpper = 10675199.02:48:05.4775807: must be from 30 ms to 00:01:00.",
@@ -171,7 +171,7 @@ public sealed class ValidationTests
         OptionsTester.Refuse(options => options.RenewalInterval = options.ElectionTimeoutUpper = TimeSpan.MaxValue));
 
     [Fact]
-    public void Settings_made_in_code() => Assert.Equal(
+    public void Settings_from_code_are_validated() => Assert.Equal(
         [
             "Failover:CrashDetection = 9: must be one of ConnectionRefused, LeaseExpiryOnly, ConnectionRefusedByProxy.",
             "Failover:AdvertisedAddress = '" + new string('x', 501) + "': must be at most 500 characters long.",

@@ -4,13 +4,13 @@ using Failover.Diagnostics;
 
 namespace Failover.Tests.Diagnostics;
 
-/// <summary>The activity source "Failover": spans that are told of when they are over.</summary>
+/// <summary>The activity source "Failover", whose spans are recorded after they end.</summary>
 public sealed class ActivityTests
 {
     private static readonly DateTimeOffset Noon = new(2026, 1, 2, 12, 0, 0, TimeSpan.Zero);
 
     [Fact]
-    public void A_span_that_is_over_has_its_times_and_tags()
+    public void A_completed_span_has_its_times_and_tags()
     {
         var leader = Guid.NewGuid().ToString();
         using var spans = new Spans();
@@ -26,7 +26,7 @@ public sealed class ActivityTests
     }
 
     [Fact]
-    public void Clocks_that_disagree_give_no_negative_time()
+    public void Clock_skew_causes_no_negative_duration()
     {
         var leader = Guid.NewGuid().ToString();
         using var spans = new Spans();
@@ -38,7 +38,7 @@ public sealed class ActivityTests
         Assert.True(span.Duration >= TimeSpan.Zero && span.Duration < TimeSpan.FromMilliseconds(1), $"{span.Duration}");
     }
 
-    /// <summary>What anybody in this process tells, other tests included.</summary>
+    /// <summary>Collects all spans in this process, including those of other tests.</summary>
     private sealed class Spans : IDisposable
     {
         private readonly ConcurrentQueue<Activity> _stopped = new();

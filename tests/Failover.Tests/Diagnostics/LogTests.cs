@@ -4,7 +4,7 @@ using Microsoft.Extensions.Logging;
 
 namespace Failover.Tests.Diagnostics;
 
-/// <summary>Event ids are a contract with whoever alerts on them.</summary>
+/// <summary>Event ids are a contract, because users alert on them.</summary>
 public sealed class LogTests
 {
     [Theory]

@@ -5,11 +5,11 @@ using Failover.Transport;
 
 namespace Failover.Tests.Driver;
 
-/// <summary>What other members send waits for the driver's loop, and only so much of it.</summary>
+/// <summary>Messages from other members wait for the driver's loop in a bounded queue.</summary>
 public sealed class ChannelTableTests
 {
     [Fact]
-    public async Task A_member_that_sends_faster_than_the_loop_takes_it_has_to_wait()
+    public async Task A_member_that_sends_faster_than_the_loop_reads_gets_backpressure()
     {
         const int Messages = 20_000;
         var inbox = new Inbox(TimeProvider.System);
@@ -17,7 +17,8 @@ public sealed class ChannelTableTests
         var (received, closed) = (0, false);
         new ChannelTable(inbox).Add(channel, (_, _, _) => received++, (_, _, _, _) => closed = true);
 
-        // The loop is busy: what it takes is not done yet. One input more than there are messages is the wait for it, or the end.
+        // The loop is busy, so inputs are read but not completed. The one extra input is either the backpressure wait or the end of the
+        // channel.
         List<Input> inputs = [];
         while (inputs.Count <= channel.Read)
         {
@@ -36,7 +37,7 @@ public sealed class ChannelTableTests
         Assert.Equal(Messages, received);
     }
 
-    /// <summary>Has the next message at once, always.</summary>
+    /// <summary>A channel whose next message is always available.</summary>
     private sealed class EagerChannel(int messages) : IFrameChannel
     {
         private int _read;

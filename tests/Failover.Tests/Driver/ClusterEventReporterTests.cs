@@ -7,7 +7,7 @@ using Microsoft.Extensions.Logging;
 
 namespace Failover.Tests.Driver;
 
-/// <summary>What the coordinator logs of requests that nobody decided in time, and of vacancies.</summary>
+/// <summary>What the coordinator logs about request timeouts and vacancies.</summary>
 public sealed class ClusterEventReporterTests
 {
     private static readonly PromotionRequest Request = new()
@@ -28,7 +28,7 @@ public sealed class ClusterEventReporterTests
     [Theory]
     [InlineData("request-timed-out", 1505, LogLevel.Warning, "The election's policy now promotes n2.")]
     [InlineData("request-escalated", 1503, LogLevel.Critical, "It stays open.")]
-    public async Task It_says_what_follows_from_it(string what, int id, LogLevel expected, string follows)
+    public async Task A_request_timeout_is_logged_with_its_consequence(string what, int id, LogLevel expected, string follows)
     {
         using var metrics = new FailoverMetrics(() => null);
         using var logs = new LogRecorder();

@@ -12,11 +12,11 @@ public sealed class DisconnectionReporterTests
     private static readonly Guid Process = Guid.NewGuid();
 
     [Fact]
-    public async Task A_member_whose_process_answers_just_changed_its_channel() =>
+    public async Task A_disconnect_is_a_channel_change_if_the_process_responds() =>
         Assert.Equal(LogLevel.Information, await ReportAsync(new ProbeResult(ProbeOutcome.Answered, new PeerIdentity("n2", Process)), Process));
 
     [Fact]
-    public async Task A_member_whose_process_is_another_one_or_silent_is_a_warning()
+    public async Task A_disconnect_is_a_warning_if_the_process_is_different_or_silent()
     {
         Assert.Equal(LogLevel.Warning, await ReportAsync(new ProbeResult(ProbeOutcome.Answered, new PeerIdentity("n2", Guid.NewGuid())), Process));
         Assert.Equal(LogLevel.Warning, await ReportAsync(new ProbeResult(ProbeOutcome.Refused), Process));
@@ -24,7 +24,7 @@ public sealed class DisconnectionReporterTests
     }
 
     [Fact]
-    public async Task A_member_that_was_expected_to_go_is_information() =>
+    public async Task An_expected_disconnect_is_logged_as_information() =>
         Assert.Equal(LogLevel.Information, await ReportAsync(new ProbeResult(ProbeOutcome.Refused), process: null));
 
     private static async Task<LogLevel> ReportAsync(ProbeResult probed, Guid? process)

@@ -2,7 +2,7 @@ using Microsoft.Extensions.Logging;
 
 namespace Failover.Tests.Driver;
 
-/// <summary>What is asked of an election while the host starts, before this member can join (docs/guides/leader-services.md).</summary>
+/// <summary>Calls to an election during host startup, before this member can join (docs/guides/leader-services.md).</summary>
 public sealed class HostStartTests : IDisposable
 {
     private readonly CancellationTokenSource _start = new();
@@ -10,7 +10,7 @@ public sealed class HostStartTests : IDisposable
     public void Dispose() => _start.Dispose();
 
     [Fact]
-    public async Task Waiting_for_leadership_with_the_hosts_own_token_is_refused_with_a_way_out()
+    public async Task Waiting_for_leadership_with_the_startup_token_is_rejected_with_the_fix()
     {
         await using var harness = Harness.Create();
         harness.Start.Begin(_start.Token);
@@ -25,7 +25,7 @@ public sealed class HostStartTests : IDisposable
     }
 
     [Fact]
-    public async Task Watching_with_that_token_shows_the_present_state_and_refuses_to_wait_for_the_next()
+    public async Task Watching_with_the_startup_token_yields_the_current_state_and_rejects_further_waiting()
     {
         await using var harness = Harness.Create();
         harness.Start.Begin(_start.Token);
@@ -45,7 +45,7 @@ public sealed class HostStartTests : IDisposable
     }
 
     [Fact]
-    public async Task A_background_service_may_wait_and_is_warned_of_when_the_start_takes_long()
+    public async Task A_background_service_may_wait_and_a_slow_start_logs_a_warning()
     {
         await using var harness = Harness.Create();
         harness.Start.Begin(_start.Token);
@@ -65,7 +65,7 @@ public sealed class HostStartTests : IDisposable
     }
 
     [Fact]
-    public async Task Once_the_member_joins_the_token_is_like_any_other()
+    public async Task The_startup_token_is_accepted_once_the_member_joins()
     {
         await using var harness = Harness.Create();
         harness.Start.Begin(_start.Token);

@@ -24,7 +24,7 @@ public sealed class MemberDriverTests
     private static readonly Guid OwnProcess = Guid.NewGuid();
 
     [Fact]
-    public async Task An_entry_that_could_not_even_be_appended_does_not_end_the_coordinators_decisions()
+    public async Task A_failed_append_does_not_stop_the_coordinator()
     {
         await using var port = new ClusterPort(
             new ClusterPortOptions
@@ -51,7 +51,7 @@ public sealed class MemberDriverTests
     }
 
     [Fact]
-    public async Task A_dial_that_is_not_answered_is_given_up_before_the_lease_runs_out_and_the_next_is_given_longer()
+    public async Task An_unanswered_connect_times_out_within_the_lease_and_the_next_timeout_is_longer()
     {
         var time = new FakeTimeProvider();
         await using var port = new SilentPort();
@@ -92,7 +92,7 @@ public sealed class MemberDriverTests
     }
 
     [Fact]
-    public async Task The_coordinator_is_dialled_again_whatever_went_wrong()
+    public async Task The_driver_reconnects_to_the_coordinator_after_any_error()
     {
         await using var port = new SilentPort { Error = new CryptographicException("Something is wrong with a certificate.") };
         await using var parts = new Parts(port, TimeProvider.System, "a", "b");
@@ -109,7 +109,7 @@ public sealed class MemberDriverTests
     }
 
     [Fact]
-    public async Task What_is_asked_of_a_driver_that_has_stopped_or_stops_is_answered_at_once()
+    public async Task A_call_to_a_stopping_or_stopped_driver_completes_at_once()
     {
         await using var port = new SilentPort();
         await using var parts = new Parts(port, TimeProvider.System, "a", "b");
@@ -231,7 +231,7 @@ public sealed class MemberDriverTests
         public void Dispose() => _ended.SetResult();
     }
 
-    /// <summary>A driver of member "a", with a lease of 2 s and no pause between dials.</summary>
+    /// <summary>A driver of member "a", with a lease of 2 s and no delay between connection attempts.</summary>
     private sealed class Parts : IAsyncDisposable
     {
         private readonly LeaseWatchdog _watchdog = new(TimeProvider.System);
@@ -311,7 +311,7 @@ public sealed class MemberDriverTests
         public ValueTask DisposeAsync() => ValueTask.CompletedTask;
     }
 
-    /// <summary>A member that is alone never uses it.</summary>
+    /// <summary>A single member never uses the network.</summary>
     private sealed class NoNetwork : IClusterNetwork
     {
         public ValueTask<Connection> ConnectAsync(EndPoint endpoint, CancellationToken cancellationToken = default) => throw new NotSupportedException();

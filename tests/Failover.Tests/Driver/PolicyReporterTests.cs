@@ -26,7 +26,7 @@ public sealed class PolicyReporterTests
     }
 
     [Fact]
-    public async Task More_are_counted_in_one_warning_however_many_entries_enrol_them()
+    public async Task More_elections_are_counted_in_one_warning_however_many_entries_register_them()
     {
         using var logs = new LogRecorder();
         var reporter = ReporterOf(50, logs);
@@ -42,13 +42,13 @@ public sealed class PolicyReporterTests
         reporter.CompareRegistered(state);
         Assert.Empty(logs.TakeIds());
 
-        // What an operator does afterwards is news again.
+        // A later change by an operator is reported again.
         reporter.CompareChanged(state, "e7");
         Assert.Equal(LogLevel.Warning, (await logs.NextAsync(PolicyDiffers)).Level);
     }
 
     [Fact]
-    public void Policies_that_the_log_had_before_this_process_enrolled_are_not_compared()
+    public void Policies_from_before_this_process_registered_are_not_compared()
     {
         using var logs = new LogRecorder();
 

@@ -2,7 +2,7 @@ using Failover.Fencing;
 
 namespace Failover.Tests.Fencing;
 
-/// <summary>A volume that was mounted without locks across machines is recognised by what Linux says of it.</summary>
+/// <summary>A volume mounted without cross-machine locks is detected from the Linux mount options.</summary>
 public sealed class LocalLocksTests : IDisposable
 {
     private readonly string _path = Path.GetTempFileName();
@@ -13,7 +13,7 @@ public sealed class LocalLocksTests : IDisposable
     [InlineData("nfs4 files:/prices rw,vers=4.2,local_lock=flock,addr=10.0.0.9", "local_lock=flock")]
     [InlineData("nfs4 files:/prices rw,vers=4.2,local_lock=none,addr=10.0.0.9", null)]
     [InlineData("ext4 /dev/sda1 rw", null)]
-    public void The_option_is_found_that_keeps_locks_on_one_machine(string volume, string? option)
+    public void A_mount_option_for_local_only_locks_is_detected(string volume, string? option)
     {
         string[] volumes =
         [

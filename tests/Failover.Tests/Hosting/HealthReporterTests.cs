@@ -7,7 +7,7 @@ using Microsoft.Extensions.Hosting;
 
 namespace Failover.Tests.Hosting;
 
-/// <summary>A member may report itself unfit through .NET health checks.</summary>
+/// <summary>A member can report itself as unhealthy through .NET health checks.</summary>
 public sealed class HealthReporterTests : IAsyncDisposable
 {
     private static readonly TimeSpan Interval = TimeSpan.FromSeconds(2);
@@ -19,12 +19,12 @@ public sealed class HealthReporterTests : IAsyncDisposable
     private Func<CancellationToken, Task<HealthCheckResult>> _check = _ => Task.FromResult(HealthCheckResult.Healthy());
 
     [Fact]
-    public async Task Unhealthy_for_longer_than_the_grace_period_is_reported_and_so_is_the_recovery()
+    public async Task Failing_longer_than_the_grace_period_is_reported_and_so_is_the_recovery()
     {
         await StartAsync(builder => builder.UseHealthChecks());
         _check = _ => Task.FromResult(HealthCheckResult.Unhealthy("queue is full"));
 
-        // The first bad answer comes after 2 s and starts the grace period of 10 s.
+        // The first unhealthy result arrives after 2 s and starts the grace period of 10 s.
         for (var i = 0; i < 5; i++)
         {
             await TickAsync();
@@ -42,7 +42,7 @@ public sealed class HealthReporterTests : IAsyncDisposable
     }
 
     [Fact]
-    public async Task A_short_illness_is_not_reported()
+    public async Task A_short_failure_is_not_reported()
     {
         await StartAsync(builder => builder.UseHealthChecks());
         for (var i = 0; i < 4; i++)
@@ -71,7 +71,7 @@ public sealed class HealthReporterTests : IAsyncDisposable
     }
 
     [Fact]
-    public async Task Checks_that_never_answer_are_unhealthy()
+    public async Task Checks_that_never_complete_are_unhealthy()
     {
         var called = new SemaphoreSlim(0);
         _check = _ =>

@@ -29,7 +29,7 @@ public sealed class OutageMonitorTests : IDisposable
     public void Dispose() => _log.Dispose();
 
     [Fact]
-    public async Task Without_a_coordinator_it_says_who_is_missing_and_how_many_are_needed()
+    public async Task Without_a_coordinator_the_missing_and_required_voters_are_reported()
     {
         var monitor = Create();
         await RunAsync(monitor, WarnAfter - TimeSpan.FromSeconds(1));
@@ -43,7 +43,7 @@ public sealed class OutageMonitorTests : IDisposable
     }
 
     [Fact]
-    public async Task What_is_wrong_with_the_member_itself_comes_first()
+    public async Task A_local_problem_is_reported_first()
     {
         _ownProblem = "its disk hangs";
 
@@ -54,7 +54,7 @@ public sealed class OutageMonitorTests : IDisposable
     }
 
     [Fact]
-    public async Task A_cluster_that_has_not_begun_says_for_whom_it_waits_and_again_when_that_changes()
+    public async Task A_bootstrapping_cluster_reports_the_awaited_members_and_each_change()
     {
         _awaited = ["b", "c"];
         var monitor = Create();
@@ -82,7 +82,7 @@ public sealed class OutageMonitorTests : IDisposable
     }
 
     [Fact]
-    public async Task Who_is_alone_by_its_settings_is_held_up_by_its_own_machine()
+    public async Task A_single_member_cluster_blames_the_local_machine()
     {
         _others = [];
 
@@ -92,7 +92,7 @@ public sealed class OutageMonitorTests : IDisposable
     }
 
     [Fact]
-    public async Task With_a_coordinator_that_opens_no_session_it_names_it()
+    public async Task A_coordinator_that_opens_no_session_is_named()
     {
         _feed.Coordinator = "b";
 
@@ -104,7 +104,7 @@ public sealed class OutageMonitorTests : IDisposable
     }
 
     [Fact]
-    public async Task A_member_with_a_session_says_nothing_and_a_short_loss_is_none()
+    public async Task Nothing_is_logged_with_a_session_or_after_a_short_loss()
     {
         var monitor = Create();
         for (var i = 0; i < 100; i++)

@@ -10,20 +10,22 @@ public sealed class OutageTextTests
     [InlineData("n2 n3", null)]
     [InlineData("n2", null)]
     [InlineData("", "No majority: n2 and n3 are not responding. No member can lead or be promoted. Start one of them.")]
-    public void Of_three(string responding, string? expected) => AssertOutage(["n2", "n3"], responding, expected);
+    public void The_text_for_three_voters_names_the_members_to_start(string responding, string? expected) =>
+        AssertOutage(["n2", "n3"], responding, expected);
 
     [Theory]
     [InlineData("", "No majority: n2 is not responding. No member can lead or be promoted. Start it.")]
     [InlineData("n2", null)]
-    public void Of_two(string responding, string? expected) => AssertOutage(["n2"], responding, expected);
+    public void The_text_for_two_voters_names_the_members_to_start(string responding, string? expected) =>
+        AssertOutage(["n2"], responding, expected);
 
     [Fact]
-    public void Of_five() => AssertOutage(
+    public void The_text_for_five_voters_names_the_members_to_start() => AssertOutage(
         ["n2", "n3", "n4", "n5"], "",
         "No majority: n2, n3, n4 and n5 are not responding. No member can lead or be promoted. Start 2 of them.");
 
     [Fact]
-    public void Before_a_cluster_begins_a_majority_is_not_enough() => Assert.Equal(
+    public void A_majority_is_not_enough_before_bootstrap() => Assert.Equal(
         "This cluster has not bootstrapped: it is waiting for n3. It bootstraps when all its voters are running with the same voter set.",
         OutageMonitor.Describe([new PeerFinding("n2", true, ""), new PeerFinding("n3", false, "")], ["n3"])?.Text);
 

@@ -2,7 +2,7 @@ using Failover.Hosting;
 
 namespace Failover.Tests.Hosting;
 
-/// <summary>Who may kill a host that is still handing over.</summary>
+/// <summary>Platforms that may kill a host while it is still handing over.</summary>
 public sealed class PlatformStopTimeoutTests
 {
     [Theory]
@@ -13,11 +13,12 @@ public sealed class PlatformStopTimeoutTests
     [InlineData("NOTIFY_SOCKET", 30, null)]
     [InlineData("NOTIFY_SOCKET", 120, "systemd")]
     [InlineData("PATH", 30, null)]
-    public void A_platform_is_named_that_waits_no_longer_than_the_host(string variable, int hostSeconds, string? platform) =>
+    public void A_platform_whose_stop_timeout_does_not_exceed_that_of_the_host_is_named(
+        string variable, int hostSeconds, string? platform) =>
         Assert.Equal(
             platform, PlatformStopTimeout.FindShort(TimeSpan.FromSeconds(hostSeconds), name => name == variable ? "x" : null)?.Platform);
 
     [Fact]
-    public void No_platform_waits_for_ever() =>
+    public void No_platform_has_an_infinite_stop_timeout() =>
         Assert.NotNull(PlatformStopTimeout.FindShort(Timeout.InfiniteTimeSpan, name => name == "NOTIFY_SOCKET" ? "x" : null));
 }

@@ -6,7 +6,7 @@ using Microsoft.Extensions.Logging;
 
 namespace Failover.Tests.Hosting;
 
-/// <summary>What is found when the host starts and everything that the application registered is known.</summary>
+/// <summary>The checks that run at startup, when all registrations of the application are known.</summary>
 public sealed class RegistrationCheckTests : IDisposable
 {
     private readonly LogRecorder _logs = new();
@@ -25,7 +25,7 @@ public sealed class RegistrationCheckTests : IDisposable
 
     [Theory]
     [MemberData(nameof(OtherRegistrations), DisableDiscoveryEnumeration = true)]
-    public async Task A_job_of_the_leader_that_would_run_on_every_member_is_refused_however_it_is_registered(
+    public async Task A_leader_service_that_would_also_run_on_every_member_is_rejected_however_it_is_registered(
         string type, Action<IServiceCollection> register)
     {
         using var before = Build(services =>
@@ -47,7 +47,7 @@ public sealed class RegistrationCheckTests : IDisposable
             Assert.EndsWith($"or whatever else registers {type} as an IHostedService.", error.Message, StringComparison.Ordinal);
         }
 
-        // The one registration that is refused where it is made.
+        // The only registration that is rejected immediately.
         static void Add(IServiceCollection services)
         {
             var isFirst = !services.Any(service => service.ImplementationType == typeof(Mailer) && service.ServiceType == typeof(IHostedService));
@@ -77,7 +77,7 @@ public sealed class RegistrationCheckTests : IDisposable
     }
 
     [Fact]
-    public async Task A_leader_service_that_cannot_be_created_is_named_before_anybody_leads()
+    public async Task A_leader_service_that_cannot_be_created_is_reported_at_startup()
     {
         using var host = Build(services => services
             .AddSingleton<Catalogue>()

@@ -24,7 +24,7 @@ public sealed class RegistrationTests
     }
 
     [Fact]
-    public async Task An_unknown_election_is_refused_with_the_known_ones()
+    public async Task An_unknown_election_is_rejected_with_the_known_ones()
     {
         await using var provider = Provide(services => services.AddFailover().AddElection("orders"));
         const string message =
@@ -58,7 +58,7 @@ public sealed class RegistrationTests
     }
 
     [Fact]
-    public async Task Without_any_election_it_is_said_how_to_add_one()
+    public async Task Without_any_election_the_error_explains_how_to_add_one()
     {
         await using var provider = Provide(services => services.AddFailover());
 
@@ -68,7 +68,7 @@ public sealed class RegistrationTests
     }
 
     [Fact]
-    public async Task The_applications_own_election_stays_the_one_without_a_name()
+    public async Task An_election_registered_by_the_application_stays_the_default()
     {
         var own = new CustomElection();
         await using var provider = Provide(services => services.AddSingleton<ILeaderElection>(own).AddFailover().AddElection("orders"));
@@ -77,7 +77,7 @@ public sealed class RegistrationTests
     }
 
     [Fact]
-    public async Task A_host_that_only_calls_StartAsync_is_refused()
+    public async Task A_host_that_only_calls_StartAsync_is_rejected()
     {
         await using var provider = Provide(services => services.AddFailover().AddElection("orders"));
         var member = Assert.Single(provider.GetServices<IHostedService>().OfType<FailoverHostedService>());
@@ -137,7 +137,7 @@ public sealed class RegistrationTests
     }
 
     [Fact]
-    public async Task Of_a_whole_configuration_the_section_Failover_is_taken()
+    public async Task The_Failover_section_is_used_if_the_root_configuration_is_passed()
     {
         var configuration = new ConfigurationBuilder()
             .AddInMemoryCollection([KeyValuePair.Create("Failover:ClusterId", (string?)"shop"), KeyValuePair.Create("Other", (string?)"x")])
@@ -181,7 +181,7 @@ public sealed class RegistrationTests
     }
 
     [Fact]
-    public void Registering_the_same_service_twice_for_an_election_is_refused()
+    public void Registering_the_same_service_twice_for_an_election_is_rejected()
     {
         var builder = new ServiceCollection().AddFailover().AddLeaderService<ScriptedService>("orders").AddLeaderService<ScriptedService>("billing");
 
@@ -191,7 +191,7 @@ public sealed class RegistrationTests
     }
 
     [Fact]
-    public async Task Before_the_start_operations_say_so()
+    public async Task Operations_before_the_start_fail_with_the_reason()
     {
         await using var provider = Provide(services => services.AddFailover().AddElection("orders"));
         var orders = provider.GetRequiredKeyedService<ILeaderElection>("orders");
@@ -202,7 +202,7 @@ public sealed class RegistrationTests
     }
 
     [Fact]
-    public async Task The_clock_is_not_the_applications()
+    public async Task The_clock_of_the_application_is_not_used()
     {
         await using var provider = Provide(services =>
         {

@@ -5,7 +5,7 @@ using Microsoft.Extensions.Logging;
 
 namespace Failover.Tests.Hosting;
 
-/// <summary>Services that are taken from another service provider than the host's, or from one without a host.</summary>
+/// <summary>Services resolved from a provider other than the host's, or from one without a host.</summary>
 public sealed class SecondProviderTests : IDisposable
 {
     private readonly LogRecorder _logs = new();
@@ -14,7 +14,7 @@ public sealed class SecondProviderTests : IDisposable
     public void Dispose() => _logs.Dispose();
 
     [Fact]
-    public async Task A_second_provider_is_named_when_the_host_starts_and_its_elections_refuse_to_wait()
+    public async Task A_second_provider_is_reported_at_startup_and_its_elections_reject_waiting()
     {
         var services = CreateServices();
         await using var early = services.BuildServiceProvider();
@@ -34,7 +34,7 @@ public sealed class SecondProviderTests : IDisposable
     }
 
     [Fact]
-    public async Task A_second_provider_that_is_used_later_is_named_then()
+    public async Task A_second_provider_that_is_used_later_is_reported_on_use()
     {
         var services = CreateServices();
         await using var host = services.BuildServiceProvider();
@@ -48,7 +48,7 @@ public sealed class SecondProviderTests : IDisposable
     }
 
     [Fact]
-    public async Task Without_a_host_a_wait_says_that_one_is_needed()
+    public async Task Waiting_without_a_host_reports_that_one_is_required()
     {
         await using var provider = CreateServices().BuildServiceProvider();
         using var patience = new CancellationTokenSource();

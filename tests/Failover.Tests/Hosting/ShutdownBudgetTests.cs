@@ -2,7 +2,7 @@ using Failover.Hosting;
 
 namespace Failover.Tests.Hosting;
 
-/// <summary>How the host's time for stopping is shared.</summary>
+/// <summary>How the host's shutdown timeout is divided.</summary>
 public sealed class ShutdownBudgetTests
 {
     [Theory]
@@ -11,7 +11,8 @@ public sealed class ShutdownBudgetTests
     [InlineData(3, 5, 3, 4.5)]
     [InlineData(60, 30, 24, 27)]
     [InlineData(20, 0, 0, 0)]
-    public void Services_that_stop_after_this_member_find_some_time_left(double handOverTimeout, double hostTimeout, double handOver, double total)
+    public void Services_that_stop_after_this_member_have_time_left(
+        double handOverTimeout, double hostTimeout, double handOver, double total)
     {
         var budget = new ShutdownBudget(TimeSpan.FromSeconds(handOverTimeout), TimeSpan.FromSeconds(hostTimeout));
 
@@ -19,7 +20,7 @@ public sealed class ShutdownBudgetTests
     }
 
     [Fact]
-    public void A_host_that_waits_for_ever_leaves_the_configured_time()
+    public void An_infinite_host_timeout_leaves_the_configured_time()
     {
         var budget = new ShutdownBudget(TimeSpan.FromSeconds(20), Timeout.InfiniteTimeSpan);
 

@@ -1,6 +1,6 @@
 namespace Failover.Tests.Hosting;
 
-/// <summary>The shutdown of a member is a hand-over of everything it leads.</summary>
+/// <summary>A member that shuts down hands over all its leaderships.</summary>
 public sealed class ShutdownSequenceTests
 {
     [Fact]
@@ -33,7 +33,7 @@ public sealed class ShutdownSequenceTests
     }
 
     [Fact]
-    public async Task A_service_that_does_not_stop_keeps_the_driver_from_saying_goodbye()
+    public async Task A_stuck_service_prevents_the_goodbye()
     {
         await using var harness = CreateHarness();
         var mayEnd = new TaskCompletionSource();
@@ -62,14 +62,14 @@ public sealed class ShutdownSequenceTests
     }
 
     [Fact]
-    public async Task The_host_may_lose_its_patience_earlier()
+    public async Task The_shutdown_timeout_of_the_host_may_expire_first()
     {
         await using var harness = CreateHarness();
         using var patience = new CancellationTokenSource();
         harness.Elect(term: 1);
         Assert.Equal("create", await harness.Script.NextAsync());
 
-        // This driver never asks for the release.
+        // This driver never requests the release.
         bool? released = null;
         var shutdown = harness.Shutdown.RunAsync(
             (isReleased, _) =>
@@ -86,7 +86,7 @@ public sealed class ShutdownSequenceTests
     }
 
     [Fact]
-    public async Task A_leadership_that_begins_while_the_host_stops_is_given_back_and_starts_nothing()
+    public async Task A_leadership_that_begins_during_shutdown_is_released_and_starts_nothing()
     {
         await using var harness = CreateHarness();
         harness.Driver.Resigning = (_, term) => harness.Orders.OnReleaseRequested(term, "shutdown");

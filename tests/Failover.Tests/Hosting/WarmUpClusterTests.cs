@@ -7,9 +7,9 @@ namespace Failover.Tests.Hosting;
 
 public sealed class WarmUpClusterTests
 {
-    /// <summary>It compiles the right code only if one leader crashes there, another stops, and each is followed.</summary>
+    /// <summary>The JIT compiles the right code only if one leader crashes, another stops, and each is replaced.</summary>
     [Fact]
-    public async Task Goes_through_a_crash_and_a_stop_of_which_nobody_hears()
+    public async Task The_warm_up_runs_a_crash_and_a_stop_without_visible_output()
     {
         var heard = new ConcurrentBag<string>();
         using var traces = new ActivityListener

@@ -5,7 +5,7 @@ namespace Failover.Tests.Hosting;
 public sealed class WarmUpDirectoryTests
 {
     [Fact]
-    public void What_crashed_processes_left_is_removed_and_what_others_use_is_not()
+    public void Directories_of_crashed_processes_are_removed_and_those_in_use_are_kept()
     {
         var left = Directory.CreateTempSubdirectory(WarmUpDirectory.Prefix);
         File.WriteAllText(Path.Combine(left.FullName, "lock"), "");

@@ -3,7 +3,7 @@ using Microsoft.Extensions.Hosting;
 
 namespace Failover.Tests.Leaderships;
 
-/// <summary>A host that ends after a failure is started again by whatever watches over it.</summary>
+/// <summary>A host that exits after a failure is restarted by its supervisor.</summary>
 [Collection<RunsAlone>]
 public sealed class FailedHostTests : IDisposable
 {
@@ -20,7 +20,7 @@ public sealed class FailedHostTests : IDisposable
     [Theory]
     [InlineData(0, 1)]
     [InlineData(3, 3)]
-    public void The_exit_code_tells_of_the_failure_unless_the_application_chose_one(int chosen, int expected)
+    public void The_exit_code_reports_the_failure_unless_the_application_set_one(int chosen, int expected)
     {
         Environment.ExitCode = chosen;
 
@@ -33,7 +33,7 @@ public sealed class FailedHostTests : IDisposable
     }
 
     [Fact]
-    public void A_member_that_only_warms_up_leaves_the_exit_code_alone()
+    public void A_warm_up_member_does_not_change_the_exit_code()
     {
         Environment.ExitCode = 0;
 
@@ -43,7 +43,7 @@ public sealed class FailedHostTests : IDisposable
     }
 
     [Fact]
-    public async Task A_windows_service_ends_when_everything_has_stopped_and_before_windows_is_told()
+    public async Task A_Windows_service_exits_after_everything_has_stopped_and_before_Windows_is_notified()
     {
         new FailedHost(_terminator, new ServiceOfTheApplication(), _lifetime).Stop("The disk is gone.");
         Assert.False(_terminator.Terminated.IsCompleted);

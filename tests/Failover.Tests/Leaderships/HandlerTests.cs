@@ -64,7 +64,7 @@ public sealed class HandlerTests
         Assert.Equal("changed 1 n2", await harness.Handler.NextAsync());
         Assert.Equal("changed 2 n3", await harness.Handler.NextAsync());
 
-        // Another handler that was at it when the time leapt took as long.
+        // Another handler that was running when the clock jumped is reported as equally slow.
         string message;
         do
         {
@@ -136,7 +136,7 @@ public sealed class HandlerTests
     }
 
     [Fact]
-    public async Task A_handler_that_ignores_its_cancellation_is_abandoned_when_the_host_loses_patience()
+    public async Task A_handler_that_ignores_cancellation_is_abandoned_at_the_shutdown_timeout()
     {
         await using var harness = CreateHarness();
         using var patience = new CancellationTokenSource();
@@ -150,7 +150,7 @@ public sealed class HandlerTests
         string message;
         do
         {
-            // Others may not have had the time to finish either.
+            // Other handlers may also have been unfinished.
             (_, message) = await harness.Logs.NextAsync(1102);
         }
         while (!message.StartsWith("Election orders: RecordingHandler did not finish while the host stopped;", StringComparison.Ordinal));

@@ -3,7 +3,7 @@ using Microsoft.Extensions.Hosting;
 
 namespace Failover.Tests.Leaderships;
 
-/// <summary>A hosted service on the leader is called as a host calls it.</summary>
+/// <summary>A hosted service on the leader gets the same calls as from a host.</summary>
 public sealed class HostedLeaderServiceTests
 {
     private static readonly string[] Stops = ["Stopping", "Stop", "Stopped"];
@@ -27,7 +27,7 @@ public sealed class HostedLeaderServiceTests
     [InlineData("Starting")]
     [InlineData("Starting", "Start")]
     [InlineData("Starting", "Start", "Started")]
-    public async Task A_failure_ends_the_start_and_stops_what_had_begun(params string[] called)
+    public async Task A_failure_aborts_the_start_and_stops_what_has_started(params string[] called)
     {
         _calls.Failing = [called[^1]];
         await using var harness = CreateHarness();
@@ -41,7 +41,7 @@ public sealed class HostedLeaderServiceTests
     }
 
     [Fact]
-    public async Task Each_method_of_the_stop_is_called_whatever_those_before_it_threw()
+    public async Task Each_stop_method_is_called_even_if_earlier_ones_threw()
     {
         _calls.Failing = Stops;
         await using var harness = CreateHarness();

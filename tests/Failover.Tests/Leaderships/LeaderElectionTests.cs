@@ -2,11 +2,11 @@ using Failover.Leaderships;
 
 namespace Failover.Tests.Leaderships;
 
-/// <summary>What <see cref="ILeaderElection"/> shows of what the driver tells (safety rule 5, and the invariant "events").</summary>
+/// <summary>How <see cref="ILeaderElection"/> exposes the driver's notifications (safety rule 5, and the invariant "events").</summary>
 public sealed class LeaderElectionTests
 {
     [Fact]
-    public async Task Before_anything_is_known_the_seat_is_vacant()
+    public async Task An_election_is_initially_vacant()
     {
         await using var harness = Harness.Create();
 
@@ -17,7 +17,7 @@ public sealed class LeaderElectionTests
     }
 
     [Fact]
-    public async Task A_leadership_is_held_while_its_lease_runs_whoever_was_told_what()
+    public async Task A_leadership_is_held_only_while_its_lease_is_valid_regardless_of_notifications()
     {
         await using var harness = Harness.Create();
         harness.Elect(term: 7);
@@ -27,7 +27,7 @@ public sealed class LeaderElectionTests
         Assert.Equal(Harness.LeaseDuration - Harness.Margin, leadership.Remaining);
         Assert.True(leadership.IsHeld);
 
-        // Nobody watches this lease, and nothing is told: the clock alone decides.
+        // No watchdog and no notification are involved: only the clock decides.
         harness.Time.Advance(Harness.LeaseDuration - Harness.Margin);
         Assert.False(leadership.IsHeld);
         Assert.False(harness.Orders.IsLeader);
@@ -35,7 +35,7 @@ public sealed class LeaderElectionTests
     }
 
     [Fact]
-    public async Task A_lapse_cancels_the_tokens_of_all_leaderships_of_the_session_and_revokes_them_once()
+    public async Task An_expiry_cancels_the_tokens_of_all_leaderships_of_the_session_and_revokes_them_once()
     {
         await using var harness = Harness.Create(builder => builder.AddElection("billing").AddLeadershipHandler<RecordingHandler>("orders"));
         var billing = (LeaderElection)harness.Registry.Get("billing");
@@ -59,7 +59,7 @@ public sealed class LeaderElectionTests
     }
 
     [Fact]
-    public async Task A_release_cancels_the_token_and_holds_on_until_it_is_reported()
+    public async Task A_release_cancels_the_token_and_the_leadership_is_held_until_it_is_reported()
     {
         await using var harness = Harness.Create(builder => builder.AddLeaderService<ScriptedService>("orders"));
         var mayEnd = new TaskCompletionSource();
@@ -113,7 +113,7 @@ public sealed class LeaderElectionTests
     }
 
     [Fact]
-    public async Task An_end_is_immediate()
+    public async Task An_ended_leadership_is_revoked_immediately()
     {
         await using var harness = Harness.Create();
         harness.Elect(term: 1);
@@ -128,7 +128,7 @@ public sealed class LeaderElectionTests
     }
 
     [Fact]
-    public async Task The_end_of_an_earlier_term_does_not_touch_the_present_one()
+    public async Task The_end_of_an_earlier_term_does_not_affect_the_current_one()
     {
         await using var harness = Harness.Create();
         harness.Elect(term: 1);
@@ -159,7 +159,7 @@ public sealed class LeaderElectionTests
         await using var harness = Harness.Create();
         harness.Elect(term: 1);
 
-        // The driver has not said yet that the leadership is over.
+        // The driver has not yet reported the end of the leadership.
         harness.Orders.OnChanged(Harness.Snapshot(term, leader));
 
         Assert.False(harness.Orders.IsLeader);
@@ -191,7 +191,7 @@ public sealed class LeaderElectionTests
     }
 
     [Fact]
-    public async Task Waiting_for_leadership_passes_over_one_that_is_asked_to_end()
+    public async Task Waiting_for_leadership_skips_one_that_is_being_released()
     {
         await using var harness = Harness.Create(builder => builder.AddLeaderService<ScriptedService>("orders"));
         var mayEnd = new TaskCompletionSource();

@@ -1,10 +1,10 @@
 namespace Failover.Tests.Leaderships;
 
-/// <summary>The life of a leader service: one run per leadership, never two at a time.</summary>
+/// <summary>The lifecycle of a leader service: one run per leadership, never two at a time.</summary>
 public sealed class LeaderServiceTests
 {
     [Fact]
-    public async Task It_is_created_in_a_scope_per_leadership_and_disposed_of_before_the_release_is_reported()
+    public async Task A_service_has_one_scope_per_leadership_and_is_disposed_before_the_release_is_reported()
     {
         await using var harness = CreateHarness();
         harness.Elect(term: 1);
@@ -52,7 +52,7 @@ public sealed class LeaderServiceTests
     }
 
     [Fact]
-    public async Task It_does_not_start_in_a_leadership_that_was_lost_while_it_waited()
+    public async Task A_service_does_not_start_if_the_leadership_was_lost_while_it_waited()
     {
         await using var harness = CreateHarness();
         var mayEnd = new TaskCompletionSource();
@@ -102,7 +102,7 @@ public sealed class LeaderServiceTests
         await ExpectAsync(harness, "create", "start 1", "end 1", "dispose");
         await harness.Logs.NextAsync(1201);
 
-        // Most often the work was started and not awaited.
+        // The usual cause is work that was started and not awaited.
         Assert.Contains(
             "ScriptedService returned immediately, and this member remains the leader without it",
             (await harness.Logs.NextAsync(1210)).Message,

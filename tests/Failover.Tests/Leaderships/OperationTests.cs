@@ -36,7 +36,7 @@ public sealed class OperationTests
     }
 
     [Fact]
-    public async Task Who_does_not_lead_cannot_resign()
+    public async Task A_member_that_does_not_lead_cannot_resign()
     {
         await using var harness = Harness.Create();
 
@@ -56,7 +56,7 @@ public sealed class OperationTests
     }
 
     [Fact]
-    public async Task A_hand_over_is_the_drivers_business()
+    public async Task A_handover_is_delegated_to_the_driver()
     {
         await using var harness = Harness.Create();
         harness.Driver.HandOver = (election, target) => Task.FromResult(Harness.Snapshot(9, $"{election}/{target}"));
@@ -80,7 +80,7 @@ public sealed class OperationTests
         harness.Script.Body = async (_, _) => answered.SetResult(await harness.Orders.HandOverAsync(cancellationToken: CancellationToken.None));
         harness.Elect(term: 2);
 
-        // The seat is given back before anybody is promoted.
+        // The leadership is released before a successor is promoted.
         Assert.Equal("released orders 2", await harness.Driver.NextAsync());
         var state = await answered.Task.SoonAsync();
         Assert.Equal((2, true, false, VacancyCause.HandedOver), (state.Term, state.IsVacant, state.IsSelf, state.Cause));
@@ -88,7 +88,7 @@ public sealed class OperationTests
     }
 
     [Fact]
-    public async Task A_leader_service_hears_that_its_hand_over_is_refused_and_leads_on()
+    public async Task A_leader_service_whose_handover_is_rejected_gets_the_reason_and_keeps_leading()
     {
         await using var harness = Harness.Create(builder => builder.AddLeaderService<ScriptedService>("orders"));
         var refused = new TaskCompletionSource<string>();
@@ -105,7 +105,7 @@ public sealed class OperationTests
     }
 
     [Fact]
-    public async Task An_empty_target_is_refused()
+    public async Task An_empty_target_is_rejected()
     {
         await using var harness = Harness.Create();
 
@@ -113,7 +113,7 @@ public sealed class OperationTests
     }
 
     [Fact]
-    public async Task Operations_leave_a_span()
+    public async Task Operations_record_a_span()
     {
         await using var harness = Harness.Create();
         Activity? stopped = null;
@@ -135,7 +135,7 @@ public sealed class OperationTests
     }
 
     [Fact]
-    public async Task A_refused_hand_over_says_why()
+    public async Task A_rejected_handover_reports_why()
     {
         await using var harness = Harness.Create();
         harness.Driver.HandOver = (_, _) => throw new FailoverException("n3 is unhealthy");
@@ -171,7 +171,7 @@ public sealed class OperationTests
     }
 
     [Fact]
-    public async Task Without_an_answer_a_confirmation_fails_after_the_time_out_and_is_called_off()
+    public async Task An_unanswered_confirmation_times_out_and_is_cancelled()
     {
         await using var harness = Harness.Create();
         harness.Elect(term: 6);
@@ -191,7 +191,7 @@ public sealed class OperationTests
     }
 
     [Fact]
-    public async Task A_refused_confirmation_of_a_held_leadership_says_so()
+    public async Task A_denied_confirmation_of_a_held_leadership_is_reported()
     {
         await using var harness = Harness.Create();
         harness.Elect(term: 6);

@@ -1,6 +1,6 @@
 namespace Failover.Tests.Leaderships;
 
-/// <summary>A handler whose events end up in the script, to stand beside <see cref="RecordingHandler"/>.</summary>
+/// <summary>A second handler alongside <see cref="RecordingHandler"/>, which records its events in the script.</summary>
 internal sealed class OtherHandler(ServiceScript script) : ILeadershipHandler
 {
     public Task OnLeaderChangedAsync(ElectionSnapshot snapshot, CancellationToken cancellationToken)

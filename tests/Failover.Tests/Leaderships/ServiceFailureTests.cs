@@ -5,7 +5,6 @@ using Failover.Operations;
 
 namespace Failover.Tests.Leaderships;
 
-/// <summary>What happens when a leader service fails.</summary>
 [Collection<RunsAlone>]
 public sealed class ServiceFailureTests
 {
@@ -41,7 +40,7 @@ public sealed class ServiceFailureTests
     }
 
     [Fact]
-    public async Task A_cancellation_that_nobody_asked_for_is_a_failure()
+    public async Task An_unrequested_cancellation_is_a_failure()
     {
         await using var harness = CreateHarness();
         harness.Script.Body = (_, _) => throw new TaskCanceledException("http timeout");
@@ -51,7 +50,7 @@ public sealed class ServiceFailureTests
     }
 
     [Fact]
-    public async Task An_exception_while_it_stops_is_logged_and_nothing_more()
+    public async Task An_exception_during_stop_is_only_logged()
     {
         await using var harness = CreateHarness();
         harness.Script.Body = async (_, lost) =>
@@ -93,7 +92,7 @@ public sealed class ServiceFailureTests
     }
 
     [Fact]
-    public async Task A_long_run_forgives_earlier_failures()
+    public async Task A_long_run_resets_the_restart_delay()
     {
         await using var harness = CreateHarness(options =>
         {
@@ -122,7 +121,7 @@ public sealed class ServiceFailureTests
     }
 
     [Fact]
-    public async Task A_restart_that_waits_ends_with_the_leadership()
+    public async Task A_pending_restart_is_cancelled_when_the_leadership_ends()
     {
         await using var harness = CreateHarness(options => options.ServiceFailureAction = ServiceFailureAction.Restart);
         harness.Script.Body = (_, _) => throw new InvalidOperationException("broken");

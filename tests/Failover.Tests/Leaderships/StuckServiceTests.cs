@@ -3,13 +3,13 @@ using Microsoft.Extensions.Logging;
 
 namespace Failover.Tests.Leaderships;
 
-/// <summary>What becomes of a leader service that does not end.</summary>
+/// <summary>What happens to a leader service that does not stop.</summary>
 public sealed class StuckServiceTests
 {
     private readonly TaskCompletionSource _mayEnd = new();
 
     [Fact]
-    public async Task It_is_reported_after_the_time_out_and_never_released_before_it_ends()
+    public async Task A_stuck_service_is_reported_after_the_timeout_and_not_released_before_it_ends()
     {
         await using var harness = CreateHarness(StuckServiceAction.Report);
         await ElectAsync(harness);
@@ -30,7 +30,7 @@ public sealed class StuckServiceTests
     }
 
     [Fact]
-    public async Task A_lapse_terminates_the_process_before_the_lease_ends()
+    public async Task An_expiry_terminates_the_process_before_the_lease_ends()
     {
         await using var harness = CreateHarness(StuckServiceAction.TerminateProcess);
         var until = harness.Time.GetTimestampIn(Harness.LeaseDuration);
@@ -53,13 +53,13 @@ public sealed class StuckServiceTests
     }
 
     [Fact]
-    public async Task A_leadership_that_ends_before_its_lease_has_until_then()
+    public async Task A_service_whose_leadership_ends_early_has_until_the_lease_expires()
     {
         await using var harness = CreateHarness(StuckServiceAction.TerminateProcess);
         var lease = await ElectAsync(harness);
         harness.Orders.OnLeadershipEnded(1, "deposed");
 
-        // The session lives on; its later extensions do not concern the leadership that is over.
+        // The session continues, but its later extensions do not apply to the ended leadership.
         lease.TryExtend(harness.Time.GetTimestampIn(TimeSpan.FromMinutes(1)));
         harness.Time.Advance(Harness.LeaseDuration - (Harness.Margin / 2));
 
@@ -68,7 +68,7 @@ public sealed class StuckServiceTests
     }
 
     [Fact]
-    public async Task A_service_that_stops_in_time_spares_the_process()
+    public async Task A_service_that_stops_in_time_does_not_terminate_the_process()
     {
         await using var harness = CreateHarness(StuckServiceAction.TerminateProcess);
         var lease = await ElectAsync(harness);
@@ -100,7 +100,7 @@ public sealed class StuckServiceTests
         _mayEnd.SetResult();
     }
 
-    /// <summary>Waits until the watchdog has looked at all its deadlines once more.</summary>
+    /// <summary>Waits until the watchdog has checked all its deadlines once more.</summary>
     private static async Task BarrierAsync(Harness harness)
     {
         for (var i = 0; i < 2; i++)

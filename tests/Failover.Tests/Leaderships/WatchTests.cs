@@ -4,7 +4,7 @@ namespace Failover.Tests.Leaderships;
 public sealed class WatchTests
 {
     [Fact]
-    public async Task The_present_state_comes_first_and_then_every_change_in_order()
+    public async Task The_current_state_comes_first_and_then_every_change_in_order()
     {
         await using var harness = Harness.Create();
         harness.Orders.OnChanged(Harness.Snapshot(1, "n1"));
@@ -37,7 +37,7 @@ public sealed class WatchTests
     }
 
     [Fact]
-    public async Task A_reader_that_falls_further_behind_is_told_and_others_are_not()
+    public async Task Only_a_reader_that_falls_further_behind_gets_an_error()
     {
         await using var harness = Harness.Create();
         await using var slow = harness.Orders.WatchAsync(TestContext.Current.CancellationToken)

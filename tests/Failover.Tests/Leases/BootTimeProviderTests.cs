@@ -19,7 +19,7 @@ public sealed class BootTimeProviderTests
     }
 
     [Fact]
-    public void On_Linux_it_is_the_time_since_boot_that_the_kernel_reports()
+    public void On_Linux_the_time_is_the_uptime_that_the_kernel_reports()
     {
         Assert.SkipUnless(OperatingSystem.IsLinux(), "CLOCK_BOOTTIME is Linux's.");
 
@@ -27,7 +27,7 @@ public sealed class BootTimeProviderTests
         var uptime = File.ReadAllText("/proc/uptime").Split(' ')[0];
         var after = BootTimeProvider.Instance.GetTimestamp();
 
-        // The kernel prints hundredths of a second, cut off.
+        // The kernel truncates the value to hundredths of a second.
         var seconds = double.Parse(uptime, CultureInfo.InvariantCulture);
         Assert.Equal(1_000_000_000, BootTimeProvider.Instance.TimestampFrequency);
         Assert.InRange(seconds, (before / 1e9) - 0.02, (after / 1e9) + 0.02);

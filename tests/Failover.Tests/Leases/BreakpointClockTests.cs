@@ -2,7 +2,7 @@ using Failover.Leases;
 
 namespace Failover.Tests.Leases;
 
-/// <summary>A debugger that holds the process does not end the leadership whose work is looked at.</summary>
+/// <summary>A debugger that pauses the process does not end the leadership that is being debugged.</summary>
 public sealed class BreakpointClockTests
 {
     private static readonly TimeSpan Lease = TimeSpan.FromSeconds(2);
@@ -11,7 +11,7 @@ public sealed class BreakpointClockTests
     private bool _isDebugged;
 
     [Fact]
-    public void A_lease_outlives_a_breakpoint_also_where_the_debugger_was_attached_later()
+    public void A_lease_survives_a_breakpoint_even_if_the_debugger_was_attached_later()
     {
         var clock = new BreakpointClock(_time, () => _isDebugged);
         var lease = new SessionLease(clock, clock.GetTimestamp() + clock.ToTimestampTicks(Lease), TimeSpan.Zero);

@@ -3,7 +3,7 @@ using Microsoft.Extensions.Time.Testing;
 
 namespace Failover.Tests.Leases;
 
-/// <summary>Safety rule 5: the prompt signal.</summary>
+/// <summary>Safety rule 5: an expired lease is signalled promptly.</summary>
 public sealed class LeaseWatchdogTests
 {
     private static readonly TimeSpan Margin = TimeSpan.FromMilliseconds(200);
@@ -11,7 +11,7 @@ public sealed class LeaseWatchdogTests
     private readonly FakeTimeProvider _time = new();
 
     [Fact]
-    public async Task A_lapse_ends_every_leadership_of_the_lease_and_tells_the_driver()
+    public async Task An_expiry_ends_every_leadership_of_the_lease_and_notifies_the_driver()
     {
         using var watchdog = new LeaseWatchdog(_time);
         var lease = new SessionLease(_time, _time.GetTimestampIn(TimeSpan.FromSeconds(2)), Margin);
@@ -45,7 +45,7 @@ public sealed class LeaseWatchdogTests
         lease.TryExtend(_time.GetTimestampIn(TimeSpan.FromSeconds(2)));
         _time.Advance(TimeSpan.FromSeconds(1.5));
 
-        // Two looks, of which at least the second began after the time had passed.
+        // Wait for two checks, so that at least the second starts after the clock has advanced.
         while (looked.Wait(0, TestContext.Current.CancellationToken))
         {
         }
@@ -57,7 +57,7 @@ public sealed class LeaseWatchdogTests
     }
 
     [Fact]
-    public async Task What_outlives_the_host_is_watched_on()
+    public async Task A_deadline_that_outlives_the_host_is_still_watched()
     {
         var ended = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
         var watchdog = new LeaseWatchdog(_time);
@@ -72,7 +72,7 @@ public sealed class LeaseWatchdogTests
     }
 
     [Fact]
-    public async Task A_lease_that_the_driver_ended_is_not_reported_as_lapsed()
+    public async Task A_lease_that_the_driver_ended_is_not_reported_as_expired()
     {
         using var watchdog = new LeaseWatchdog(_time);
         var lease = new SessionLease(_time, _time.GetTimestampIn(TimeSpan.FromSeconds(2)), Margin);
@@ -122,7 +122,7 @@ public sealed class LeaseWatchdogTests
     }
 
     [Fact]
-    public async Task A_token_callback_that_throws_is_survived()
+    public async Task A_throwing_token_callback_does_not_stop_the_watchdog()
     {
         using var watchdog = new LeaseWatchdog(_time);
         using var broken = new CancellationTokenSource();

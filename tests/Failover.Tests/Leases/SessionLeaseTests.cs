@@ -12,7 +12,7 @@ public sealed class SessionLeaseTests
     private readonly FakeTimeProvider _time = new();
 
     [Fact]
-    public void It_runs_until_a_margin_before_the_coordinators_patience_ends()
+    public void A_lease_expires_one_safety_margin_before_the_timeout_of_the_coordinator()
     {
         var lease = Grant();
         Assert.Equal(Duration - Margin, lease.Remaining);
@@ -26,7 +26,7 @@ public sealed class SessionLeaseTests
     }
 
     [Fact]
-    public void A_confirmed_renewal_extends_it()
+    public void A_confirmed_renewal_extends_the_lease()
     {
         var lease = Grant();
         _time.Advance(TimeSpan.FromSeconds(1));
@@ -36,7 +36,7 @@ public sealed class SessionLeaseTests
     }
 
     [Fact]
-    public void An_earlier_end_does_not_shorten_it()
+    public void An_earlier_deadline_does_not_shorten_the_lease()
     {
         var lease = Grant();
 
@@ -45,7 +45,7 @@ public sealed class SessionLeaseTests
     }
 
     [Fact]
-    public void A_renewal_after_the_lapse_does_not_revive_it()
+    public void A_renewal_after_expiry_does_not_revive_the_lease()
     {
         var lease = Grant();
         _time.Advance(Duration - Margin);
@@ -55,7 +55,7 @@ public sealed class SessionLeaseTests
     }
 
     [Fact]
-    public void Who_sees_the_lapse_first_makes_it_final_for_all()
+    public void The_first_observation_of_expiry_is_final_for_all_callers()
     {
         var lease = Grant();
         var expiresAt = lease.ExpiresAt;
@@ -67,7 +67,7 @@ public sealed class SessionLeaseTests
     }
 
     [Fact]
-    public void Ending_it_is_final_and_told_once()
+    public void Ending_a_lease_is_final_and_notifies_once()
     {
         var lease = Grant();
         var told = new List<string>();
@@ -82,7 +82,7 @@ public sealed class SessionLeaseTests
     }
 
     [Fact]
-    public void Who_asks_after_the_end_is_told_at_once_and_who_is_forgotten_is_not_told()
+    public void A_late_subscriber_is_notified_at_once_and_a_removed_one_is_not()
     {
         var lease = Grant();
         var told = new List<string>();
@@ -99,7 +99,7 @@ public sealed class SessionLeaseTests
     [Fact]
     public async Task Extensions_race_with_the_end_and_never_outlive_it()
     {
-        // Real threads on real time: whatever the interleaving, nothing runs after End has returned.
+        // Real threads and a real clock: in any interleaving, the lease is invalid once End has returned.
         for (var round = 0; round < 200; round++)
         {
             var lease = new SessionLease(BootTimeProvider.Instance, BootTimeProvider.Instance.GetTimestampIn(Duration), Margin);

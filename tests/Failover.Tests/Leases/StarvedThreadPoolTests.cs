@@ -14,7 +14,7 @@ public sealed class StarvedThreadPoolTests
     public void Leadership_ends_in_time_while_every_pool_thread_is_blocked()
     {
         var clock = BootTimeProvider.Instance;
-        // Not disposed of: the blocked threads may still be on their way out of it.
+        // Not disposed, because the blocked threads may still be using it.
         var release = new ManualResetEventSlim();
         using var cancelled = new ManualResetEventSlim();
         var canaryRan = false;
@@ -27,7 +27,7 @@ public sealed class StarvedThreadPoolTests
         ThreadPool.UnsafeQueueUserWorkItem(_ => Volatile.Write(ref canaryRan, true), null);
         try
         {
-            // A long margin, so that a busy machine cannot use it up. The canary shows that the thread pool had no part in it.
+            // A long margin, so that a busy machine cannot exhaust it. The canary shows that the thread pool was not involved.
             var margin = TimeSpan.FromSeconds(30);
             var until = clock.GetTimestampIn(margin + TimeSpan.FromMilliseconds(300));
             var lease = new SessionLease(clock, until, margin);

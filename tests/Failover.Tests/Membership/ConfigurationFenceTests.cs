@@ -7,7 +7,7 @@ using Failover.Storage;
 
 namespace Failover.Tests.Membership;
 
-/// <summary>See docs/design/membership.md: what follows the end of a list of members in its log counts for nothing.</summary>
+/// <summary>Entries after the end of a configuration are ignored (docs/design/membership.md).</summary>
 public sealed class ConfigurationFenceTests
 {
     private readonly ClusterStateMachine _machine = new();
@@ -15,7 +15,7 @@ public sealed class ConfigurationFenceTests
     private readonly List<FinalSnapshot> _ended = [];
 
     [Fact]
-    public void Nothing_is_applied_after_the_end_of_a_list_whether_it_comes_as_an_entry_or_a_snapshot()
+    public void Nothing_is_applied_after_the_end_of_a_configuration_from_an_entry_or_a_snapshot()
     {
         var listed = new ConfigurationFence(_machine, _first, _ended.Add);
         listed.Apply(new LogPosition(1, 1), Change(2, "a", "b"));

@@ -13,7 +13,7 @@ using Failover.Tests.Storage;
 
 namespace Failover.Tests.Membership;
 
-/// <summary>What a data directory is, told without its member, and without a change to it.</summary>
+/// <summary>Offline, read-only inspection of a data directory.</summary>
 public sealed class DirectoryExaminationTests : IAsyncDisposable
 {
     private static readonly OperatorNote Ann = new("ann", "planned", "k1");
@@ -27,7 +27,7 @@ public sealed class DirectoryExaminationTests : IAsyncDisposable
     [Theory]
     [InlineData("8f1816d")]
     [InlineData("79e273c")]
-    public async Task What_a_release_wrote_is_read_whole_and_stays_as_it_was(string commit)
+    public async Task A_directory_of_an_earlier_release_is_read_completely_and_not_changed(string commit)
     {
         _root = await StoredFormatTests.ExtractAsync(commit);
         var expected = JsonNode.Parse(await File.ReadAllTextAsync(Path.Combine(_root, "expected.json"), Token))!;
@@ -68,7 +68,7 @@ public sealed class DirectoryExaminationTests : IAsyncDisposable
     [InlineData("raft/state", Damage.Emptied)]
     [InlineData("raft/checkpoint", Damage.Halved)]
     [InlineData("raft/data/0", Damage.Emptied)]
-    public async Task Damage_is_named_where_it_is(string file, Damage damage)
+    public async Task Corruption_is_reported_with_its_location(string file, Damage damage)
     {
         _root = await StoredFormatTests.ExtractAsync("79e273c");
         DataDirectoryTests.Apply(damage, Path.Combine(First, file));
@@ -99,14 +99,14 @@ public sealed class DirectoryExaminationTests : IAsyncDisposable
     }
 
     [Fact]
-    public async Task Directories_that_hold_no_members_data_are_told_apart()
+    public async Task Directories_without_member_data_are_distinguished()
     {
         _root = Directory.CreateTempSubdirectory("failover-doctor-test-").FullName;
         Directory.CreateDirectory(First);
         Assert.Equal(DirectoryCondition.Empty, (await ExamineAsync(First)).Condition);
         Assert.Equal(DirectoryCondition.Missing, (await ExamineAsync(Path.Combine(_root, "n2"))).Condition);
 
-        // Another database's, which calls a folder as we call a file.
+        // The directory of another database, with a folder named like one of our files.
         Directory.CreateDirectory(Path.Combine(First, "member", "wal"));
         Assert.Equal(DirectoryCondition.Foreign, (await ExamineAsync(First)).Condition);
 
@@ -115,7 +115,7 @@ public sealed class DirectoryExaminationTests : IAsyncDisposable
     }
 
     [Fact]
-    public async Task The_directory_that_was_meant_is_named()
+    public async Task The_intended_directory_is_suggested()
     {
         _root = await StoredFormatTests.ExtractAsync("79e273c");
         var found = await ExamineAsync(_root);
@@ -124,7 +124,7 @@ public sealed class DirectoryExaminationTests : IAsyncDisposable
     }
 
     [Fact]
-    public async Task What_a_later_release_wrote_is_not_taken_for_damage()
+    public async Task Data_of_a_later_release_is_not_mistaken_for_corruption()
     {
         _root = await StoredFormatTests.ExtractAsync("79e273c");
         foreach (var file in Directory.GetFiles(Path.Combine(First, "snapshots")))
@@ -144,7 +144,7 @@ public sealed class DirectoryExaminationTests : IAsyncDisposable
     }
 
     [Fact]
-    public async Task All_that_came_after_a_change_of_the_members_is_there()
+    public async Task The_report_includes_everything_after_a_membership_change()
     {
         _root = await StoredFormatTests.ExtractAsync("79e273c");
         var settings = SettingsOf("n1", "n2", "n3");
@@ -169,7 +169,7 @@ public sealed class DirectoryExaminationTests : IAsyncDisposable
     }
 
     [Fact]
-    public async Task An_order_to_go_on_alone_is_written_only_where_nothing_has_changed()
+    public async Task A_recovery_order_is_written_only_if_the_directory_is_unchanged()
     {
         _root = await StoredFormatTests.ExtractAsync("79e273c");
         var found = await ExamineAsync(First);
@@ -204,7 +204,7 @@ public sealed class DirectoryExaminationTests : IAsyncDisposable
         return RecoveryOrder.Write(found, new RecoveryRequest("too late"));
     }
 
-    /// <summary>Every file, with what is in it.</summary>
+    /// <summary>Every file with its contents.</summary>
     private static string[] Digest(string root) =>
     [
         .. Directory.EnumerateFiles(root, "*", SearchOption.AllDirectories).Order(StringComparer.Ordinal)

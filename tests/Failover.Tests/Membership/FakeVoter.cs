@@ -6,7 +6,7 @@ using Failover.Transport;
 
 namespace Failover.Tests.Membership;
 
-/// <summary>A state channel that responds to each request with the next published news, and otherwise waits.</summary>
+/// <summary>A state channel that responds to each request with the next published update, and otherwise waits.</summary>
 internal sealed class FakeVoter : IFrameChannel
 {
     private readonly Channel<ReadOnlyMemory<byte>> _responses = Channel.CreateUnbounded<ReadOnlyMemory<byte>>();

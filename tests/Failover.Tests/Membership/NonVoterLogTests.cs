@@ -6,16 +6,16 @@ using Microsoft.Extensions.Logging.Abstractions;
 
 namespace Failover.Tests.Membership;
 
-/// <summary>A member without a vote that finds nobody to follow.</summary>
+/// <summary>A non-voting member that finds no voter to follow.</summary>
 public sealed class NonVoterLogTests
 {
-    /// <summary>There may be hundreds of them, and each dial costs the other side a handshake.</summary>
+    /// <summary>There may be hundreds of such members, and each attempt costs the voter a handshake.</summary>
     [Theory]
     [InlineData(null, 100)]
     [InlineData((int)ResponseCode.NotServing, 100)]
     [InlineData((int)ResponseCode.WrongCertificate, 1_000)]
     [InlineData((int)ResponseCode.DuplicateMember, 1_000)]
-    public async Task It_asks_again_soon_unless_it_was_refused_for_what_somebody_has_to_change(int? refusal, int milliseconds)
+    public async Task A_retry_is_quick_unless_the_rejection_needs_operator_action(int? refusal, int milliseconds)
     {
         var time = new ManualTime();
         var dials = 0;

@@ -10,7 +10,7 @@ using Microsoft.Extensions.Logging.Abstractions;
 
 namespace Failover.Tests.Membership;
 
-/// <summary>A member's log goes on when the list of those that vote is another.</summary>
+/// <summary>A member's log continues across membership changes.</summary>
 [Collection<RunsAlone>]
 public sealed class ReconfigurableLogTests : IDisposable
 {
@@ -27,10 +27,11 @@ public sealed class ReconfigurableLogTests : IDisposable
     }
 
     /// <summary>
-    /// See docs/design/membership.md, rule 3. The next list may have a coordinator already, while the log in which this member coordinates is about to close.
+    /// The next voter set may already have a coordinator while the log in which this member coordinates is about to close
+    /// (docs/design/membership.md, rule 3).
     /// </summary>
     [Fact]
-    public async Task Once_its_list_has_ended_a_coordinator_confirms_no_renewal_and_decides_nothing()
+    public async Task A_coordinator_confirms_no_renewal_and_decides_nothing_after_its_configuration_has_ended()
     {
         await using var log = Create(out var voters);
         using var closes = new ManualResetEventSlim();

@@ -25,11 +25,11 @@ public sealed class StateCursorTests
     [InlineData("own", 9, false)]
     [InlineData(null, 0, false)]
     [InlineData("own", 10, true)]
-    public void Nothing_is_taken_from_a_member_that_is_behind(string? origin, long index, bool isAccepted) =>
+    public void State_from_a_lagging_member_is_ignored(string? origin, long index, bool isAccepted) =>
         Assert.Equal(isAccepted, Accepts(origin, index));
 
     [Fact]
-    public void It_follows_a_recovery_with_a_shorter_log_and_never_returns()
+    public void The_cursor_follows_a_recovery_with_a_shorter_log_and_never_returns()
     {
         Assert.True(Accepts(Recovered, index: 3));
         Enter(Recovered);
@@ -37,14 +37,14 @@ public sealed class StateCursorTests
 
         Assert.Throws<IOException>(() => Accepts("own", index: 50));
 
-        // Not even by way of another cluster.
+        // Not even through another cluster.
         Enter("other");
         Miss();
         Assert.Throws<IOException>(() => Accepts("own"));
     }
 
     [Fact]
-    public void It_leaves_its_history_as_soon_as_a_handshake_reports_a_recovery()
+    public void The_cursor_leaves_its_history_as_soon_as_a_handshake_reports_a_recovery()
     {
         _history.Judge(ClusterHistory.Of(Recovered), "n1");
 
@@ -52,7 +52,7 @@ public sealed class StateCursorTests
     }
 
     [Fact]
-    public void It_never_returns_from_a_recovery_that_recorded_no_ancestry()
+    public void The_cursor_never_returns_from_a_recovery_that_recorded_no_ancestry()
     {
         Enter("recovered-by-f416d8c", lowestTerm: 1_000_004);
         Miss();

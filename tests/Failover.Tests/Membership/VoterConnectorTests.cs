@@ -33,7 +33,7 @@ public sealed class VoterConnectorTests
     }
 
     [Fact]
-    public async Task Voters_that_hang_do_not_delay_the_next_address_until_they_time_out()
+    public async Task Voters_that_hang_do_not_delay_the_next_address_until_they_timeout()
     {
         var voters = Joining(At(3));
         voters = voters.WithPublished(new Dictionary<string, string> { ["n1"] = At(1).ToString(), ["n2"] = At(2).ToString() });
@@ -72,7 +72,7 @@ public sealed class VoterConnectorTests
     }
 
     [Fact]
-    public async Task Only_a_DNS_answer_of_the_current_search_is_fresh()
+    public async Task Only_a_DNS_response_of_the_current_search_is_fresh()
     {
         var time = new FakeTimeProvider();
         var connector = Connector(Joining(Name), time);

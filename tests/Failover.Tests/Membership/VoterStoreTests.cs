@@ -7,7 +7,7 @@ using Failover.Transport;
 
 namespace Failover.Tests.Membership;
 
-/// <summary>The data directory of a member when the list of those that vote changes, wherever that is cut off.</summary>
+/// <summary>A member's data directory during a membership change that is interrupted at any point.</summary>
 public sealed class VoterStoreTests : IAsyncDisposable
 {
     private static readonly VoterList Next = new(2, [new Voter("m1", "")], new OperatorNote("ann", "planned", "k"));
@@ -19,7 +19,7 @@ public sealed class VoterStoreTests : IAsyncDisposable
     private string Aside => System.IO.Path.Combine(_cluster.Root, "aside");
 
     [Fact]
-    public async Task The_log_of_a_later_list_goes_on_where_the_one_before_ended()
+    public async Task The_log_of_a_later_voter_set_continues_where_the_previous_one_ended()
     {
         var (position, state) = await FillAsync();
         using (var store = new VoterStore(Path, "test", "m1"))
@@ -30,12 +30,12 @@ public sealed class VoterStoreTests : IAsyncDisposable
 
         await GoesOnAsync(position);
 
-        // Also after a restart, with entries of its own.
+        // Also after a restart, when the log has its own entries.
         await GoesOnAsync(position, "c");
     }
 
     [Fact]
-    public async Task What_a_crash_leaves_of_a_list_that_was_not_taken_over_does_no_harm()
+    public async Task Crash_leftovers_of_an_unadopted_voter_set_are_harmless()
     {
         var (position, state) = await FillAsync();
         Copy(Path, Aside);
@@ -63,7 +63,7 @@ public sealed class VoterStoreTests : IAsyncDisposable
     }
 
     [Fact]
-    public async Task What_a_crash_leaves_of_the_list_before_is_cleared_away_and_opens_in_no_release()
+    public async Task Crash_leftovers_of_the_previous_voter_set_are_deleted_and_no_release_opens_them()
     {
         var (position, state) = await FillAsync();
         Copy(Path, Aside);
@@ -85,7 +85,7 @@ public sealed class VoterStoreTests : IAsyncDisposable
     }
 
     [Fact]
-    public async Task Marks_of_others_are_kept_from_list_to_list_and_forgotten_where_one_was_missed()
+    public async Task Peer_epochs_carry_over_between_voter_sets_and_are_dropped_if_one_was_missed()
     {
         var (position, state) = await FillAsync();
         using var store = new VoterStore(Path, "test", "m1");
@@ -100,7 +100,7 @@ public sealed class VoterStoreTests : IAsyncDisposable
         store.Begin(ListOf(4) with { Voters = [new Voter("m1", ""), new Voter("m2", "") { RenewedIn = 4 }] }, 3, position, state.Span);
         Assert.Empty(CheckedFile.Read(PeersOf(4), ConsensusJson.Default.DictionaryStringStorageEpoch)!);
 
-        // In list 5, m2 may have lost its vote, and got it back with another directory.
+        // In voter set 5, m2 may have been removed and added again with another directory.
         store.Begin(ListOf(6), 4, position, state.Span);
         Assert.False(File.Exists(PeersOf(6)));
 
@@ -110,11 +110,11 @@ public sealed class VoterStoreTests : IAsyncDisposable
     }
 
     /// <summary>
-    /// It was away when the list changed, and cannot look up what came before its state. The coordinator sends from there on, perhaps because an
-    /// answer was lost, and has nothing earlier to send than that state either.
+    /// The member was absent during the change, and has no entries from before its state. The coordinator resends from there, perhaps after
+    /// a lost response, and has no earlier state to send either.
     /// </summary>
     [Fact]
-    public async Task Who_begins_with_a_later_state_than_the_others_takes_what_it_is_sent_from_before_that()
+    public async Task A_member_that_starts_from_a_later_state_accepts_entries_from_before_it()
     {
         await using var cluster = new RaftTestCluster(3);
         string[] names = [.. cluster.Names];
@@ -175,7 +175,7 @@ public sealed class VoterStoreTests : IAsyncDisposable
         return taken;
     }
 
-    /// <summary>Opens the log of the later list, which has what was there, and takes an entry that comes after it.</summary>
+    /// <summary>Opens the log of the later voter set, checks that it has the earlier state, and appends the next entry.</summary>
     private async Task GoesOnAsync(LogPosition position, params string[] since)
     {
         using var store = new VoterStore(Path, "test", "m1");

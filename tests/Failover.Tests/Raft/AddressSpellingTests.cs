@@ -7,13 +7,13 @@ using Microsoft.Extensions.Logging.Abstractions;
 
 namespace Failover.Tests.Raft;
 
-/// <summary>Members know each other by name. How a host writes the others' addresses is its own business (docs/design/raft.md).</summary>
+/// <summary>Members identify each other by name, so each host may spell the addresses differently (docs/design/raft.md).</summary>
 public sealed class AddressSpellingTests
 {
     private static readonly string[] Names = ["n1", "n2", "n3"];
 
     [Fact]
-    public async Task Members_that_write_each_others_addresses_differently_elect_and_replicate()
+    public async Task Members_that_spell_addresses_differently_elect_and_replicate()
     {
         var token = TestContext.Current.CancellationToken;
         var root = Directory.CreateTempSubdirectory("failover-spelling-").FullName;
@@ -48,7 +48,7 @@ public sealed class AddressSpellingTests
                 }
                 catch (NotCoordinatorException)
                 {
-                    // Another one leads by now.
+                    // Another member leads by now.
                 }
             }
 
@@ -65,7 +65,7 @@ public sealed class AddressSpellingTests
         }
     }
 
-    /// <summary>A member with its port, as in a process of its own.</summary>
+    /// <summary>A member with its own port, as in a separate process.</summary>
     private sealed class Member : IAsyncDisposable
     {
         private readonly ClusterPort _port;
@@ -123,7 +123,7 @@ public sealed class AddressSpellingTests
         }
     }
 
-    /// <summary>TCP on loopback, where every name stands for this host.</summary>
+    /// <summary>TCP on loopback, where every name resolves to this host.</summary>
     private sealed class NamesNetwork : IClusterNetwork
     {
         private readonly TcpClusterNetwork _tcp = new(TimeProvider.System);

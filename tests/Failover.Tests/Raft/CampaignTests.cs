@@ -28,7 +28,7 @@ public sealed class CampaignTests
     }
 
     [Fact]
-    public async Task A_rival_that_asks_during_a_failing_campaign_gets_the_vote()
+    public async Task A_rival_that_requests_a_vote_during_a_failing_campaign_gets_it()
     {
         await using var cluster = await ManualCluster.StartAsync(3);
         var third = cluster.Member("m3");

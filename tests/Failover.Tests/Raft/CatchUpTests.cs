@@ -81,7 +81,7 @@ public sealed class CatchUpTests
     }
 
     [Fact]
-    public async Task A_commit_does_not_read_again_what_an_absent_member_lacks()
+    public async Task A_commit_does_not_reread_the_backlog_of_an_absent_member()
     {
         const int Commits = 100;
         await using var cluster = await RaftTestCluster.StartAsync(3);

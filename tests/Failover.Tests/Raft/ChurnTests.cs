@@ -10,7 +10,7 @@ public sealed class ChurnTests
     [Theory]
     [InlineData(1)]
     [InlineData(2)]
-    public async Task Members_that_come_and_go_agree_and_lose_nothing(int seed)
+    public async Task Members_agree_and_lose_nothing_under_churn(int seed)
     {
         var random = new Random(seed);
         await using var cluster = await RaftTestCluster.StartAsync(3, entriesPerSnapshot: 15);
@@ -49,7 +49,7 @@ public sealed class ChurnTests
         Assert.All(cluster.Running, member => Assert.Null(member.Observer.Failure));
     }
 
-    // Returns when so many more entries were applied somewhere.
+    // Returns when the given number of further entries has been applied on any member.
     private static async Task ProgressAsync(RaftTestCluster cluster, int count)
     {
         var member = cluster.Running.First();
@@ -70,7 +70,7 @@ public sealed class ChurnTests
             }
             catch (NotCoordinatorException)
             {
-                // Whether it was committed is not known, and it is not tried again.
+                // The outcome is unknown, and the entry is not retried.
             }
         }
 

@@ -5,7 +5,7 @@ using Failover.Storage;
 
 namespace Failover.Tests.Raft;
 
-/// <summary>Safety rule 10 at the log of one member; the test plays the part of Raft.</summary>
+/// <summary>Safety rule 10 for the log of one member; the test acts as Raft.</summary>
 public sealed class DurableLogTests : IAsyncDisposable
 {
     private readonly RaftTestCluster _cluster = new(1);
@@ -16,7 +16,7 @@ public sealed class DurableLogTests : IAsyncDisposable
     private static CancellationToken Token => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task An_entry_cut_short_on_the_way_is_refused_and_those_before_it_are_kept()
+    public async Task An_entry_truncated_in_transit_is_rejected_and_earlier_ones_are_kept()
     {
         await using var log = await OpenAsync();
         var whole = FakeEntries.Whole(1, "whole");
@@ -39,7 +39,7 @@ public sealed class DurableLogTests : IAsyncDisposable
     }
 
     [Fact]
-    public async Task An_entry_of_a_wrong_Raft_term_or_with_a_changed_bit_is_refused()
+    public async Task An_entry_of_a_wrong_Raft_term_or_with_a_changed_bit_is_rejected()
     {
         await using var log = await OpenAsync();
         var sound = FakeEntries.Whole(1, "sound").Content;
@@ -54,7 +54,7 @@ public sealed class DurableLogTests : IAsyncDisposable
     }
 
     [Fact]
-    public async Task Entries_are_on_disk_and_on_record_before_they_are_acknowledged()
+    public async Task Entries_and_their_progress_record_are_persisted_before_the_acknowledgement()
     {
         await using (var log = await OpenAsync())
         {
@@ -96,7 +96,7 @@ public sealed class DurableLogTests : IAsyncDisposable
     }
 
     [Fact]
-    public async Task A_late_repetition_takes_nothing_back()
+    public async Task A_late_duplicate_append_truncates_nothing()
     {
         await using var log = await OpenAsync();
         await AppendAsync(log, 1, new FakeEntries([.. Enumerable.Range(1, 10).Select(number => FakeEntries.Whole(1, $"e{number}"))]));
@@ -109,7 +109,7 @@ public sealed class DurableLogTests : IAsyncDisposable
     }
 
     [Fact]
-    public async Task Entries_that_a_new_coordinator_has_otherwise_are_replaced()
+    public async Task Entries_that_conflict_with_a_new_coordinator_are_replaced()
     {
         await using (var log = await OpenAsync())
         {
@@ -124,9 +124,9 @@ public sealed class DurableLogTests : IAsyncDisposable
         Assert.Equal(6, reopened.Storage.LastEntryIndex);
     }
 
-    /// <summary>DotNext compares a snapshot with what is committed before it hands it over.</summary>
+    /// <summary>DotNext compares a snapshot with the commit index before it passes the snapshot on.</summary>
     [Fact]
-    public async Task A_snapshot_of_what_has_been_committed_meanwhile_is_not_needed()
+    public async Task A_snapshot_of_already_committed_entries_is_ignored()
     {
         await using var log = await OpenAsync();
         await AppendAsync(log, 1, new FakeEntries(FakeEntries.Whole(1, "e1"), FakeEntries.Whole(1, "e2"), FakeEntries.Whole(1, "e3")));
@@ -141,7 +141,7 @@ public sealed class DurableLogTests : IAsyncDisposable
         Assert.Null(_failure);
     }
 
-    /// <summary>DotNext's flusher runs on after a commit, and must not take the snapshot's index for that of an entry.</summary>
+    /// <summary>DotNext's flusher keeps running after a commit, and must not mistake the snapshot's index for an entry's.</summary>
     [Fact]
     public async Task A_snapshot_may_arrive_right_after_a_commit()
     {
@@ -179,7 +179,7 @@ public sealed class DurableLogTests : IAsyncDisposable
     }
 
     [Fact]
-    public async Task An_entry_of_a_Raft_term_that_is_far_ahead_is_refused()
+    public async Task An_entry_of_a_Raft_term_that_is_far_ahead_is_rejected()
     {
         await using var log = await OpenAsync();
 
@@ -191,7 +191,7 @@ public sealed class DurableLogTests : IAsyncDisposable
     }
 
     [Fact]
-    public async Task An_entry_of_a_leadership_that_is_over_is_not_appended()
+    public async Task An_entry_of_an_ended_leadership_is_not_appended()
     {
         await using var log = await OpenAsync();
         await AppendAsync(log, 1, new FakeEntries(FakeEntries.Whole(5, "e1")));
@@ -216,7 +216,7 @@ public sealed class DurableLogTests : IAsyncDisposable
     }
 
     [Fact]
-    public async Task A_flush_that_fails_is_reported_and_not_tried_again()
+    public async Task A_flush_that_fails_is_reported_and_not_retried()
     {
         await using var log = await OpenAsync();
         await AppendAsync(log, 1, new FakeEntries(FakeEntries.Whole(1, "e1")));
@@ -233,7 +233,7 @@ public sealed class DurableLogTests : IAsyncDisposable
     }
 
     [Fact]
-    public async Task Concurrent_appends_commits_and_heartbeats_take_turns()
+    public async Task Concurrent_appends_commits_and_heartbeats_are_serialized()
     {
         await using var log = await OpenAsync();
         var trail = (IAuditTrail<IRaftLogEntry>)log.Storage;

@@ -9,7 +9,7 @@ public sealed class ElectionHoleTests
     private static CancellationToken Token => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task Of_two_members_the_one_with_the_better_log_leads_though_the_other_has_the_higher_Raft_term()
+    public async Task Of_two_members_the_better_log_wins_although_the_other_has_the_higher_Raft_term()
     {
         await using var cluster = await RaftTestCluster.StartAsync(3);
         var coordinator = await cluster.CoordinatorAsync();
@@ -20,7 +20,7 @@ public sealed class ElectionHoleTests
         await cluster.StopAllAsync();
         var raftTerm = await RaiseRaftTermAsync(cluster.SettingsOf(worse));
 
-        // The third stays away. Neither of the two gives the other its pre-vote.
+        // The third member stays down. Neither of the two grants the other its pre-vote.
         await Task.WhenAll(cluster.StartAsync(worse), cluster.StartAsync(better));
         var elected = await cluster.CoordinatorAsync();
 
@@ -29,9 +29,12 @@ public sealed class ElectionHoleTests
         await cluster.Member(worse).Machine.UntilAsync("a", "b");
     }
 
-    /// <summary>m3 votes for m1, and m1 for m2, before m1 has heard of that. So m2 leads, and m1 was elected, too, in a Raft term that it gave away.</summary>
+    /// <summary>
+    /// m3 votes for m1, and m1 votes for m2 before that vote arrives. So m2 leads, although m1 also won in a Raft term in which it voted
+    /// for another.
+    /// </summary>
     [Fact]
-    public async Task Who_was_elected_and_has_voted_for_another_leaves_it_at_that()
+    public async Task A_member_that_won_after_voting_for_another_does_not_campaign_again()
     {
         await using var cluster = new RaftTestCluster(3) { LowerElectionTimeout = TimeSpan.FromMinutes(2) };
         using var hasVoted = new ManualResetEventSlim();
@@ -76,7 +79,7 @@ public sealed class ElectionHoleTests
         await cluster.ProposeAsync("a");
         await first.Machine.UntilAsync("a");
 
-        // DotNext asks a hundred times a second whether this member wants to campaign.
+        // DotNext checks a hundred times a second whether this member wants to campaign.
         await Task.Delay(TimeSpan.FromSeconds(1), TimeProvider.System, Token);
         Assert.Equal(["coordinator m2"], first.Observer.Events);
     }

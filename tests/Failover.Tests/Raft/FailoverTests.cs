@@ -26,7 +26,7 @@ public sealed class FailoverTests
     }
 
     [Fact]
-    public async Task Everyone_learns_who_coordinates_and_events_come_in_order()
+    public async Task All_members_learn_the_coordinator_and_events_arrive_in_order()
     {
         await using var cluster = await RaftTestCluster.StartAsync(3);
         var coordinator = await cluster.CoordinatorAsync();
@@ -46,7 +46,7 @@ public sealed class FailoverTests
     }
 
     [Fact]
-    public async Task A_member_that_others_cannot_reach_any_more_gives_up_coordinating_and_is_not_elected_again()
+    public async Task An_unreachable_coordinator_steps_down_and_is_not_reelected()
     {
         await using var cluster = await RaftTestCluster.StartAsync(3);
         var unreachable = await cluster.CoordinatorAsync();
@@ -61,9 +61,9 @@ public sealed class FailoverTests
         Assert.NotEqual(unreachable.Name, third.Name);
     }
 
-    /// <summary>Here an election timeout is as long as the test would wait.</summary>
+    /// <summary>The election timeout is as long as the test's own timeout.</summary>
     [Fact]
-    public async Task A_coordinator_that_is_known_to_be_gone_is_replaced_before_any_election_time_out()
+    public async Task A_coordinator_that_is_known_to_be_gone_is_replaced_before_any_election_timeout()
     {
         await using var cluster = new RaftTestCluster(5) { LowerElectionTimeout = TimeSpan.FromMinutes(2) };
         await cluster.StartAllAsync();
@@ -77,13 +77,13 @@ public sealed class FailoverTests
             var others = cluster.Running.Where(member => member.Name != lost).OrderBy(member => member.Name, StringComparer.Ordinal).ToArray();
             await Task.WhenAll(others.Select(member => member.Observer.Changed.UntilAsync(() => member.Observer.Coordinator == lost, "knows")));
 
-            // Whose log is behind is not elected.
+            // A member whose log is behind is not elected.
             proposed.Add($"by {lost}");
             await cluster.ProposeAsync(proposed[^1]);
             await Task.WhenAll(others.Select(member => member.Machine.UntilAsync([.. proposed])));
             await cluster.StopAsync(lost);
 
-            // Who stands first does so at once, and needs the votes of others that know already.
+            // The first member in the succession campaigns at once, and needs the votes of members that already know of the loss.
             for (var rank = others.Length - 1; rank >= 0; rank--)
             {
                 others[rank].Log.ReplaceCoordinator(lost, raftTerm, rank);
@@ -94,11 +94,11 @@ public sealed class FailoverTests
         await cluster.ProposeAsync("a");
     }
 
-    /// <summary>Where the process is too busy for its own session it loses that, and finds nobody at an address that it has not got.</summary>
+    /// <summary>An overloaded process can lose its own session, and then find no listener at an address that it does not own.</summary>
     [Theory]
     [InlineData(1)]
     [InlineData(3)]
-    public async Task Nobody_stands_for_election_to_replace_itself(int size)
+    public async Task A_member_does_not_campaign_to_replace_itself(int size)
     {
         await using var cluster = await RaftTestCluster.StartAsync(size);
         var coordinator = await cluster.CoordinatorAsync();
@@ -110,7 +110,7 @@ public sealed class FailoverTests
     }
 
     [Fact]
-    public async Task A_coordinator_that_resigned_is_replaced_before_any_election_time_out_though_every_vote_is_needed()
+    public async Task A_resigned_coordinator_is_replaced_before_any_election_timeout_although_every_vote_is_needed()
     {
         await using var cluster = new RaftTestCluster(2) { LowerElectionTimeout = TimeSpan.FromMinutes(2) };
         await cluster.StartAllAsync();
@@ -126,9 +126,11 @@ public sealed class FailoverTests
         Assert.Equal("m2", (await cluster.CoordinatorAsync()).Name);
     }
 
-    /// <summary>One that leads as well resigns for the sake of that (docs/design/raft.md). It must not be elected again each time.</summary>
+    /// <summary>
+    /// A coordinator that also leads an election resigns for that reason (docs/design/raft.md). It must not be reelected each time.
+    /// </summary>
     [MoreFact]
-    public async Task Who_resigns_lets_another_be_elected()
+    public async Task A_resigned_coordinator_lets_another_member_be_elected()
     {
         const int Resignations = 6;
         await using var cluster = await RaftTestCluster.StartAsync(3);
@@ -141,12 +143,12 @@ public sealed class FailoverTests
             others += (await cluster.CoordinatorAsync()).Name != before.Name ? 1 : 0;
         }
 
-        // A machine that is busy may keep the others from it for once.
+        // A busy machine may prevent the others from winning once.
         Assert.InRange(others, Resignations - 1, Resignations);
     }
 
     [Fact]
-    public async Task A_new_coordinator_has_applied_all_earlier_entries_when_it_is_told()
+    public async Task A_new_coordinator_has_applied_all_earlier_entries_when_it_is_notified()
     {
         await using var cluster = await RaftTestCluster.StartAsync(3);
         for (var round = 0; round < 3; round++)
@@ -191,12 +193,12 @@ public sealed class FailoverTests
             cluster.Network.Silence(other);
         }
 
-        // It leads still, as far as it knows.
+        // It has not yet noticed that it lost the quorum.
         await Assert.ThrowsAsync<NotCoordinatorException>(() => coordinator.ProposeAsync("b"));
     }
 
     [Fact]
-    public async Task A_silent_member_keeps_nobody_from_electing_or_stopping()
+    public async Task A_silent_member_blocks_neither_elections_nor_shutdown()
     {
         await using var cluster = new RaftTestCluster(3) { SnapshotTimeout = TimeSpan.FromMinutes(5) };
         await cluster.StartAllAsync();

@@ -7,7 +7,7 @@ namespace Failover.Tests.Raft;
 public sealed class FailureTests
 {
     [Fact]
-    public async Task A_member_that_cannot_write_fails_and_the_others_go_on()
+    public async Task A_member_that_cannot_write_fails_and_the_others_continue()
     {
         await using var cluster = await RaftTestCluster.StartAsync(3);
         var coordinator = await cluster.CoordinatorAsync();
@@ -35,7 +35,7 @@ public sealed class FailureTests
     }
 
     [Fact]
-    public async Task A_member_that_has_failed_confirms_nobody()
+    public async Task A_failed_member_confirms_no_leadership()
     {
         await using var cluster = await RaftTestCluster.StartAsync(3);
         await cluster.ProposeAsync("a");
@@ -48,12 +48,12 @@ public sealed class FailureTests
 
         await cluster.StopAsync(stopping);
 
-        // It has the whole log, and would go on answering heartbeats.
+        // It has the whole log, and could still respond to heartbeats.
         Assert.False(await coordinator.Log.ConfirmLeadershipAsync(coordinator.Log.RaftTerm, true, TestContext.Current.CancellationToken));
     }
 
     [Fact]
-    public async Task A_coordinator_that_fails_leads_no_longer()
+    public async Task A_failed_coordinator_stops_leading()
     {
         var freeSpace = long.MaxValue;
         await using var cluster = new RaftTestCluster(1);
@@ -68,9 +68,11 @@ public sealed class FailureTests
         Assert.False(await member.Log.ConfirmLeadershipAsync(raftTerm, true, TestContext.Current.CancellationToken));
     }
 
-    /// <summary>DotNext notes the failure of its background tasks in a private field, and tells only those that wait for entries.</summary>
+    /// <summary>
+    /// DotNext stores the failure of its background tasks in a private field, and reports it only to callers that wait for entries.
+    /// </summary>
     [Fact]
-    public async Task A_member_whose_log_fails_in_the_background_is_told()
+    public async Task A_background_failure_of_the_log_is_reported()
     {
         await using var cluster = await RaftTestCluster.StartAsync(3);
         await cluster.ProposeAsync("a");
@@ -93,7 +95,7 @@ public sealed class FailureTests
         await cluster.ProposeAsync("a");
         await poisoned.Machine.UntilAsync("a");
 
-        // It may be the coordinator itself that chokes, and then its proposal has no known outcome.
+        // If the coordinator itself fails, the outcome of its proposal is unknown.
         var proposal = (await cluster.CoordinatorAsync()).ProposeAsync("poison");
         await poisoned.Observer.Changed.UntilAsync(() => poisoned.Observer.Failure is not null, "failed");
         foreach (var member in cluster.Running.Where(candidate => candidate != poisoned))

@@ -3,7 +3,7 @@ using Microsoft.Extensions.Time.Testing;
 
 namespace Failover.Tests.Raft;
 
-/// <summary>See docs/design/raft.md. Heartbeats are 75 ms apart, and 400 ms are too long.</summary>
+/// <summary>The heartbeat interval is 75 ms, and 400 ms count as a hang (docs/design/raft.md).</summary>
 public sealed class HangWatchTests
 {
     private readonly FakeTimeProvider _time = new();
@@ -16,7 +16,7 @@ public sealed class HangWatchTests
     }
 
     [Fact]
-    public void A_driver_hangs_when_it_is_busy_with_one_thing_for_too_long()
+    public void A_driver_is_hung_if_one_input_takes_too_long()
     {
         _busySince = TimeSpan.FromSeconds(1);
 
@@ -29,7 +29,7 @@ public sealed class HangWatchTests
     }
 
     [Fact]
-    public void A_driver_that_is_always_busy_but_gets_on_does_not()
+    public void A_busy_driver_that_makes_progress_is_not_hung()
     {
         for (var second = 1; second <= 20; second++)
         {
@@ -39,16 +39,16 @@ public sealed class HangWatchTests
     }
 
     [Fact]
-    public void A_pause_of_the_whole_process_is_no_hang()
+    public void A_pause_of_the_whole_process_is_not_a_hang()
     {
         _busySince = TimeSpan.FromSeconds(1);
 
-        // Two heartbeats' time for each of the later looks.
+        // Each of the later checks accounts for two heartbeat intervals.
         Assert.Equal(["busy", "busy", "busy", "hung"], Look(4, TimeSpan.FromHours(1)));
     }
 
     [Fact]
-    public void An_idle_driver_does_not() => Assert.DoesNotContain("hung", Look(20, TimeSpan.FromMilliseconds(100)));
+    public void An_idle_driver_is_not_hung() => Assert.DoesNotContain("hung", Look(20, TimeSpan.FromMilliseconds(100)));
 
     private string[] Look(int times, TimeSpan interval) => [.. Enumerable.Range(0, times).Select(_ =>
     {

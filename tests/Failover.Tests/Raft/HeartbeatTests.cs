@@ -3,13 +3,13 @@ using Failover.Storage;
 
 namespace Failover.Tests.Raft;
 
-/// <summary>Heartbeats keep a coordinator in office, and prove that it is.</summary>
+/// <summary>Heartbeats maintain and confirm a coordinator's Raft leadership.</summary>
 public sealed class HeartbeatTests
 {
     private static CancellationToken Token => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task They_keep_the_coordinator_in_office_and_it_is_replaced_when_they_end()
+    public async Task Heartbeats_keep_the_coordinator_and_it_is_replaced_when_they_stop()
     {
         await using var cluster = await StartPatientAsync();
         var (coordinator, others) = await SettledAsync(cluster);
@@ -21,7 +21,7 @@ public sealed class HeartbeatTests
             enough.Raise();
         };
 
-        // Two to each in every election timeout, so this is several of the longest.
+        // Each follower gets two per election timeout, so this spans several upper timeouts.
         await enough.UntilAsync(() => beats >= 32, "heartbeats");
         Assert.All(cluster.Running, member => Assert.Equal(raftTerm, member.Log.RaftTerm));
 
@@ -31,18 +31,18 @@ public sealed class HeartbeatTests
         Assert.False(await coordinator.Log.ConfirmLeadershipAsync(raftTerm, isUrgent: true, Token));
     }
 
-    /// <summary>One frame there and one back is a round, and there is no other.</summary>
+    /// <summary>A round is exactly one request frame and one response frame.</summary>
     [Theory]
     [InlineData(true)]
     [InlineData(false)]
-    public async Task Rule2_a_round_of_them_proves_that_a_member_still_leads(bool isUrgent)
+    public async Task Rule2_a_heartbeat_round_confirms_the_leadership(bool isUrgent)
     {
         await using var cluster = await StartPatientAsync();
         var (coordinator, others) = await SettledAsync(cluster);
         var raftTerm = coordinator.Observer.LeadsIn!.Value;
         Assert.True(await coordinator.Log.ConfirmLeadershipAsync(raftTerm, isUrgent, Token));
 
-        // What it says arrives; what the others answer does not.
+        // Its requests arrive, but the responses do not.
         Array.ForEach(others, other => cluster.Network.Cut(other.Name, coordinator.Name));
         Assert.False(await coordinator.Log.ConfirmLeadershipAsync(raftTerm, isUrgent, Token));
     }
@@ -73,9 +73,9 @@ public sealed class HeartbeatTests
         Assert.Equal(["a"], follower.Machine.Entries);
     }
 
-    /// <summary>The entry may say that others vote by now, who have elected another coordinator (docs/design/membership.md).</summary>
+    /// <summary>The entry may contain a new voter set, which has elected another coordinator (docs/design/membership.md).</summary>
     [Fact]
-    public async Task Rule2_a_member_that_has_not_applied_what_others_know_to_be_committed_proves_nothing()
+    public async Task Rule2_a_member_that_has_not_applied_entries_committed_elsewhere_confirms_nothing()
     {
         await using var cluster = new RaftTestCluster(3) { LowerElectionTimeout = TimeSpan.FromSeconds(1) };
         using var goesOn = new ManualResetEventSlim();
@@ -113,10 +113,11 @@ public sealed class HeartbeatTests
     }
 
     /// <summary>
-    /// What it has inherited may say that others vote by now (docs/design/membership.md). A member whose disk hangs answers heartbeats, and stores nothing.
+    /// An inherited entry may contain a new voter set (docs/design/membership.md). A member whose disk hangs responds to heartbeats but
+    /// stores nothing.
     /// </summary>
     [Fact]
-    public async Task Rule2_a_member_that_was_elected_proves_nothing_before_it_has_applied_an_entry_of_its_own()
+    public async Task Rule2_a_new_leader_confirms_nothing_before_it_has_applied_an_entry_of_its_own_term()
     {
         await using var cluster = new RaftTestCluster(3) { LowerElectionTimeout = TimeSpan.FromMinutes(2), SnapshotTimeout = TimeSpan.FromMinutes(5) };
         using var goesOn = new ManualResetEventSlim();
@@ -157,9 +158,9 @@ public sealed class HeartbeatTests
         }
     }
 
-    /// <summary>See docs/design/raft.md. A driver that is busy, but gets on, does not hang.</summary>
+    /// <summary>A busy driver that makes progress is not hung (docs/design/raft.md).</summary>
     [Fact]
-    public async Task A_coordinator_whose_driver_hangs_is_replaced_and_takes_part_all_the_same()
+    public async Task A_coordinator_with_a_hung_driver_is_replaced_and_still_participates()
     {
         await using var cluster = await StartPatientAsync();
         var (coordinator, _) = await SettledAsync(cluster);
@@ -180,9 +181,9 @@ public sealed class HeartbeatTests
         await Task.WhenAll(cluster.Running.Select(member => member.Machine.UntilAsync("a", "b")));
     }
 
-    /// <summary>What only it has would keep the others from being elected: it must bring them that first.</summary>
+    /// <summary>Entries that only this member has would prevent the others from being elected, so it must replicate them first.</summary>
     [Fact]
-    public async Task A_member_whose_driver_hangs_and_that_alone_can_be_elected_coordinates_for_as_long_as_that_is_so()
+    public async Task A_member_with_a_hung_driver_coordinates_only_while_no_other_can_be_elected()
     {
         await using var cluster = await StartPatientAsync();
         var (coordinator, others) = await SettledAsync(cluster);
@@ -198,13 +199,13 @@ public sealed class HeartbeatTests
         await last.Observer.Changed.UntilAsync(() => last.Observer.LeadsIn is not null, $"{last.Name} leads");
         Assert.Equal(["a", "b"], last.Machine.Entries);
 
-        // One election of each. Whoever resigns before that is elected again and again: eight were seen, until chance ended it.
+        // One election for each. A member that resigns earlier is reelected repeatedly; up to eight times were observed.
         Assert.InRange(last.Log.RaftTerm, raftTerm + 2, raftTerm + 5);
     }
 
-    /// <summary>They may be under way still when the coordinator says that it ceases.</summary>
+    /// <summary>Heartbeats may still be in flight when the coordinator announces that it steps down.</summary>
     [Fact]
-    public async Task Of_a_coordinator_that_is_being_replaced_none_counts()
+    public async Task Heartbeats_of_a_coordinator_that_is_being_replaced_are_ignored()
     {
         await using var cluster = new RaftTestCluster(3) { LowerElectionTimeout = TimeSpan.FromMinutes(2) };
         await cluster.StartAllAsync();
@@ -219,7 +220,7 @@ public sealed class HeartbeatTests
         Assert.False(others[0].Log.Timer.HasLiveLeader);
     }
 
-    /// <summary>What beats must not be delayed for an election timeout: by then a follower stands.</summary>
+    /// <summary>Uses long timeouts, because a follower campaigns if heartbeats are delayed for an election timeout.</summary>
     private static async Task<RaftTestCluster> StartPatientAsync()
     {
         var cluster = new RaftTestCluster(3) { LowerElectionTimeout = TimeSpan.FromSeconds(1) };
@@ -227,7 +228,7 @@ public sealed class HeartbeatTests
         return cluster;
     }
 
-    /// <summary>A coordinator, and two followers that know it and have an entry of it.</summary>
+    /// <summary>A coordinator, and two followers that know it and have one of its entries.</summary>
     private static async Task<(RaftTestMember Coordinator, RaftTestMember[] Others)> SettledAsync(RaftTestCluster cluster)
     {
         await cluster.ProposeAsync("a");

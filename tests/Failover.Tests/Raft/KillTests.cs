@@ -4,7 +4,7 @@ using System.IO.Pipes;
 
 namespace Failover.Tests.Raft;
 
-/// <summary>All members run in a child process, which is killed while it works; what it had acknowledged must be there.</summary>
+/// <summary>All members run in a child process that is killed under load. Every acknowledged entry must survive.</summary>
 public sealed class KillTests
 {
     private const string PipeVariable = "FAILOVER_TEST_PIPE";
@@ -16,9 +16,9 @@ public sealed class KillTests
     [InlineData(25)]
     [InlineData(60)]
     [InlineData(110)]
-    public async Task What_was_acknowledged_survives_a_kill_on_the_followers_alone(int acknowledged)
+    public async Task Acknowledged_entries_survive_a_kill_on_the_followers_alone(int acknowledged)
     {
-        // The coordinator had flushed before it committed. Whether the others had before they replied, they show without it.
+        // The coordinator flushed before it committed. Starting the followers without it shows whether they flushed before they responded.
         await using var cluster = new RaftTestCluster(3);
         var (coordinator, last) = await RunAndKillAsync(cluster, acknowledged);
 

@@ -9,7 +9,7 @@ public sealed class ProgressTrackerTests
     private static readonly RaftResponse Accepted = new(RaftTerm: 1, RaftVerdict.Yes);
 
     [Fact]
-    public void Of_five_members_the_leader_and_one_other_are_no_majority()
+    public void Of_five_members_the_leader_and_one_other_are_not_a_majority()
     {
         var progress = Create(5);
         progress.SetMatchIndex("b", 9);
@@ -19,7 +19,7 @@ public sealed class ProgressTrackerTests
     }
 
     [Fact]
-    public void What_a_majority_lacked_is_committed_as_soon_as_it_has_it()
+    public void An_entry_is_committed_as_soon_as_a_majority_has_it()
     {
         var progress = Create(5);
         progress.SetMatchIndex("b", 9);
@@ -34,7 +34,7 @@ public sealed class ProgressTrackerTests
 
     /// <summary>It came back with an empty data directory, or with entries of another leader.</summary>
     [Fact]
-    public void A_follower_that_has_less_than_before_counts_for_that()
+    public void A_follower_whose_log_shrank_counts_with_its_shorter_log()
     {
         var progress = Create(3);
         progress.SetMatchIndex("b", 9);
@@ -44,7 +44,7 @@ public sealed class ProgressTrackerTests
     }
 
     [Fact]
-    public void A_cluster_of_one_is_its_own_majority() => Assert.Equal(9, Create(1).LimitCommit(9));
+    public void A_single_member_is_its_own_majority() => Assert.Equal(9, Create(1).LimitCommit(9));
 
     [Theory]
     [InlineData(2)]
@@ -53,7 +53,7 @@ public sealed class ProgressTrackerTests
     [InlineData(5)]
     [InlineData(6)]
     [InlineData(7)]
-    public void In_any_order_of_responses_all_that_a_majority_has_is_committed_and_no_more(int memberCount)
+    public void Exactly_the_entries_on_a_majority_are_committed_in_any_order_of_responses(int memberCount)
     {
         for (var seed = 1; seed <= 200; seed++)
         {

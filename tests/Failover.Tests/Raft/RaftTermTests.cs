@@ -4,7 +4,7 @@ using Failover.Storage;
 
 namespace Failover.Tests.Raft;
 
-/// <summary>Raft takes over every later term. After the last possible one nobody could be elected.</summary>
+/// <summary>Raft adopts every later term, and no election is possible after the maximum one.</summary>
 public sealed class RaftTermTests
 {
     private static CancellationToken Token => TestContext.Current.CancellationToken;
@@ -18,7 +18,7 @@ public sealed class RaftTermTests
     [InlineData(long.MaxValue - 1, long.MaxValue, false)]
     [InlineData(7, long.MinValue, false)]
     [InlineData(7, 1, false)]
-    public void A_term_far_ahead_is_refused_and_reported(long own, long theirs, bool isRefused)
+    public void A_term_far_ahead_is_rejected_and_reported(long own, long theirs, bool isRefused)
     {
         List<(string, long)> refused = [];
         var guard = new RaftTermGuard(() => own, (member, raftTerm) => refused.Add((member, raftTerm)));
@@ -35,9 +35,9 @@ public sealed class RaftTermTests
         }
     }
 
-    /// <summary>It answers the coordinator's entries, asks for votes, and tries to teach the others its Raft term.</summary>
+    /// <summary>The member responds to the coordinator's entries, requests votes, and tries to spread its Raft term.</summary>
     [Fact]
-    public async Task A_member_at_the_last_Raft_terms_changes_nothing_for_the_others_who_report_it()
+    public async Task A_member_near_the_maximum_Raft_term_is_reported_and_does_not_affect_the_others()
     {
         const long LastTerms = long.MaxValue - 1_000;
         await using var cluster = await RaftTestCluster.StartAsync(3);

@@ -37,7 +37,7 @@ public sealed class ReplicationTests
             }
             catch (NotCoordinatorException)
             {
-                // A machine that is busy with something else may cost a coordinator its leadership. Then nothing was promised.
+                // A busy machine may cost a coordinator its leadership, in which case nothing is guaranteed.
                 continue;
             }
 
@@ -93,7 +93,9 @@ public sealed class ReplicationTests
             Assert.False);
     }
 
-    /// <summary>It answers heartbeats, so it is there, and yet nothing may wait for it that a majority can do without it.</summary>
+    /// <summary>
+    /// The member responds to heartbeats, so it counts as live, but nothing that a majority can do without it may wait for it.
+    /// </summary>
     [Fact]
     public async Task A_disk_that_hangs_delays_no_commit_while_another_member_catches_up()
     {
@@ -115,7 +117,7 @@ public sealed class ReplicationTests
         string[] others = [.. cluster.Names.Where(name => name != coordinator.Name)];
         await cluster.StopAsync(others[1]);
 
-        // Far more than it is sent at once.
+        // Far more than one request holds.
         foreach (var letter in "abcdef")
         {
             await cluster.ProposeAsync(new string(letter, EntryEnvelope.MaxEntryLength));

@@ -24,7 +24,7 @@ public sealed class RestartTests
     }
 
     [Fact]
-    public async Task What_was_promised_is_on_record()
+    public async Task The_hard_state_is_persisted()
     {
         await using var cluster = await RaftTestCluster.StartAsync(3);
         await cluster.ProposeAsync("a");
@@ -35,7 +35,7 @@ public sealed class RestartTests
             Assert.Equal(member.Log.RaftTerm, HardStateFile.Read(member.PathOf("promise"))!.RaftTerm);
         }
 
-        // Earlier releases find it where they look, so that an update can be taken back.
+        // The file that earlier releases read is also written, so that a downgrade is possible.
         await cluster.StopAllAsync();
         foreach (var member in members)
         {
@@ -47,7 +47,7 @@ public sealed class RestartTests
     }
 
     [Fact]
-    public async Task What_a_crash_left_unacknowledged_is_dropped()
+    public async Task Unacknowledged_entries_are_dropped_after_a_crash()
     {
         await using var cluster = await RaftTestCluster.StartAsync(1);
         await cluster.ProposeAsync("a");

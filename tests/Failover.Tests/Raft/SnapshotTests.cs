@@ -41,7 +41,7 @@ public sealed class SnapshotTests
         await member.Machine.UntilAsync(expected);
         Assert.True(member.Machine.Restored > 0);
 
-        // What it was sent survives a restart, and it goes on from there.
+        // The received snapshot survives a restart, and the member continues from it.
         await cluster.ProposeAsync("after");
         await member.Machine.UntilAsync([.. expected, "after"]);
         await cluster.StopAsync(empty);
@@ -50,13 +50,13 @@ public sealed class SnapshotTests
     }
 
     [Fact]
-    public async Task A_member_that_has_a_snapshot_whose_answer_was_lost_goes_on_from_it()
+    public async Task A_member_continues_from_a_snapshot_whose_response_was_lost()
     {
         await using var cluster = await RaftTestCluster.StartAsync(3, entriesPerSnapshot: 20);
         var behind = await StopAndEmptyAsync(cluster);
         await ProposeAsync(cluster, 0, 105);
 
-        // The coordinator never hears that the snapshot arrived, and sends it again: no newer one is made in this test.
+        // The response is lost, so the coordinator resends the snapshot. No newer one is taken in this test.
         var member = await cluster.StartAsync(behind, new ListMachine { Restoring = () => cluster.Network.Break(behind) });
 
         var expected = (await cluster.CoordinatorAsync()).Machine.Entries;
@@ -67,9 +67,9 @@ public sealed class SnapshotTests
     }
 
     [Fact]
-    public async Task A_member_that_does_not_answer_a_snapshot_holds_up_nobody_else()
+    public async Task A_member_that_does_not_respond_to_a_snapshot_blocks_no_other()
     {
-        // Patient members: were the coordinator held up, another would still be elected, after seconds.
+        // Long timeouts: if the coordinator were blocked, another would still be elected, but only after seconds.
         await using var cluster = new RaftTestCluster(3) { EntriesPerSnapshot = 20, LowerElectionTimeout = TimeSpan.FromSeconds(3) };
         await cluster.StartAllAsync();
         var coordinator = await cluster.CoordinatorAsync();
@@ -103,7 +103,7 @@ public sealed class SnapshotTests
     }
 
     [Fact]
-    public void A_snapshot_that_was_cut_short_or_changed_is_not_one()
+    public void A_truncated_or_corrupted_snapshot_is_rejected()
     {
         var sound = SnapshotFormat.Encode(new LogPosition(7, 3), "state"u8);
         Assert.True(SnapshotFormat.TryDecode(sound, out var position, out var state));
@@ -123,7 +123,7 @@ public sealed class SnapshotTests
         }
     }
 
-    /// <summary>A member that does not coordinate loses everything.</summary>
+    /// <summary>Stops a follower and wipes its data.</summary>
     private static async Task<string> StopAndEmptyAsync(RaftTestCluster cluster)
     {
         var coordinator = await cluster.CoordinatorAsync();

@@ -16,7 +16,7 @@ public sealed class StateMachineAdapterTests
         adapter.OnLogVerified();
         adapter.Restore(new SnapshotFile("", new LogPosition(50, 1), 1), "[\"restored\"]"u8.ToArray());
 
-        // Were it applied it would fail: nothing is in it.
+        // The entry is empty, so applying it would fail.
         Assert.Equal(50, await adapter.ApplyAsync(CreateEntry(1, 40), TestContext.Current.CancellationToken));
         Assert.Null(failure);
         Assert.Equal(["restored"], machine.Entries);

@@ -3,13 +3,13 @@ using Failover.Storage;
 
 namespace Failover.Tests.Storage;
 
-/// <summary>Another program that has a file open for a moment does not end a member.</summary>
+/// <summary>Another program that briefly opens a file does not stop a member.</summary>
 public sealed class BusyFilesTests
 {
     private static readonly TimeSpan None = TimeSpan.Zero;
 
     [Fact]
-    public void What_passes_is_tried_again()
+    public void A_transient_error_is_retried()
     {
         var attempts = 0;
 
@@ -28,7 +28,7 @@ public sealed class BusyFilesTests
     }
 
     [Fact]
-    public void What_does_not_pass_is_thrown_in_the_end()
+    public void A_persistent_error_is_eventually_thrown()
     {
         var attempts = 0;
 

@@ -7,7 +7,7 @@ using Failover.Transport;
 
 namespace Failover.Tests.Storage;
 
-/// <summary>From one member to several (docs/design/membership.md): the cluster goes on with the history of the member that was alone, or begins without any.</summary>
+/// <summary>A cluster either adopts the history of a standalone member or bootstraps without one (docs/design/membership.md).</summary>
 public sealed class ClusterBootstrapTests : IDisposable
 {
     private static readonly string[] Names = ["n1", "n2", "n3"];
@@ -23,12 +23,12 @@ public sealed class ClusterBootstrapTests : IDisposable
     }
 
     [Fact]
-    public void A_member_that_was_alone_brings_its_history_along_and_the_new_ones_take_it_over()
+    public void New_members_adopt_the_history_of_a_standalone_member()
     {
         var first = Found(OpenLone("n1"));
         var (second, third) = (Found(Open("n2")), Found(Open("n3")));
 
-        // What they began now would end with each other's votes, once both have heard of the history.
+        // The new members must not campaign once they know of the history, because they could elect each other.
         Assert.Equal([true, false, false], [first.MayCampaign, second.MayCampaign, third.MayCampaign]);
         Assert.Equal((BootstrapState.InProgress, 7), (first.Own.State, first.Own.Index));
         Assert.False(first.Accepts("n2", second.Own));
@@ -42,7 +42,7 @@ public sealed class ClusterBootstrapTests : IDisposable
     }
 
     [Fact]
-    public void What_was_taken_over_is_remembered_after_a_restart()
+    public void An_adopted_history_survives_a_restart()
     {
         var first = Found(OpenLone("n1"));
         var directory = Open("n2");
@@ -57,7 +57,7 @@ public sealed class ClusterBootstrapTests : IDisposable
     }
 
     [Fact]
-    public void New_members_deal_with_each_other_when_all_have_spoken()
+    public void New_members_connect_once_all_have_reported_their_state()
     {
         var member = Found(Open("n2"));
 
@@ -70,7 +70,7 @@ public sealed class ClusterBootstrapTests : IDisposable
     }
 
     [Fact]
-    public void Nobody_is_passed_over_however_often_the_others_speak()
+    public void Bootstrap_waits_for_every_member_however_often_the_others_report()
     {
         var member = Found(Open("n2"));
         Assert.Equal(["n1", "n3"], member.Awaited);
@@ -84,7 +84,7 @@ public sealed class ClusterBootstrapTests : IDisposable
     }
 
     [Fact]
-    public void Who_has_said_that_he_is_new_begins_with_no_other_list()
+    public void A_member_that_reported_itself_as_new_bootstraps_with_no_other_voter_set()
     {
         Open("n2").Dispose();
         var error = Assert.Throws<DataDirectoryException>(() => DataDirectory.Open(SettingsOf("n2", ["n2"])));
@@ -92,7 +92,7 @@ public sealed class ClusterBootstrapTests : IDisposable
     }
 
     [Fact]
-    public void Who_led_alone_is_not_new_even_before_his_first_entry()
+    public void A_former_standalone_leader_is_not_new_even_before_its_first_entry()
     {
         var lone = DataDirectory.Open(SettingsOf("n1", ["n1"]));
         Directory.CreateDirectory(lone.RaftPath);
@@ -104,7 +104,7 @@ public sealed class ClusterBootstrapTests : IDisposable
     }
 
     [Fact]
-    public void A_member_with_a_history_and_a_cluster_that_began_without_it_do_not_meet()
+    public void A_member_with_a_history_does_not_connect_to_a_cluster_bootstrapped_without_it()
     {
         var first = Found(OpenLone("n1"));
         var second = Found(Open("n2"));
@@ -118,7 +118,7 @@ public sealed class ClusterBootstrapTests : IDisposable
     }
 
     [Fact]
-    public void A_member_that_was_told_no_name_keeps_its_log_under_its_new_one()
+    public void An_unnamed_member_keeps_its_log_under_its_new_name()
     {
         var lone = _root.PathOf("local");
         OpenLone("local").Dispose();
@@ -135,7 +135,9 @@ public sealed class ClusterBootstrapTests : IDisposable
 
     private ClusterBootstrap Found(DataDirectory directory) => new(directory, waitsForPeers: true);
 
-    /// <summary>A directory with seven entries of a member that was alone; opened with three members, unless that is the one without a name.</summary>
+    /// <summary>
+    /// A directory with seven entries from a standalone member. It is opened with three members, unless the member is unnamed.
+    /// </summary>
     private DataDirectory OpenLone(string name)
     {
         var directory = DataDirectory.Open(SettingsOf(name, [name]));

@@ -1,6 +1,6 @@
 namespace Failover.Tests.Storage;
 
-/// <summary>What happened to a file.</summary>
+/// <summary>A kind of file corruption.</summary>
 public enum Damage
 {
     Deleted,

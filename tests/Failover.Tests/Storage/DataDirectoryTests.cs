@@ -9,7 +9,7 @@ public sealed class DataDirectoryTests
     private static CancellationToken Token => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task A_directory_in_use_names_itself_and_the_process_that_holds_it()
+    public async Task A_directory_in_use_is_reported_with_the_process_that_holds_it()
     {
         await using var cluster = await RaftTestCluster.StartAsync(1);
 
@@ -20,7 +20,7 @@ public sealed class DataDirectoryTests
     }
 
     [Fact]
-    public async Task A_directory_of_another_member_or_cluster_names_both()
+    public async Task A_directory_of_another_member_or_cluster_is_rejected_with_both_names()
     {
         await using var cluster = await RaftTestCluster.StartAsync(3);
         await cluster.StopAllAsync();
@@ -34,7 +34,7 @@ public sealed class DataDirectoryTests
     }
 
     [Fact]
-    public async Task Other_members_than_before_are_refused_because_they_could_be_another_majority()
+    public async Task A_changed_member_list_is_rejected_because_it_could_form_another_majority()
     {
         await using var cluster = await RaftTestCluster.StartAsync(3);
         await cluster.StopAllAsync();
@@ -63,7 +63,7 @@ public sealed class DataDirectoryTests
     [InlineData("raft/data/0", Damage.Deleted)]
     [InlineData("raft/data/0", Damage.Emptied)]
     [InlineData("raft", Damage.Deleted)]
-    public async Task A_file_that_is_missing_or_cut_short_is_named_and_the_member_does_not_start(string file, Damage damage)
+    public async Task A_missing_or_truncated_file_is_named_and_the_member_does_not_start(string file, Damage damage)
     {
         await using var cluster = await RaftTestCluster.StartAsync(1);
         await cluster.ProposeAsync("a");
@@ -78,12 +78,12 @@ public sealed class DataDirectoryTests
         Assert.Contains("replace-a-lost-data-directory", error.Message, StringComparison.Ordinal);
     }
 
-    /// <summary>Nothing waits for the copy that earlier releases read, so a power cut may leave anything of it.</summary>
+    /// <summary>The copy that earlier releases read is not flushed, so a power failure may leave it in any state.</summary>
     [Theory]
     [InlineData(Damage.Deleted)]
     [InlineData(Damage.Emptied)]
     [InlineData(Damage.Halved)]
-    public async Task What_was_promised_is_made_whole_from_the_record_that_was_flushed(Damage damage)
+    public async Task The_hard_state_is_restored_from_the_flushed_record(Damage damage)
     {
         await using var cluster = await RaftTestCluster.StartAsync(1);
         await cluster.ProposeAsync("a");
@@ -108,7 +108,7 @@ public sealed class DataDirectoryTests
     [InlineData("raft/checkpoint", 0)]
     [InlineData("raft/metadata/0", 256)]
     [InlineData("raft/data/0", 128)]
-    public async Task A_changed_bit_is_refused_or_does_no_harm(string file, int length)
+    public async Task A_flipped_bit_is_rejected_or_harmless(string file, int length)
     {
         await using var cluster = await RaftTestCluster.StartAsync(1);
         await cluster.ProposeAsync("a");
@@ -136,7 +136,7 @@ public sealed class DataDirectoryTests
                 var machine = new ListMachine();
                 await using var log = await OpenAsync(settings, machine);
 
-                // Nothing is lost, nothing is made up, and no vote can be given twice.
+                // Nothing is lost or invented, and no vote can be granted twice.
                 Assert.True(log.Storage.RaftTerm >= raftTerm);
                 Assert.Equal(2, log.Storage.LastEntryIndex);
                 Assert.Equal(entries.Take(machine.Entries.Length), machine.Entries);
@@ -152,7 +152,7 @@ public sealed class DataDirectoryTests
     }
 
     [Fact]
-    public async Task Without_the_snapshot_that_the_log_goes_on_from_the_member_does_not_start()
+    public async Task A_member_does_not_start_without_the_base_snapshot_of_its_log()
     {
         await using var cluster = await RaftTestCluster.StartAsync(1, entriesPerSnapshot: 20);
         for (var number = 0; number < 50; number++)

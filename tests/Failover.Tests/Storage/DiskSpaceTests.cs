@@ -5,14 +5,14 @@ namespace Failover.Tests.Storage;
 public sealed class DiskSpaceTests
 {
     [Fact]
-    public void A_directory_has_the_room_of_its_disk() => Assert.True(DiskSpace.Free(Path.GetTempPath()) > 0);
+    public void A_directory_reports_the_free_space_of_its_disk() => Assert.True(DiskSpace.Free(Path.GetTempPath()) > 0);
 
     [Fact]
-    public void A_directory_on_a_network_share_has_that_of_the_share()
+    public void A_directory_on_a_network_share_reports_the_free_space_of_the_share()
     {
         Assert.SkipUnless(OperatingSystem.IsWindows(), "Only Windows has paths to network shares.");
 
-        // The machine's own share of its drive, which administrators may use.
+        // The administrative share of the local drive.
         var share = $@"\\localhost\{Path.GetTempPath().Replace(':', '$')}";
         Assert.SkipUnless(Directory.Exists(share), "This user may not use the machine's own shares.");
 

@@ -3,7 +3,7 @@ using Microsoft.Extensions.Time.Testing;
 
 namespace Failover.Tests.Storage;
 
-/// <summary>A disk that neither writes nor fails is noticed, and named.</summary>
+/// <summary>A hung disk is detected and named in the log.</summary>
 public sealed class DiskWatchTests : IDisposable
 {
     private readonly FakeTimeProvider _clock = new();
@@ -12,7 +12,7 @@ public sealed class DiskWatchTests : IDisposable
     public void Dispose() => _log.Dispose();
 
     [Fact]
-    public async Task A_write_that_does_not_end_is_warned_of_once_after_a_second_with_disk_and_directory()
+    public async Task A_hung_write_logs_one_warning_after_a_second_with_disk_and_directory()
     {
         await using var watch = Create(_ => { });
         var write = watch.Begin();
@@ -36,7 +36,7 @@ public sealed class DiskWatchTests : IDisposable
     }
 
     [Fact]
-    public async Task Writes_that_follow_each_other_are_no_hang()
+    public async Task Consecutive_writes_are_not_a_hang()
     {
         await using var watch = Create(_ => { });
         var write = watch.Begin();
@@ -54,7 +54,7 @@ public sealed class DiskWatchTests : IDisposable
     [Theory]
     [InlineData(true, 1)]
     [InlineData(false, DiskWatch.IdleChecks)]
-    public async Task A_member_that_writes_nothing_tries_its_disk(bool isAlone, int looks)
+    public async Task An_idle_member_probes_its_disk(bool isAlone, int looks)
     {
         using var ends = new ManualResetEventSlim();
         var tried = new TaskCompletionSource<string>();

@@ -6,7 +6,7 @@ using Failover.Transport;
 
 namespace Failover.Tests.Storage;
 
-/// <summary>How a member finds out that its data directory is older than what it promised.</summary>
+/// <summary>Rollback detection: how a member finds that its data directory is older than its last persisted Raft state.</summary>
 public sealed class EpochRegistryTests : IDisposable
 {
     private static readonly Dictionary<string, EndPoint> Members =
@@ -26,7 +26,7 @@ public sealed class EpochRegistryTests : IDisposable
     private string Rejoin => Path.Combine(Settings.DataDirectory, "rejoin");
 
     [Fact]
-    public void A_directory_that_went_on_had_every_mark_that_was_told()
+    public void A_directory_that_was_not_rolled_back_accepts_every_announced_epoch()
     {
         StorageEpoch atFirst, later;
         using (var life = new Life(Settings))
@@ -46,7 +46,7 @@ public sealed class EpochRegistryTests : IDisposable
     }
 
     [Fact]
-    public void Who_has_not_said_that_it_remembers_the_newest_mark_is_told_again()
+    public void The_newest_epoch_is_announced_again_until_it_is_acknowledged()
     {
         using var life = new Life(Settings);
         Assert.Equal(["m2", "m3"], life.Book.FindUnacknowledged(Members.Keys));
@@ -59,7 +59,7 @@ public sealed class EpochRegistryTests : IDisposable
     }
 
     [Fact]
-    public void An_older_copy_is_found_by_who_remembers_more_and_never_starts_again()
+    public void A_rollback_is_detected_by_a_peer_with_a_later_epoch_and_the_member_never_starts_again()
     {
         var backup = Backup(beyond: 3, out var remembered);
         Restore(backup);
@@ -75,7 +75,7 @@ public sealed class EpochRegistryTests : IDisposable
     }
 
     [Fact]
-    public void What_was_said_before_the_directory_was_open_counts_before_anything_is_promised()
+    public void Epochs_received_before_the_directory_opened_are_checked_before_any_Raft_state_is_persisted()
     {
         var backup = Backup(beyond: 3, out var remembered);
         using (var original = new Life(Settings, toldBefore: remembered))
@@ -96,7 +96,7 @@ public sealed class EpochRegistryTests : IDisposable
     [Theory]
     [InlineData(1, false)]
     [InlineData(2, true)]
-    public void A_mark_that_arrives_between_two_logs_is_checked_if_it_is_for_the_next_voter_set(long arrivesIn, bool isOutdated)
+    public void An_epoch_that_arrives_between_two_logs_is_checked_if_it_is_for_the_next_voter_set(long arrivesIn, bool isOutdated)
     {
         var generation = 1L;
         var book = TestEpochs.Create(() => generation);
@@ -119,7 +119,7 @@ public sealed class EpochRegistryTests : IDisposable
     }
 
     [Fact]
-    public void An_older_copy_is_found_though_it_has_written_as_often_since()
+    public void A_rollback_is_detected_even_after_as_many_new_writes()
     {
         var backup = Backup(beyond: 1, out var remembered);
         Restore(backup);
@@ -133,7 +133,7 @@ public sealed class EpochRegistryTests : IDisposable
     }
 
     [Fact]
-    public void An_emptied_directory_is_found()
+    public void A_wiped_directory_is_detected()
     {
         Backup(beyond: 0, out var remembered);
         Directory.Delete(Settings.DataDirectory, recursive: true);
@@ -147,7 +147,7 @@ public sealed class EpochRegistryTests : IDisposable
     [Theory]
     [InlineData(false)]
     [InlineData(true)]
-    public void Who_is_to_rejoin_is_believed_once(bool wasRefusedBefore)
+    public void A_rejoining_member_is_trusted_once(bool wasRefusedBefore)
     {
         Backup(beyond: 5, out var remembered);
         Directory.Delete(Settings.DataDirectory, recursive: true);
@@ -161,7 +161,7 @@ public sealed class EpochRegistryTests : IDisposable
         File.WriteAllText(Rejoin, "");
         using (var rejoining = new Life(Settings))
         {
-            // Different members remember different moments.
+            // Different peers know different epochs.
             Assert.True(rejoining.IsToldOf(remembered with { Number = remembered.Number - 2 }));
             Assert.True(rejoining.IsToldOf(remembered));
             Assert.True(rejoining.Mark.Number > remembered.Number);
@@ -174,7 +174,7 @@ public sealed class EpochRegistryTests : IDisposable
     }
 
     [Fact]
-    public void Who_was_refused_and_rejoins_among_members_that_remember_nothing_more_starts_as_usual_afterwards()
+    public void A_rejected_member_that_rejoins_peers_without_later_epochs_starts_normally_afterwards()
     {
         Restore(Backup(beyond: 3, out var remembered));
         using (var refused = new Life(Settings))
@@ -193,7 +193,7 @@ public sealed class EpochRegistryTests : IDisposable
     }
 
     [Fact]
-    public void Who_waits_to_rejoin_may_start_more_than_once()
+    public void A_member_that_waits_to_rejoin_may_start_more_than_once()
     {
         Backup(beyond: 2, out var remembered);
         Directory.Delete(Settings.DataDirectory, recursive: true);
@@ -207,7 +207,7 @@ public sealed class EpochRegistryTests : IDisposable
     }
 
     [Fact]
-    public void Of_marks_older_than_it_keeps_a_member_can_not_tell_and_believes_them()
+    public void Epochs_older_than_the_retained_ones_are_accepted()
     {
         using var life = new Life(Settings);
         var first = life.Mark;
@@ -221,7 +221,7 @@ public sealed class EpochRegistryTests : IDisposable
     }
 
     [Fact]
-    public void What_is_remembered_of_others_survives_a_restart_and_never_goes_back()
+    public void Peer_epochs_survive_a_restart_and_never_decrease()
     {
         var (older, newer) = (new StorageEpoch(4, Guid.NewGuid()), new StorageEpoch(9, Guid.NewGuid()));
         using (var life = new Life(Settings))
@@ -237,14 +237,14 @@ public sealed class EpochRegistryTests : IDisposable
     }
 
     [Fact]
-    public void What_is_remembered_is_kept_until_the_member_says_that_it_had_it()
+    public void A_peer_epoch_is_kept_until_the_peer_acknowledges_it()
     {
         var (before, copy, later) = (
             new StorageEpoch(3, Guid.NewGuid()), new StorageEpoch(5, Guid.NewGuid()), new StorageEpoch(6, Guid.NewGuid()));
         using var life = new Life(Settings);
         life.Book.Receive("m3", new EpochExchange(before, default, default));
 
-        // A copy that has written more often before it was heard of, and whose answer may get lost.
+        // A restored copy that wrote more often before it was detected, and whose response may be lost.
         life.Book.Receive("m3", new EpochExchange(copy, default, default));
         Assert.Equal(before, life.Book.For("m3").Receiver);
 
@@ -253,7 +253,7 @@ public sealed class EpochRegistryTests : IDisposable
     }
 
     [Fact]
-    public void What_others_remember_is_acknowledged_when_this_member_had_it()
+    public void An_epoch_known_to_peers_is_acknowledged_if_this_member_had_it()
     {
         using var life = new Life(Settings);
         var mark = life.Mark;
@@ -267,7 +267,7 @@ public sealed class EpochRegistryTests : IDisposable
     }
 
     [Fact]
-    public void Damage_to_what_is_remembered_of_others_keeps_nobody_from_starting()
+    public void Corrupted_peer_epochs_do_not_prevent_the_start()
     {
         using (var life = new Life(Settings))
         {
@@ -282,7 +282,7 @@ public sealed class EpochRegistryTests : IDisposable
 
     public void Dispose() => _root.Dispose();
 
-    /// <summary>Copies the directory while it is in use; then the member promises more, of which another member remembers the last.</summary>
+    /// <summary>Copies the directory while it is in use. The member then persists more state, and a peer records the last epoch.</summary>
     private string Backup(int beyond, out StorageEpoch remembered)
     {
         var backup = _root.PathOf("backup");
@@ -317,7 +317,7 @@ public sealed class EpochRegistryTests : IDisposable
         Assert.Contains("replace-a-lost-data-directory", refusal.Message, StringComparison.Ordinal);
     }
 
-    /// <summary>One life of the member, as far as its data directory goes.</summary>
+    /// <summary>One run of the member, limited to its data directory.</summary>
     private sealed class Life : IDisposable
     {
         private readonly DataDirectory _directory;
@@ -337,7 +337,7 @@ public sealed class EpochRegistryTests : IDisposable
 
         public void WriteAgain() => _directory.UpdateRecord(record => record);
 
-        /// <summary>Whether the member goes on when m2 says what it remembers of it.</summary>
+        /// <summary>Whether the member continues when m2 reports this epoch for it.</summary>
         public bool IsToldOf(StorageEpoch remembered) =>
             Book.Receive("m2", new EpochExchange(new StorageEpoch(1, Guid.NewGuid()), remembered, default)) == EpochVerdict.Accepted;
 

@@ -5,7 +5,7 @@ using Failover.Elections;
 
 namespace Failover.Tests.Storage;
 
-/// <summary>What was stored opens: data directories that earlier releases wrote (Fixtures/released.md).</summary>
+/// <summary>The data directories that earlier releases wrote can be opened (Fixtures/released.md).</summary>
 public sealed class StoredFormatTests
 {
     private static readonly string[] Names = ["n1", "n2", "n3"];
@@ -13,7 +13,7 @@ public sealed class StoredFormatTests
     [Theory]
     [InlineData("8f1816d")]
     [InlineData("79e273c")]
-    public async Task Members_of_today_go_on_where_a_release_stopped(string commit)
+    public async Task Current_members_resume_from_the_directories_of_earlier_releases(string commit)
     {
         var root = await ExtractAsync(commit);
         await using var cluster = new RaftTestCluster(root, Names.ToDictionary(name => name, name => (System.Net.EndPoint)new System.Net.DnsEndPoint(name, 7101)));
@@ -24,7 +24,7 @@ public sealed class StoredFormatTests
             await Task.WhenAll(members.Select(member => member.Log.StartAsync(TestContext.Current.CancellationToken)));
             foreach (var member in members)
             {
-                // The last entries are known to be committed once somebody coordinates.
+                // The last entries are known to be committed once there is a coordinator.
                 await member.Applied.UntilAsync(() => member.State.Audit.Count >= expected["auditCount"]!.GetValue<long>(), $"{member.Name} has all");
                 AssertIsWhole(expected, member.State);
             }
@@ -35,7 +35,7 @@ public sealed class StoredFormatTests
         }
     }
 
-    /// <summary>Puts what a release wrote into a new directory: a folder for each of n1, n2 and n3.</summary>
+    /// <summary>Extracts the data of a release into a new directory, with a folder for each of n1, n2 and n3.</summary>
     internal static async Task<string> ExtractAsync(string commit)
     {
         var root = Directory.CreateTempSubdirectory("failover-format-").FullName;

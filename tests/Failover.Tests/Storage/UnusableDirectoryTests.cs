@@ -1,6 +1,6 @@
 namespace Failover.Tests.Storage;
 
-/// <summary>Whatever the operating system has against the data directory is said with its path, the system's reason and the setting.</summary>
+/// <summary>An operating system error on the data directory is reported with the path, the reason and the setting.</summary>
 public sealed class UnusableDirectoryTests : IAsyncDisposable
 {
     private readonly RaftTestCluster _cluster = new(1);
@@ -10,29 +10,29 @@ public sealed class UnusableDirectoryTests : IAsyncDisposable
     public ValueTask DisposeAsync() => _cluster.DisposeAsync();
 
     [Fact]
-    public Task A_file_where_the_directory_would_be()
+    public Task A_file_in_place_of_the_directory_is_reported()
     {
         File.WriteAllText(Path.Combine(Root, "file"), "");
         return AssertRefusedAsync(Path.Combine(Root, "file"), "file");
     }
 
     [Fact]
-    public Task A_file_where_a_folder_above_it_would_be()
+    public Task A_file_in_place_of_a_parent_directory_is_reported()
     {
         File.WriteAllText(Path.Combine(Root, "file"), "");
         return AssertRefusedAsync(Path.Combine(Root, "file", "n1"), "file");
     }
 
     [Fact]
-    public Task A_name_that_is_too_long() => AssertRefusedAsync(Path.Combine(Root, new string('n', 300)), "too long");
+    public Task A_name_that_is_too_long_is_reported() => AssertRefusedAsync(Path.Combine(Root, new string('n', 300)), "too long");
 
     [Theory]
     [InlineData("lock")]
     [InlineData("lock.holder")]
     [InlineData("member")]
-    public Task A_file_that_may_not_be_opened(string name)
+    public Task A_file_without_permission_is_reported(string name)
     {
-        // The system answers as it does for a file without permission, which does not exist for a test that runs as root.
+        // Provokes the same error as a missing permission, which cannot be set up if the test runs as root.
         var directory = Path.Combine(Root, "n1");
         Directory.CreateDirectory(Path.Combine(directory, name));
         return AssertRefusedAsync(directory, Path.Combine(directory, name));
@@ -41,7 +41,7 @@ public sealed class UnusableDirectoryTests : IAsyncDisposable
     [Theory]
     [InlineData("progress.new")]
     [InlineData("member.new")]
-    public Task A_full_disk(string name)
+    public Task A_full_disk_is_reported(string name)
     {
         Assert.SkipUnless(OperatingSystem.IsLinux(), "/dev/full is a file of Linux.");
         var directory = Path.Combine(Root, "n1");
@@ -51,7 +51,7 @@ public sealed class UnusableDirectoryTests : IAsyncDisposable
     }
 
     [Fact]
-    public Task A_disk_with_hardly_any_room() => AssertRefusedAsync(Path.Combine(Root, "n1"), "its disk has 3 KiB left", _ => 3 * 1024);
+    public Task A_nearly_full_disk_is_reported() => AssertRefusedAsync(Path.Combine(Root, "n1"), "its disk has 3 KiB left", _ => 3 * 1024);
 
     private async Task AssertRefusedAsync(string directory, string reason, Func<string, long>? freeSpace = null)
     {

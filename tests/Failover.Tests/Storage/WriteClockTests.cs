@@ -11,7 +11,7 @@ public sealed class WriteClockTests
     private readonly FakeTimeProvider _time = new();
 
     [Fact]
-    public async Task One_slow_write_is_an_exception_and_two_are_the_rule()
+    public async Task One_slow_write_is_ignored_and_two_count()
     {
         var clock = new WriteClock(_time);
         foreach (var (took, usual) in new[] { (Fast, TimeSpan.Zero), (Slow, Fast), (Fast, Fast), (Slow, Fast), (Slow, Slow) })

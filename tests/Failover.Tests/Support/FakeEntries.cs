@@ -5,7 +5,7 @@ using Failover.Raft;
 
 namespace Failover.Tests;
 
-/// <summary>Entries as they come off a connection, which may have broken in the middle of one.</summary>
+/// <summary>Entries as read from a connection, which may break in the middle of one.</summary>
 internal sealed class FakeEntries(params FakeEntries.Entry[] entries) : ILogEntryProducer<IRaftLogEntry>
 {
     private int _position = -1;

@@ -5,7 +5,7 @@ using Failover.Storage;
 
 namespace Failover.Tests;
 
-/// <summary>A state machine that is a list of texts.</summary>
+/// <summary>A state machine whose state is a list of strings.</summary>
 internal sealed class ListMachine : IReplicatedStateMachine
 {
     private readonly Lock _lock = new();

@@ -4,15 +4,14 @@ using System.Net.Sockets;
 
 namespace Failover.Tests;
 
-/// <summary>Addresses on loopback.</summary>
 internal static class LoopbackPorts
 {
     private static readonly ConcurrentBag<Socket> Reserved = [];
 
-    /// <summary>Returns an address that nothing listens on, and that nobody else is given while this process lives.</summary>
+    /// <summary>Returns an address without a listener, which stays reserved for the lifetime of this process.</summary>
     public static IPEndPoint Reserve()
     {
-        // .NET binds in such a way that a listener may bind beside it.
+        // .NET binds with options that let a listener bind to the same port.
         var socket = new Socket(SocketType.Stream, ProtocolType.Tcp);
         socket.Bind(new IPEndPoint(IPAddress.Loopback, 0));
         Reserved.Add(socket);

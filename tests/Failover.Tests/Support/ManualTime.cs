@@ -3,7 +3,7 @@ using Microsoft.Extensions.Time.Testing;
 
 namespace Failover.Tests;
 
-/// <summary>Time that stands still until a test advances it, and tells when somebody began to wait.</summary>
+/// <summary>A fake clock that advances only on demand, and records when a timer starts.</summary>
 internal sealed class ManualTime : FakeTimeProvider
 {
     private readonly Channel<TimeSpan> _timers = Channel.CreateUnbounded<TimeSpan>();
@@ -19,7 +19,7 @@ internal sealed class ManualTime : FakeTimeProvider
         return timer;
     }
 
-    /// <summary>Waits until somebody waits for exactly that long, and lets it pass.</summary>
+    /// <summary>Waits until a timer with exactly this due time has started, and lets it expire.</summary>
     public async Task PassAsync(TimeSpan dueTime)
     {
         while (await _timers.Reader.ReadAsync().SoonAsync() != dueTime)

@@ -6,7 +6,7 @@ using Failover.Sessions;
 
 namespace Failover.Tests;
 
-/// <summary>A cluster in one process, with data directories below one that is deleted at the end.</summary>
+/// <summary>A cluster in one process, with data directories under a root that is deleted at the end.</summary>
 internal sealed class RaftTestCluster : IAsyncDisposable
 {
     private readonly string _root;
@@ -37,10 +37,10 @@ internal sealed class RaftTestCluster : IAsyncDisposable
 
     public int EntriesPerSnapshot { get; init; } = 2_000;
 
-    /// <summary>Slower than the defaults: these tests share few processors with each other.</summary>
+    /// <summary>Slower than the defaults, because these tests share few cores.</summary>
     public TimeSpan LowerElectionTimeout { get; init; } = TimeSpan.FromMilliseconds(450);
 
-    /// <summary>How long a member may take over a question while it answers heartbeats.</summary>
+    /// <summary>How long a member may take for a request while it responds to heartbeats.</summary>
     public TimeSpan SnapshotTimeout { get; init; } = TimeSpan.FromSeconds(30);
 
     public IEnumerable<string> Names => _addresses.Keys;
@@ -112,7 +112,7 @@ internal sealed class RaftTestCluster : IAsyncDisposable
         return coordinator!;
     }
 
-    /// <summary>Proposes a new entry to whoever leads, until it is committed, and so once only.</summary>
+    /// <summary>Proposes a new entry to the current leader until it is committed exactly once.</summary>
     public async Task ProposeAsync(string entry)
     {
         while (true)
@@ -121,7 +121,7 @@ internal sealed class RaftTestCluster : IAsyncDisposable
             var raftTerm = coordinator.Observer.LeadsIn;
             try
             {
-                // Who leads has applied all that was committed before, so it tells whether an earlier attempt was.
+                // A leader has applied all earlier commits, so its state shows whether a previous attempt succeeded.
                 if (!coordinator.Machine.Entries.Contains(entry))
                 {
                     await coordinator.ProposeAsync(entry);

@@ -5,7 +5,7 @@ using Failover.Storage;
 
 namespace Failover.Tests;
 
-/// <summary>One life of a member: it is started once, and stopped once.</summary>
+/// <summary>One run of a member, which is started once and stopped once.</summary>
 internal sealed class RaftTestMember : IAsyncDisposable
 {
     public RaftTestMember(RaftTestCluster cluster, ConsensusSettings settings, ListMachine? machine = null, Func<string, long>? freeSpace = null)

@@ -4,7 +4,7 @@ using Failover.Operations;
 
 namespace Failover.Tests;
 
-/// <summary>A driver that writes down what it is asked.</summary>
+/// <summary>A driver that records its calls.</summary>
 internal sealed class RecordingDriver : IMemberDriver
 {
     private readonly Channel<string> _calls = Channel.CreateUnbounded<string>();

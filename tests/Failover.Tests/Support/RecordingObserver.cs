@@ -35,7 +35,7 @@ internal sealed class RecordingObserver : IReplicatedLogObserver
 
     public void OnCoordinatorChanged(string? member) => Record($"coordinator {member ?? "-"}", () => Coordinator = member);
 
-    /// <summary>The members whose Raft terms were refused.</summary>
+    /// <summary>The members whose Raft terms were rejected.</summary>
     public ConcurrentQueue<string> RefusedTerms { get; } = [];
 
     public void OnRaftTermRefused(string member)

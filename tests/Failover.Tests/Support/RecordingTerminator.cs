@@ -2,7 +2,7 @@ using Failover.Leaderships;
 
 namespace Failover.Tests;
 
-/// <summary>Notes that the process would have been terminated.</summary>
+/// <summary>Records that the process would have been terminated.</summary>
 internal sealed class RecordingTerminator(TimeProvider timeProvider) : IProcessTerminator
 {
     private readonly TaskCompletionSource<string> _terminated = new(TaskCreationOptions.RunContinuationsAsynchronously);

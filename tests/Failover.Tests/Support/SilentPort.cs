@@ -3,7 +3,7 @@ using Failover.Transport;
 
 namespace Failover.Tests;
 
-/// <summary>A port whose dials are never answered, unless there is an answer.</summary>
+/// <summary>A port whose connection attempts hang, unless a result is set.</summary>
 internal sealed class SilentPort : IClusterPort
 {
     private readonly Channel<CancellationToken> _dials = Channel.CreateUnbounded<CancellationToken>();
@@ -13,16 +13,16 @@ internal sealed class SilentPort : IClusterPort
     /// <summary>The token of each watch that was started.</summary>
     public List<CancellationToken> Watches { get; } = [];
 
-    /// <summary>What each dial gets.</summary>
+    /// <summary>The result of each connection attempt.</summary>
     public IFrameChannel? Answer { get; init; }
 
-    /// <summary>What each dial fails with at once.</summary>
+    /// <summary>The exception with which each connection attempt fails at once.</summary>
     public Exception? Error { get; init; }
 
-    /// <summary>Whether a dial hangs in the handshake rather than in the connect.</summary>
+    /// <summary>Whether an attempt hangs in the handshake rather than in the connect.</summary>
     public bool AcceptsConnections { get; init; }
 
-    /// <summary>What each probe gets.</summary>
+    /// <summary>The result of each probe.</summary>
     public ProbeResult Probed { get; init; } = new(ProbeOutcome.Silent);
 
     public ChannelReader<IFrameChannel> AcceptedSessions { get; init; } = Channel.CreateUnbounded<IFrameChannel>().Reader;

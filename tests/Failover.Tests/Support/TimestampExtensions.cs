@@ -2,7 +2,6 @@ using Failover.Leases;
 
 namespace Failover.Tests;
 
-/// <summary>Timestamps of the future, for leases.</summary>
 internal static class TimestampExtensions
 {
     /// <summary>The clock's timestamp after a span of time from now.</summary>

@@ -2,11 +2,10 @@ using Failover.Transport;
 
 namespace Failover.Tests.Transport;
 
-/// <summary>Work that many may ask for.</summary>
 public sealed class AsyncOnceTests
 {
     [Fact]
-    public async Task It_runs_once_and_everybody_learns_of_its_end_or_failure()
+    public async Task The_work_runs_once_and_all_callers_see_its_result_or_failure()
     {
         var runs = 0;
         var end = new TaskCompletionSource();
@@ -29,7 +28,7 @@ public sealed class AsyncOnceTests
     }
 
     [Fact]
-    public async Task Who_asks_while_it_starts_does_not_wait_for_the_start()
+    public async Task A_concurrent_caller_does_not_block_on_the_start()
     {
         AsyncOnce? run = null;
         var isAsked = false;

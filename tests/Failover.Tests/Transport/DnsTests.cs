@@ -5,7 +5,7 @@ using Microsoft.Extensions.Time.Testing;
 
 namespace Failover.Tests.Transport;
 
-/// <summary>Members are found by name, however slow the name server is and whatever else stands behind the name.</summary>
+/// <summary>Members are found by name, even if DNS is slow or the name also resolves to other hosts.</summary>
 public sealed class DnsTests
 {
     private static readonly IPAddress One = IPAddress.Parse("127.0.0.1");
@@ -18,7 +18,7 @@ public sealed class DnsTests
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task A_look_up_goes_on_when_the_dial_has_given_up_and_serves_the_next()
+    public async Task A_lookup_continues_after_the_connect_gave_up_and_serves_the_next()
     {
         var book = CreateBook();
         using var impatient = new CancellationTokenSource();
@@ -32,7 +32,7 @@ public sealed class DnsTests
     }
 
     [Fact]
-    public async Task The_last_good_answer_serves_while_the_name_is_looked_up_again_or_cannot_be()
+    public async Task The_last_good_result_is_used_while_a_lookup_is_pending_or_fails()
     {
         var book = CreateBook();
         _answer.SetResult([One]);
@@ -56,7 +56,7 @@ public sealed class DnsTests
     }
 
     [Fact]
-    public async Task A_name_that_is_not_found_says_so()
+    public async Task An_unknown_name_is_reported()
     {
         _answer.SetException(new SocketException((int)SocketError.HostNotFound));
 
@@ -81,7 +81,7 @@ public sealed class DnsTests
     }
 
     [Fact]
-    public async Task Where_the_member_answered_is_dialled_first_and_alone_and_where_it_did_not_last()
+    public async Task The_address_that_responded_is_tried_first_and_alone_and_a_failed_one_last()
     {
         var book = CreateBook();
         _answer.SetResult([One, Other]);
@@ -102,7 +102,7 @@ public sealed class DnsTests
     }
 
     [Fact]
-    public async Task A_session_reaches_the_member_though_something_else_answers_behind_its_name_too()
+    public async Task A_session_reaches_the_member_although_another_process_shares_its_DNS_name()
     {
         await using var cluster = new PortCluster();
         var b = await cluster.StartAsync("b", options => options with { ListenEndPoint = new IPEndPoint(Other, 0) });
@@ -121,14 +121,14 @@ public sealed class DnsTests
             }
             catch (IOException)
             {
-                // The wrong one was faster: it comes last now.
+                // The wrong address responded first, and is now tried last.
             }
         }
 
         Assert.Equal("b", channel?.Remote.Member);
     }
 
-    /// <summary>Another member at the same port of another address; that port may be somebody else's, and then they answer.</summary>
+    /// <summary>Starts another member on the same port of another address. If that port is taken, its owner responds instead.</summary>
     private static async Task<ClusterPort?> TryListenAsync(PortCluster cluster, int port)
     {
         try

@@ -3,7 +3,7 @@ using Failover.Transport;
 
 namespace Failover.Tests.Transport;
 
-/// <summary>A process that bears a member's name and runs elsewhere takes no part, and does the member no harm.</summary>
+/// <summary>A process that uses a member's name at another address is excluded, and does not harm that member.</summary>
 public sealed class DuplicateNameTests
 {
     private static readonly EpochExchange Said = new(new StorageEpoch(7, Guid.NewGuid()), new StorageEpoch(3, Guid.NewGuid()), default);
@@ -11,7 +11,7 @@ public sealed class DuplicateNameTests
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task A_process_elsewhere_under_a_members_name_is_told_where_that_member_runs()
+    public async Task A_duplicate_process_is_given_the_address_of_the_real_member()
     {
         await using var cluster = new PortCluster();
         var a = await StartAsync(cluster, "a");
@@ -27,7 +27,7 @@ public sealed class DuplicateNameTests
     }
 
     [Fact]
-    public async Task What_it_says_of_marks_is_not_heard_and_it_is_told_none()
+    public async Task No_storage_epochs_are_exchanged_with_a_duplicate()
     {
         await using var cluster = new PortCluster();
         await StartAsync(cluster, "a");
@@ -38,12 +38,12 @@ public sealed class DuplicateNameTests
         Assert.Equal(ProbeOutcome.Answered, (await second.ProbeAsync("a", Cancellation)).Outcome);
         Assert.Equal(ProbeOutcome.Answered, (await second.ProbeAsync("a", Cancellation)).Outcome);
 
-        // What the right one answers when it is asked who it is may be heard, and nothing else.
+        // Only the real member's response to the identity probe may be received.
         Assert.All(cluster.Epochs["b"].Heard.Where(heard => heard.Member == "a" && heard.Epochs != Said), heard => Assert.Equal(default, heard.Epochs));
     }
 
     [Fact]
-    public async Task The_member_at_its_own_address_is_recognised_at_its_first_stream()
+    public async Task The_member_at_its_own_address_is_recognized_on_its_first_stream()
     {
         await using var cluster = new PortCluster();
         var a = await StartAsync(cluster, "a");

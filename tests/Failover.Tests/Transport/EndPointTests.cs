@@ -4,13 +4,13 @@ using Failover.Transport;
 
 namespace Failover.Tests.Transport;
 
-/// <summary>Rule 6: where a refusal proves that a process has ended, and where it does not.</summary>
+/// <summary>Rule 6: when a refused connection proves that a process has ended.</summary>
 public sealed class EndPointTests
 {
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task A_refusal_counts_where_the_process_had_answered()
+    public async Task A_refused_connection_counts_at_the_verified_endpoint()
     {
         await using var cluster = new PortCluster();
         var a = await cluster.StartAsync("a");
@@ -23,7 +23,7 @@ public sealed class EndPointTests
     }
 
     [Fact]
-    public async Task The_configured_address_is_not_dialled_instead()
+    public async Task The_configured_address_is_not_probed_instead()
     {
         await using var cluster = new PortCluster();
         var a = await cluster.StartAsync("a");
@@ -35,7 +35,7 @@ public sealed class EndPointTests
     }
 
     [Fact]
-    public async Task A_member_behind_a_proxy_is_reached_and_its_end_is_never_concluded_from_a_refusal()
+    public async Task A_member_behind_a_proxy_is_reached_and_a_refused_connection_never_proves_its_crash()
     {
         await using var cluster = new PortCluster();
         var a = await cluster.StartAsync("a");
@@ -50,9 +50,9 @@ public sealed class EndPointTests
         await forwarding.SoonAsync();
     }
 
-    /// <summary>Many a host knows its own name by 127.0.1.1: elsewhere, that is another machine.</summary>
+    /// <summary>Many hosts resolve their own name to 127.0.1.1, which means a different machine on every other host.</summary>
     [Fact]
-    public async Task A_loopback_address_behind_a_name_is_kept_by_nobody()
+    public async Task A_loopback_address_behind_a_name_is_never_recorded()
     {
         await using var cluster = new PortCluster();
         await cluster.StartAsync("b");
@@ -65,7 +65,7 @@ public sealed class EndPointTests
     }
 
     [Fact]
-    public async Task A_proxy_that_refuses_only_for_the_dead_may_be_trusted()
+    public async Task A_proxy_that_refuses_connections_only_for_dead_processes_may_be_trusted()
     {
         await using var cluster = new PortCluster();
         var a = await cluster.StartAsync("a", options => options with { TrustsProxies = true });
@@ -80,7 +80,7 @@ public sealed class EndPointTests
     }
 
     [Fact]
-    public void An_answer_of_the_first_version_says_nothing_of_the_route()
+    public void A_version_1_response_has_no_route()
     {
         var marks = new EpochExchange { Bootstrap = BootstrapReport.NotReported };
         var answer = new HandshakeResponse(
@@ -91,7 +91,7 @@ public sealed class EndPointTests
         Assert.Equal(said, HandshakeResponse.Decode(said.Versions, said.Encode().AsSpan(WireHeader.Size)));
     }
 
-    /// <summary>A port that the system does not give out again while a test runs, and at which nobody listens.</summary>
+    /// <summary>A port without a listener that the system does not reassign during a test.</summary>
     private static int FindFreePort()
     {
         using var socket = new Socket(AddressFamily.InterNetwork, SocketType.Stream, ProtocolType.Tcp);
@@ -107,7 +107,7 @@ public sealed class EndPointTests
         await Task.WhenAny(outer.GetStream().CopyToAsync(inner.GetStream(), Cancellation), inner.GetStream().CopyToAsync(outer.GetStream(), Cancellation));
     }
 
-    /// <summary>Every name stands for this host.</summary>
+    /// <summary>Resolves every name to this host.</summary>
     private sealed class LoopbackNames : IClusterNetwork
     {
         private readonly TcpClusterNetwork _tcp = new(TimeProvider.System);

@@ -10,7 +10,7 @@ public sealed class FrameChannelTests
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task Frames_of_many_senders_arrive_whole_and_each_senders_in_order()
+    public async Task Frames_of_many_senders_arrive_intact_and_in_order_per_sender()
     {
         var pair = await MemoryPair.ConnectAsync();
         await using var sender = MemoryPair.Channel(pair.A, new FrameLimits(100, 4000, 1_000_000));
@@ -148,9 +148,9 @@ public sealed class FrameChannelTests
         Assert.Equal(Enumerable.Range(0, 100).Select(i => $"{i}"), await receiver.ReadToEndAsync().SoonAsync());
     }
 
-    /// <summary>Heartbeats come from another thread than that which closes the channel.</summary>
+    /// <summary>Heartbeats are sent from a different thread than the one that closes the channel.</summary>
     [Fact]
-    public async Task What_is_sent_too_late_does_not_cut_off_what_was_queued()
+    public async Task A_frame_sent_too_late_does_not_discard_queued_ones()
     {
         var network = new InMemoryNetwork();
         var pair = await MemoryPair.ConnectAsync(network);
@@ -203,7 +203,7 @@ public sealed class FrameChannelTests
     }
 
     [Fact]
-    public async Task A_member_talks_to_itself_without_the_network()
+    public async Task A_local_channel_does_not_use_the_network()
     {
         await using var cluster = new PortCluster();
         var port = cluster.Create("a");

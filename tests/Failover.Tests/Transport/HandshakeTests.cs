@@ -2,13 +2,13 @@ using Failover.Transport;
 
 namespace Failover.Tests.Transport;
 
-/// <summary>Who is let in at the cluster port, and what the others are told.</summary>
+/// <summary>Which peers the cluster port accepts, and how it rejects the others.</summary>
 public sealed class HandshakeTests
 {
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task A_session_tells_each_side_who_the_other_is()
+    public async Task A_session_identifies_each_side_to_the_other()
     {
         await using var cluster = new PortCluster();
         Guid processA = Guid.NewGuid(), processB = Guid.NewGuid();
@@ -46,7 +46,7 @@ public sealed class HandshakeTests
     }
 
     [Fact]
-    public async Task Who_was_configured_with_other_members_is_answered_so()
+    public async Task A_peer_with_a_different_voter_set_is_rejected_with_the_reason()
     {
         await using var cluster = new PortCluster();
         var port = await cluster.StartAsync("a");
@@ -61,7 +61,7 @@ public sealed class HandshakeTests
     [Theory]
     [InlineData("GET / HTTP/1.1\r\n\r\n")]
     [InlineData("FOV! is what a port says, not a peer")]
-    public async Task Who_does_not_speak_the_protocol_is_hung_up_on(string greeting)
+    public async Task A_peer_that_does_not_use_the_protocol_is_disconnected(string greeting)
     {
         await using var cluster = new PortCluster();
         using var peer = await RawPeer.ConnectAsync(await cluster.StartAsync("a"));
@@ -85,7 +85,7 @@ public sealed class HandshakeTests
 
     [Theory]
     [MemberData(nameof(MalformedBodies))]
-    public async Task A_malformed_preamble_is_answered_as_such(string logged, byte[] body)
+    public async Task A_malformed_preamble_gets_a_malformed_response_code(string logged, byte[] body)
     {
         await using var cluster = new PortCluster();
         using var peer = await RawPeer.ConnectAsync(await cluster.StartAsync("a"));
@@ -138,7 +138,7 @@ public sealed class HandshakeTests
     }
 
     [Fact]
-    public async Task Versions_that_overlap_talk_to_each_other()
+    public async Task Overlapping_versions_connect()
     {
         await using var cluster = new PortCluster();
         var a = await cluster.StartAsync("a", options => options with { Versions = new(1, 2) });
@@ -150,7 +150,7 @@ public sealed class HandshakeTests
     }
 
     [Fact]
-    public async Task A_dialler_is_told_why_it_was_refused()
+    public async Task A_rejected_caller_receives_the_reason()
     {
         await using var cluster = new PortCluster();
         var a = await cluster.StartAsync("a", options => options with { ClusterId = "other" });
@@ -168,7 +168,7 @@ public sealed class HandshakeTests
     }
 
     [Fact]
-    public async Task A_dial_to_nobody_says_that_it_was_refused()
+    public async Task A_connect_without_a_listener_reports_a_refused_connection()
     {
         await using var cluster = new PortCluster();
         var a = await cluster.StartAsync("a");

@@ -49,7 +49,7 @@ public sealed class HistoryTests : IAsyncDisposable
     [Theory]
     [InlineData(true)]
     [InlineData(false)]
-    public async Task The_older_history_is_abandoned_whichever_side_connects_and_the_news_spreads(bool olderConnects)
+    public async Task The_older_history_is_abandoned_whichever_side_connects_and_peers_are_notified(bool olderConnects)
     {
         var a = await StartAsync("a", Recovered);
         var b = await StartAsync("b", "root");

@@ -8,7 +8,7 @@ using Microsoft.Extensions.Time.Testing;
 
 namespace Failover.Tests.Transport;
 
-/// <summary>Rule 6: the connection whose end comes from the host that the process ran on.</summary>
+/// <summary>Rule 6: the connection that the host of a process closes when the process ends.</summary>
 public sealed class IdleConnectionTests
 {
     private const int Watched = 3022;
@@ -21,7 +21,7 @@ public sealed class IdleConnectionTests
     [InlineData("plain")]
     [InlineData("encrypted")]
     [InlineData("in memory")]
-    public async Task It_ends_when_the_process_no_longer_acts_and_not_with_its_sessions(string how)
+    public async Task The_idle_connection_closes_when_the_process_stops_acting_and_not_with_its_sessions(string how)
     {
         await using var cluster = new PortCluster(how == "in memory" ? new InMemoryNetwork() : null);
         Func<ClusterPortOptions, ClusterPortOptions>? change = how == "encrypted" ? options => options with { Security = Secure(options) } : null;
@@ -42,7 +42,7 @@ public sealed class IdleConnectionTests
     }
 
     [Fact]
-    public async Task It_is_replaced_before_a_firewall_forgets_it_and_that_is_no_end()
+    public async Task The_idle_connection_is_replaced_before_a_firewall_drops_it_without_signalling_a_crash()
     {
         var clock = new FakeTimeProvider();
         await using var cluster = new PortCluster(timeProvider: clock);
@@ -62,7 +62,7 @@ public sealed class IdleConnectionTests
     [Theory]
     [InlineData(false)]
     [InlineData(true)]
-    public async Task Replacing_it_throws_no_exception_on_either_side(bool isEncrypted)
+    public async Task Replacing_the_idle_connection_throws_on_neither_side(bool isEncrypted)
     {
         var isThisTest = new AsyncLocal<bool> { Value = true };
         var clock = new SteppedClock();
@@ -100,7 +100,7 @@ public sealed class IdleConnectionTests
     }
 
     [Fact]
-    public async Task Behind_a_proxy_there_is_none()
+    public async Task There_is_no_idle_connection_behind_a_proxy()
     {
         await using var cluster = new PortCluster();
         var (a, b) = (await cluster.StartAsync("a"), await cluster.StartAsync("b"));
@@ -123,9 +123,9 @@ public sealed class IdleConnectionTests
         Assert.DoesNotContain(cluster.Log.Entries, entry => entry.Id == Watched);
     }
 
-    /// <summary>Nobody else ever learns that the news of their end was lost, since nothing is sent on them.</summary>
+    /// <summary>Nothing is sent on these connections, so a lost close would otherwise never be detected.</summary>
     [Fact]
-    public async Task Those_that_a_watcher_must_have_replaced_are_closed()
+    public async Task Superseded_idle_connections_are_closed()
     {
         await using var cluster = new PortCluster();
         var b = await cluster.StartAsync("b");
@@ -138,7 +138,7 @@ public sealed class IdleConnectionTests
             peers.Add(peer);
         }
 
-        // They are taken in a moment after the answer, so that two in a row may change places.
+        // They are registered shortly after the response, so two consecutive ones may be reordered.
         await Task.WhenAll(peers.Take(3).Select(peer => peer.ReadEndAsync()));
         await Eventually.TrueAsync(() => b.OpenConnections == 4, () => $"{b.OpenConnections} connections");
         peers.ForEach(peer => peer.Dispose());

@@ -6,7 +6,7 @@ using Microsoft.Extensions.Time.Testing;
 
 namespace Failover.Tests.Transport;
 
-/// <summary>Each fault of the network in memory, and its end.</summary>
+/// <summary>Each fault of the in-memory network, and its repair.</summary>
 public sealed class InMemoryNetworkTests
 {
     private readonly InMemoryNetwork _network = new();
@@ -14,7 +14,7 @@ public sealed class InMemoryNetworkTests
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task Nobody_there_is_refused_and_an_address_is_taken_once()
+    public async Task A_connect_without_a_listener_is_refused_and_an_address_is_bound_only_once()
     {
         var refused = await Assert.ThrowsAsync<SocketException>(() => ConnectAsync("a", "b"));
         Assert.Equal(SocketError.ConnectionRefused, refused.SocketErrorCode);
@@ -36,7 +36,7 @@ public sealed class InMemoryNetworkTests
     }
 
     [Fact]
-    public async Task Who_gets_bytes_may_wait_for_another_thread_that_uses_the_network()
+    public async Task A_receiver_may_wait_for_another_thread_that_uses_the_network()
     {
         var (_, a, b) = await MemoryPair.ConnectAsync(_network);
         var reading = ReadAndWaitAsync();
@@ -102,7 +102,7 @@ public sealed class InMemoryNetworkTests
     }
 
     [Fact]
-    public async Task A_black_hole_refuses_nobody_and_swallows_everything()
+    public async Task A_black_hole_refuses_no_connection_and_drops_everything()
     {
         var (_, a, b) = await MemoryPair.ConnectAsync(_network);
         _network.BlackHole("b");
@@ -148,7 +148,7 @@ public sealed class InMemoryNetworkTests
     }
 
     [Fact]
-    public async Task What_a_paused_process_says_before_it_is_killed_is_never_heard()
+    public async Task Data_that_a_paused_process_sends_before_it_is_killed_is_never_delivered()
     {
         var (_, a, b) = await MemoryPair.ConnectAsync(_network);
         _network.Pause("b");
@@ -173,7 +173,7 @@ public sealed class InMemoryNetworkTests
     }
 
     [Fact]
-    public async Task A_paused_members_kernel_accepts_but_nothing_is_answered_until_it_resumes()
+    public async Task A_paused_member_accepts_connections_but_does_not_respond_until_it_resumes()
     {
         await using var listener = await ListenAsync("b");
         await using var before = await ConnectAsync("a", "b");
@@ -194,7 +194,7 @@ public sealed class InMemoryNetworkTests
     }
 
     [Fact]
-    public async Task Latency_is_per_direction_and_by_the_clock()
+    public async Task Latency_is_per_direction_and_follows_the_clock()
     {
         var clock = new FakeTimeProvider();
         var network = new InMemoryNetwork(clock);
@@ -212,7 +212,7 @@ public sealed class InMemoryNetworkTests
     }
 
     [Fact]
-    public async Task A_connect_takes_the_latency_there_and_back()
+    public async Task A_connect_takes_one_round_trip()
     {
         var clock = new FakeTimeProvider();
         var network = new InMemoryNetwork(clock);
@@ -226,7 +226,7 @@ public sealed class InMemoryNetworkTests
     }
 
     [Fact]
-    public async Task A_slow_link_carries_so_many_bytes_a_second_in_order()
+    public async Task A_slow_link_limits_bytes_per_second_and_keeps_their_order()
     {
         var clock = new FakeTimeProvider();
         var network = new InMemoryNetwork(clock);
@@ -243,7 +243,7 @@ public sealed class InMemoryNetworkTests
     }
 
     [Fact]
-    public async Task A_sender_waits_when_too_much_is_under_way()
+    public async Task A_sender_waits_when_too_much_is_in_flight()
     {
         var (_, a, b) = await MemoryPair.ConnectAsync(_network);
         _network.Cut("a", "b");
@@ -265,14 +265,14 @@ public sealed class InMemoryNetworkTests
     [Theory]
     [InlineData(-1)]
     [InlineData(0)]
-    public void Impossible_links_are_refused(int value)
+    public void Impossible_links_are_rejected(int value)
     {
         Assert.Throws<ArgumentOutOfRangeException>(() => _network.SetBandwidth("a", "b", value));
         Assert.Throws<ArgumentOutOfRangeException>(() => _network.SetLatency("a", "b", TimeSpan.FromTicks(value - 1)));
     }
 
     [Fact]
-    public async Task Probes_tell_crash_pause_and_black_hole_apart()
+    public async Task Probes_distinguish_crash_pause_and_black_hole()
     {
         await using var cluster = new PortCluster(_network);
         var a = await cluster.StartAsync("a");

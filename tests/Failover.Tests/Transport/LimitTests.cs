@@ -4,13 +4,13 @@ using Microsoft.Extensions.Time.Testing;
 
 namespace Failover.Tests.Transport;
 
-/// <summary>What a noisy or silent peer may use up.</summary>
+/// <summary>The resources that a noisy or silent peer may consume.</summary>
 public sealed class LimitTests
 {
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task A_peer_that_does_not_finish_its_handshake_is_closed_at_the_time_out()
+    public async Task A_peer_that_does_not_finish_its_handshake_is_closed_at_the_timeout()
     {
         var clock = new FakeTimeProvider();
         await using var cluster = new PortCluster(timeProvider: clock);
@@ -52,7 +52,7 @@ public sealed class LimitTests
     }
 
     [Fact]
-    public async Task Two_thousand_idle_connections_are_closed_while_members_talk_on()
+    public async Task Two_thousand_idle_connections_are_closed_while_members_keep_communicating()
     {
         await using var cluster = new PortCluster();
         var a = await cluster.StartAsync("a");
@@ -70,7 +70,7 @@ public sealed class LimitTests
     }
 
     [Fact]
-    public async Task Idle_connections_take_the_place_of_nobody()
+    public async Task Idle_connections_displace_no_member()
     {
         await using var cluster = new PortCluster();
         var a = await cluster.StartAsync("a", options => options with { MaxConnections = 1 });
@@ -85,7 +85,7 @@ public sealed class LimitTests
     }
 
     [Fact]
-    public async Task No_more_streams_than_allowed_are_open_but_probes_are_answered()
+    public async Task Open_streams_are_limited_but_probes_still_get_a_response()
     {
         await using var cluster = new PortCluster();
         var a = await cluster.StartAsync("a", options => options with { MaxConnections = 1 });
@@ -120,7 +120,7 @@ public sealed class LimitTests
         Assert.Equal(["pending"], await unread.ReadToEndAsync().SoonAsync());
     }
 
-    /// <summary>Null where the port had closed the connection again before this side knew of it.</summary>
+    /// <summary>Returns null if the port closed the connection before the connect completed.</summary>
     private static async Task<RawPeer?> TryConnectAsync(ClusterPort port)
     {
         try

@@ -3,11 +3,11 @@ using System.Net.Sockets;
 
 namespace Failover.Tests.Transport;
 
-/// <summary>A member that cannot listen says where, by which setting, and what to do.</summary>
+/// <summary>A member that cannot listen reports the address, the setting and the fix.</summary>
 public sealed class ListenFailureTests
 {
     [Fact]
-    public async Task A_port_that_another_member_has_names_it()
+    public async Task A_port_used_by_another_member_is_reported_with_its_name()
     {
         await using var cluster = new PortCluster();
         var taken = (await cluster.StartAsync("b", options => options with { Application = "Billing", ClusterId = "other" })).LocalEndPoint!;
@@ -23,7 +23,7 @@ public sealed class ListenFailureTests
     }
 
     [Fact]
-    public async Task A_port_that_something_else_has_is_said_to_be_taken()
+    public async Task A_port_used_by_another_program_is_reported_as_taken()
     {
         await using var cluster = new PortCluster();
         using var other = new TcpListener(IPAddress.Loopback, 0);
@@ -36,7 +36,7 @@ public sealed class ListenFailureTests
     }
 
     [Fact]
-    public async Task An_address_of_another_machine_leads_to_the_setting_for_published_ports()
+    public async Task An_address_of_another_machine_suggests_the_setting_for_published_ports()
     {
         await using var cluster = new PortCluster();
         cluster.Move("a", new IPEndPoint(IPAddress.Parse("192.0.2.10"), 7101));

@@ -2,13 +2,13 @@ using Failover.Transport;
 
 namespace Failover.Tests.Transport;
 
-/// <summary>What processes say about their configuration does not get in the way of those that say nothing.</summary>
+/// <summary>The peer configuration in a handshake is compatible with releases that do not send it.</summary>
 public sealed class IntroductionTests
 {
     private static readonly PeerIdentity Sender = new(new string('m', 100), Guid.NewGuid());
 
     [Fact]
-    public void An_introduction_arrives_in_both_messages()
+    public void The_peer_configuration_arrives_in_request_and_response()
     {
         var configuration = new PeerConfiguration("Orders", "n1.test:7101", "[::1]:7102");
 
@@ -18,13 +18,13 @@ public sealed class IntroductionTests
     }
 
     [Fact]
-    public void A_message_of_a_version_without_it_is_read_as_one_that_says_nothing()
+    public void A_message_of_an_earlier_version_is_read_without_a_peer_configuration()
     {
         Assert.Null(Read(new HandshakeRequest(new(1, 1), StreamKind.Probe, "test", Sender, "b").Encode()).Configuration);
     }
 
     [Fact]
-    public void The_longest_fits_a_handshake_and_is_cut_between_characters()
+    public void The_longest_configuration_fits_a_handshake_and_is_truncated_between_characters()
     {
         var text = "\n" + string.Concat(Enumerable.Repeat("\ud83d\ude00", 300));
 

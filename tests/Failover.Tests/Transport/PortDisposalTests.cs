@@ -40,7 +40,7 @@ public sealed class PortDisposalTests
     }
 
     [Fact]
-    public async Task Nothing_is_left_open_whatever_was_under_way()
+    public async Task Nothing_is_left_open_whatever_was_in_progress()
     {
         var network = new InMemoryNetwork();
         var cluster = new PortCluster(network);
@@ -67,7 +67,7 @@ public sealed class PortDisposalTests
     }
 
     [Fact]
-    public async Task A_disposed_port_dials_no_more()
+    public async Task A_disposed_port_opens_no_more_connections()
     {
         await using var cluster = new PortCluster();
         var a = await cluster.StartAsync("a");
@@ -82,7 +82,7 @@ public sealed class PortDisposalTests
     }
 
     [Fact]
-    public async Task A_listener_that_fails_is_told_of_and_does_not_look_like_a_crash()
+    public async Task A_listener_failure_is_reported_and_does_not_look_like_a_crash()
     {
         var network = new InMemoryNetwork();
         await using var cluster = new PortCluster(network);

@@ -4,13 +4,13 @@ using Failover.Transport;
 
 namespace Failover.Tests.Transport;
 
-/// <summary>Rules 4 and 6: what an address answers. Over real TCP, for the operating system has the last word here.</summary>
+/// <summary>Rules 4 and 6: probe results. Uses real TCP, because the results depend on the operating system.</summary>
 public sealed class ProbeTests
 {
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task A_member_answers_with_its_process_and_Raft_term()
+    public async Task A_member_responds_with_its_process_and_Raft_term()
     {
         await using var cluster = new PortCluster { RaftTerm = 42 };
         var process = Guid.NewGuid();
@@ -32,7 +32,7 @@ public sealed class ProbeTests
     }
 
     [Fact]
-    public async Task A_second_process_under_a_members_name_learns_who_is_the_first()
+    public async Task A_second_process_with_the_name_of_a_member_detects_the_first()
     {
         await using var cluster = new PortCluster();
         var process = Guid.NewGuid();
@@ -54,7 +54,7 @@ public sealed class ProbeTests
     }
 
     [Fact]
-    public async Task A_listener_that_never_answers_is_silent()
+    public async Task A_listener_that_never_responds_is_silent()
     {
         await using var cluster = new PortCluster();
         var a = await cluster.StartAsync("a", PortCluster.ProbeBriefly);
@@ -65,7 +65,7 @@ public sealed class ProbeTests
     }
 
     [Fact]
-    public async Task An_echo_is_no_answer()
+    public async Task An_echo_is_not_a_response()
     {
         await using var cluster = new PortCluster();
         var a = await cluster.StartAsync("a");
@@ -90,7 +90,7 @@ public sealed class ProbeTests
     }
 
     [Fact]
-    public async Task A_process_that_dies_between_connect_and_answer_is_found_refused()
+    public async Task A_process_that_dies_between_connect_and_response_is_reported_as_refused()
     {
         await using var cluster = new PortCluster();
         var a = await cluster.StartAsync("a");
@@ -107,7 +107,7 @@ public sealed class ProbeTests
     }
 
     [Fact]
-    public async Task An_address_that_resets_connections_is_dialled_again_until_it_refuses_them()
+    public async Task An_address_that_resets_connections_is_probed_again_until_it_refuses_them()
     {
         await using var cluster = new PortCluster();
         var a = await cluster.StartAsync("a");

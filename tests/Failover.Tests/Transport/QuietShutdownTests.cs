@@ -4,7 +4,7 @@ using Microsoft.Extensions.Logging;
 
 namespace Failover.Tests.Transport;
 
-/// <summary>The end of a test is nothing to warn of.</summary>
+/// <summary>Stopping a test cluster logs no warnings.</summary>
 public sealed class QuietShutdownTests
 {
     private const int NoCoordinator = 3030;
@@ -29,7 +29,7 @@ public sealed class QuietShutdownTests
             provider.Clear();
         }
 
-        // Where the machine is busy, the last member may have missed the others for ten seconds before it ends.
+        // On a busy machine the last member may be without peers for ten seconds before it stops.
         Assert.DoesNotContain(provider.Warnings, line => !line.StartsWith($"{NoCoordinator} ", StringComparison.Ordinal));
     }
 }

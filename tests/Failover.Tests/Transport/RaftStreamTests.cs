@@ -34,7 +34,7 @@ public sealed class RaftStreamTests
     }
 
     [Fact]
-    public async Task A_refusal_says_why_and_is_logged()
+    public async Task A_rejection_has_a_reason_and_is_logged()
     {
         await using var cluster = new PortCluster();
         var a = await cluster.StartAsync("a");
@@ -46,12 +46,12 @@ public sealed class RaftStreamTests
         await cluster.Log.WaitForAsync(3011, "a cluster other than");
     }
 
-    /// <summary>See docs/design/membership.md: it neither votes for the other nor vouches for it.</summary>
+    /// <summary>The member neither votes for the peer nor confirms its leadership (docs/design/membership.md).</summary>
     [Theory]
     [InlineData(1, 2)]
     [InlineData(2, 1)]
     [InlineData(2, 2)]
-    public async Task A_member_that_goes_by_another_list_gets_no_channel_for_Raft(long list, long other)
+    public async Task A_member_with_another_voter_set_gets_no_Raft_channel(long list, long other)
     {
         await using var cluster = new PortCluster();
         await cluster.StartAsync("b", options => options with { Voters = Under(other, "another") });
@@ -71,9 +71,11 @@ public sealed class RaftStreamTests
         }
     }
 
-    /// <summary>Streams between members change with their protocol. Both sides say so, and where to read on.</summary>
+    /// <summary>
+    /// The stream format depends on the protocol version. Both sides report the mismatch with a link to the documentation.
+    /// </summary>
     [Fact]
-    public async Task A_member_that_meets_an_earlier_release_says_so_and_names_the_way_out()
+    public async Task An_earlier_release_is_reported_with_the_fix()
     {
         await using var cluster = new PortCluster();
         var a = await cluster.StartAsync("a");
@@ -84,13 +86,13 @@ public sealed class RaftStreamTests
         Assert.Contains("docs/operations/upgrading.md", refused.Message, StringComparison.Ordinal);
         await cluster.Log.WaitForAsync(3011, "docs/operations/upgrading.md");
 
-        // What it is answered names the protocol for the other side, too.
+        // The response also names the protocol for the other side.
         var answered = await Assert.ThrowsAsync<IOException>(() => old.ConnectSessionAsync("a", Cancellation).SoonAsync());
         Assert.Contains("protocol versions 2 to 3, but this process uses version 1", answered.Message, StringComparison.Ordinal);
     }
 
     [Fact]
-    public async Task Nobody_of_another_name_can_be_dialled()
+    public async Task A_connect_to_a_member_with_another_name_fails()
     {
         await using var cluster = new PortCluster();
         var a = await cluster.StartAsync("a");

@@ -4,7 +4,7 @@ using Microsoft.Extensions.Time.Testing;
 
 namespace Failover.Tests.Transport;
 
-/// <summary>A member that is refused for what somebody has to change does not dial as if it were a matter of milliseconds.</summary>
+/// <summary>A member backs off if its rejection needs operator action.</summary>
 public sealed class RefusedMemberTests
 {
     private static readonly TimeSpan RetryDelay = TimeSpan.FromMilliseconds(50);
@@ -12,7 +12,7 @@ public sealed class RefusedMemberTests
     private readonly FakeTimeProvider _clock = new();
 
     [Fact]
-    public async Task It_dials_about_once_a_second_and_knows_why_all_the_time()
+    public async Task A_rejected_member_retries_about_once_a_second_and_keeps_the_reason()
     {
         await using var cluster = new PortCluster(new InMemoryNetwork(), _clock);
         var refused = await cluster.StartAsync("a", options => options with { ClusterId = "other" });
@@ -24,7 +24,7 @@ public sealed class RefusedMemberTests
     }
 
     [Fact]
-    public async Task It_is_dialled_at_once_when_it_comes_back_with_what_was_missing()
+    public async Task A_rejected_member_is_connected_at_once_when_it_returns_with_the_problem_fixed()
     {
         await using var cluster = new PortCluster(new InMemoryNetwork(), _clock);
         var a = await cluster.StartAsync("a");

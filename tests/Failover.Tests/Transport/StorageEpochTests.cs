@@ -2,7 +2,7 @@ using Failover.Transport;
 
 namespace Failover.Tests.Transport;
 
-/// <summary>Members tell each other in the handshake what they remember of each other.</summary>
+/// <summary>Members exchange each other's storage epochs in the handshake.</summary>
 public sealed class StorageEpochTests
 {
     private static readonly EpochExchange OfA = new(
@@ -13,7 +13,7 @@ public sealed class StorageEpochTests
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task Each_side_hears_what_the_other_says()
+    public async Task Each_side_receives_the_epochs_of_the_other()
     {
         await using var cluster = new PortCluster();
         var a = await cluster.StartAsync("a");
@@ -28,7 +28,7 @@ public sealed class StorageEpochTests
     }
 
     [Fact]
-    public async Task Who_finds_itself_outdated_by_an_answer_opens_no_session()
+    public async Task A_member_that_a_response_reveals_as_outdated_opens_no_session()
     {
         await using var cluster = new PortCluster();
         var a = await cluster.StartAsync("a");
@@ -41,7 +41,7 @@ public sealed class StorageEpochTests
     }
 
     [Fact]
-    public async Task Who_finds_itself_outdated_by_a_preamble_takes_no_session_but_answers_probes()
+    public async Task A_member_that_a_request_reveals_as_outdated_accepts_no_session_but_responds_to_probes()
     {
         await using var cluster = new PortCluster();
         var a = await cluster.StartAsync("a");
@@ -55,7 +55,7 @@ public sealed class StorageEpochTests
     }
 
     [Fact]
-    public async Task A_stranger_is_told_nothing_and_not_listened_to()
+    public async Task No_epochs_are_exchanged_with_an_unknown_peer()
     {
         await using var cluster = new PortCluster();
         using var peer = await RawPeer.ConnectAsync(await cluster.StartAsync("a"));

@@ -5,7 +5,7 @@ using Failover.Transport;
 
 namespace Failover.Tests.Transport;
 
-/// <summary>What the operating system does, and what we make of it.</summary>
+/// <summary>The socket behavior of the operating system, and how the network layer reports it.</summary>
 public sealed class TcpClusterNetworkTests
 {
     private readonly TcpClusterNetwork _network = new(TimeProvider.System);
@@ -29,7 +29,7 @@ public sealed class TcpClusterNetworkTests
     }
 
     [Fact]
-    public async Task A_host_name_will_do_on_both_sides()
+    public async Task A_host_name_works_on_both_sides()
     {
         await using var listener = await _network.BindAsync(new DnsEndPoint("localhost", 0), Cancellation);
         var (outbound, accepted) = await ConnectAsync(
@@ -71,7 +71,7 @@ public sealed class TcpClusterNetworkTests
     }
 
     [Fact]
-    public async Task Nobody_there_is_a_refusal_and_a_cancelled_connect_is_not()
+    public async Task A_connect_without_a_listener_is_refused_and_a_cancelled_one_is_not()
     {
         var listener = await _network.BindAsync(AnyPort, Cancellation);
         await listener.DisposeAsync();

@@ -2,14 +2,14 @@ using System.Runtime.CompilerServices;
 
 namespace Failover.TestSupport;
 
-/// <summary>Processes that tests start live for seconds, and need not prepare for a long life.</summary>
+/// <summary>Tunes the runtime of child processes, which live only for seconds.</summary>
 internal static class ShortLivedProcesses
 {
     [ModuleInitializer]
     internal static void SaveTime()
     {
-        // The runtime would spend up to half of their processor time on optimising each method that was called 30 times: with this it waits
-        // for 65,536 calls, which the variable takes as a hexadecimal number.
+        // Tiered compilation would spend up to half of their CPU time on methods that were called 30 times. This raises the threshold to
+        // 65,536 calls; the value is hexadecimal.
         Environment.SetEnvironmentVariable("DOTNET_TC_CallCountThreshold", "10000");
         Environment.SetEnvironmentVariable("Failover__WarmUp", "false");
     }

@@ -3,7 +3,7 @@ using Failover.Transport;
 
 namespace Failover.Tests.Transport.Reports;
 
-/// <summary>Two applications with a copied list of members are told apart.</summary>
+/// <summary>Detects two applications that share a copied member list.</summary>
 public sealed class ApplicationReporterTests : IDisposable
 {
     private readonly PeerRegistry _peers = new();
@@ -13,7 +13,7 @@ public sealed class ApplicationReporterTests : IDisposable
     public void Dispose() => _log.Dispose();
 
     [Fact]
-    public void Another_application_without_a_common_election_is_warned_of_once()
+    public void Another_application_without_a_common_election_causes_one_warning()
     {
         var reporter = Create();
         _peers.Note(new("b", Guid.NewGuid()), new("Billing", "", ""));
@@ -31,7 +31,7 @@ public sealed class ApplicationReporterTests : IDisposable
     [InlineData("Billing", true)]
     [InlineData("Orders", false)]
     [InlineData("", false)]
-    public void One_that_belongs_here_is_not(string application, bool shares)
+    public void A_member_that_belongs_to_the_cluster_causes_no_warning(string application, bool shares)
     {
         if (shares)
         {
@@ -45,7 +45,7 @@ public sealed class ApplicationReporterTests : IDisposable
     }
 
     [Fact]
-    public void A_witness_is_not()
+    public void A_witness_causes_no_warning()
     {
         _elections.RemoveAt(1);
         _peers.Note(new("b", Guid.NewGuid()), new("Witness", "", ""));

@@ -4,13 +4,13 @@ using Failover.Transport;
 
 namespace Failover.Tests.Transport.Reports;
 
-/// <summary>What the other members' addresses answer, in words.</summary>
+/// <summary>The descriptions of probe results for other members.</summary>
 public sealed class PeerStatusProbeTests
 {
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task Each_member_is_named_with_its_address_and_its_answer()
+    public async Task Each_member_is_reported_with_its_address_and_its_response()
     {
         await using var cluster = new PortCluster();
         var a = await cluster.StartAsync("a");
@@ -32,7 +32,7 @@ public sealed class PeerStatusProbeTests
     }
 
     [Fact]
-    public async Task A_wrong_address_in_either_list_is_told_with_both_addresses()
+    public async Task A_wrong_address_in_either_list_is_reported_with_both_addresses()
     {
         await using var cluster = new PortCluster();
         var a = await cluster.StartAsync("a");
@@ -57,7 +57,7 @@ public sealed class PeerStatusProbeTests
     }
 
     [Fact]
-    public async Task Who_answers_as_somebody_else_or_not_at_all_is_told_so()
+    public async Task A_peer_that_responds_as_another_member_or_not_at_all_is_reported()
     {
         await using var cluster = new PortCluster();
         using var silent = new TcpListener(IPAddress.Loopback, 0);

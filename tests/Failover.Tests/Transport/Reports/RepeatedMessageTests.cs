@@ -4,7 +4,7 @@ using Microsoft.Extensions.Time.Testing;
 
 namespace Failover.Tests.Transport.Reports;
 
-/// <summary>What goes wrong many times a second is logged rarely.</summary>
+/// <summary>Frequently repeated errors are throttled in the log.</summary>
 public sealed class RepeatedMessageTests : IDisposable
 {
     private readonly FakeTimeProvider _clock = new();
@@ -13,7 +13,7 @@ public sealed class RepeatedMessageTests : IDisposable
     public void Dispose() => _log.Dispose();
 
     [Fact]
-    public void A_message_that_keeps_coming_is_written_every_five_minutes_with_its_count()
+    public void A_repeating_message_is_logged_every_five_minutes_with_its_count()
     {
         var logger = Filtered();
         for (var i = 0; i < 20 * 301; i++)
@@ -29,7 +29,7 @@ public sealed class RepeatedMessageTests : IDisposable
     }
 
     [Fact]
-    public void A_message_that_comes_now_and_then_is_always_written()
+    public void An_occasional_message_is_always_logged()
     {
         var logger = Filtered();
         for (var i = 0; i < 5; i++)
@@ -42,7 +42,7 @@ public sealed class RepeatedMessageTests : IDisposable
     }
 
     [Fact]
-    public void Other_texts_and_debug_messages_are_not_held_back()
+    public void Other_texts_and_debug_messages_are_not_throttled()
     {
         var logger = Filtered();
         for (var i = 0; i < 5_000; i++)
@@ -55,7 +55,7 @@ public sealed class RepeatedMessageTests : IDisposable
     }
 
     [Fact]
-    public void A_peer_that_varies_what_it_does_wrong_is_logged_ten_times_in_ten_seconds()
+    public void Varying_errors_of_a_peer_are_logged_ten_times_in_ten_seconds()
     {
         var throttle = new LogThrottle(_clock, maxPerWindow: 10);
 

@@ -5,7 +5,7 @@ using Failover.Shared;
 
 namespace Failover.Tests.Transport.Security;
 
-/// <summary>Certificates as people, authorities and scripts leave them.</summary>
+/// <summary>Certificate files as people, CAs and scripts produce them.</summary>
 public sealed class CertificateFilesTests : IDisposable
 {
     private static readonly PbeParameters Encryption = new(PbeEncryptionAlgorithm.Aes256Cbc, HashAlgorithmName.SHA256, 1000);
@@ -60,7 +60,7 @@ public sealed class CertificateFilesTests : IDisposable
     }
 
     [Fact]
-    public void The_certificate_is_the_one_that_the_key_belongs_to_wherever_it_stands()
+    public void The_certificate_that_matches_the_key_is_chosen_at_any_position()
     {
         var (own, others) = CertificateFiles.ReadWithKey(
             Write("a.pem", $"{_authority.Root.ExportCertificatePem()}\n{Pem}\n{_key.ExportECPrivateKeyPem()}"), keyPath: null, password: null);
@@ -70,7 +70,7 @@ public sealed class CertificateFilesTests : IDisposable
     }
 
     [Fact]
-    public void Binary_forms_are_read_too()
+    public void Binary_formats_are_read()
     {
         var (fromDer, _) = CertificateFiles.ReadWithKey(
             Write("a.cer", _certificate.RawData), Write("a.key", _key.ExportPkcs8PrivateKeyPem()), password: null);
@@ -87,7 +87,7 @@ public sealed class CertificateFilesTests : IDisposable
     [InlineData(null, CertificatePart.Password)]
     [InlineData("", CertificatePart.Password)]
     [InlineData("wrong", CertificatePart.Password)]
-    public void A_password_that_is_missing_or_wrong_is_what_is_blamed(string? password, object? blamed)
+    public void A_missing_or_wrong_password_is_reported_as_the_cause(string? password, object? blamed)
     {
         var certificate = Write("a.crt", Pem);
         var key = Write("a.key", _key.ExportEncryptedPkcs8PrivateKeyPem("secret", Encryption));
@@ -98,11 +98,11 @@ public sealed class CertificateFilesTests : IDisposable
     }
 
     [Fact]
-    public void A_password_that_no_key_needs_does_no_harm() =>
+    public void An_unneeded_password_is_harmless() =>
         Assert.True(CertificateFiles.ReadWithKey(Write("a.crt", Pem), Write("a.key", _key.ExportPkcs8PrivateKeyPem()), "secret").Certificate.HasPrivateKey);
 
     [Fact]
-    public void What_is_wrong_with_a_key_is_said_of_the_key()
+    public void A_key_problem_is_reported_for_the_key()
     {
         using var other = ECDsa.Create(ECCurve.NamedCurves.nistP256);
         var certificate = Write("a.crt", Pem);
@@ -120,7 +120,7 @@ public sealed class CertificateFilesTests : IDisposable
     }
 
     [Fact]
-    public void A_file_without_a_certificate_says_what_it_has() => Assert.Equal(
+    public void A_file_without_a_certificate_is_reported_with_its_contents() => Assert.Equal(
         "Certificate: contains no certificate, only PRIVATE KEY.", Complaint(Write("a.key", _key.ExportPkcs8PrivateKeyPem()), null));
 
     private static CertificatePart? Blamed(Func<object> read)

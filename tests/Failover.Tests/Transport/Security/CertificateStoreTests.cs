@@ -3,7 +3,7 @@ using Microsoft.Extensions.Time.Testing;
 
 namespace Failover.Tests.Transport.Security;
 
-/// <summary>What becomes of certificates over time.</summary>
+/// <summary>Certificate expiry and reloading.</summary>
 public sealed class CertificateStoreTests : IDisposable
 {
     private readonly FakeTimeProvider _clock = new(TimeProvider.System.GetUtcNow());
@@ -14,9 +14,9 @@ public sealed class CertificateStoreTests : IDisposable
 
     public void Dispose() => _log.Dispose();
 
-    /// <summary>One of 24 hours is not warned of from its first minute on, nor one of ten years on its last day.</summary>
+    /// <summary>A 24-hour certificate must not warn from its first minute, nor a ten-year one only on its last day.</summary>
     [Fact]
-    public async Task A_certificate_is_warned_of_when_a_tenth_and_a_fiftieth_of_its_life_are_left_and_at_its_end()
+    public async Task A_warning_is_logged_at_a_tenth_and_a_fiftieth_of_the_lifetime_and_at_expiry()
     {
         var credentials = new Credentials(_authority.Issue(TimeSpan.FromDays(45), "a"), [], [_authority.Root]); // 100 days in all
         var store = new CertificateStore(() => credentials, _clock, _log);
@@ -33,7 +33,7 @@ public sealed class CertificateStoreTests : IDisposable
     }
 
     [Fact]
-    public async Task Files_that_are_no_good_are_named_at_the_second_look_and_the_certificate_before_stays()
+    public async Task Invalid_files_are_reported_on_the_second_check_and_the_previous_certificate_stays()
     {
         var present = new Credentials(_authority.Issue("a"), [], [_authority.Root]);
         string? problem = null;
@@ -50,7 +50,7 @@ public sealed class CertificateStoreTests : IDisposable
     }
 
     [Fact]
-    public async Task A_certificate_that_others_refuse_is_used_once_the_present_one_has_expired()
+    public async Task A_certificate_that_peers_reject_is_used_once_the_current_one_has_expired()
     {
         var present = new Credentials(_authority.Issue(TimeSpan.FromDays(1), "a"), [], [_authority.Root]);
         var store = new CertificateStore(() => present, _clock, _log);
@@ -66,7 +66,7 @@ public sealed class CertificateStoreTests : IDisposable
     }
 
     [Fact]
-    public async Task An_authority_that_is_removed_is_believed_no_longer()
+    public async Task A_removed_CA_is_no_longer_trusted()
     {
         var (removed, certificate) = (new TestAuthority("Removed"), _authority.Issue("a"));
         var present = new Credentials(certificate, [], [_authority.Root, removed.Root]);
@@ -79,9 +79,9 @@ public sealed class CertificateStoreTests : IDisposable
         Assert.NotNull(store.Current.Authorities.FindProblem(removed.Issue("b"), []));
     }
 
-    /// <summary>A file that lacked them may be completed, or spoiled, without a new certificate in it.</summary>
+    /// <summary>Intermediates may be added to a file, or corrupted, without a new certificate.</summary>
     [Fact]
-    public async Task Other_intermediates_are_shown_to_others_and_used_once_they_accept_them()
+    public async Task New_intermediates_are_offered_to_peers_and_used_once_they_accept_them()
     {
         var issuer = _authority.Certify("Issuer");
         var certificate = issuer.Issue("a");

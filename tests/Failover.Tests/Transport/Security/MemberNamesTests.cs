@@ -3,7 +3,7 @@ using Failover.Transport;
 
 namespace Failover.Tests.Transport.Security;
 
-/// <summary>Which certificates are a member's.</summary>
+/// <summary>Which certificates identify a member.</summary>
 public sealed class MemberNamesTests
 {
     private static readonly TestAuthority Authority = new();
@@ -23,11 +23,11 @@ public sealed class MemberNamesTests
     [InlineData("n1", "shop1.example")]
     [InlineData("n1", "failover://shop/n1")]
     [InlineData("n2", "xn--bcher-kva.example")]
-    public void Spellings_of_one_name_are_one(string member, string name) =>
+    public void Different_spellings_of_a_name_are_equivalent(string member, string name) =>
         Assert.Null(_names.FindProblem(Authority.Issue(name), member));
 
     [Fact]
-    public void Who_joins_never_speaks_as_a_member_that_votes()
+    public void A_joining_member_cannot_authenticate_as_a_voter()
     {
         var joined = Authority.Issue("failover://shop/~joined", "n1");
 
@@ -39,7 +39,7 @@ public sealed class MemberNamesTests
     }
 
     [Fact]
-    public void Who_is_to_get_a_vote_joins_with_a_certificate_of_its_own()
+    public void A_future_voter_joins_with_its_own_certificate()
     {
         var own = Authority.Issue("failover://shop/n4");
 
@@ -72,7 +72,7 @@ public sealed class MemberNamesTests
     [InlineData("Voter.example", true)]
     [InlineData("n1", true)]
     [InlineData("n9", false)]
-    public void Who_joins_believes_only_a_member_that_votes(string name, bool isBelieved) => Assert.Equal(
+    public void A_joining_member_trusts_only_voters(string name, bool isBelieved) => Assert.Equal(
         isBelieved, _names.FindProblem(Authority.Issue(name), HandshakeRequest.AnyMember, new DnsEndPoint("voter.example", 7101)) is null);
 
     [Theory]
@@ -80,6 +80,6 @@ public sealed class MemberNamesTests
     [InlineData("n1", "shop2.example")]
     [InlineData("n1", "failover://other/n1")]
     [InlineData("n3", "shared.example")]
-    public void Another_members_name_is_none(string member, string name) =>
+    public void The_name_of_another_member_is_rejected(string member, string name) =>
         Assert.StartsWith("the certificate is for ", _names.FindProblem(Authority.Issue(name), member), StringComparison.Ordinal);
 }

@@ -6,7 +6,7 @@ using Failover.Transport;
 
 namespace Failover.Tests.Transport.Security;
 
-/// <summary>Members that encrypt and prove who they are.</summary>
+/// <summary>Mutual TLS between members.</summary>
 public sealed class TlsTests
 {
     private readonly TestAuthority _authority = new();
@@ -14,7 +14,7 @@ public sealed class TlsTests
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
 
     [Fact]
-    public async Task Members_with_certificates_talk_to_each_other()
+    public async Task Members_with_certificates_connect()
     {
         await using var cluster = new PortCluster();
         var a = await StartAsync(cluster, "a", CredentialsFor("a"));
@@ -32,7 +32,7 @@ public sealed class TlsTests
     }
 
     [Fact]
-    public async Task A_member_cannot_speak_as_another()
+    public async Task A_member_cannot_impersonate_another()
     {
         await using var cluster = new PortCluster();
         var a = await StartAsync(cluster, "a", CredentialsFor("c"));
@@ -45,11 +45,13 @@ public sealed class TlsTests
             3010, "it claims to be 'a', but the certificate is for c; a certificate of member 'a' must be for a or failover://test/a");
     }
 
-    /// <summary>One that lost its vote while it was away asks for the state, and so learns of it. Its certificate must be of the cluster.</summary>
+    /// <summary>
+    /// A voter that was removed while absent requests the state and so learns of its removal. Its certificate must belong to the cluster.
+    /// </summary>
     [Theory]
     [InlineData("gone", false)]
     [InlineData("failover://test/gone", true)]
-    public async Task Only_somebody_of_the_cluster_is_told_the_state(string name, bool isTold)
+    public async Task Only_cluster_members_receive_the_state(string name, bool isTold)
     {
         await using var cluster = new PortCluster();
         await StartAsync(cluster, "b", CredentialsFor("failover://test/b"));
@@ -70,7 +72,7 @@ public sealed class TlsTests
     }
 
     [Fact]
-    public async Task Nobody_talks_to_a_port_that_is_not_the_wanted_member()
+    public async Task A_port_that_is_not_the_expected_member_is_rejected()
     {
         await using var cluster = new PortCluster();
         var a = await StartAsync(cluster, "a", CredentialsFor("a"));
@@ -84,7 +86,7 @@ public sealed class TlsTests
     [Theory]
     [InlineData(false, -1)]
     [InlineData(true, 50)]
-    public async Task An_expired_certificate_and_one_of_another_authority_prove_nothing(bool isOfAnother, int days)
+    public async Task An_expired_certificate_and_one_from_another_CA_are_rejected(bool isOfAnother, int days)
     {
         await using var cluster = new PortCluster();
         var issuer = isOfAnother ? new TestAuthority("Somebody else") : _authority;
@@ -98,7 +100,7 @@ public sealed class TlsTests
     }
 
     [Fact]
-    public async Task Who_does_not_encrypt_is_told_to()
+    public async Task A_plaintext_peer_is_rejected_with_the_reason()
     {
         await using var cluster = new PortCluster();
         var a = await cluster.StartAsync("a");
@@ -111,7 +113,7 @@ public sealed class TlsTests
     }
 
     [Fact]
-    public async Task While_a_cluster_goes_over_plain_and_encrypting_members_work_together()
+    public async Task Plaintext_and_TLS_members_interoperate_during_a_migration()
     {
         await using var cluster = new PortCluster();
         var plain = await cluster.StartAsync("a");
@@ -169,7 +171,7 @@ public sealed class TlsTests
     }
 
     [Fact]
-    public async Task Nothing_that_members_say_can_be_read_on_the_way()
+    public async Task Traffic_between_members_cannot_be_read_in_transit()
     {
         var pair = await MemoryPair.ConnectAsync();
         var wire = new RecordingConnection(pair.A);
@@ -185,11 +187,10 @@ public sealed class TlsTests
     }
 
     /// <summary>
-    /// TLS has a message for the end, which OpenSSL makes only while nothing else is done with the connection: beside a read it has damaged
-    /// the heap.
+    /// OpenSSL can send close_notify only while the connection is otherwise unused. Concurrently with a read, it has corrupted the heap.
     /// </summary>
     [Fact]
-    public async Task One_side_ends_in_order_without_a_message_of_TLS_while_the_other_goes_on()
+    public async Task One_side_closes_cleanly_without_a_TLS_close_notify_while_the_other_continues()
     {
         var pair = await MemoryPair.ConnectAsync();
         var wire = new RecordingConnection(pair.A);
@@ -207,9 +208,9 @@ public sealed class TlsTests
         Assert.Equal(6, (await a.Input.ReadAtLeastAsync(6, Cancellation).SoonAsync()).Buffer.Length);
     }
 
-    /// <summary>Companies' authorities write where their own certificate can be had.</summary>
+    /// <summary>Corporate CAs include the URL of their own certificate.</summary>
     [Fact]
-    public async Task Nothing_is_fetched_that_a_certificate_names()
+    public async Task URLs_in_a_certificate_are_never_fetched()
     {
         using var publisher = new TcpListener(IPAddress.Loopback, 0);
         publisher.Start();
@@ -226,7 +227,7 @@ public sealed class TlsTests
     }
 
     [Fact]
-    public async Task A_certificate_of_an_authority_that_others_do_not_know_waits_until_they_do()
+    public async Task A_certificate_from_a_new_CA_is_used_only_once_peers_trust_it()
     {
         await using var cluster = new PortCluster();
         var next = new TestAuthority("Next authority");
@@ -249,9 +250,9 @@ public sealed class TlsTests
         await a.Port.OpenSessionAsync("b", b.Port);
     }
 
-    /// <summary>As cert-manager does it when it renews an authority.</summary>
+    /// <summary>As when cert-manager renews a CA.</summary>
     [Fact]
-    public async Task Where_all_get_a_new_authority_at_once_they_can_talk_at_any_time()
+    public async Task Members_stay_connectable_when_all_get_a_new_CA_at_once()
     {
         await using var cluster = new PortCluster();
         var next = new TestAuthority();
@@ -266,7 +267,7 @@ public sealed class TlsTests
             member.Joined = member == joined ? [] : [KeyValuePair.Create("joined", joined.Port.LocalEndPoint!)];
         }
 
-        // Each looks once a minute, and the second look of each comes after the first of all.
+        // Each member checks once a minute, and all first checks precede all second checks.
         foreach (var member in members.Concat(members).Concat(members))
         {
             await member.RefreshAsync();
@@ -282,7 +283,7 @@ public sealed class TlsTests
     }
 
     [Fact]
-    public async Task A_connection_that_was_damaged_on_the_way_is_disposed_of_like_any_other()
+    public async Task A_connection_corrupted_in_transit_is_disposed_normally()
     {
         var pair = await MemoryPair.ConnectAsync();
         await using var a = new TlsConnection(pair.A, CredentialsFor("a"), _ => null);
@@ -298,7 +299,7 @@ public sealed class TlsTests
     }
 
     [Fact]
-    public async Task Whoever_waits_for_a_connection_hears_of_whatever_went_wrong_with_a_certificate()
+    public async Task Every_waiter_for_a_connection_receives_the_certificate_error()
     {
         var pair = await MemoryPair.ConnectAsync();
         var a = new TlsConnection(pair.A, CredentialsFor("a"), _ => throw new CryptographicException("It cannot be read."));
@@ -333,7 +334,7 @@ public sealed class TlsTests
 
         public Credentials Files { get; set; } = store.Current;
 
-        /// <summary>The members without a vote that this one knows.</summary>
+        /// <summary>The non-voting members that this member knows.</summary>
         public KeyValuePair<string, EndPoint>[] Joined { get; set; } = [];
 
         public static async Task<Renewing> StartAsync(PortCluster cluster, string member, Credentials files)

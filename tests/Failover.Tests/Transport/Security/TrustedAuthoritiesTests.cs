@@ -4,13 +4,13 @@ using Failover.Shared;
 
 namespace Failover.Tests.Transport.Security;
 
-/// <summary>Whom the authorities of a file vouch for.</summary>
+/// <summary>Which certificates the CAs in a file validate.</summary>
 public sealed class TrustedAuthoritiesTests
 {
     private readonly TestAuthority _root = new("Root");
 
     [Fact]
-    public void Of_two_with_one_name_and_no_identifiers_each_vouches_for_its_own()
+    public void Two_CAs_with_one_name_and_no_key_identifiers_each_validate_their_own_certificates()
     {
         var (old, next, stranger) = (new TestAuthority(), new TestAuthority(), new TestAuthority());
         var trusted = new TrustedAuthorities([old.Root, next.Root]);
@@ -23,7 +23,7 @@ public sealed class TrustedAuthoritiesTests
     }
 
     [Fact]
-    public void One_that_another_has_certified_is_trusted_and_only_it()
+    public void A_trusted_intermediate_CA_does_not_extend_trust_to_its_issuer()
     {
         var (ours, theirs) = (_root.Certify("Ours"), _root.Certify("Theirs"));
         var trusted = new TrustedAuthorities([ours.Root]);
@@ -37,7 +37,7 @@ public sealed class TrustedAuthoritiesTests
     }
 
     [Fact]
-    public void One_vouches_for_those_below_the_authorities_that_it_has_certified()
+    public void A_CA_validates_certificates_issued_by_its_intermediates()
     {
         var below = _root.Certify("Below");
         var trusted = new TrustedAuthorities([_root.Root]);
@@ -47,7 +47,7 @@ public sealed class TrustedAuthoritiesTests
     }
 
     [Fact]
-    public void An_impostor_of_the_same_name_that_is_sent_along_vouches_for_nobody()
+    public void A_forged_CA_with_the_same_name_in_the_chain_validates_nothing()
     {
         var ours = _root.Certify("Ours");
         var impostor = new TestAuthority("Root").Certify("Ours");
@@ -70,7 +70,7 @@ public sealed class TrustedAuthoritiesTests
     }
 
     [Fact]
-    public void An_expired_certificate_is_named_as_such() => Assert.Matches(
+    public void An_expired_certificate_is_reported_as_expired() => Assert.Matches(
         "^the certificate is only valid from .* to .*$",
         new TrustedAuthorities([_root.Root]).FindProblem(_root.Issue(TimeSpan.FromDays(-1), "a"), []));
 

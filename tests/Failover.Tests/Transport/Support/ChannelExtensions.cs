@@ -29,14 +29,14 @@ internal static class ChannelExtensions
         throw new InvalidOperationException($"The channel closed: {channel.CloseReason}.");
     }
 
-    /// <summary>Dials a channel for Raft and takes it at the other side.</summary>
+    /// <summary>Opens a Raft channel and accepts it on the other side.</summary>
     public static async Task<(IFrameChannel Outbound, IFrameChannel Accepted)> OpenRaftAsync(this ClusterPort from, string member, ClusterPort to)
     {
         var outbound = await from.ConnectRaftAsync(member, TestContext.Current.CancellationToken).SoonAsync();
         return (outbound, await to.AcceptedRaft.ReadAsync(TestContext.Current.CancellationToken).SoonAsync());
     }
 
-    /// <summary>Dials a session and takes it at the other side.</summary>
+    /// <summary>Opens a session and accepts it on the other side.</summary>
     public static async Task<(IFrameChannel Outbound, IFrameChannel Accepted)> OpenSessionAsync(
         this ClusterPort from, string member, ClusterPort to)
     {

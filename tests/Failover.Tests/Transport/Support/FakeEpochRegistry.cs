@@ -3,7 +3,7 @@ using Failover.Transport;
 
 namespace Failover.Tests.Transport;
 
-/// <summary>Says what a test likes, and keeps what it hears.</summary>
+/// <summary>Returns the epochs that a test sets, and records those that it receives.</summary>
 internal sealed class FakeEpochRegistry : IEpochRegistry
 {
     public EpochExchange Says { get; set; }
@@ -12,13 +12,13 @@ internal sealed class FakeEpochRegistry : IEpochRegistry
 
     public ConcurrentQueue<(string Member, EpochExchange Epochs)> Heard { get; } = [];
 
-    /// <summary>Recognises everybody unless a test sets this.</summary>
+    /// <summary>Accepts every sender unless a test sets this.</summary>
     public SenderCheck? Senders { get; set; }
 
     public ValueTask<SenderCheckResult> CheckSenderAsync(PeerIdentity sender, bool wait, CancellationToken cancellationToken) =>
         Senders?.CheckSenderAsync(sender, wait, cancellationToken) ?? new(SenderCheckResult.Verified);
 
-    /// <summary>How often it was asked what to say, which is once for each connection that is made or answered.</summary>
+    /// <summary>How often epochs were requested, which is once for each outgoing or accepted connection.</summary>
     public int Asked { get; private set; }
 
     public EpochExchange For(string member)

@@ -3,7 +3,7 @@ using Failover.Transport;
 
 namespace Failover.Tests.Transport;
 
-/// <summary>A connection in memory from member a to member b.</summary>
+/// <summary>An in-memory connection from member a to member b.</summary>
 internal sealed record MemoryPair(InMemoryNetwork Network, Connection A, Connection B)
 {
     private static readonly FrameLimits Defaults = new(1024 * 1024, 1024, 8 * 1024 * 1024);

@@ -24,7 +24,7 @@ internal sealed class PortCluster : IAsyncDisposable
         }
     }
 
-    /// <summary>For probes that are to end in silence.</summary>
+    /// <summary>Options for probes that are expected to time out.</summary>
     public static ClusterPortOptions ProbeBriefly(ClusterPortOptions options) =>
         options with { ProbeTimeout = TimeSpan.FromMilliseconds(200) };
 
@@ -54,7 +54,7 @@ internal sealed class PortCluster : IAsyncDisposable
         ListenEndPoint = _memory is null ? new IPEndPoint(IPAddress.Loopback, 0) : null,
     };
 
-    /// <summary>Starts a member's port, and tells the others its address.</summary>
+    /// <summary>Starts a member's port, and publishes its address to the others.</summary>
     public async Task<ClusterPort> StartAsync(string member, Func<ClusterPortOptions, ClusterPortOptions>? change = null)
     {
         var port = Create(member, change);
@@ -63,7 +63,7 @@ internal sealed class PortCluster : IAsyncDisposable
         return port;
     }
 
-    /// <summary>Starts the port of a member without a vote, which the others do not know.</summary>
+    /// <summary>Starts the port of a non-voting member, which the others do not know.</summary>
     public async Task<ClusterPort> JoinAsync(string member, Func<ClusterPortOptions, ClusterPortOptions> change)
     {
         var voters = new CurrentVoters(_voters.Value with { HasVote = false, Generation = VoterConfiguration.NoGeneration });

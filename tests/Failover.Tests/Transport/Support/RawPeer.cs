@@ -4,7 +4,7 @@ using Failover.Transport;
 
 namespace Failover.Tests.Transport;
 
-/// <summary>A peer that sends whatever a test likes.</summary>
+/// <summary>A peer that sends arbitrary bytes.</summary>
 internal sealed class RawPeer : IDisposable
 {
     private readonly Socket _socket = new(AddressFamily.InterNetwork, SocketType.Stream, ProtocolType.Tcp);
@@ -40,7 +40,7 @@ internal sealed class RawPeer : IDisposable
         }
         catch (SocketException exception) when (exception.SocketErrorCode == SocketError.ConnectionReset)
         {
-            // As good an end as any.
+            // A reset also closes the connection.
         }
     }
 

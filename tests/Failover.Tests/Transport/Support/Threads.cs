@@ -2,7 +2,9 @@ namespace Failover.Tests.Transport;
 
 internal static class Threads
 {
-    /// <summary>Runs something on another thread, and waits here until it has ended. False if it does not, as where this one holds its lock.</summary>
+    /// <summary>
+    /// Runs an action on another thread and waits for it. Returns false if it blocks, for example on a lock that this thread holds.
+    /// </summary>
     public static bool Finishes(Action action)
     {
         var thread = new Thread(() => action()) { IsBackground = true };
