@@ -28,13 +28,13 @@ public sealed class CommandTests(Chromium chromium, AutomaticCluster shared) : I
         await using var view = await OpenAsync(leader);
         var page = new OperatorPage(view);
 
-        await page.AskAsync("hand-over");
+        await page.OpenDialogAsync("hand-over");
         await Expect(page.Dialog).ToContainTextAsync($"{leader} stops its leader services and releases the leadership. Its successor leads in term {term + 1}.");
         await page.ChooseAsync("Successor", target);
         await page.ReasonAsync("new memory for the old one");
-        await page.TryAsync($"Would be done: {leader} releases dispatcher, then {target} leads in term {term + 1}.");
+        await page.DryRunAsync($"Would be done: {leader} releases dispatcher, then {target} leads in term {term + 1}.");
         await Expect(page.Election).ToContainTextAsync($"{leader} leads");
-        await page.DoAsync("Hand over", $"{target} leads dispatcher in term {term + 1}.");
+        await page.SubmitAsync("Hand over", $"{target} leads dispatcher in term {term + 1}.");
 
         await Expect(page.Election).ToContainTextAsync($"{target} leads");
         Assert.Equal(target, await _cluster.LeaderAsync());
@@ -47,7 +47,7 @@ public sealed class CommandTests(Chromium chromium, AutomaticCluster shared) : I
     }
 
     [MoreFact]
-    public async Task Promote_is_refused_while_somebody_leads_and_done_by_force()
+    public async Task Promote_is_rejected_while_there_is_a_leader_unless_forced()
     {
         var leader = await _cluster.LeaderAsync();
         var term = await _cluster.TermAsync();
@@ -55,15 +55,15 @@ public sealed class CommandTests(Chromium chromium, AutomaticCluster shared) : I
         await using var view = await OpenAsync(candidate);
         var page = new OperatorPage(view);
 
-        await page.AskAsync("promote");
+        await page.OpenDialogAsync("promote");
         await page.ChooseAsync("Candidate", candidate);
         await page.ReasonAsync("it shall be this one");
-        await page.RefusedAsync(OperatorPage.DoesNotFit, $"{leader} leads dispatcher in term {term}; hand over, or promote by force to depose it when it does not release.");
+        await page.SubmitRejectedAsync(OperatorPage.DoesNotFit, $"{leader} leads dispatcher in term {term}; hand over, or promote by force to depose it when it does not release.");
         await Expect(page.Audit("promote-refused")).ToContainTextAsync("anonymous · it shall be this one");
         await Expect(page.Election).ToContainTextAsync($"{leader} leads");
 
         await page.Dialog.Locator("input[name=force]").CheckAsync();
-        await page.DoAsync("Promote", $"{candidate} leads dispatcher in term {term + 1}.");
+        await page.SubmitAsync("Promote", $"{candidate} leads dispatcher in term {term + 1}.");
         await Expect(page.Election).ToContainTextAsync($"{candidate} leads");
         await Expect(page.Audit("hand-over-began").First).ToContainTextAsync("by force");
         Assert.Equal(candidate, await _cluster.LeaderAsync());
@@ -80,33 +80,33 @@ public sealed class CommandTests(Chromium chromium, AutomaticCluster shared) : I
         await using var view = await OpenAsync(_cluster.Running.First(name => name != leader));
         var page = new OperatorPage(view);
 
-        await page.AskAsync("drain", leader);
+        await page.OpenDialogAsync("drain", leader);
         await page.ReasonAsync("new kernel");
-        await page.TryAsync($"Would be done: {leader} is drained and releases dispatcher.");
-        await page.DoAsync("Drain", $"{leader} is drained");
+        await page.DryRunAsync($"Would be done: {leader} is drained and releases dispatcher.");
+        await page.SubmitAsync("Drain", $"{leader} is drained");
         await Expect(page.Member(leader)).ToContainTextAsync("Drained by anonymous: new kernel");
         await Expect(page.Election).ToContainTextAsync($"term {term + 1}");
         await Expect(page.Audit("drained").First).ToContainTextAsync("anonymous · new kernel");
         var next = await _cluster.LeaderAsync();
         Assert.NotEqual(leader, next);
 
-        await page.AskAsync("hand-over");
+        await page.OpenDialogAsync("hand-over");
         await page.ChooseAsync("Successor", leader);
-        await page.RefusedAsync(OperatorPage.DoesNotFit, $"{leader} cannot lead dispatcher: it is drained by anonymous.");
+        await page.SubmitRejectedAsync(OperatorPage.DoesNotFit, $"{leader} cannot lead dispatcher: it is drained by anonymous.");
         await page.Dialog.Locator("[data-close]").ClickAsync();
 
-        await page.AskAsync("undrain", leader);
-        await page.DoAsync("Undrain", $"{leader} may lead again");
+        await page.OpenDialogAsync("undrain", leader);
+        await page.SubmitAsync("Undrain", $"{leader} may lead again");
         await Expect(page.Member(leader)).Not.ToContainTextAsync("Drained");
         await Expect(page.Audit("undrained").First).ToContainTextAsync(leader);
-        await page.AskAsync("hand-over");
+        await page.OpenDialogAsync("hand-over");
         await page.ChooseAsync("Successor", leader);
-        await page.DoAsync("Hand over", $"{leader} leads dispatcher in term {term + 2}.");
+        await page.SubmitAsync("Hand over", $"{leader} leads dispatcher in term {term + 2}.");
         Assert.Equal(leader, await _cluster.LeaderAsync());
     }
 
     [MoreFact]
-    public async Task Nobody_follows_while_it_is_paused_and_the_second_who_pauses_is_told()
+    public async Task A_pause_prevents_promotion_and_a_second_pause_is_rejected()
     {
         var leader = await _cluster.LeaderAsync();
         var term = await _cluster.TermAsync();
@@ -114,22 +114,22 @@ public sealed class CommandTests(Chromium chromium, AutomaticCluster shared) : I
         await using var view = await OpenAsync(others[0]);
         await using var second = await OpenAsync(others[1]);
         var (page, late) = (new OperatorPage(view), new OperatorPage(second));
-        await late.AskAsync("pause");
+        await late.OpenDialogAsync("pause");
 
-        await page.AskAsync("pause");
+        await page.OpenDialogAsync("pause");
         await page.ChooseAsync("Duration", "900000");
         await page.ReasonAsync("release day");
-        await page.DoAsync("Pause", "dispatcher is paused");
+        await page.SubmitAsync("Pause", "dispatcher is paused");
         await Expect(page.Election).ToContainTextAsync("Paused by anonymous for 15 min: release day");
         await late.ReasonAsync("me too");
-        await late.RefusedAsync(OperatorPage.DoesNotFit, "dispatcher is paused already, by anonymous: release day.");
+        await late.SubmitRejectedAsync(OperatorPage.DoesNotFit, "dispatcher is paused already, by anonymous: release day.");
 
         await _cluster.KillAsync(leader);
         await Expect(page.Election).ToContainTextAsync(new Regex("No leaderThe leader.+; paused"));
         await Expect(page.Request).ToBeHiddenAsync();
-        await page.AskAsync("resume");
+        await page.OpenDialogAsync("resume");
         await page.ReasonAsync("the release is out");
-        await page.DoAsync("Resume", "dispatcher is resumed");
+        await page.SubmitAsync("Resume", "dispatcher is resumed");
 
         // The next term proves that there was no earlier promotion. The audit trail shows the order.
         await Expect(page.Election).ToContainTextAsync($"term {term + 1}");
@@ -138,23 +138,23 @@ public sealed class CommandTests(Chromium chromium, AutomaticCluster shared) : I
     }
 
     [MoreFact]
-    public async Task An_answer_that_comes_late_leaves_the_next_dialog_alone()
+    public async Task A_late_response_does_not_affect_the_next_dialog()
     {
         await using var view = await OpenAsync("n1");
         var page = new OperatorPage(view);
-        var mayAnswer = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        var mayRespond = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
         await view.Page.RouteAsync("**/pause", async route =>
         {
-            await mayAnswer.Task;
+            await mayRespond.Task;
             await route.ContinueAsync();
         });
-        await page.AskAsync("pause");
+        await page.OpenDialogAsync("pause");
         await page.ReasonAsync("release day");
         await page.SendAsync();
         await view.Page.Keyboard.PressAsync("Escape");
-        await page.AskAsync("resign");
+        await page.OpenDialogAsync("resign");
         await page.ReasonAsync("it is slow");
-        mayAnswer.SetResult();
+        mayRespond.SetResult();
 
         await Expect(page.Toasts).ToContainTextAsync("Pause: done");
         await Expect(page.Dialog).ToBeVisibleAsync();
@@ -172,10 +172,10 @@ public sealed class CommandTests(Chromium chromium, AutomaticCluster shared) : I
         await using var view = await OpenAsync(target);
         var page = new OperatorPage(view);
 
-        await page.AskAsync("drill");
+        await page.OpenDialogAsync("drill");
         await Expect(page.Dialog).ToContainTextAsync($"{leader} hands the leadership over and takes it back.");
         await page.ChooseAsync("Successor", target);
-        await page.DoAsync("Run the drill", "Time without a leader: ");
+        await page.SubmitAsync("Run the drill", "Time without a leader: ");
 
         await Expect(page.Election).ToContainTextAsync($"term {term + 2}");
         await Expect(page.Election).ToContainTextAsync($"{leader} leads");
@@ -185,7 +185,7 @@ public sealed class CommandTests(Chromium chromium, AutomaticCluster shared) : I
         view.AssertClean();
 
         // A second drill, whose handover succeeds and whose handover back is rejected.
-        await page.AskAsync("drill");
+        await page.OpenDialogAsync("drill");
         await page.ChooseAsync("Successor", target);
         await view.Page.RouteAsync("**/drill", route => route.FulfillAsync(new RouteFulfillOptions
         {
@@ -193,33 +193,33 @@ public sealed class CommandTests(Chromium chromium, AutomaticCluster shared) : I
             ContentType = "application/problem+json",
             Body = $$"""{ "title": "Conflict", "status": 409, "detail": "{{target}} leads dispatcher now", "outcome": "Conflict" }""",
         }));
-        await page.RefusedAsync("The drill did not end as planned.", $"{target} leads dispatcher now");
-        await Expect(page.Answer).Not.ToContainTextAsync("Nothing was done");
+        await page.SubmitRejectedAsync("The drill did not end as planned.", $"{target} leads dispatcher now");
+        await Expect(page.Response).Not.ToContainTextAsync("Nothing was done");
     }
 
     [MoreFact]
-    public async Task A_policy_of_two_operators_does_not_count_one_twice()
+    public async Task A_two_approval_policy_does_not_count_one_operator_twice()
     {
         await using var view = await OpenAsync("n1");
         var page = new OperatorPage(view);
-        await page.AskAsync("policy");
+        await page.OpenDialogAsync("policy");
         await page.ChooseAsync("Policy", "operator-approved");
         await page.Dialog.GetByLabel("Required approvals").FillAsync("2");
         await page.ReasonAsync("four eyes");
-        await page.DoAsync("Set policy", "dispatcher is now operator-approved (2 approvals).");
+        await page.SubmitAsync("Set policy", "dispatcher is now operator-approved (2 approvals).");
         await Expect(page.Election).ToContainTextAsync("Policy operator-approved: requires an operator’s approval (2 operators)");
         await Expect(page.Audit("policy-set")).ToContainTextAsync("anonymous · four eyes");
 
         var leader = await _cluster.LeaderAsync();
         await _cluster.ActAsync("n1", $"members/{leader}/drain", new { reason = "a request, please" });
         await Expect(page.Request).ToContainTextAsync("0 of 2 approvals");
-        await page.AskAsync("approve");
-        await page.DoAsync("Approve", "1 of 2 approvals; other operators must approve");
+        await page.OpenDialogAsync("approve");
+        await page.SubmitAsync("Approve", "1 of 2 approvals; other operators must approve");
         await Expect(page.Request).ToContainTextAsync("1 of 2 approvals");
         await Expect(page.Election).ToContainTextAsync("Awaiting approval");
 
-        await page.AskAsync("approve");
-        await page.RefusedAsync(OperatorPage.DoesNotFit, "another operator must approve it.");
+        await page.OpenDialogAsync("approve");
+        await page.SubmitRejectedAsync(OperatorPage.DoesNotFit, "another operator must approve it.");
         await Expect(page.Audit("approve-refused")).ToContainTextAsync("anonymous");
         await Expect(page.Audit("request-approved")).ToContainTextAsync("anonymous");
         await Expect(page.Election).ToContainTextAsync("Awaiting approval");

@@ -118,7 +118,7 @@ public sealed class ComparisonTests(Chromium chromium, ComparisonProgram compari
         Assert.Equal(202, await PostAsync(page, "faults/hang-leader", """{ "seconds": 600 }"""));
         await Expect(page.Active).ToBeVisibleAsync();
         await Expect(phone.Locator("section:not([hidden]) h2")).ToHaveTextAsync(new Regex(@"^Promote n\d\?$"));
-        await view.PictureAsync("comparison-phone");
+        await view.ScreenshotAsync("comparison-phone");
         Assert.Empty(await PageCheck.ProblemsAsync(phone, ComparisonView.Landmarks));
 
         // The projector may lag behind the phone, and still show the frozen leader.

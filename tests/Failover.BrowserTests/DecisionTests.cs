@@ -37,50 +37,50 @@ public sealed class DecisionTests(Chromium chromium, ApprovedCluster shared) : I
         await using var view = await OpenAsync(_candidates[0]);
         var page = new OperatorPage(view);
         var first = await ProposedAsync(page);
-        await page.AskAsync("reject");
+        await page.OpenDialogAsync("reject");
         await Expect(page.Dialog).ToContainTextAsync($"{first} is not proposed again during this vacancy.");
         await page.ReasonAsync("its battery is old");
-        await page.DoAsync("Reject", $"{first} is not proposed again during this vacancy");
+        await page.SubmitAsync("Reject", $"{first} is not proposed again during this vacancy");
 
         var second = Assert.Single(_candidates, name => name != first);
         await Expect(page.Request.GetByRole(AriaRole.Button, new LocatorGetByRoleOptions { Name = $"Approve {second}" })).ToBeVisibleAsync();
         await Expect(page.Election).ToContainTextAsync("is not proposed again: rejected by anonymous: its battery is old.");
         await Expect(page.Audit("request-rejected", $"request {_request}")).ToContainTextAsync(new Regex("anonymous · [^;]+; its battery is old$"));
-        await page.AskAsync("approve");
-        await page.DoAsync("Approve", $"{second} leads in term {_term}");
+        await page.OpenDialogAsync("approve");
+        await page.SubmitAsync("Approve", $"{second} leads in term {_term}");
         Assert.Equal(second, await _cluster.LeaderAsync());
         await Expect(page.Audit("request-approved", $"request {_request + 1}")).ToContainTextAsync("anonymous");
         view.AssertClean();
     }
 
     [Fact]
-    public async Task Who_approves_what_has_changed_meanwhile_is_asked_to_look_again()
+    public async Task Approving_a_revised_request_requires_another_review()
     {
         await using var view = await OpenAsync(_candidates[0]);
         var page = new OperatorPage(view);
         var first = await ProposedAsync(page);
         var second = Assert.Single(_candidates, name => name != first);
-        await page.AskAsync("approve");
+        await page.OpenDialogAsync("approve");
         var revision = Regex.Match(await page.Dialog.InnerTextAsync(), $@"Request {_request}, revision (\d+)\.").Groups[1].Value;
 
         // The other candidates are part of the evidence. The proposed candidate remains eligible.
         await _cluster.ActAsync(first, $"members/{second}/drain", new { reason = "its disk is worn" });
 
         await Expect(page.Warning).ToContainTextAsync(new Regex(@"^The request has changed: it is now at revision \d+\. Close this dialog and review it\.$"));
-        await page.RefusedAsync(
+        await page.SubmitRejectedAsync(
             "The state has changed since it was displayed. Nothing was done. Review it, then try again.",
             $", not {revision}; review its evidence again.");
         await Expect(page.Audit("approve-refused", $"request {_request}")).ToContainTextAsync("anonymous");
         await Expect(page.Election).ToContainTextAsync("Awaiting approval");
         await page.Dialog.Locator("[data-close]").ClickAsync();
 
-        await page.AskAsync("approve");
-        await page.DoAsync("Approve", $"{first} leads in term {_term}");
+        await page.OpenDialogAsync("approve");
+        await page.SubmitAsync("Approve", $"{first} leads in term {_term}");
         await Expect(page.Election).ToContainTextAsync($"{first} leads");
     }
 
     [MoreFact]
-    public async Task Of_two_operators_one_is_first_and_the_other_is_told_who_leads()
+    public async Task One_of_two_concurrent_approvals_wins_and_the_other_shows_the_leader()
     {
         await using var one = await OpenAsync(_candidates[0]);
         await using var other = await OpenAsync(_candidates[1]);
@@ -95,8 +95,8 @@ public sealed class DecisionTests(Chromium chromium, ApprovedCluster shared) : I
         var leader = _candidates[Array.IndexOf(done, 1)];
         var late = pages[Array.IndexOf(done, 0)];
         Assert.Equal(leader, await _cluster.LeaderAsync());
-        await Expect(late.Answer).ToContainTextAsync(OperatorPage.DoesNotFit);
-        await Expect(late.Answer).ToContainTextAsync($"dispatcher is now: {leader} leads in term {_term}.");
+        await Expect(late.Response).ToContainTextAsync(OperatorPage.DoesNotFit);
+        await Expect(late.Response).ToContainTextAsync($"dispatcher is now: {leader} leads in term {_term}.");
         await Expect(late.Audit("request-approved", $"request {_request}")).ToHaveCountAsync(1);
         await Expect(late.Audit("promoted", $"term {_term}")).ToHaveCountAsync(1);
     }
@@ -110,7 +110,7 @@ public sealed class DecisionTests(Chromium chromium, ApprovedCluster shared) : I
         for (var i = 0; i < pages.Length; i++)
         {
             await Expect(pages[i].Request).ToBeVisibleAsync();
-            await pages[i].AskAsync("approve");
+            await pages[i].OpenDialogAsync("approve");
             await pages[i].ChooseAsync("Candidate", _candidates[i]);
         }
 
@@ -125,7 +125,7 @@ public sealed class DecisionTests(Chromium chromium, ApprovedCluster shared) : I
         {
             foreach (var page in pages)
             {
-                await Expect(page.Answer).ToContainTextAsync("The state has changed since it was displayed.");
+                await Expect(page.Response).ToContainTextAsync("The state has changed since it was displayed.");
                 await page.Dialog.Locator("[data-close]").ClickAsync();
             }
         }

@@ -20,7 +20,7 @@ public sealed class FailureTests(Chromium chromium, ApprovedCluster shared) : IA
     public ValueTask DisposeAsync() => ValueTask.CompletedTask;
 
     [Fact]
-    public async Task A_killed_leader_is_followed_by_whom_a_click_approves()
+    public async Task The_approved_candidate_replaces_a_killed_leader()
     {
         var leader = await _cluster.LeaderAsync();
         await using var view = await chromium.OpenAsync();
@@ -49,7 +49,7 @@ public sealed class FailureTests(Chromium chromium, ApprovedCluster shared) : IA
     }
 
     [MoreFact]
-    public async Task Who_comes_too_late_is_told_what_happened()
+    public async Task A_late_decision_shows_what_happened()
     {
         var leader = await _cluster.LeaderAsync();
         var via = _cluster.Running.First(name => name != leader);
@@ -68,7 +68,7 @@ public sealed class FailureTests(Chromium chromium, ApprovedCluster shared) : IA
     }
 
     [Fact]
-    public async Task The_page_outlives_its_own_member()
+    public async Task The_page_switches_to_another_member_when_its_member_dies()
     {
         await using var view = await chromium.OpenAsync();
         var (leader, term) = (await _cluster.LeaderAsync(), await _cluster.TermAsync());
@@ -90,7 +90,7 @@ public sealed class FailureTests(Chromium chromium, ApprovedCluster shared) : IA
     }
 
     [MoreFact]
-    public async Task A_member_that_hangs_is_left_too()
+    public async Task The_page_switches_to_another_member_when_its_member_hangs()
     {
         await using var view = await chromium.OpenAsync();
         var leader = await _cluster.LeaderAsync();
@@ -104,7 +104,7 @@ public sealed class FailureTests(Chromium chromium, ApprovedCluster shared) : IA
     }
 
     [MoreFact]
-    public async Task A_page_without_a_network_stays_and_so_does_one_with_a_late_answer()
+    public async Task The_page_keeps_its_member_when_offline_or_after_a_late_response()
     {
         await using var view = await chromium.OpenAsync();
         await view.GoAsync(_cluster.Address("n1"));
@@ -137,7 +137,7 @@ public sealed class FailureTests(Chromium chromium, ApprovedCluster shared) : IA
     }
 
     [MoreFact]
-    public async Task A_click_without_an_answer_is_repeated_once_with_the_same_key()
+    public async Task A_command_without_a_response_is_retried_once_with_the_same_key()
     {
         await using var view = await chromium.OpenAsync();
         await view.GoAsync(_cluster.Address("n1"));

@@ -72,7 +72,7 @@ public sealed class LessonPageTests(Chromium chromium) : IAsyncLifetime
         async Task CheckAsync(string name)
         {
             problems.AddRange((await _page.LayoutProblemsAsync()).Select(problem => $"{name}: {problem}"));
-            await _view.PictureAsync($"lesson-{clusters}-{name}");
+            await _view.ScreenshotAsync($"lesson-{clusters}-{name}");
         }
     }
 
@@ -173,7 +173,7 @@ public sealed class LessonPageTests(Chromium chromium) : IAsyncLifetime
             await Expect(_view.Page.Locator("#totals")).ToContainTextAsync("of 1 surprise");
             var plot = (await _view.Page.Locator("#year").BoundingBoxAsync())!;
             Assert.InRange(plot.Y + plot.Height, 0, height);
-            await _view.PictureAsync($"lesson-report-{width}", isWhole: false);
+            await _view.ScreenshotAsync($"lesson-report-{width}", fullPage: false);
         }
     }
 

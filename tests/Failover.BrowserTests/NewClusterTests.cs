@@ -7,7 +7,7 @@ namespace Failover.BrowserTests;
 public sealed class NewClusterTests(Chromium chromium)
 {
     [MoreFact]
-    public async Task A_cluster_that_was_set_up_again_is_shown_without_the_trail_of_the_old_one()
+    public async Task A_reinitialized_cluster_is_shown_without_the_old_audit_trail()
     {
         chromium.Require();
         await using var cluster = new Cluster();
@@ -23,7 +23,7 @@ public sealed class NewClusterTests(Chromium chromium)
 
         var trail = view.Page.Locator("#audit-list");
         await Expect(trail).ToContainTextAsync("the old cluster");
-        await cluster.ForgetAsync();
+        await cluster.WipeAsync();
 
         // Run inside the page, which offers the choice for only 2 s. It offers it because no member is running yet.
         await view.Page.WaitForFunctionAsync("() => { const stay = document.querySelector('[data-stay]'); stay?.click(); return stay !== null; }");

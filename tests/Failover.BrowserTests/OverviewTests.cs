@@ -23,7 +23,7 @@ public sealed class OverviewTests(Chromium chromium, ApprovedCluster shared) : I
     public ValueTask DisposeAsync() => ValueTask.CompletedTask;
 
     [Fact]
-    public async Task It_is_complete_in_each_width_and_theme_and_asks_nobody_else()
+    public async Task The_page_is_complete_at_each_width_and_theme_and_makes_no_external_requests()
     {
         var leader = await _cluster.LeaderAsync();
         await using var view = await chromium.OpenAsync();
@@ -38,7 +38,7 @@ public sealed class OverviewTests(Chromium chromium, ApprovedCluster shared) : I
             foreach (var scheme in new[] { ColorScheme.Light, ColorScheme.Dark })
             {
                 await view.ShowOnAsync(width, height, scheme);
-                await view.PictureAsync($"dashboard-{width}-{scheme}");
+                await view.ScreenshotAsync($"dashboard-{width}-{scheme}");
                 Assert.Empty(await PageCheck.ProblemsAsync(view.Page));
             }
         }
@@ -48,7 +48,7 @@ public sealed class OverviewTests(Chromium chromium, ApprovedCluster shared) : I
     }
 
     [Fact]
-    public async Task What_comes_from_outside_is_shown_as_text()
+    public async Task External_input_is_shown_as_text()
     {
         var leader = await _cluster.LeaderAsync();
         await _cluster.ActAsync("n1", $"members/{_cluster.Running.Last(name => name != leader)}/drain", new { reason = Hostile });

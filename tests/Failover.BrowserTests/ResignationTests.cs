@@ -25,11 +25,11 @@ public sealed class ResignationTests(Chromium chromium) : IAsyncLifetime
         await using var view = await OpenAsync(leader);
         var page = new OperatorPage(view);
 
-        await page.AskAsync("resign");
+        await page.OpenDialogAsync("resign");
         await page.SendAsync();
-        Assert.True(await page.Dialog.Locator("input[name=reason]:invalid").IsVisibleAsync(), "Without a reason nothing is sent.");
+        Assert.True(await page.Dialog.Locator("input[name=reason]:invalid").IsVisibleAsync(), "The form must require a reason.");
         await page.ReasonAsync("it is slow");
-        await page.DoAsync("Resign", $"{leader} no longer leads dispatcher; its term 1 is over.");
+        await page.SubmitAsync("Resign", $"{leader} no longer leads dispatcher; its term 1 is over.");
 
         await Expect(page.Election).ToContainTextAsync("term 2");
         await Expect(page.Election).Not.ToContainTextAsync($"{leader} leads");

@@ -83,7 +83,7 @@ public sealed class ScaleTests(Chromium chromium)
 
         await Expect(page.Total("requests").Locator(".value")).ToHaveTextAsync("50");
         await SelectAllAsync(view, 50);
-        await view.PictureAsync("large-bulk", isWhole: false);
+        await view.ScreenshotAsync("large-bulk", fullPage: false);
         await page.SendAsync();
         await Expect(page.Toasts).ToContainTextAsync("50 of 50 requests approved");
         await Expect(page.Total("elections")).ToContainTextAsync("1,000 of 1,000");
@@ -119,7 +119,7 @@ public sealed class ScaleTests(Chromium chromium)
         await page.SendAsync();
 
         // A stall can revise other requests as well, so only the outcome of this one is certain.
-        await Expect(page.Answer).ToContainTextAsync(new Regex(@"^\d+ of 27 requests approved\. \d+ failed\.$"));
+        await Expect(page.Response).ToContainTextAsync(new Regex(@"^\d+ of 27 requests approved\. \d+ failed\.$"));
         await Expect(page.Dialog.Locator("tr", new() { HasText = "billing-27" }))
             .ToContainTextAsync("Not approved: the request has changed.");
         Assert.Empty(fleet.Operations.Status.Elections.Single(election => election.Name == "billing-27").Request!.Approvals);
@@ -138,17 +138,17 @@ public sealed class ScaleTests(Chromium chromium)
         await using var view = await chromium.OpenAsync();
         await view.GoAsync(fleet.Address);
         var page = new OperatorPage(view);
-        await page.AskAsync("remove");
+        await page.OpenDialogAsync("remove");
         await Expect(page.Dialog.Locator(".caution")).ToContainTextAsync("billing-01 is in use by app-02");
         await page.Dialog.Locator("[data-close]").ClickAsync();
 
         await fleet.Members.StopAsync("app-02");
         await fleet.Members.StopAsync("app-03");
         await fleet.WaitUntilAsync(status => status.Members.All(member => !member.IsJoined || member.Session is null));
-        await page.AskAsync("remove");
+        await page.OpenDialogAsync("remove");
         await Expect(page.Dialog.Locator(".caution")).ToContainTextAsync("format 3");
         await page.ReasonAsync("renamed");
-        await page.DoAsync("Remove", "billing-01 is removed");
+        await page.SubmitAsync("Remove", "billing-01 is removed");
 
         await Expect(view.Page.Locator("#elections-list")).ToHaveTextAsync("There are no elections yet.");
         await Expect(page.Audit("election-removed")).ToContainTextAsync("anonymous · renamed");
@@ -182,7 +182,7 @@ public sealed class ScaleTests(Chromium chromium)
         await Expect(set).ToContainTextAsync("0 of 16 led");
         await set.Locator("[data-act=remove]").ClickAsync();
         await page.ReasonAsync("another count");
-        await page.DoAsync("Remove", "is removed with all its partitions");
+        await page.SubmitAsync("Remove", "is removed with all its partitions");
         await Expect(set).ToHaveCountAsync(0);
         view.AssertNoFault();
     }
@@ -200,7 +200,7 @@ public sealed class ScaleTests(Chromium chromium)
     {
         await page.Row(election).Locator(".summary [data-act=approve]").ClickAsync();
         await Expect(page.Dialog).ToContainTextAsync($"Approve a leader for {election}");
-        await page.DoAsync("Approve", "leads in term 2");
+        await page.SubmitAsync("Approve", "leads in term 2");
     }
 
     private static async Task LoseVoterAsync(OperatorPage page, TestCluster members, string voter)
@@ -230,7 +230,7 @@ public sealed class ScaleTests(Chromium chromium)
                 await view.ShowOnAsync(width, height, scheme);
                 await view.Page.EvaluateAsync(
                     "() => new Promise(done => { scrollTo({ top: 0, behavior: 'instant' }); requestAnimationFrame(done); })");
-                await view.PictureAsync($"{name}-{width}-{scheme}", isWhole: false);
+                await view.ScreenshotAsync($"{name}-{width}-{scheme}", fullPage: false);
                 Assert.Empty(await PageCheck.ProblemsAsync(view.Page));
             }
         }

@@ -17,7 +17,7 @@ namespace Failover.BrowserTests;
 public sealed class TeamTests(Chromium chromium)
 {
     [Fact]
-    public async Task Buttons_for_what_one_may_not_operate_are_off()
+    public async Task Buttons_are_disabled_without_permission_to_operate()
     {
         chromium.Require();
         await using var members = new TestCluster(

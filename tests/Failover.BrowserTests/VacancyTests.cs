@@ -20,36 +20,36 @@ public sealed class VacancyTests(Chromium chromium, ApprovedCluster shared) : IA
     public ValueTask DisposeAsync() => ValueTask.CompletedTask;
 
     [MoreFact]
-    public async Task A_drained_leader_leaves_the_seat_empty_and_the_page_says_so_before_and_after()
+    public async Task The_page_warns_before_a_drain_causes_a_vacancy_and_shows_it_afterwards()
     {
         var leader = await _cluster.LeaderAsync();
         await using var view = await OpenAsync(_cluster.Running.First(name => name != leader));
         var page = new OperatorPage(view);
         await Expect(page.Election).ToContainTextAsync($"{leader} leads");
 
-        await page.AskAsync("drain", leader);
+        await page.OpenDialogAsync("drain", leader);
         var caution = page.Dialog.Locator(".caution");
         await Expect(caution).ToContainTextAsync($"{leader} leads dispatcher. Its policy requires approval: it will have no leader until you approve.");
-        await view.PictureAsync("drain-before", isWhole: false);
+        await view.ScreenshotAsync("drain-before", fullPage: false);
         await caution.Locator("button[data-act=hand-over]").ClickAsync();
         await Expect(page.Dialog).ToContainTextAsync("Hand over dispatcher");
         await page.Dialog.Locator("[data-close]").ClickAsync();
 
-        await page.AskAsync("drain", leader);
+        await page.OpenDialogAsync("drain", leader);
         await page.ReasonAsync("a new\tkernel");
         await page.SendAsync();
         await Expect(page.Toasts.Locator(".toast.bad")).ToContainTextAsync("Drain: done, but dispatcher has no leader");
         await Expect(page.Member(leader)).ToContainTextAsync("Drained by anonymous: a new kernel");
-        await view.PictureAsync("drain-after", isWhole: false);
+        await view.ScreenshotAsync("drain-after", fullPage: false);
         await page.Toasts.Locator("button[data-act=approve]").ClickAsync();
         await Expect(page.Dialog).ToContainTextAsync("Approve a leader for dispatcher");
-        await page.DoAsync("Approve", "leads in term");
+        await page.SubmitAsync("Approve", "leads in term");
         await Expect(page.Page).ToHaveTitleAsync(new Regex("^Failover"));
         view.AssertClean();
     }
 
     [Fact]
-    public async Task What_must_be_known_and_done_is_in_the_view_on_each_screen()
+    public async Task The_vacancy_and_its_actions_are_in_the_viewport_on_each_screen()
     {
         var leader = await _cluster.LeaderAsync();
         var via = _cluster.Running.First(name => name != leader);
@@ -65,18 +65,18 @@ public sealed class VacancyTests(Chromium chromium, ApprovedCluster shared) : IA
                 await view.ShowOnAsync(width, height, scheme);
                 await Expect(page.Request.Locator(".vacancy")).ToBeInViewportAsync(new LocatorAssertionsToBeInViewportOptions { Ratio = 1 });
                 await Expect(page.Request.Locator("button[data-act=approve]")).ToBeInViewportAsync(new LocatorAssertionsToBeInViewportOptions { Ratio = 1 });
-                await view.PictureAsync($"vacancy-{width}-{scheme}", isWhole: false);
+                await view.ScreenshotAsync($"vacancy-{width}-{scheme}", fullPage: false);
                 Assert.Empty(await PageCheck.ProblemsAsync(view.Page));
             }
         }
 
         await RejectAsync(page);
-        await view.PictureAsync("vacancy-rejected");
+        await view.ScreenshotAsync("vacancy-rejected");
         view.AssertClean();
     }
 
     [MoreFact]
-    public async Task A_seat_that_nothing_is_proposed_for_is_as_red_and_has_a_way_out()
+    public async Task A_vacancy_without_a_proposed_candidate_is_highlighted_and_offers_a_fix()
     {
         var leader = await _cluster.LeaderAsync();
         var via = _cluster.Running.First(name => name != leader);
@@ -88,9 +88,9 @@ public sealed class VacancyTests(Chromium chromium, ApprovedCluster shared) : IA
         var seat = page.Page.Locator("article.no-request");
         await Expect(seat.Locator(".vacancy")).ToHaveTextAsync(new Regex(@"^dispatcher has had no leader for (\d+ min )?\d+ s$"));
         await Expect(seat).ToContainTextAsync("it is paused by anonymous (the data centre moves).");
-        await view.PictureAsync("vacancy-paused");
+        await view.ScreenshotAsync("vacancy-paused");
         await seat.Locator("button[data-act=resume]").ClickAsync();
-        await page.DoAsync("Resume", "dispatcher");
+        await page.SubmitAsync("Resume", "dispatcher");
 
         await Expect(page.Request).ToBeVisibleAsync();
         await Expect(seat).ToHaveCountAsync(0);
@@ -98,7 +98,7 @@ public sealed class VacancyTests(Chromium chromium, ApprovedCluster shared) : IA
     }
 
     [MoreFact]
-    public async Task Without_a_majority_nobody_leads_and_the_page_says_whom_to_start()
+    public async Task Without_a_majority_the_page_shows_no_leader_and_lists_the_members_to_start()
     {
         var leader = await _cluster.LeaderAsync();
         var last = _cluster.Running.First(name => name != leader);
@@ -116,15 +116,15 @@ public sealed class VacancyTests(Chromium chromium, ApprovedCluster shared) : IA
         await Expect(page.Page.Locator("main .current, .crown")).ToHaveCountAsync(0);
         await Expect(page.Page.Locator("button[data-act]:enabled:not([data-act=explain])")).ToHaveCountAsync(0);
         await Expect(page.Page).ToHaveTitleAsync(new Regex("^No majority · "));
-        await view.PictureAsync("no-majority");
+        await view.ScreenshotAsync("no-majority");
     }
 
     private static async Task RejectAsync(OperatorPage page)
     {
         var rejected = (await page.Request.Locator("button[data-act=approve]").InnerTextAsync()).Split(' ')[1];
-        await page.AskAsync("reject");
+        await page.OpenDialogAsync("reject");
         await page.ReasonAsync("its disk is worn");
-        await page.DoAsync("Reject", $"{rejected} is not proposed again during this vacancy");
+        await page.SubmitAsync("Reject", $"{rejected} is not proposed again during this vacancy");
 
         var row = page.Request.Locator("tbody tr", new LocatorLocatorOptions { Has = page.Page.GetByRole(AriaRole.Rowheader, new PageGetByRoleOptions { Name = rejected, Exact = true }) });
         await Expect(row).ToContainTextAsync("rejected by anonymous: its disk is worn");

@@ -10,7 +10,7 @@ public sealed class VoterTests(Chromium chromium)
     private const string Election = "orders";
 
     [Fact]
-    public async Task Who_votes_is_changed_in_the_list_of_members()
+    public async Task Voters_are_changed_from_the_member_list()
     {
         chromium.Require();
         TestCluster members = null!;
@@ -25,31 +25,31 @@ public sealed class VoterTests(Chromium chromium)
         var page = new OperatorPage(view);
 
         await Expect(page.Member("n4")).ToContainTextAsync("Non-voting");
-        await page.AskAsync("add-member", "n4");
+        await page.OpenDialogAsync("add-member", "n4");
         await page.ReasonAsync("a fourth machine");
-        await page.TryAsync(
+        await page.DryRunAsync(
             "Would be done: the voters are n1, n2, n3, n4, and 1 of 4 may fail; now the voters are n1, n2, n3, and 1 of 3 may fail; " +
             $"n4 is recorded at {members.Network.AddressOf("n4")}.");
-        await page.DoAsync("Add voter", "voters are n1, n2, n3, n4, and 1 of 4 may fail");
+        await page.SubmitAsync("Add voter", "voters are n1, n2, n3, n4, and 1 of 4 may fail");
         await Expect(page.Member("n4")).Not.ToContainTextAsync("Non-voting");
         await Expect(page.Audit("members-changed").First).ToContainTextAsync("anonymous · a fourth machine; n4 became a voter");
 
-        await page.AskAsync("remove-member", "n4");
+        await page.OpenDialogAsync("remove-member", "n4");
         await page.ReasonAsync("three are enough");
-        await page.DoAsync("Remove voter", "voters are n1, n2, n3, and 1 of 3 may fail");
+        await page.SubmitAsync("Remove voter", "voters are n1, n2, n3, and 1 of 3 may fail");
         await Expect(page.Member("n4")).ToContainTextAsync("Non-voting");
 
         await members.CrashAsync("n3");
-        await page.AskAsync("move-member", "n3");
+        await page.OpenDialogAsync("move-member", "n3");
         await page.Dialog.GetByLabel("Address", new() { Exact = true }).FillAsync("n3.example:7101");
         await page.ReasonAsync("new network");
-        await page.DoAsync("Move", "voters are n1, n2, n3, and 1 of 3 may fail");
+        await page.SubmitAsync("Move", "voters are n1, n2, n3, and 1 of 3 may fail");
         await Expect(page.Member("n3")).ToContainTextAsync("n3.example:7101");
 
-        await page.AskAsync("replace-member", "n3");
+        await page.OpenDialogAsync("replace-member", "n3");
         await page.ChooseAsync("New voter", "n4");
         await page.ReasonAsync("disk failure");
-        await page.DoAsync("Replace", "voters are n1, n2, n4, and 1 of 3 may fail");
+        await page.SubmitAsync("Replace", "voters are n1, n2, n4, and 1 of 3 may fail");
         await Expect(page.Member("n3")).ToHaveCountAsync(0);
         await Expect(page.Audit("members-changed").First).ToContainTextAsync("n4 replaced voter n3");
         view.AssertClean();

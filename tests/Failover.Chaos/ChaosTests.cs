@@ -10,33 +10,33 @@ namespace Failover.Chaos;
 public sealed class ChaosTests(ITestOutputHelper output)
 {
     /// <summary>Groups that need no special member setup.</summary>
-    private static readonly FaultGroup[] OnOneCluster =
+    private static readonly FaultGroup[] OnSharedCluster =
         [FaultGroup.Signals, FaultGroup.Directories, FaultGroup.Processors, FaultGroup.Operations, FaultGroup.Members, FaultGroup.Steps];
 
     /// <summary>Groups that need a dedicated environment. The remaining groups are left to longer runs.</summary>
-    private static readonly FaultGroup[] OnTheirOwn = [FaultGroup.Network, FaultGroup.Disks];
+    private static readonly FaultGroup[] OnDedicatedClusters = [FaultGroup.Network, FaultGroup.Disks];
 
     public static TheoryData<string> Groups => ChaosSettings.IsShort
-        ? [string.Join(", ", OnOneCluster), .. OnTheirOwn.Select(group => $"{group}")]
+        ? [string.Join(", ", OnSharedCluster), .. OnDedicatedClusters.Select(group => $"{group}")]
         : [.. Enum.GetNames<FaultGroup>()];
 
     [Theory]
     [MemberData(nameof(Groups))]
     public async Task All_invariants_hold_under(string faults)
     {
-        Assert.SkipWhen(OperatingSystem.IsWindows(), "The faults are POSIX signals and more of that kind.");
+        Assert.SkipWhen(OperatingSystem.IsWindows(), "Fault injection requires POSIX signals.");
         FaultGroup[] groups = [.. faults.Split(", ").Select(Enum.Parse<FaultGroup>)];
         var group = groups[0];
-        Assert.SkipWhen(Nemeses.WhyNot(group) is not null, Nemeses.WhyNot(group) ?? "");
-        var campaign = new Campaign(ChaosSettings.Seed, output.WriteLine);
+        Assert.SkipWhen(Nemeses.SkipReason(group) is not null, Nemeses.SkipReason(group) ?? "");
+        var run = new ChaosRun(ChaosSettings.Seed, output.WriteLine);
         var length = ChaosSettings.Length / Enum.GetValues<FaultGroup>().Length;
-        await (groups.Length == 1 ? campaign.RunAsync(length, groups) : campaign.RunMixedAsync(length, groups));
+        await (groups.Length == 1 ? run.RunAsync(length, groups) : run.RunMixedAsync(length, groups));
 
-        var summary = Summary.Of(campaign, new Dictionary<string, string>());
+        var summary = Summary.Of(run, new Dictionary<string, string>());
         output.WriteLine(ReportWriter.Markdown(summary));
         Assert.Empty(summary.Violations);
         Assert.Empty(summary.TestFaults);
-        Assert.True(summary.Faults > 0, "No fault was done.");
+        Assert.True(summary.Faults > 0, "No fault was injected.");
 
         // A round continues past its time until every failpoint was reached, or it has injected its maximum number of faults.
         Failpoint[] steps = [.. group == FaultGroup.Steps ? StepNemesis.Steps : group == FaultGroup.Changes ? ChangeNemesis.Steps : []];

@@ -24,18 +24,19 @@ internal static class Program
 
         if (OperatingSystem.IsWindows())
         {
-            await Console.Error.WriteLineAsync("The faults are POSIX signals and more of that kind: on Windows, use WSL.");
+            await Console.Error.WriteLineAsync("Fault injection requires POSIX signals. On Windows, use WSL.");
             return 2;
         }
 
         var seed = Value(args, "--seed") is { } text ? int.Parse(text, CultureInfo.InvariantCulture) : ChaosSettings.Seed;
         FaultGroup[] groups = Value(args, "--group") is { } name ? [Enum.Parse<FaultGroup>(name, ignoreCase: true)] : Enum.GetValues<FaultGroup>();
-        var skipped = groups.Where(group => Nemeses.WhyNot(group) is not null).ToDictionary(group => $"{group}", group => Nemeses.WhyNot(group)!);
+        var skipped = groups.Where(group => Nemeses.SkipReason(group) is not null)
+            .ToDictionary(group => $"{group}", group => Nemeses.SkipReason(group)!);
         var path = Value(args, "--report");
-        var campaign = new Campaign(
-            seed, Console.WriteLine, campaign => path is null ? Task.CompletedTask : ReportWriter.WriteAsync(Summary.Of(campaign, skipped), path));
-        await campaign.RunAsync(TimeSpan.FromMinutes(double.Parse(minutes, CultureInfo.InvariantCulture)), groups, args.Contains("--go-on"));
-        var summary = Summary.Of(campaign, skipped);
+        var run = new ChaosRun(
+            seed, Console.WriteLine, run => path is null ? Task.CompletedTask : ReportWriter.WriteAsync(Summary.Of(run, skipped), path));
+        await run.RunAsync(TimeSpan.FromMinutes(double.Parse(minutes, CultureInfo.InvariantCulture)), groups, args.Contains("--go-on"));
+        var summary = Summary.Of(run, skipped);
         Console.WriteLine(ReportWriter.Markdown(summary));
         return summary.Violations.Count > 0 ? 1 : summary.TestFaults.Count > 0 ? 3 : 0;
     }

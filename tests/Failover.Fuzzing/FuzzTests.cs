@@ -10,28 +10,29 @@ namespace Failover.Fuzzing;
 /// </summary>
 public sealed class FuzzTests(ITestOutputHelper output)
 {
-    private const double MostGrowthMegabytes = 50;
+    private const double MaxGrowthMegabytes = 50;
 
     [Theory]
     [InlineData("handshake")]
     [InlineData("session")]
     [InlineData("http")]
     [InlineData("member")]
-    public async Task Any_input_is_understood_or_refused(string name)
+    public async Task Every_input_is_accepted_or_rejected(string name)
     {
         var seed = Read("FAILOVER_FUZZ_SEED") ?? 1;
         var inputs = (Read("FAILOVER_FUZZ_RUNS") ?? 20_000) / 1_000;
         output.WriteLine($"FAILOVER_FUZZ_SEED={seed}");
         await using var target = AllTargets.Create(name);
-        var campaign = new Campaign(target, seed);
-        await campaign.RunAsync(inputs * target.Share / 10);
-        var before = Campaign.MeasureMegabytes();
+        var run = new FuzzRun(target, seed);
+        await run.RunAsync(inputs * target.Share / 10);
+        var before = FuzzRun.MeasureMegabytes();
 
-        await campaign.RunAsync(inputs * target.Share);
+        await run.RunAsync(inputs * target.Share);
 
-        output.WriteLine($"{campaign.Understood} understood, {campaign.Refused} refused");
-        Assert.True(campaign.Understood > 0 && campaign.Refused > 0, $"The inputs test little: {campaign.Understood} understood, {campaign.Refused} refused.");
-        Assert.InRange(Campaign.MeasureMegabytes() - before, double.MinValue, MostGrowthMegabytes);
+        output.WriteLine($"{run.Accepted} accepted, {run.Rejected} rejected");
+        Assert.True(
+            run.Accepted > 0 && run.Rejected > 0, $"The inputs cover too little: {run.Accepted} accepted, {run.Rejected} rejected.");
+        Assert.InRange(FuzzRun.MeasureMegabytes() - before, double.MinValue, MaxGrowthMegabytes);
     }
 
     /// <summary>Mutations test little if their originals are already rejected.</summary>

@@ -6,7 +6,7 @@ namespace Failover.Fuzzing;
 /// <summary>Randomly mutates the bytes, lengths and JSON values of an input.</summary>
 internal static class Mutator
 {
-    private const int MostChanges = 4;
+    private const int MaxChanges = 4;
 
     private static readonly string[] Words =
     [
@@ -21,7 +21,7 @@ internal static class Mutator
     public static byte[] Mutate(Random random, ReadOnlySpan<byte> original, ReadOnlySpan<byte> other)
     {
         var bytes = original.ToArray();
-        for (var changes = random.Next(MostChanges); changes > 0 && bytes.Length > 0; changes--)
+        for (var changes = random.Next(MaxChanges); changes > 0 && bytes.Length > 0; changes--)
         {
             bytes = Change(random, bytes, other);
         }

@@ -26,7 +26,7 @@ internal static class Program
         if (Number(args, "--block") is { } block)
         {
             await using var target = AllTargets.Create(names[0]);
-            await new Campaign(target, seed).RunBlockAsync((int)block);
+            await new FuzzRun(target, seed).RunBlockAsync((int)block);
             return 0;
         }
 
@@ -39,14 +39,14 @@ internal static class Program
         foreach (var name in names)
         {
             await using var target = AllTargets.Create(name);
-            var campaign = new Campaign(target, seed);
+            var run = new FuzzRun(target, seed);
             var count = names.Count == 1 ? inputs : inputs * target.Share / 1_000;
-            await campaign.RunAsync(count / 100);
-            var (heap, resident, clock) = (Campaign.MeasureMegabytes(), Campaign.MeasureResidentMegabytes(), Stopwatch.StartNew());
-            await campaign.RunAsync(count);
+            await run.RunAsync(count / 100);
+            var (heap, resident, clock) = (FuzzRun.MeasureMegabytes(), FuzzRun.MeasureResidentMegabytes(), Stopwatch.StartNew());
+            await run.RunAsync(count);
             Console.WriteLine(string.Create(
                 CultureInfo.InvariantCulture,
-                $"{name}: {campaign.Understood} understood, {campaign.Refused} refused in {clock.Elapsed.TotalSeconds:F0} s; grown by {Campaign.MeasureMegabytes() - heap:F1} MB (resident {Campaign.MeasureResidentMegabytes() - resident:F1} MB){target.Remark}"));
+                $"{name}: {run.Accepted} accepted, {run.Rejected} rejected in {clock.Elapsed.TotalSeconds:F0} s; heap growth {FuzzRun.MeasureMegabytes() - heap:F1} MB (resident {FuzzRun.MeasureResidentMegabytes() - resident:F1} MB){target.Remark}"));
         }
 
         return 0;

@@ -11,25 +11,25 @@ namespace Failover.Fuzzing;
 /// </summary>
 internal static class WireSamples
 {
-    private static readonly StorageEpoch SomeMark = new(3, StateBuilder.ProcessOf("m"));
+    private static readonly StorageEpoch SampleEpoch = new(3, StateBuilder.ProcessOf("m"));
 
     private static readonly ClusterHistory? SomeHistory = ClusterHistory.Of(ClusterHistory.Branch("root", 100, "a"));
 
-    private static readonly EpochExchange[] AllMarks =
+    private static readonly EpochExchange[] AllEpochs =
     [
         default(EpochExchange) with { Bootstrap = new BootstrapReport(BootstrapState.New) },
         default(EpochExchange) with { Bootstrap = new BootstrapReport(BootstrapState.Complete) },
-        new(SomeMark, SomeMark, SomeMark) { Bootstrap = new BootstrapReport(BootstrapState.InProgress, StateBuilder.ProcessOf("h"), 7) },
+        new(SampleEpoch, SampleEpoch, SampleEpoch) { Bootstrap = new BootstrapReport(BootstrapState.InProgress, StateBuilder.ProcessOf("h"), 7) },
     ];
 
     /// <summary>Handshake requests for every kind of stream, from a voter and from a non-voting member.</summary>
     public static IReadOnlyList<byte[]> Requests(ClusterPortOptions sender, string target) =>
     [
         .. from kind in Enum.GetValues<StreamKind>()
-           from marks in AllMarks
+           from epochs in AllEpochs
            from joinedPort in new int?[] { null, 7400 }
            let request = new HandshakeRequest(
-               sender.Versions, kind, sender.ClusterId, sender.Identity, target, sender.Voters.Value.Hash, marks,
+               sender.Versions, kind, sender.ClusterId, sender.Identity, target, sender.Voters.Value.Hash, epochs,
                sender.ConfigurationFor(target, sender.Voters.Value))
            select (request with { JoinedPort = joinedPort, History = joinedPort is null ? null : SomeHistory }).Encode(),
     ];
@@ -38,9 +38,9 @@ internal static class WireSamples
     public static IReadOnlyList<byte[]> Responses(ClusterPortOptions sender, string target) =>
     [
         .. from code in Enum.GetValues<ResponseCode>()
-           from marks in AllMarks
+           from epochs in AllEpochs
            select new HandshakeResponse(
-               sender.Versions, code, sender.Identity, 7, marks, "127.0.0.1:50000 127.0.0.1:7400",
+               sender.Versions, code, sender.Identity, 7, epochs, "127.0.0.1:50000 127.0.0.1:7400",
                sender.ConfigurationFor(target, sender.Voters.Value)).Encode(),
     ];
 

@@ -6,7 +6,7 @@ namespace Failover.BrowserTests.Support;
 public sealed class Chromium : IAsyncLifetime
 {
     /// <summary>Generous, because the machine may be busy.</summary>
-    public const float PatienceMs = 60_000;
+    public const float TimeoutMs = 60_000;
 
     private const string PathVariable = "FAILOVER_TEST_CHROMIUM";
 
@@ -23,12 +23,12 @@ public sealed class Chromium : IAsyncLifetime
             return;
         }
 
-        Assertions.SetDefaultExpectTimeout(PatienceMs);
+        Assertions.SetDefaultExpectTimeout(TimeoutMs);
         _playwright = await Playwright.CreateAsync();
         _browser = await _playwright.Chromium.LaunchAsync(new BrowserTypeLaunchOptions
         {
             ExecutablePath = path,
-            Timeout = PatienceMs,
+            Timeout = TimeoutMs,
             Args =
             [
                 "--no-sandbox", "--disable-gpu", "--disable-quic", "--no-first-run", "--disable-background-networking",
@@ -53,7 +53,7 @@ public sealed class Chromium : IAsyncLifetime
 
     /// <summary>Skips the test if no browser is installed.</summary>
     public void Require() =>
-        Assert.SkipWhen(_browser is null, $"No Chromium was found at {string.Join(", ", Places)}; {PathVariable} may say where it is.");
+        Assert.SkipWhen(_browser is null, $"No Chromium was found at {string.Join(", ", Places)}; set {PathVariable} to its path.");
 
     /// <summary>Opens a page in a new browser profile.</summary>
     public async Task<WatchedPage> OpenAsync(int width = 1280, int height = 900)
@@ -63,7 +63,7 @@ public sealed class Chromium : IAsyncLifetime
         {
             ViewportSize = new ViewportSize { Width = width, Height = height },
         });
-        context.SetDefaultTimeout(PatienceMs);
+        context.SetDefaultTimeout(TimeoutMs);
         return new WatchedPage(context, await context.NewPageAsync());
     }
 }

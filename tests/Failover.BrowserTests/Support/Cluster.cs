@@ -13,7 +13,7 @@ internal sealed class Cluster : IAsyncDisposable
 {
     private const string Api = "/failover";
 
-    private static readonly TimeSpan Glance = TimeSpan.FromMilliseconds(100);
+    private static readonly TimeSpan PollInterval = TimeSpan.FromMilliseconds(100);
 
     private readonly HttpClient _http = new();
     private readonly DispatchCluster _processes;
@@ -39,7 +39,7 @@ internal sealed class Cluster : IAsyncDisposable
         await _processes.Store.InitializeAsync(CancellationToken.None);
         StartAll();
         await LeaderAsync();
-        await WaitUntilAllKnowAsync();
+        await WaitForAgreementAsync();
         _policy = (await StatusAsync("n1"))["elections"]![0]!["policy"];
     }
 
@@ -69,7 +69,7 @@ internal sealed class Cluster : IAsyncDisposable
             await PauseAsync();
         }
 
-        await WaitUntilAllKnowAsync();
+        await WaitForAgreementAsync();
     }
 
     /// <summary>Approves the open request as another operator, and retries if the evidence has just changed.</summary>
@@ -77,7 +77,7 @@ internal sealed class Cluster : IAsyncDisposable
     {
         while ((await StatusAsync(via))["elections"]![0]!["request"] is { } request)
         {
-            using var answer = await PostAsync(via, "elections/dispatcher/approve", new { request = (long)request["number"]!, revision = (int)request["revision"]! });
+            using var response = await PostAsync(via, "elections/dispatcher/approve", new { request = (long)request["number"]!, revision = (int)request["revision"]! });
             await PauseAsync();
         }
     }
@@ -107,7 +107,7 @@ internal sealed class Cluster : IAsyncDisposable
     }
 
     /// <summary>Stops all processes and deletes their data directories, so that a restart bootstraps a new cluster.</summary>
-    public async Task ForgetAsync()
+    public async Task WipeAsync()
     {
         await Task.WhenAll(_processes.Names.Select(KillAsync));
         foreach (var member in _processes.Names)
@@ -128,7 +128,7 @@ internal sealed class Cluster : IAsyncDisposable
         (await StatusAsync(via))["members"]!.AsArray().Any(one => (string?)one!["name"] == member && one["session"] is not null);
 
     /// <summary>Waits until all members report the same leader, because a page shows the view of a single member.</summary>
-    private async Task WaitUntilAllKnowAsync()
+    private async Task WaitForAgreementAsync()
     {
         while (true)
         {
@@ -155,7 +155,7 @@ internal sealed class Cluster : IAsyncDisposable
         }
     }
 
-    private static Task PauseAsync() => Task.Delay(Glance, TimeProvider.System, TestContext.Current.CancellationToken);
+    private static Task PauseAsync() => Task.Delay(PollInterval, TimeProvider.System, TestContext.Current.CancellationToken);
 
     /// <summary>
     /// Returns true if the cluster is healthy, and otherwise takes the next repair step. An obsolete step is harmlessly rejected.
@@ -186,7 +186,7 @@ internal sealed class Cluster : IAsyncDisposable
             : null;
         if (step is var (path, body))
         {
-            using var answer = await PostAsync("n1", path, body);
+            using var response = await PostAsync("n1", path, body);
             return false;
         }
 

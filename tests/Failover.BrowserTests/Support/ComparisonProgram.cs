@@ -22,7 +22,7 @@ public sealed partial class ComparisonProgram : IAsyncDisposable, ICollectionFix
     {
         _process ??= MemberProcess.Start("comparison", Path.Combine(AppContext.BaseDirectory, "Comparison.dll"), ["--port", "0", "--phones", "0", "--end-with-input"], Read);
         await Task.WhenAny(_address.Task, _process.Exited).WaitAsync(HangTimeout, TimeProvider.System, TestContext.Current.CancellationToken);
-        return _address.Task.IsCompleted ? await _address.Task : throw new InvalidOperationException($"The comparison ended: {Output}");
+        return _address.Task.IsCompleted ? await _address.Task : throw new InvalidOperationException($"The comparison exited: {Output}");
     }
 
     public string Output => string.Join(Environment.NewLine, _output);

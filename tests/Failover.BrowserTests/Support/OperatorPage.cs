@@ -21,7 +21,7 @@ internal sealed class OperatorPage(WatchedPage view)
     public ILocator Dialog => Page.Locator("#dialog");
 
     /// <summary>The dialog's explanation of a command that did not succeed.</summary>
-    public ILocator Answer => Dialog.Locator(".answer");
+    public ILocator Response => Dialog.Locator(".answer");
 
     /// <summary>The dialog's notice of changes since it was opened.</summary>
     public ILocator Warning => Dialog.Locator(".warning");
@@ -44,7 +44,7 @@ internal sealed class OperatorPage(WatchedPage view)
         int.Parse(await record.First.Locator("td").First.InnerTextAsync(), System.Globalization.CultureInfo.InvariantCulture);
 
     /// <summary>Opens and checks the dialog of a command for the election or for a member.</summary>
-    public async Task AskAsync(string act, string? member = null)
+    public async Task OpenDialogAsync(string act, string? member = null)
     {
         await Page.Locator($"button[data-act={act}]{(member is null ? "" : $"[data-member={member}]")}").First.ClickAsync();
         await Expect(Dialog).ToBeVisibleAsync();
@@ -56,16 +56,16 @@ internal sealed class OperatorPage(WatchedPage view)
     public Task ChooseAsync(string label, string value) => Dialog.GetByLabel(label, new LocatorGetByLabelOptions { Exact = true }).SelectOptionAsync(value);
 
     /// <summary>Performs a dry run, which must have no effect.</summary>
-    public async Task TryAsync(string would)
+    public async Task DryRunAsync(string would)
     {
         await Dialog.Locator("button[value=try]").ClickAsync();
-        await Expect(Answer).ToHaveTextAsync($"Nothing was changed. {would}");
+        await Expect(Response).ToHaveTextAsync($"Nothing was changed. {would}");
     }
 
     public Task SendAsync() => Dialog.Locator("button[value=go]").ClickAsync();
 
     /// <summary>Submits the command, and waits until the page reports success.</summary>
-    public async Task DoAsync(string done, string outcome)
+    public async Task SubmitAsync(string done, string outcome)
     {
         await SendAsync();
         await Expect(Toasts).ToContainTextAsync(new Regex($"{Regex.Escape(done)}: done.*{Regex.Escape(outcome)}"));
@@ -73,11 +73,11 @@ internal sealed class OperatorPage(WatchedPage view)
     }
 
     /// <summary>Submits the command, and waits until the dialog explains the rejection.</summary>
-    public async Task RefusedAsync(string headline, string detail)
+    public async Task SubmitRejectedAsync(string headline, string detail)
     {
         await SendAsync();
-        await Expect(Answer).ToContainTextAsync(headline);
-        await Expect(Answer).ToContainTextAsync(detail);
+        await Expect(Response).ToContainTextAsync(headline);
+        await Expect(Response).ToContainTextAsync(detail);
         await Expect(Dialog).ToBeVisibleAsync();
     }
 }

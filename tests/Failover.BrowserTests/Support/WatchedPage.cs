@@ -6,7 +6,7 @@ namespace Failover.BrowserTests.Support;
 /// <summary>A page that records its errors and requests.</summary>
 public sealed class WatchedPage : IAsyncDisposable
 {
-    private const string PicturesVariable = "FAILOVER_TEST_PICTURES";
+    private const string ScreenshotsVariable = "FAILOVER_TEST_PICTURES";
 
     private readonly IBrowserContext _context;
     private readonly ConcurrentQueue<string> _errors = new();
@@ -54,12 +54,12 @@ public sealed class WatchedPage : IAsyncDisposable
         await Page.EmulateMediaAsync(new PageEmulateMediaOptions { ColorScheme = scheme });
     }
 
-    /// <summary>Saves a screenshot for manual review, if <see cref="PicturesVariable"/> names a directory.</summary>
-    public async Task PictureAsync(string name, bool isWhole = true)
+    /// <summary>Saves a screenshot for manual review, if <see cref="ScreenshotsVariable"/> names a directory.</summary>
+    public async Task ScreenshotAsync(string name, bool fullPage = true)
     {
-        if (Environment.GetEnvironmentVariable(PicturesVariable) is { Length: > 0 } directory)
+        if (Environment.GetEnvironmentVariable(ScreenshotsVariable) is { Length: > 0 } directory)
         {
-            await Page.ScreenshotAsync(new PageScreenshotOptions { Path = Path.Combine(directory, $"{name}.png"), FullPage = isWhole });
+            await Page.ScreenshotAsync(new PageScreenshotOptions { Path = Path.Combine(directory, $"{name}.png"), FullPage = fullPage });
         }
     }
 

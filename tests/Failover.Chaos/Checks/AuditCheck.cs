@@ -33,7 +33,7 @@ internal sealed class AuditCheck
     private string? _lastLeader;
     private long _term;
     private bool _isPaused;
-    private bool _wasHeldUp;
+    private bool _wasDelayed;
 
     public AuditCheck(IReadOnlyList<AuditLine> lines, IReadOnlyCollection<OperatorCall> calls)
     {
@@ -41,11 +41,11 @@ internal sealed class AuditCheck
         foreach (var (line, next) in lines.Zip(lines.Skip(1)))
         {
             // Records may be dropped before they are read. That is not a violation, but a trail with gaps cannot be checked.
-            IsWhole &= line.Number + 1 == next.Number;
+            IsComplete &= line.Number + 1 == next.Number;
         }
 
-        IsWhole &= lines.Count > 0 && lines[0].Number == 1;
-        if (!IsWhole)
+        IsComplete &= lines.Count > 0 && lines[0].Number == 1;
+        if (!IsComplete)
         {
             return;
         }
@@ -59,7 +59,7 @@ internal sealed class AuditCheck
     }
 
     /// <summary>Whether the trail was read without gaps. If not, nothing was checked.</summary>
-    public bool IsWhole { get; } = true;
+    public bool IsComplete { get; } = true;
 
     public IReadOnlyList<string> Violations => _violations;
 
@@ -84,7 +84,7 @@ internal sealed class AuditCheck
             case { Refused: true }:
                 return;
             case { Verb: "paused" }:
-                (_isPaused, _wasHeldUp) = (true, true);
+                (_isPaused, _wasDelayed) = (true, true);
                 break;
             case { Verb: "resumed" }:
                 _isPaused = false;
@@ -94,7 +94,7 @@ internal sealed class AuditCheck
                 _policy = ((string)policy["name"]!, (int?)policy["approvals"] ?? 1, (bool?)policy["approveReturn"] ?? false);
                 break;
             case { Verb: "policy-set" }:
-                Violate($"{line} was asked for by nobody.");
+                Violate($"{line} matches no operator command.");
                 break;
             case { Verb: "request-approved", Actor: { } actor }:
                 Approvals(line).Add(actor);
@@ -104,7 +104,7 @@ internal sealed class AuditCheck
                 break;
         }
 
-        _wasHeldUp |= _policy.Name != "automatic" || line is { Verb: "drained" };
+        _wasDelayed |= _policy.Name != "automatic" || line is { Verb: "drained" };
     }
 
     private void Promoted(AuditLine line)
@@ -126,12 +126,12 @@ internal sealed class AuditCheck
             Violate($"Approval: {line} by {Approvals(line).Count} approvals of {_policy.Needed}, cause {line.Cause}, actor {line.Actor ?? "none"}.");
         }
 
-        if (_wasHeldUp || line.Method == "Operator")
+        if (_wasDelayed || line.Method == "Operator")
         {
             _byOperators.Add(line.Term);
         }
 
-        (_term, _lastLeader, _wasHeldUp) = (line.Term, member, _isPaused);
+        (_term, _lastLeader, _wasDelayed) = (line.Term, member, _isPaused);
         _causes[line.Term] = line.Cause;
     }
 
@@ -161,13 +161,13 @@ internal sealed class AuditCheck
 
             if (call.IsDone && !effects[call.Key].Any())
             {
-                Violate($"Nothing lost: {call} was answered 'done' and is not in the audit trail.");
+                Violate($"Nothing lost: {call} returned 'done' but is not in the audit trail.");
             }
 
             var hasEffect = Effects.TryGetValue(call.Verb, out var effect) && effects[call.Key].Any(line => line.Verb == effect);
             if (call.Outcome is not null && !call.IsDone && (hasEffect || (call.Outcome == OutcomeNames.Unavailable && effects[call.Key].Any())))
             {
-                Violate($"Answer: {call} was answered '{call.Outcome}: {call.Message}', and has had an effect.");
+                Violate($"Answer: {call} returned '{call.Outcome}: {call.Message}', but had an effect.");
             }
         }
     }

@@ -42,7 +42,7 @@ internal static class LinearizabilityCheck
             for (var i = calls.Length - 1; i >= first; i--)
             {
                 if (!at.Done[i] && calls[i].InvokedNanoseconds <= calls[first].ReturnedNanoseconds && calls[i].ApplyTo(at.State) is { } next
-                    && !IsNeedless(calls, at, i, next))
+                    && !IsRedundant(calls, at, i, next))
                 {
                     var done = (bool[])at.Done.Clone();
                     done[i] = true;
@@ -60,7 +60,7 @@ internal static class LinearizabilityCheck
     /// <summary>
     /// Prunes operations without a response: tries only those that change the state, and only the earliest of equivalent ones.
     /// </summary>
-    private static bool IsNeedless(IElectionOperation[] calls, (bool[] Done, ElectionModel State) at, int i, ElectionModel next) => calls[i].ReturnedNanoseconds == Never
+    private static bool IsRedundant(IElectionOperation[] calls, (bool[] Done, ElectionModel State) at, int i, ElectionModel next) => calls[i].ReturnedNanoseconds == Never
         && (next == at.State
             || Enumerable.Range(0, i).Any(j => !at.Done[j] && calls[j].ReturnedNanoseconds == Never && calls[j].ApplyTo(at.State) == next));
 

@@ -51,7 +51,7 @@ internal sealed class ChangeNemesis : INemesis
         _next++;
         var (leader, coordinator) = await arena.RolesAsync();
         var subject = arena.Names.First(name => name != leader && name != coordinator);
-        injection.Begin($"{step}, while {subject} loses its vote and gets it back; {leader} led, {coordinator} coordinated");
+        injection.Begin($"{step}, while voter {subject} is removed and added; leader {leader}, coordinator {coordinator}");
         await ChangeAsync(arena, injection, step, "remove", subject, step switch
         {
             Failpoint.LaterListReceived => [subject],
@@ -96,7 +96,7 @@ internal sealed class ChangeNemesis : INemesis
         if (sleeps)
         {
             await change;
-            await arena.StartAgainAsync(victims);
+            await arena.RestartAsync(victims);
         }
 
         // Only one coordinator completes the change, and it is not yet known which.
@@ -111,16 +111,16 @@ internal sealed class ChangeNemesis : INemesis
         Array.ForEach(victims, arena.Hooks.Disarm);
         foreach (var victim in victims.Where(arena.Hooks.IsDone))
         {
-            injection.Check(await arena.EndsAsync(victim), $"{victim} went on after it had killed itself.");
+            injection.Check(await arena.WaitForExitAsync(victim), $"{victim} kept running after it killed itself.");
             arena.CountKill();
             Count($"{EventOf(step)}{(victim == subject ? " as the one whose vote it is about" : "")}, {verb}");
         }
 
         await arena.PassAsync(injection.Fault.Length / LeasesPerFault);
-        await arena.StartAgainAsync([.. arena.Names.Except(arena.Cluster.Running)]);
+        await arena.RestartAsync([.. arena.Names.Except(arena.Cluster.Running)]);
         var outcome = await change;
         Count($"change of who votes: {verb}: {outcome ?? OutcomeNames.Unknown}");
-        injection.Check(await VoterView.JudgeAsync(arena, verb, subject, outcome) is var problem && problem is null, problem ?? "");
+        injection.Check(await VoterView.CheckChangeAsync(arena, verb, subject, outcome) is var problem && problem is null, problem ?? "");
 
         bool HaveDied() => victims.Count(arena.Hooks.IsDone) >= expected;
     }

@@ -45,8 +45,8 @@ internal sealed class CpuNemesis : INemesis
     private async Task StarveAsync(Arena arena, Injection injection, params string[] members)
     {
         await using var quota = CpuQuota.Impose([.. members.Select(member => arena.Cluster.Member(member).Id)]);
-        var means = $"starved by {quota.Means}";
-        _events[means] = _events.GetValueOrDefault(means) + 1;
+        var eventName = $"starved by {quota.Mechanism}";
+        _events[eventName] = _events.GetValueOrDefault(eventName) + 1;
         await arena.PassAsync(injection.Fault.Length);
     }
 
@@ -70,7 +70,7 @@ internal sealed class CpuNemesis : INemesis
                 $"the thread pool of {member} was not blocked.");
             var late = control[MemberControl.LatestTokenMilliseconds];
             injection.Check(
-                late < TokenBound.TotalMilliseconds, $"{member}'s leadership was over {late} ms before its token was cancelled.");
+                late < TokenBound.TotalMilliseconds, $"{member}'s leadership ended {late} ms before its token was cancelled.");
             _events["blocked pools: latest token, ms"] = Math.Max(_events.GetValueOrDefault("blocked pools: latest token, ms"), late);
         }
 

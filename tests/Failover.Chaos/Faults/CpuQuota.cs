@@ -24,7 +24,7 @@ internal sealed class CpuQuota : IAsyncDisposable
     }
 
     /// <summary>The mechanism in use.</summary>
-    public string Means => _group is null ? "busy processes" : "a control group";
+    public string Mechanism => _group is null ? "busy processes" : "a control group";
 
     public static CpuQuota Impose(params int[] processes)
     {
@@ -101,7 +101,7 @@ internal sealed class CpuQuota : IAsyncDisposable
         var isVersion1 = File.Exists($"{parent}/cpu.cfs_quota_us");
         if (!isVersion1 && !File.Exists($"{parent}/cgroup.controllers"))
         {
-            throw new IOException($"{parent} is no control group.");
+            throw new IOException($"{parent} is not a control group.");
         }
 
         Directory.CreateDirectory(group);

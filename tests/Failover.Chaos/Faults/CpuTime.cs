@@ -13,7 +13,8 @@ internal readonly record struct CpuTime(long Busy, long All)
     private const int Fields = 8;
 
     /// <summary>Returns why CPU time cannot be measured here, or null if it can.</summary>
-    public static string? WhyNot() => File.Exists(Source) ? null : $"How busy the machine is can not be told: there is no {Source}.";
+    public static string? SkipReason() =>
+        File.Exists(Source) ? null : $"CPU utilization cannot be measured, because {Source} does not exist.";
 
     public static CpuTime Now()
     {

@@ -41,10 +41,10 @@ internal sealed class DirectoryNemesis : INemesis
             FaultKind.OldBackup => RestoreBackupAsync(arena, injection, member),
             FaultKind.SecondProcess => StartSecondAsync(arena, injection, member),
             FaultKind.UnknownSelf => StartUnknownAsync(arena, injection, member),
-            FaultKind.OneMemberTooMany => StartWithOtherListAsync(arena, injection, member, tooMany: true),
-            FaultKind.OneMemberMissing => StartWithOtherListAsync(arena, injection, member, tooMany: false),
-            FaultKind.LaterProtocol => SpeakLaterProtocolAsync(arena, injection, member),
-            FaultKind.Gibberish => SpeakGibberishAsync(arena, injection, member),
+            FaultKind.OneMemberTooMany => StartWithOtherVotersAsync(arena, injection, member, tooMany: true),
+            FaultKind.OneMemberMissing => StartWithOtherVotersAsync(arena, injection, member, tooMany: false),
+            FaultKind.LaterProtocol => SendLaterProtocolAsync(arena, injection, member),
+            FaultKind.Gibberish => SendGarbageAsync(arena, injection, member),
             _ => throw new ArgumentOutOfRangeException(nameof(injection), injection.Fault.Kind, "not a fault of this group"),
         });
     }
@@ -62,24 +62,25 @@ internal sealed class DirectoryNemesis : INemesis
         var random = new Random(injection.Fault.Choice);
         var before = StoredRaftState.Read(directory);
         var copies = Enumerable.Range(1, CopiesPerFault).Select(number => Copy(directory, $"{directory}-copy-{injection.Fault.Number}-{number}")).ToList();
-        await arena.StartAgainAsync(member);
+        await arena.RestartAsync(member);
         foreach (var copy in copies)
         {
             var damage = DamagedFile.Choose(copy, random);
             damage.Apply(copy);
-            await JudgeCopyAsync(arena, injection, member, copy, damage, before);
+            await CheckCopyAsync(arena, injection, member, copy, damage, before);
             Directory.Delete(copy, recursive: true);
         }
     }
 
-    private async Task JudgeCopyAsync(Arena arena, Injection injection, string member, string copy, DamagedFile damage, StoredRaftState before)
+    private async Task CheckCopyAsync(
+        Arena arena, Injection injection, string member, string copy, DamagedFile damage, StoredRaftState before)
     {
         await using var alone = new IsolatedProcess(arena.Cluster, member, copy, $"alone-{Path.GetFileName(copy)}");
-        var answered = await alone.StartsOrEndsAsync();
-        injection.Check(answered, $"{damage}: it neither started nor ended.");
+        var responded = await alone.WaitForStartOrExitAsync();
+        injection.Check(responded, $"{damage}: the member neither started nor exited.");
         if (alone.Failed)
         {
-            injection.Check(IsNamedRefusal(alone.Output, copy), $"{damage}: it ended without a named error:\n{alone.Output}");
+            injection.Check(IsNamedError(alone.Output, copy), $"{damage}: the member exited without a named error:\n{alone.Output}");
             Count("damaged copy: refused");
             return;
         }
@@ -88,12 +89,12 @@ internal sealed class DirectoryNemesis : INemesis
         await arena.PassAsync(TimeSpan.FromMilliseconds(300));
         await alone.KillAsync();
         Count("damaged copy: started with all that was promised");
-        injection.Check(before.ForgottenBy(StoredRaftState.Read(copy)) is not { } forgotten, $"{damage}: it started. {before.ForgottenBy(StoredRaftState.Read(copy))}");
+        injection.Check(before.DescribeLoss(StoredRaftState.Read(copy)) is not { } loss, $"{damage}: it started. {before.DescribeLoss(StoredRaftState.Read(copy))}");
         var known = arena.Cluster.Records.Lines.Where(line => line is { Kind: RecordKind.LeaderSeen, Leader: not null })
             .Select(line => (line.Term, line.Leader)).ToHashSet();
         injection.Check(
             alone.Lines.Where(line => line is { Kind: RecordKind.LeaderSeen, Leader: not null }).All(line => known.Contains((line.Term, line.Leader))),
-            $"{damage}: it saw a leadership that never was.");
+            $"{damage}: the member saw a leadership that never existed.");
     }
 
     /// <summary>The member must fail to start or work normally. If it fails, the documented recovery procedure must succeed.</summary>
@@ -105,7 +106,7 @@ internal sealed class DirectoryNemesis : INemesis
         injection.Detail = $"{member}: {damage}";
         damage.Apply(directory);
         var printed = Output(arena, member).Length;
-        await arena.StartAgainAsync(member);
+        await arena.RestartAsync(member);
         await arena.WaitAsync(() => arena.Cluster.Member(member).HasExited || arena.Agrees(member), LoadAdjustedTimeout.Of(Arena.SettleBound));
         if (!arena.Cluster.Member(member).HasExited)
         {
@@ -115,9 +116,9 @@ internal sealed class DirectoryNemesis : INemesis
 
         await arena.Cluster.Member(member).Exited;
         var output = Output(arena, member)[printed..];
-        injection.Check(IsNamedRefusal(output, directory), $"it ended without a named error:\n{output}");
+        injection.Check(IsNamedError(output, directory), $"the member exited without a named error:\n{output}");
         Count("damaged member: refused, and came back the documented way");
-        await GoTheWayBackAsync(arena, injection, member);
+        await RecoverAsync(arena, injection, member);
     }
 
     /// <summary>
@@ -132,15 +133,15 @@ internal sealed class DirectoryNemesis : INemesis
         injection.MayEndLeadership = true;
         injection.Victims = arena.Names;
         var backup = await BackUpAsync(arena, member, how, $"{directory}-backup-{injection.Fault.Number}");
-        var marks = StoredEpochs.Own(backup);
+        var epoch = StoredEpochs.Own(backup);
 
         // Every member persists the next Raft term, and reports its storage epoch to the new coordinator.
         await arena.KillAndWaitAsync((await arena.RolesAsync()).Coordinator);
         var others = arena.Names.Where(name => name != member).ToArray();
-        await arena.StartAgainAsync([.. arena.Names.Except(arena.Cluster.Running)]);
+        await arena.RestartAsync([.. arena.Names.Except(arena.Cluster.Running)]);
         injection.Check(
-            await arena.WaitAsync(() => others.Any(other => StoredEpochs.Of(member, arena.Cluster.DataDirectory(other)) > marks), LoadAdjustedTimeout.Of(Arena.SettleBound)),
-            $"nobody remembers more than mark {marks} of it.");
+            await arena.WaitAsync(() => others.Any(other => StoredEpochs.Of(member, arena.Cluster.DataDirectory(other)) > epoch), LoadAdjustedTimeout.Of(Arena.SettleBound)),
+            $"no peer recorded a storage epoch above {epoch} for the member.");
         await arena.KillAndWaitAsync(member);
         Directory.Move(directory, $"{directory}-newest-{injection.Fault.Number}");
         Directory.Move(backup, directory);
@@ -152,9 +153,9 @@ internal sealed class DirectoryNemesis : INemesis
         for (var start = 1; start <= 2; start++)
         {
             var printed = Output(arena, member).Length;
-            await arena.StartAgainAsync(member);
+            await arena.RestartAsync(member);
             var ended = await arena.WaitAsync(() => arena.Cluster.Member(member).HasExited, LoadAdjustedTimeout.Of(Arena.SettleBound));
-            injection.Check(ended, $"start {start}: it went on with less than it had promised.");
+            injection.Check(ended, $"start {start}: the member kept running with rolled-back Raft state.");
             if (!ended)
             {
                 return;
@@ -162,11 +163,11 @@ internal sealed class DirectoryNemesis : INemesis
 
             await arena.Cluster.Member(member).Exited;
             var output = Output(arena, member)[printed..];
-            injection.Check(IsNamedRefusal(output, directory), $"start {start}: it ended without a named error:\n{output}");
+            injection.Check(IsNamedError(output, directory), $"start {start}: the member exited without a named error:\n{output}");
         }
 
         Count($"old backup ({how}): refused twice, and came back the documented way");
-        await GoTheWayBackAsync(arena, injection, member);
+        await RecoverAsync(arena, injection, member);
     }
 
     private static async Task<string> BackUpAsync(Arena arena, string member, BackupKind how, string backup)
@@ -184,7 +185,7 @@ internal sealed class DirectoryNemesis : INemesis
         Copy(arena.Cluster.DataDirectory(member), backup);
         if (how == BackupKind.WhileStopped)
         {
-            await arena.StartAgainAsync(member);
+            await arena.RestartAsync(member);
         }
         else
         {
@@ -195,7 +196,7 @@ internal sealed class DirectoryNemesis : INemesis
     }
 
     /// <summary>Runs the recovery procedure of docs/operations/disaster-recovery.md.</summary>
-    private static async Task GoTheWayBackAsync(Arena arena, Injection injection, string member)
+    private static async Task RecoverAsync(Arena arena, Injection injection, string member)
     {
         var directory = arena.Cluster.DataDirectory(member);
         injection.MayEndLeadership = true;
@@ -203,14 +204,14 @@ internal sealed class DirectoryNemesis : INemesis
         Directory.Move(directory, $"{directory}-refused-{injection.Fault.Number}");
         Directory.CreateDirectory(directory);
         await File.WriteAllTextAsync(Path.Combine(directory, "rejoin"), "");
-        await arena.StartAgainAsync(member);
+        await arena.RestartAsync(member);
     }
 
     /// <summary>Performs a handover among the other members, and waits until all of them observe it.</summary>
     private static async Task<bool> CommitAmongOthersAsync(Arena arena, string without)
     {
         // A handover is not guaranteed while operators pause, drain or require approvals.
-        await arena.Operators.LeaveAsync();
+        await arena.Operators.SuspendAsync();
         string[] others = [.. arena.Names.Where(name => name != without)];
         var from = BootClock.NowNanoseconds;
         using var timer = new PeriodicTimer(TimeSpan.FromMilliseconds(200));
@@ -239,9 +240,9 @@ internal sealed class DirectoryNemesis : INemesis
         injection.Victims = [];
         await using var second = new IsolatedProcess(arena.Cluster, member, directory, $"second-{injection.Fault.Number}");
         injection.Check(
-            await second.StartsOrEndsAsync() && second.Failed
+            await second.WaitForStartOrExitAsync() && second.Failed
                 && second.Output.Contains(directory, StringComparison.Ordinal) && second.Output.Contains(holder, StringComparison.Ordinal),
-            $"a second process on its directory was not refused with directory and holder:\n{second.Output}");
+            $"a second process on its directory did not fail with an error that names the directory and its holder:\n{second.Output}");
         Count("second process: refused");
     }
 
@@ -253,15 +254,15 @@ internal sealed class DirectoryNemesis : INemesis
         await using var unknown = new IsolatedProcess(
             arena.Cluster, member, directory, $"unknown-{injection.Fault.Number}", "--TaskDispatch:Member=nobody");
         injection.Check(
-            await unknown.StartsOrEndsAsync() && unknown.Failed && unknown.Output.Contains("'nobody'", StringComparison.Ordinal),
-            $"a member that is not in its own list was not refused by name:\n{unknown.Output}");
+            await unknown.WaitForStartOrExitAsync() && unknown.Failed && unknown.Output.Contains("'nobody'", StringComparison.Ordinal),
+            $"a member outside its own voter set did not fail with an error that names it:\n{unknown.Output}");
         Count("unknown self: refused");
     }
 
     /// <summary>
     /// The member may fail to join, but must not violate safety. With one voter missing, any two majorities still intersect.
     /// </summary>
-    private async Task StartWithOtherListAsync(Arena arena, Injection injection, string member, bool tooMany)
+    private async Task StartWithOtherVotersAsync(Arena arena, Injection injection, string member, bool tooMany)
     {
         await arena.KillAndWaitAsync(member);
         await arena.Cluster.EndAsync(member);
@@ -281,27 +282,27 @@ internal sealed class DirectoryNemesis : INemesis
         arena.Cluster.Start(member);
     }
 
-    private async Task SpeakLaterProtocolAsync(Arena arena, Injection injection, string member)
+    private async Task SendLaterProtocolAsync(Arena arena, Injection injection, string member)
     {
         injection.MayEndLeadership = false;
         injection.Victims = [];
         var printed = Output(arena, member).Length;
-        var answer = await RawPeer.AskAsync(IPEndPoint.Parse(arena.Cluster.Place(member).ClusterAddress), RawPeer.LaterProtocol);
-        injection.Check(RawPeer.IsUnsupportedVersion(answer), $"the answer to a later protocol was {Convert.ToHexString(answer)}.");
+        var response = await RawPeer.SendAsync(IPEndPoint.Parse(arena.Cluster.Place(member).ClusterAddress), RawPeer.LaterProtocol);
+        injection.Check(RawPeer.IsUnsupportedVersion(response), $"the response to a later protocol was {Convert.ToHexString(response)}.");
 
         // After many invalid connections, the member suppresses rejection logs for a while.
         var isLogged = false;
         for (var attempt = 0; !isLogged && attempt < 20; attempt++)
         {
-            await RawPeer.AskAsync(IPEndPoint.Parse(arena.Cluster.Place(member).ClusterAddress), RawPeer.LaterProtocol);
+            await RawPeer.SendAsync(IPEndPoint.Parse(arena.Cluster.Place(member).ClusterAddress), RawPeer.LaterProtocol);
             isLogged = await arena.WaitAsync(() => Output(arena, member)[printed..].Contains("protocol", StringComparison.OrdinalIgnoreCase), TimeSpan.FromSeconds(1));
         }
 
-        injection.Check(isLogged, "no reason was logged for refusing a later protocol.");
+        injection.Check(isLogged, "no reason was logged for rejecting a later protocol.");
         Count("later protocol: refused, with a logged reason");
     }
 
-    private async Task SpeakGibberishAsync(Arena arena, Injection injection, string member)
+    private async Task SendGarbageAsync(Arena arena, Injection injection, string member)
     {
         injection.MayEndLeadership = false;
         injection.Victims = [];
@@ -310,14 +311,14 @@ internal sealed class DirectoryNemesis : INemesis
         {
             var bytes = new byte[random.Next(8, 4_096)];
             random.NextBytes(bytes);
-            var answer = await RawPeer.AskAsync(IPEndPoint.Parse(arena.Cluster.Place(member).ClusterAddress), bytes);
-            injection.Check(!RawPeer.IsAcceptance(answer), "gibberish was accepted.");
+            var response = await RawPeer.SendAsync(IPEndPoint.Parse(arena.Cluster.Place(member).ClusterAddress), bytes);
+            injection.Check(!RawPeer.IsAcceptance(response), "invalid data was accepted.");
         }
 
         Count("gibberish: connection closed");
     }
 
-    private static bool IsNamedRefusal(string output, string directory) =>
+    private static bool IsNamedError(string output, string directory) =>
         output.Contains(nameof(DataDirectoryException), StringComparison.Ordinal) && output.Contains(directory, StringComparison.Ordinal);
 
     private static string Output(Arena arena, string member)

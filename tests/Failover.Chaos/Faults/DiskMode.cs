@@ -3,7 +3,7 @@ namespace Failover.Chaos.Faults;
 /// <summary>The values match those in <c>disk-shim.c</c>.</summary>
 internal enum DiskMode
 {
-    Sound = 0,
+    Healthy = 0,
     Failing = 1,
     FailingFlush = 2,
     Slow = 3,

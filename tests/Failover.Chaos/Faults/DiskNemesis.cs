@@ -10,7 +10,7 @@ namespace Failover.Chaos.Faults;
 internal sealed class DiskNemesis : INemesis
 {
     private const string MountPrefix = "failover-chaos";
-    private const int MostCallsBefore = 8;
+    private const int MaxCallsBeforeFailure = 8;
     private const string MountOptions = "size=24m";
 
     private readonly Dictionary<string, DiskShim> _shims = [];
@@ -30,7 +30,7 @@ internal sealed class DiskNemesis : INemesis
     private static bool CanMount => OperatingSystem.IsLinux() && Environment.IsPrivilegedProcess && Shell.Has("mount");
 
     /// <summary>Returns why disk faults are unavailable here, or null.</summary>
-    public static string? WhyNot() => DiskShim.WhyNot();
+    public static string? SkipReason() => DiskShim.SkipReason();
 
     public static async Task<DiskNemesis> CreateAsync(int size)
     {
@@ -65,7 +65,7 @@ internal sealed class DiskNemesis : INemesis
     {
         var (leader, coordinator) = await arena.RolesAsync();
         var victim = injection.Fault.Choose([leader, coordinator, arena.Names.First(name => name != leader && name != coordinator)]);
-        injection.Begin($"{victim}, while {leader} led and {coordinator} coordinated");
+        injection.Begin($"{victim}; leader {leader}, coordinator {coordinator}");
         await SetAsync(victim, injection.Fault);
 
         // Cause a write.
@@ -75,8 +75,8 @@ internal sealed class DiskNemesis : INemesis
         var failures = _shims[victim].Failures;
         if (failures > 0)
         {
-            var ended = await arena.EndsAsync(victim);
-            injection.Check(ended, $"{failures} writes or flushes failed, and the member went on.");
+            var ended = await arena.WaitForExitAsync(victim);
+            injection.Check(ended, $"{failures} writes or flushes failed, but the member kept running.");
             Count($"{injection.Fault.Kind}: member {(ended ? "ended" : "went on")} after its disk had failed");
             if (!ended)
             {
@@ -85,10 +85,10 @@ internal sealed class DiskNemesis : INemesis
         }
 
         // A member whose disk was full may still exit, so restart any that exits before the cluster settles.
-        arena.RestartsEnded = true;
+        arena.RestartsExited = true;
         if (failures > 0)
         {
-            await arena.StartAgainAsync(victim);
+            await arena.RestartAsync(victim);
         }
     }
 
@@ -160,7 +160,7 @@ internal sealed class DiskNemesis : INemesis
                 _shims[victim].Set(DiskMode.Slow, 10 << (fault.Choice % 7));
                 break;
             case FaultKind.FailingCheckpoint:
-                _shims[victim].Set(DiskMode.FailingCheckpoint, fault.Choice % MostCallsBefore);
+                _shims[victim].Set(DiskMode.FailingCheckpoint, fault.Choice % MaxCallsBeforeFailure);
                 break;
             default:
                 throw new ArgumentOutOfRangeException(nameof(fault), fault.Kind, "not a fault of this group");

@@ -35,8 +35,8 @@ internal sealed class DiskShim : IDisposable
     public int Failures => _control.ReadInt32(2 * sizeof(int));
 
     /// <summary>Returns why the shim cannot be compiled here, or null.</summary>
-    public static string? WhyNot() =>
-        OperatingSystem.IsLinux() && Shell.Has("cc") ? null : "A disk that fails needs Linux and a C compiler (package gcc).";
+    public static string? SkipReason() =>
+        OperatingSystem.IsLinux() && Shell.Has("cc") ? null : "Disk faults require Linux and a C compiler (package gcc).";
 
     public static async Task<string> CompileAsync(string directory)
     {
@@ -56,7 +56,7 @@ internal sealed class DiskShim : IDisposable
     }
 
     /// <summary>Ends the fault. <see cref="Failures"/> is not reset, so that no concurrent failure is missed.</summary>
-    public void Heal() => _control.Write(0, (int)DiskMode.Sound);
+    public void Heal() => _control.Write(0, (int)DiskMode.Healthy);
 
     public void Dispose()
     {

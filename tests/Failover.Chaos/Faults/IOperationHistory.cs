@@ -6,5 +6,5 @@ namespace Failover.Chaos.Faults;
 internal interface IOperationHistory
 {
     /// <summary>The operations that got a response: confirmations, and handovers as promotions.</summary>
-    IReadOnlyCollection<LeadershipOperation> Answers { get; }
+    IReadOnlyCollection<LeadershipOperation> Responses { get; }
 }

@@ -58,7 +58,7 @@ internal sealed class IsolatedProcess : IAsyncDisposable
     private string RecordDirectory => Path.Combine(_cluster.Directory, $"{_name}-records");
 
     /// <summary>Waits until the process has opened its log or exited. Returns false on timeout.</summary>
-    public async Task<bool> StartsOrEndsAsync()
+    public async Task<bool> WaitForStartOrExitAsync()
     {
         using var timer = new PeriodicTimer(TimeSpan.FromMilliseconds(50));
         var deadline = BootClock.NowNanoseconds + (long)(LoadAdjustedTimeout.Of(StartBound).TotalMilliseconds * 1e6);

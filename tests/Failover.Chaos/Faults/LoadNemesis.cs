@@ -5,7 +5,7 @@ using TaskDispatch.Cluster;
 namespace Failover.Chaos.Faults;
 
 /// <summary>Loads the machine's CPUs without injecting any other fault, so every failover is a false one.</summary>
-internal sealed class LoadNemesis(TimeSpan longest) : INemesis
+internal sealed class LoadNemesis(TimeSpan maxLength) : INemesis
 {
     private const double Share = 0.8;
     private const double Tolerance = 0.05;
@@ -26,7 +26,7 @@ internal sealed class LoadNemesis(TimeSpan longest) : INemesis
     public async Task InjectAsync(Arena arena, Injection injection)
     {
         var wanted = injection.Fault.Length * Times;
-        var length = wanted < longest ? wanted : longest;
+        var length = wanted < maxLength ? wanted : maxLength;
         injection.Begin("");
         injection.MayEndLeadership = false;
         await using var load = new MachineLoad(Share);

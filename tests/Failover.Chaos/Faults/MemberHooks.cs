@@ -20,7 +20,7 @@ internal sealed class MemberHooks(int entriesPerSnapshot) : IDisposable
     public long CountOf(Failpoint step) => _controls.Values.Sum(control => (long)Volatile.Read(ref control.Reached(step)));
 
     /// <summary>Adds the hook to a member's environment, or to the default environment if none is given.</summary>
-    public MemberPlace Equip(string name, string directory, MemberPlace? place)
+    public MemberPlace AddHook(string name, string directory, MemberPlace? place)
     {
         place ??= new MemberPlace($"127.0.0.1:{Reserve()}", $"http://127.0.0.1:{Reserve()}");
         var path = Path.Combine(directory, $"{name}.control");

@@ -10,7 +10,7 @@ namespace Failover.Chaos.Faults;
 internal sealed class MemberNemesis : INemesis
 {
     /// <summary>About the duration of an undisturbed change, so that a kill can hit any of its steps.</summary>
-    private static readonly TimeSpan LongestChange = TimeSpan.FromMilliseconds(800);
+    private static readonly TimeSpan MaxChangeDuration = TimeSpan.FromMilliseconds(800);
 
     private readonly SortedDictionary<string, long> _events = new(StringComparer.Ordinal);
 
@@ -58,9 +58,9 @@ internal sealed class MemberNemesis : INemesis
             }
 
             var change = arena.Operators.ChangeVotersAsync(verb, subject);
-            await arena.PassAsync(LongestChange * random.NextDouble());
+            await arena.PassAsync(MaxChangeDuration * random.NextDouble());
             Array.ForEach(victims, arena.Kill);
-            await arena.StartAgainAsync(victims);
+            await arena.RestartAsync(victims);
             Count(verb, await change);
         }
 

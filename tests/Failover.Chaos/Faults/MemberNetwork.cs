@@ -35,7 +35,7 @@ internal sealed class MemberNetwork : IAsyncDisposable
     }
 
     /// <summary>Returns why network namespaces are unavailable here, or null.</summary>
-    public static string? WhyNot()
+    public static string? SkipReason()
     {
         if (!OperatingSystem.IsLinux() || !Environment.IsPrivilegedProcess)
         {

@@ -23,11 +23,11 @@ internal static class Nemeses
     };
 
     /// <summary>Returns why a group cannot run here, or null if it can.</summary>
-    public static string? WhyNot(FaultGroup group) => group switch
+    public static string? SkipReason(FaultGroup group) => group switch
     {
-        FaultGroup.Network => MemberNetwork.WhyNot(),
-        FaultGroup.Disks => DiskNemesis.WhyNot(),
-        FaultGroup.Load => CpuTime.WhyNot(),
+        FaultGroup.Network => MemberNetwork.SkipReason(),
+        FaultGroup.Disks => DiskNemesis.SkipReason(),
+        FaultGroup.Load => CpuTime.SkipReason(),
         _ => null,
     };
 }

@@ -40,18 +40,18 @@ internal sealed class NetworkNemesis(MemberNetwork network, bool leaseExpiryOnly
         var (leader, coordinator) = await arena.RolesAsync();
         injection.Begin($"{leader} led, {coordinator} coordinated, for {injection.Fault.Length.TotalMilliseconds:F0} ms");
         injection.MayEndLeadership = injection.Fault.Length > Arena.Lease * HarmlessInLeases;
-        await HarmAsync(arena, injection, leader, coordinator);
+        await ApplyFaultAsync(arena, injection, leader, coordinator);
         await arena.PassAsync(injection.Fault.Length);
         await network.HealAsync();
         if (injection.Fault.Kind == FaultKind.LeaderHostDies)
         {
-            await arena.StartAgainAsync(leader);
+            await arena.RestartAsync(leader);
         }
     }
 
     public ValueTask DisposeAsync() => network.DisposeAsync();
 
-    private async Task HarmAsync(Arena arena, Injection injection, string leader, string coordinator)
+    private async Task ApplyFaultAsync(Arena arena, Injection injection, string leader, string coordinator)
     {
         string[] others = [.. arena.Names.Where(name => name != leader)];
         switch (injection.Fault.Kind)
@@ -116,7 +116,7 @@ internal sealed class NetworkNemesis(MemberNetwork network, bool leaseExpiryOnly
                 if (coordinator != leader)
                 {
                     arena.Kill(coordinator);
-                    await arena.StartAgainAsync(coordinator);
+                    await arena.RestartAsync(coordinator);
                 }
 
                 break;

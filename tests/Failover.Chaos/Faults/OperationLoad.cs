@@ -15,12 +15,12 @@ internal sealed class OperationLoad : IAsyncDisposable
 {
     private const int Confirmers = 3;
 
-    private readonly ConcurrentQueue<LeadershipOperation> _answers = [];
+    private readonly ConcurrentQueue<LeadershipOperation> _responses = [];
     private readonly ConcurrentDictionary<string, long> _outcomes = [];
     private CancellationTokenSource? _stop;
     private Task _running = Task.CompletedTask;
 
-    public IReadOnlyCollection<LeadershipOperation> Answers => _answers;
+    public IReadOnlyCollection<LeadershipOperation> Responses => _responses;
 
     /// <summary>The number of operations with each outcome.</summary>
     public IReadOnlyDictionary<string, long> Outcomes => new SortedDictionary<string, long>(_outcomes, StringComparer.Ordinal);
@@ -77,15 +77,16 @@ internal sealed class OperationLoad : IAsyncDisposable
         var invoked = BootClock.NowNanoseconds;
         try
         {
-            using var answer = await arena.Cluster.Http(member).PostAsync(new Uri(path, UriKind.Relative), null);
-            if (!answer.IsSuccessStatusCode)
+            using var response = await arena.Cluster.Http(member).PostAsync(new Uri(path, UriKind.Relative), null);
+            if (!response.IsSuccessStatusCode)
             {
-                Count($"{operation}: refused ({(int)answer.StatusCode})");
+                Count($"{operation}: refused ({(int)response.StatusCode})");
                 return;
             }
 
-            var done = await answer.Content.ReadFromJsonAsync<LeadershipResponse>();
-            _answers.Enqueue(new LeadershipOperation(isPromotion, new ElectionModel(done!.Term, done.Leader), invoked, BootClock.NowNanoseconds));
+            var done = await response.Content.ReadFromJsonAsync<LeadershipResponse>();
+            _responses.Enqueue(
+                new LeadershipOperation(isPromotion, new ElectionModel(done!.Term, done.Leader), invoked, BootClock.NowNanoseconds));
             Count($"{operation}: done");
         }
         catch (Exception error) when (error is HttpRequestException or TaskCanceledException)

@@ -41,7 +41,7 @@ internal sealed class OperationNemesis : INemesis, IOperationHistory
         }
     }
 
-    public IReadOnlyCollection<LeadershipOperation> Answers => _load.Answers;
+    public IReadOnlyCollection<LeadershipOperation> Responses => _load.Responses;
 
     public ValueTask DisposeAsync() => _load.DisposeAsync();
 }

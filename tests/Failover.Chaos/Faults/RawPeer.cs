@@ -16,19 +16,19 @@ internal static class RawPeer
     public static byte[] LaterProtocol { get; } = [(byte)'F', (byte)'O', (byte)'V', (byte)'?', 200, 201, 4, 0, 1, 2, 3, 4];
 
     /// <summary>Sends bytes, and returns the response, or whatever was received before the connection closed or timed out.</summary>
-    public static async Task<byte[]> AskAsync(IPEndPoint address, byte[] bytes)
+    public static async Task<byte[]> SendAsync(IPEndPoint address, byte[] bytes)
     {
-        using var patience = new CancellationTokenSource(HangTimeout);
+        using var timeout = new CancellationTokenSource(HangTimeout);
         using var socket = new Socket(address.AddressFamily, SocketType.Stream, ProtocolType.Tcp);
-        using var answer = new MemoryStream();
+        using var response = new MemoryStream();
         try
         {
-            await socket.ConnectAsync(address, patience.Token);
-            await socket.SendAsync(bytes, patience.Token);
+            await socket.ConnectAsync(address, timeout.Token);
+            await socket.SendAsync(bytes, timeout.Token);
             var buffer = new byte[1_024];
-            while (answer.Length <= HeaderBytes && await socket.ReceiveAsync(buffer, patience.Token) is > 0 and var count)
+            while (response.Length <= HeaderBytes && await socket.ReceiveAsync(buffer, timeout.Token) is > 0 and var count)
             {
-                answer.Write(buffer, 0, count);
+                response.Write(buffer, 0, count);
             }
         }
         catch (Exception error) when (error is SocketException or OperationCanceledException)
@@ -36,13 +36,13 @@ internal static class RawPeer
             // On a reset or timeout, return the bytes received so far.
         }
 
-        return answer.ToArray();
+        return response.ToArray();
     }
 
-    public static bool IsUnsupportedVersion(byte[] answer) => Code(answer) == UnsupportedVersion;
+    public static bool IsUnsupportedVersion(byte[] response) => Code(response) == UnsupportedVersion;
 
-    public static bool IsAcceptance(byte[] answer) => Code(answer) == Accepted;
+    public static bool IsAcceptance(byte[] response) => Code(response) == Accepted;
 
-    private static byte? Code(byte[] answer) =>
-        answer.AsSpan().StartsWith("FOV!"u8) && answer.Length > HeaderBytes ? answer[HeaderBytes] : null;
+    private static byte? Code(byte[] response) =>
+        response.AsSpan().StartsWith("FOV!"u8) && response.Length > HeaderBytes ? response[HeaderBytes] : null;
 }

@@ -10,7 +10,7 @@ namespace Failover.Chaos.Faults;
 /// <summary>Runs members with inconsistent settings: a partial rolling restart, and a duplicate member name.</summary>
 internal sealed class RolloutNemesis : INemesis
 {
-    private const int LongestLeaseFactor = 4;
+    private const int MaxLeaseFactor = 4;
 
     private readonly SortedDictionary<string, long> _events = new(StringComparer.Ordinal);
 
@@ -25,7 +25,7 @@ internal sealed class RolloutNemesis : INemesis
     public Task InjectAsync(Arena arena, Injection injection) => injection.Fault.Kind switch
     {
         FaultKind.ChangeLease => ChangeLeaseAsync(arena, injection),
-        FaultKind.TwinOfName => StartTwinAsync(arena, injection),
+        FaultKind.TwinOfName => StartDuplicateAsync(arena, injection),
         _ => throw new ArgumentOutOfRangeException(nameof(injection), injection.Fault.Kind, "not a fault of this group"),
     };
 
@@ -38,16 +38,16 @@ internal sealed class RolloutNemesis : INemesis
     private async Task ChangeLeaseAsync(Arena arena, Injection injection)
     {
         var random = new Random(injection.Fault.Choice);
-        var lease = Arena.Lease * random.Next(1, LongestLeaseFactor + 1);
+        var lease = Arena.Lease * random.Next(1, MaxLeaseFactor + 1);
         var frozenAfter = random.Next(arena.Names.Count);
         injection.Begin(string.Create(CultureInfo.InvariantCulture, $"to {lease.TotalSeconds:F0} s, the leader frozen after {frozenAfter + 1} members"));
         injection.Victims = arena.Names;
         foreach (var (index, member) in arena.Names.Index())
         {
             arena.Send(member, ProcessSignal.Terminate);
-            if (!await arena.EndsAsync(member))
+            if (!await arena.WaitForExitAsync(member))
             {
-                injection.Check(false, $"{member} did not end.");
+                injection.Check(false, $"{member} did not exit.");
                 arena.Kill(member);
             }
 
@@ -71,7 +71,7 @@ internal sealed class RolloutNemesis : INemesis
         if (killCoordinator && coordinator != leader)
         {
             arena.Kill(coordinator);
-            await arena.StartAgainAsync(coordinator);
+            await arena.RestartAsync(coordinator);
         }
 
         await arena.PassAsync(injection.Fault.Length);
@@ -79,7 +79,7 @@ internal sealed class RolloutNemesis : INemesis
     }
 
     /// <summary>The legitimate member must keep running, whatever happens to the duplicate at the wrong address.</summary>
-    private async Task StartTwinAsync(Arena arena, Injection injection)
+    private async Task StartDuplicateAsync(Arena arena, Injection injection)
     {
         var place = injection.Fault.Choose(arena.Names);
         var name = arena.Names[(arena.Names.ToList().IndexOf(place) + 1) % arena.Names.Count];
@@ -90,7 +90,7 @@ internal sealed class RolloutNemesis : INemesis
         var real = arena.Cluster.Member(name).Id;
         var files = Path.Combine(arena.Cluster.Directory, $"twin-{injection.Fault.Number}");
         var records = $"{files}-records";
-        await using (var twin = arena.Cluster.Start(
+        await using (var duplicate = arena.Cluster.Start(
             place,
             $"twin-{injection.Fault.Number}.out",
             [
@@ -103,15 +103,15 @@ internal sealed class RolloutNemesis : INemesis
             ]))
         {
             await arena.PassAsync(TimeSpan.FromSeconds(3) + injection.Fault.Length);
-            Count(twin.HasExited ? "twin of a name: ended" : "twin of a name: did no harm");
+            Count(duplicate.HasExited ? "twin of a name: ended" : "twin of a name: did no harm");
         }
 
         injection.Check(
             !arena.Cluster.Member(name).HasExited && arena.Cluster.Member(name).Id == real,
-            $"the member that is rightly called {name} ended.");
+            $"the legitimate {name} exited.");
         injection.Check(
             !Directory.Exists(records) || MemberRecordReader.ReadDirectory(records).All(line => line.Kind != RecordKind.LeadershipBegan),
-            $"the second {name} led.");
+            $"the duplicate {name} became the leader.");
         arena.Cluster.Start(place);
     }
 

@@ -30,21 +30,21 @@ internal sealed class SignalNemesis : INemesis
         var (leader, coordinator) = await arena.RolesAsync();
         var fault = injection.Fault;
         var others = arena.Names.Where(name => name != leader && name != coordinator).ToList();
-        var some = Some(arena, fault);
+        var majority = ChooseMajority(arena, fault);
         await (fault.Kind switch
         {
             FaultKind.KillLeader => KillAsync(arena, injection, leader, leader),
             FaultKind.KillCoordinator => KillAsync(arena, injection, leader, coordinator),
             FaultKind.KillLeaderAndCoordinator => KillAsync(arena, injection, leader, leader, coordinator),
             FaultKind.KillFollower => KillAsync(arena, injection, leader, fault.Choose(others)),
-            FaultKind.KillMajority => KillAsync(arena, injection, leader, some),
+            FaultKind.KillMajority => KillAsync(arena, injection, leader, majority),
             FaultKind.KillAll => KillAsync(arena, injection, leader, [.. arena.Names]),
             FaultKind.KillWhileStarting => KillWhileStartingAsync(arena, injection, leader),
             FaultKind.KillLeaderSilently => KillSilentlyAsync(arena, injection, leader),
             FaultKind.PauseLeader => PauseAsync(arena, injection, leader, leader),
             FaultKind.PauseCoordinator => PauseAsync(arena, injection, leader, coordinator),
             FaultKind.PauseFollower => PauseAsync(arena, injection, leader, fault.Choose(others)),
-            FaultKind.PauseMajority => PauseAsync(arena, injection, leader, some),
+            FaultKind.PauseMajority => PauseAsync(arena, injection, leader, majority),
             FaultKind.PauseAll => PauseAsync(arena, injection, leader, [.. arena.Names]),
             FaultKind.TerminateLeader => TerminateAsync(arena, injection, leader),
             FaultKind.RollingRestart => TerminateAsync(arena, injection, [.. arena.Names]),
@@ -66,17 +66,17 @@ internal sealed class SignalNemesis : INemesis
         }
 
         await arena.PassAsync(injection.Fault.Length);
-        await arena.StartAgainAsync(members);
+        await arena.RestartAsync(members);
     }
 
     private static async Task KillWhileStartingAsync(Arena arena, Injection injection, string leader)
     {
         injection.Begin($"{leader}, which led");
         arena.Kill(leader);
-        await arena.StartAgainAsync(leader);
+        await arena.RestartAsync(leader);
         await arena.PassAsync(injection.Fault.Length / 5);
         arena.Kill(leader);
-        await arena.StartAgainAsync(leader);
+        await arena.RestartAsync(leader);
     }
 
     private static async Task KillSilentlyAsync(Arena arena, Injection injection, string leader)
@@ -88,12 +88,12 @@ internal sealed class SignalNemesis : INemesis
             await arena.PassAsync(injection.Fault.Length);
         }
 
-        await arena.StartAgainAsync(leader);
+        await arena.RestartAsync(leader);
     }
 
     private static async Task PauseAsync(Arena arena, Injection injection, string leader, params string[] members)
     {
-        injection.Begin($"{string.Join(", ", members)} for {injection.Fault.Length.TotalMilliseconds:F0} ms while {leader} led");
+        injection.Begin($"{string.Join(", ", members)} for {injection.Fault.Length.TotalMilliseconds:F0} ms; leader {leader}");
         injection.MayEndLeadership = (members.Contains(leader) || members.Length >= arena.Majority)
             && injection.Fault.Length > Arena.Lease * HarmlessPauseInLeases;
         injection.Victims = injection.Fault.Length > Arena.Lease * HarmlessPauseInLeases ? members : [];
@@ -115,23 +115,23 @@ internal sealed class SignalNemesis : INemesis
         foreach (var member in members)
         {
             arena.Send(member, ProcessSignal.Terminate);
-            if (!await arena.EndsAsync(member))
+            if (!await arena.WaitForExitAsync(member))
             {
-                injection.Check(false, $"{member} did not end.");
+                injection.Check(false, $"{member} did not exit.");
                 arena.Kill(member);
             }
 
-            await arena.StartAgainAsync(member);
+            await arena.RestartAsync(member);
             if (members.Length > 1)
             {
                 var reason = await arena.SettleAsync(injection.AtNanoseconds);
-                injection.Check(reason is null, $"no progress after {member} was started again. {reason}");
+                injection.Check(reason is null, $"no progress after {member} was restarted. {reason}");
             }
         }
     }
 
     /// <summary>Chooses a majority of the members.</summary>
-    private static string[] Some(Arena arena, Fault fault)
+    private static string[] ChooseMajority(Arena arena, Fault fault)
     {
         var names = arena.Names.ToArray();
         new Random(fault.Choice).Shuffle(names);

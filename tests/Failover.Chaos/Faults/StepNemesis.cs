@@ -9,7 +9,7 @@ namespace Failover.Chaos.Faults;
 /// <summary>Kills or stalls a member at a failpoint, after giving it work that reaches the failpoint.</summary>
 internal sealed class StepNemesis : INemesis
 {
-    private const int MostTimes = 3;
+    private const int MaxCountdown = 3;
 
     /// <summary>Up to this many faults are injected to reach every step, even after the round's time is up.</summary>
     private const int MaxFaults = 30;
@@ -55,16 +55,17 @@ internal sealed class StepNemesis : INemesis
                 or Failpoint.Acknowledging => other,
             _ => injection.Fault.Choose([leader, coordinator, other]),
         };
-        var times = IsRare(step) ? 1 : 1 + (injection.Fault.Choice % MostTimes);
+        var times = IsRare(step) ? 1 : 1 + (injection.Fault.Choice % MaxCountdown);
         var action = injection.Fault.Kind == FaultKind.DieAtStep ? FailpointAction.Die : FailpointAction.Stall;
         injection.Begin($"{victim} at {step}, time {times}; {leader} led, {coordinator} coordinated");
-        await ProvokeAsync(arena, step, victim, leader, coordinator, () => arena.Hooks.Arm(victim, step, action, times, injection.Fault.Length));
+        await TriggerAsync(
+            arena, step, victim, leader, coordinator, () => arena.Hooks.Arm(victim, step, action, times, injection.Fault.Length));
         var isDone = await arena.WaitAsync(() => arena.Hooks.IsDone(victim), StepBound);
         arena.Hooks.Disarm(victim);
         Count($"{(action == FailpointAction.Die ? "died" : "stalled")} at {step}{(isDone ? "" : ": not reached in time")}");
         if (isDone && action == FailpointAction.Die)
         {
-            injection.Check(await arena.EndsAsync(victim), "it went on after it had killed itself.");
+            injection.Check(await arena.WaitForExitAsync(victim), "it kept running after it killed itself.");
             arena.CountKill();
         }
 
@@ -73,13 +74,13 @@ internal sealed class StepNemesis : INemesis
             await arena.PassAsync(injection.Fault.Length);
         }
 
-        await arena.StartAgainAsync([.. arena.Names.Except(arena.Cluster.Running)]);
+        await arena.RestartAsync([.. arena.Names.Except(arena.Cluster.Running)]);
     }
 
     public ValueTask DisposeAsync() => ValueTask.CompletedTask;
 
     /// <summary>Arms the victim, and makes it reach the failpoint.</summary>
-    private static async Task ProvokeAsync(Arena arena, Failpoint step, string victim, string leader, string coordinator, Action arm)
+    private static async Task TriggerAsync(Arena arena, Failpoint step, string victim, string leader, string coordinator, Action arm)
     {
         switch (step)
         {
@@ -99,7 +100,7 @@ internal sealed class StepNemesis : INemesis
             case Failpoint.SnapshotReceived or Failpoint.SnapshotStored:
                 await FallBehindAsync(arena, victim, coordinator);
                 arm();
-                await arena.StartAgainAsync(victim);
+                await arena.RestartAsync(victim);
                 break;
             default:
                 arm();

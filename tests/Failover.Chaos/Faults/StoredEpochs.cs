@@ -13,7 +13,7 @@ internal static class StoredEpochs
     {
         try
         {
-            return Read(directory, "peers", root => root.TryGetProperty(member, out var mark) ? mark : null);
+            return Read(directory, "peers", root => root.TryGetProperty(member, out var epoch) ? epoch : null);
         }
         catch (JsonException)
         {
@@ -30,6 +30,6 @@ internal static class StoredEpochs
         }
 
         using var content = JsonDocument.Parse(File.ReadLines(path).FirstOrDefault(""));
-        return find(content.RootElement) is { } mark ? mark.GetProperty("Number").GetInt64() : 0;
+        return find(content.RootElement) is { } epoch ? epoch.GetProperty("Number").GetInt64() : 0;
     }
 }

@@ -29,7 +29,7 @@ internal sealed record StoredRaftState(long RaftTerm, string Vote, long Acknowle
     }
 
     /// <summary>Describes the state that a later reading has lost, or returns null if it has lost none.</summary>
-    public string? ForgottenBy(StoredRaftState later)
+    public string? DescribeLoss(StoredRaftState later)
     {
         if (later.RaftTerm < RaftTerm)
         {

@@ -20,7 +20,7 @@ internal static class VoterView
                 continue;
             }
 
-            problem = $"{member} says that {Say(seen)} may vote.";
+            problem = $"{member} reports the voters {Format(seen)}.";
             if (seen is not null && arena.Names.Except(seen).FirstOrDefault() is { } lacking)
             {
                 await arena.Operators.ChangeVotersAsync("add", lacking);
@@ -34,12 +34,12 @@ internal static class VoterView
     /// Checks that a <c>remove</c> or <c>add</c> was applied completely or not at all, consistent with the outcome that the operator
     /// received. All members must be running. Returns a problem description, or null.
     /// </summary>
-    public static Task<string?> JudgeAsync(Arena arena, string verb, string subject, string? outcome) => UntilAsync(async () =>
+    public static Task<string?> CheckChangeAsync(Arena arena, string verb, string subject, string? outcome) => UntilAsync(async () =>
     {
         List<string> lists = [];
         foreach (var member in arena.Names)
         {
-            lists.Add(Say(await arena.Operators.VotersAsync(member)));
+            lists.Add(Format(await arena.Operators.VotersAsync(member)));
         }
 
         var others = string.Join(", ", arena.Names.Except([subject]).Order(StringComparer.Ordinal));
@@ -47,21 +47,21 @@ internal static class VoterView
         string[] possible = outcome != OutcomeNames.Done ? [others, all] : verb == "add" ? [all] : [others];
         return lists.Distinct().Count() == 1 && possible.Contains(lists[0])
             ? null
-            : $"to {verb} {subject} ended with {outcome ?? OutcomeNames.Unknown}, and the members say that these vote: {string.Join("; ", lists)}.";
+            : $"'{verb} {subject}' returned {outcome ?? OutcomeNames.Unknown}, but the members report these voters: {string.Join("; ", lists)}.";
     });
 
-    private static string Say(IReadOnlyList<string>? voters) =>
+    private static string Format(IReadOnlyList<string>? voters) =>
         voters is null ? "nothing" : string.Join(", ", voters.Order(StringComparer.Ordinal));
 
-    private static async Task<string?> UntilAsync(Func<Task<string?>> look)
+    private static async Task<string?> UntilAsync(Func<Task<string?>> check)
     {
-        var (began, patience) = (TimeProvider.System.GetTimestamp(), LoadAdjustedTimeout.Of(Arena.SettleBound));
+        var (began, timeout) = (TimeProvider.System.GetTimestamp(), LoadAdjustedTimeout.Of(Arena.SettleBound));
         string? problem;
         do
         {
-            problem = await look();
+            problem = await check();
         }
-        while (problem is not null && TimeProvider.System.GetElapsedTime(began) < patience);
+        while (problem is not null && TimeProvider.System.GetElapsedTime(began) < timeout);
 
         return problem;
     }

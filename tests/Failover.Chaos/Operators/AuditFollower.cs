@@ -21,7 +21,7 @@ internal sealed class AuditFollower(DispatchCluster cluster)
     public int Compared { get; private set; }
 
     /// <summary>Reads a member's records after the last known one. Returns false if the member does not respond.</summary>
-    public Task<bool> ReadOnAsync(string member) => ReadAsync(member, _lines.Count == 0 ? 0 : _lines.Keys.Last());
+    public Task<bool> ReadNewAsync(string member) => ReadAsync(member, _lines.Count == 0 ? 0 : _lines.Keys.Last());
 
     /// <summary>Reads all records that a member retains, and compares them with the known ones.</summary>
     public Task<bool> CompareAsync(string member) => ReadAsync(member, 0);
@@ -33,20 +33,20 @@ internal sealed class AuditFollower(DispatchCluster cluster)
             using var request = new HttpRequestMessage(
                 HttpMethod.Get, string.Create(CultureInfo.InvariantCulture, $"failover/audit?after={after}&limit={Page}"));
             OperatorClient.Sign(request, "auditor");
-            using var answer = await cluster.Http(member).SendAsync(request);
-            if (!answer.IsSuccessStatusCode)
+            using var response = await cluster.Http(member).SendAsync(request);
+            if (!response.IsSuccessStatusCode)
             {
                 return false;
             }
 
-            foreach (var line in (await answer.Content.ReadFromJsonAsync<AuditLine[]>())!)
+            foreach (var line in (await response.Content.ReadFromJsonAsync<AuditLine[]>())!)
             {
                 Take(member, line);
             }
 
             return true;
         }
-        catch (Exception error) when (OperatorClient.IsSilence(error))
+        catch (Exception error) when (OperatorClient.IsNoResponse(error))
         {
             return false;
         }

@@ -18,13 +18,15 @@ internal sealed class OperatorClient(DispatchCluster cluster)
     public static void Sign(HttpRequestMessage request, string actor) => request.Headers.Add(OperatorAuthentication.Header, actor);
 
     /// <summary>Whether an exception means that no response arrived.</summary>
-    public static bool IsSilence(Exception error) => error is HttpRequestException or TaskCanceledException or IOException or JsonException;
+    public static bool IsNoResponse(Exception error) =>
+        error is HttpRequestException or TaskCanceledException or IOException or JsonException;
 
     /// <summary>Returns a member's view of the election, or null if it is unavailable.</summary>
-    public Task<JsonObject?> LookAsync(string member, string actor) => GetAsync(member, actor, $"elections/{TaskDispatchOptions.Election}");
+    public Task<JsonObject?> GetElectionAsync(string member, string actor) =>
+        GetAsync(member, actor, $"elections/{TaskDispatchOptions.Election}");
 
     /// <summary>Returns a member's view of the cluster, or null if it is unavailable.</summary>
-    public Task<JsonObject?> LookAtClusterAsync(string member, string actor) => GetAsync(member, actor, "status");
+    public Task<JsonObject?> GetClusterAsync(string member, string actor) => GetAsync(member, actor, "status");
 
     /// <summary>
     /// Sends or retries a command with its key, records the final outcome if it is now known, and returns the outcome of this attempt.
@@ -54,10 +56,10 @@ internal sealed class OperatorClient(DispatchCluster cluster)
         {
             using var request = new HttpRequestMessage(HttpMethod.Get, $"failover/{path}");
             Sign(request, actor);
-            using var answer = await cluster.Http(member).SendAsync(request);
-            return answer.IsSuccessStatusCode ? await answer.Content.ReadFromJsonAsync<JsonObject>() : null;
+            using var response = await cluster.Http(member).SendAsync(request);
+            return response.IsSuccessStatusCode ? await response.Content.ReadFromJsonAsync<JsonObject>() : null;
         }
-        catch (Exception error) when (IsSilence(error))
+        catch (Exception error) when (IsNoResponse(error))
         {
             return null;
         }
@@ -74,11 +76,11 @@ internal sealed class OperatorClient(DispatchCluster cluster)
         request.Content = JsonContent.Create(body);
         try
         {
-            using var answer = await cluster.Http(member).SendAsync(request);
-            var text = await answer.Content.ReadAsStringAsync();
-            if (answer.StatusCode is HttpStatusCode.Forbidden or HttpStatusCode.Unauthorized or HttpStatusCode.BadRequest)
+            using var response = await cluster.Http(member).SendAsync(request);
+            var text = await response.Content.ReadAsStringAsync();
+            if (response.StatusCode is HttpStatusCode.Forbidden or HttpStatusCode.Unauthorized or HttpStatusCode.BadRequest)
             {
-                throw new InvalidOperationException($"{call} was answered with {(int)answer.StatusCode}: {text}");
+                throw new InvalidOperationException($"{call} returned {(int)response.StatusCode}: {text}");
             }
 
             var content = JsonNode.Parse(text)?.AsObject();
@@ -88,7 +90,7 @@ internal sealed class OperatorClient(DispatchCluster cluster)
         {
             return (OutcomeNames.Unavailable, "refused");
         }
-        catch (Exception error) when (IsSilence(error))
+        catch (Exception error) when (IsNoResponse(error))
         {
             return (OutcomeNames.Unknown, error.Message);
         }

@@ -18,7 +18,7 @@ internal sealed class OperatorTeam : IAsyncDisposable
     private static readonly TimeSpan RetryInterval = TimeSpan.FromMilliseconds(100);
 
     /// <summary>The number of members that must respond for their audit trails to be compared.</summary>
-    private const int Fewest = 2;
+    private const int MinMembersToCompare = 2;
 
     private readonly ConcurrentQueue<OperatorCall> _calls = [];
     private readonly ConcurrentDictionary<string, long> _outcomes = [];
@@ -66,8 +66,8 @@ internal sealed class OperatorTeam : IAsyncDisposable
         var first = _plan.SetPolicy(Names[0], _plan.Policy(_random));
         _running = Task.WhenAll(
             [
-                GiveAsync(first, Any(_random)),
-                RepeatAsync(AuditInterval, random => Audit.ReadOnAsync(Any(random)), stop),
+                ExecuteAsync(first, Any(_random)),
+                RepeatAsync(AuditInterval, random => Audit.ReadNewAsync(Any(random)), stop),
                 .. Names.Select(name => RepeatAsync(Interval, random => WorkAsync(name, random), stop)),
             ]);
     }
@@ -76,7 +76,7 @@ internal sealed class OperatorTeam : IAsyncDisposable
     /// Stops the operators, resolves the outcome of every command, and leaves the election automatic and unpaused, with no member
     /// drained. Returns what did not complete in time, or null.
     /// </summary>
-    public async Task<string?> LeaveAsync()
+    public async Task<string?> SuspendAsync()
     {
         if (_stop is null)
         {
@@ -92,7 +92,7 @@ internal sealed class OperatorTeam : IAsyncDisposable
             .. _cluster.Names.Select(member => new OperatorCall(Names[0], "undrain", member, [])),
         ];
         var began = BootClock.NowNanoseconds;
-        var patience = LoadAdjustedTimeout.Of(Arena.SettleBound).TotalMilliseconds * 1e6;
+        var timeout = LoadAdjustedTimeout.Of(Arena.SettleBound).TotalMilliseconds * 1e6;
         using var timer = new PeriodicTimer(RetryInterval);
         foreach (var call in last)
         {
@@ -100,15 +100,15 @@ internal sealed class OperatorTeam : IAsyncDisposable
             {
                 // A command that was not applied is sent with a new key. One that may have been applied is retried with the same key.
                 var now = call.Outcome == OutcomeNames.Unavailable ? new OperatorCall(call.Actor, call.Verb, call.Subject, call.Body) : call;
-                await GiveAsync(now, Any(_random));
+                await ExecuteAsync(now, Any(_random));
                 if (now.Outcome is not (null or OutcomeNames.Unavailable))
                 {
                     break;
                 }
 
-                if (BootClock.NowNanoseconds - began > patience)
+                if (BootClock.NowNanoseconds - began > timeout)
                 {
-                    return $"no member answered the operators' {now}.";
+                    return $"no member responded to the operators' {now}.";
                 }
 
                 await timer.WaitForNextTickAsync();
@@ -119,7 +119,7 @@ internal sealed class OperatorTeam : IAsyncDisposable
     }
 
     /// <summary>Sends one command, and records its outcome.</summary>
-    public async Task GiveAsync(OperatorCall call, string member)
+    public async Task ExecuteAsync(OperatorCall call, string member)
     {
         if (call.Attempts == 0)
         {
@@ -131,7 +131,7 @@ internal sealed class OperatorTeam : IAsyncDisposable
     }
 
     /// <summary>Makes the leader resign through an operator command, under any policy.</summary>
-    public Task ResignAsync(string member) => GiveAsync(new OperatorCall(Names[^1], "resign", null, []), member);
+    public Task ResignAsync(string member) => ExecuteAsync(new OperatorCall(Names[^1], "resign", null, []), member);
 
     /// <summary>Runs <c>remove</c> or <c>add</c> for a voter, and returns the outcome, or null on timeout.</summary>
     public async Task<string?> ChangeVotersAsync(string verb, string subject)
@@ -142,7 +142,7 @@ internal sealed class OperatorTeam : IAsyncDisposable
         {
             // A command that was not applied is sent with a new key. One that may have been applied is retried with the same key.
             call = call.Outcome is null ? call : new OperatorCall(call.Actor, verb, subject, []);
-            await GiveAsync(call, _cluster.Names[tries % _cluster.Names.Count]);
+            await ExecuteAsync(call, _cluster.Names[tries % _cluster.Names.Count]);
             await Task.Delay(RetryInterval, TimeProvider.System);
         }
 
@@ -151,28 +151,28 @@ internal sealed class OperatorTeam : IAsyncDisposable
 
     /// <summary>Returns the voters that a member reports, or null if it does not respond.</summary>
     public async Task<IReadOnlyList<string>?> VotersAsync(string member) =>
-        (await _client.LookAtClusterAsync(member, Names[^1]))?["members"]?.AsArray()
+        (await _client.GetClusterAsync(member, Names[^1]))?["members"]?.AsArray()
             .Where(seen => (bool?)seen!["isJoined"] != true).Select(seen => (string)seen!["name"]!).ToList();
 
     /// <summary>
     /// Reads the rest of the audit trail, compares it between members, and returns how many responded. Retries until the timeout while
     /// fewer than two respond, because a busy member's first response can be slow.
     /// </summary>
-    public async Task<int> ReadAuditAsync(TimeSpan patience)
+    public async Task<int> ReadAuditAsync(TimeSpan timeout)
     {
         var sinceFirst = Stopwatch.StartNew();
-        int answered;
+        int responded;
         do
         {
-            answered = 0;
+            responded = 0;
             foreach (var member in _cluster.Names)
             {
-                answered += await Audit.CompareAsync(member) ? 1 : 0;
+                responded += await Audit.CompareAsync(member) ? 1 : 0;
             }
         }
-        while (answered < Fewest && sinceFirst.Elapsed < patience);
+        while (responded < MinMembersToCompare && sinceFirst.Elapsed < timeout);
 
-        return answered;
+        return responded;
     }
 
     public async ValueTask DisposeAsync() => await StopAsync();
@@ -208,13 +208,13 @@ internal sealed class OperatorTeam : IAsyncDisposable
 
     private async Task WorkAsync(string name, Random random)
     {
-        if (await _client.LookAsync(Any(random), name) is not { } seen)
+        if (await _client.GetElectionAsync(Any(random), name) is not { } seen)
         {
             return;
         }
 
         var call = _plan.Choose(name, seen, random);
-        await GiveAsync(call, Any(random));
+        await ExecuteAsync(call, Any(random));
         if (call.Outcome is { } first && first != OutcomeNames.Unavailable && random.Next(8) == 0)
         {
             await RepeatAsync(call, Any(random));
@@ -233,7 +233,8 @@ internal sealed class OperatorTeam : IAsyncDisposable
         Interlocked.Increment(ref _repeated);
         if (outcome != call.Outcome || message != call.Message)
         {
-            _violations.Enqueue($"At most once: {call} was answered '{call.Outcome}: {call.Message}', and repeated '{outcome}: {message}'.");
+            _violations.Enqueue(
+                $"At most once: {call} returned '{call.Outcome}: {call.Message}', but its retry returned '{outcome}: {message}'.");
         }
     }
 }

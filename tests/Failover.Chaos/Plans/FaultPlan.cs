@@ -6,11 +6,11 @@ namespace Failover.Chaos.Plans;
 /// </summary>
 internal static class FaultPlan
 {
-    private const double ShortestInLeases = 0.1;
-    private const double LongestInLeases = 5;
+    private const double MinLeases = 0.1;
+    private const double MaxLeases = 5;
 
     /// <summary>Generates an endless plan: each kind once in random order, then again in a new order.</summary>
-    public static IEnumerable<Fault> Draw(int seed, IReadOnlyList<FaultKind> kinds, TimeSpan lease, TimeSpan longest)
+    public static IEnumerable<Fault> Draw(int seed, IReadOnlyList<FaultKind> kinds, TimeSpan lease, TimeSpan maxLength)
     {
         var random = new Random(seed);
         var deck = kinds.ToArray();
@@ -20,15 +20,15 @@ internal static class FaultPlan
             foreach (var kind in deck)
             {
                 var calm = TimeSpan.FromMilliseconds(random.Next(100, 2_000));
-                yield return new Fault(number++, kind, calm, Length(random, lease, longest), random.Next());
+                yield return new Fault(number++, kind, calm, Length(random, lease, maxLength), random.Next());
             }
         }
     }
 
     /// <summary>Draws a duration between a tenth of a lease and five leases. Short and long durations are equally likely.</summary>
-    private static TimeSpan Length(Random random, TimeSpan lease, TimeSpan longest)
+    private static TimeSpan Length(Random random, TimeSpan lease, TimeSpan maxLength)
     {
-        var length = lease * (ShortestInLeases * Math.Pow(LongestInLeases / ShortestInLeases, random.NextDouble()));
-        return length < longest ? length : longest;
+        var length = lease * (MinLeases * Math.Pow(MaxLeases / MinLeases, random.NextDouble()));
+        return length < maxLength ? length : maxLength;
     }
 }

@@ -19,37 +19,37 @@ internal static class ReportWriter
     public static string Markdown(Summary summary)
     {
         var text = new StringBuilder();
-        Line(text, $"# A chaos campaign");
+        Line(text, $"# Chaos test report");
         Line(text, $"");
-        Line(text, $"Seed {summary.Seed}, {summary.Minutes:F1} minutes, {summary.Rounds} rounds, each with a cluster of its own. See docs/design/verification.md for the method.");
+        Line(text, $"Seed {summary.Seed}, {summary.Minutes:F1} minutes, {summary.Rounds} rounds, each with a new cluster. See docs/design/verification.md for the method.");
         Line(text, $"");
-        Line(text, $"| | | must be |");
+        Line(text, $"| | | required |");
         Line(text, $"| --- | --- | --- |");
         Line(text, $"| violations of an invariant | {summary.Violations.Count} | 0 |");
         Line(text, $"| acknowledged writes lost | {summary.Lost} of {summary.Acknowledged} | 0 |");
         Line(text, $"| faults | {summary.Faults} | |");
         Line(text, $"| SIGKILLs | {summary.Kills} | |");
-        Line(text, $"| failovers, of them moved or held up by operators | {summary.Failovers}, {summary.FailoversByOperators} | |");
-        Line(text, $"| rounds cut short by a fault of the test itself | {summary.TestFaults.Count} | |");
-        Line(text, $"| false failovers: a leader replaced though the fault, if any, did not concern it | {summary.FalseFailovers.Count} | |");
-        Line(text, $"| stale writes that the database refused | {summary.StaleWritesRefused} | |");
+        Line(text, $"| failovers: total, caused or delayed by operators | {summary.Failovers}, {summary.FailoversByOperators} | |");
+        Line(text, $"| rounds aborted by a harness error | {summary.TestFaults.Count} | |");
+        Line(text, $"| false failovers: a leader replaced although no fault affected it | {summary.FalseFailovers.Count} | |");
+        Line(text, $"| stale writes that the database rejected | {summary.StaleWritesRefused} | |");
         Line(text, $"");
-        Line(text, $"Times in milliseconds. Vacancy: from the last certain act of a leader, or the fault if that was later, to the next leadership; acts are some 50 ms apart; failovers that operators had moved or held up are left out. To agree: from the end of the fault, with the start of processes, until all members agreed about a leader that acted.");
+        Line(text, $"Times are in milliseconds. A vacancy lasts from a leader's last confirmed action, or from the fault if that was later, to the next leadership. Actions are about 50 ms apart. Failovers that operators caused or delayed are excluded. Recovery lasts from the end of the fault until all members agree on an active leader, and includes process startup.");
         Line(text, $"");
-        Line(text, $"| fault | times | failovers | by operators | vacancy, median | vacancy, longest | to agree, longest |");
+        Line(text, $"| fault | count | failovers | by operators | vacancy, median | vacancy, max | recovery, max |");
         Line(text, $"| --- | --- | --- | --- | --- | --- | --- |");
         foreach (var kind in summary.Kinds)
         {
             Line(text, $"| {kind.Kind} | {kind.Faults} | {kind.Failovers} | {kind.ByOperators} | {kind.MedianVacancyMilliseconds:F0} | {kind.LongestVacancyMilliseconds:F0} | {kind.LongestToAgreeMilliseconds:F0} |");
         }
 
-        Table(text, "checked", summary.Checks);
-        Table(text, "step reached", summary.Steps);
-        Table(text, "happened besides", summary.Events);
+        Table(text, "check", summary.Checks);
+        Table(text, "failpoint reached", summary.Steps);
+        Table(text, "event", summary.Events);
         foreach (var failover in summary.FalseFailovers)
         {
             Line(text, $"");
-            Line(text, $"**False failover** in {failover.Round}: {failover.What}, at {failover.Load}. What members logged:");
+            Line(text, $"**False failover** in {failover.Round}: {failover.What}, at {failover.Load}. Member logs:");
             Line(text, $"");
             foreach (var line in failover.Logged)
             {
@@ -60,7 +60,7 @@ internal static class ReportWriter
         foreach (var fault in summary.TestFaults)
         {
             Line(text, $"");
-            Line(text, $"Fault of the test: {fault.ReplaceLineEndings(" ")}");
+            Line(text, $"Harness error: {fault.ReplaceLineEndings(" ")}");
         }
 
         foreach (var (group, reason) in summary.Skipped)
@@ -86,7 +86,7 @@ internal static class ReportWriter
         }
 
         Line(text, $"");
-        Line(text, $"| {title} | times |");
+        Line(text, $"| {title} | count |");
         Line(text, $"| --- | --- |");
         foreach (var (name, count) in counts)
         {

@@ -48,13 +48,13 @@ internal sealed record Summary
     /// <summary>The violations, each with the group and seed of its round.</summary>
     public required IReadOnlyList<string> Violations { get; init; }
 
-    public static Summary Of(Campaign campaign, IReadOnlyDictionary<string, string> skipped)
+    public static Summary Of(ChaosRun run, IReadOnlyDictionary<string, string> skipped)
     {
-        var rounds = campaign.Rounds;
+        var rounds = run.Rounds;
         return new Summary
         {
-            Seed = campaign.Seed,
-            Minutes = campaign.Elapsed.TotalMinutes,
+            Seed = run.Seed,
+            Minutes = run.Elapsed.TotalMinutes,
             Rounds = rounds.Count,
             Skipped = skipped,
             Kinds = [.. Enum.GetValues<FaultKind>().Select(kind => KindSummary.Of(kind, rounds)).Where(kind => kind.Faults > 0)],

@@ -34,7 +34,7 @@ internal sealed class Arena : IAsyncDisposable
         _hasOperators = round.Approvals is not null;
         Hooks = new MemberHooks(round.Group == FaultGroup.Steps || round.Also.Contains(FaultGroup.Steps) ? EntriesPerSnapshot : 0);
         Cluster = new DispatchCluster(
-            (name, directory) => Hooks.Equip(name, directory, place(name, directory)),
+            (name, directory) => Hooks.AddHook(name, directory, place(name, directory)),
             size,
             [
                 "--TaskDispatch:AssignmentTime=00:00:03",
@@ -67,7 +67,7 @@ internal sealed class Arena : IAsyncDisposable
     public int Majority => (Names.Count / 2) + 1;
 
     /// <summary>Whether members are allowed to exit, and are then restarted.</summary>
-    public bool RestartsEnded { get; set; }
+    public bool RestartsExited { get; set; }
 
     public int Kills { get; private set; }
 
@@ -128,7 +128,7 @@ internal sealed class Arena : IAsyncDisposable
     public void Send(string member, ProcessSignal signal) => Cluster.Member(member).Send(signal);
 
     /// <summary>Waits until a process exits. Returns false on timeout.</summary>
-    public async Task<bool> EndsAsync(string member)
+    public async Task<bool> WaitForExitAsync(string member)
     {
         try
         {
@@ -142,7 +142,7 @@ internal sealed class Arena : IAsyncDisposable
     }
 
     /// <summary>Restarts the processes that have exited or were killed.</summary>
-    public async Task StartAgainAsync(params string[] members)
+    public async Task RestartAsync(params string[] members)
     {
         foreach (var member in members)
         {
@@ -156,7 +156,7 @@ internal sealed class Arena : IAsyncDisposable
     {
         try
         {
-            using var answer = await Cluster.Http(leader).PostAsync(new Uri(to is null ? "leadership/hand-over" : $"leadership/hand-over?to={to}", UriKind.Relative), null);
+            using var response = await Cluster.Http(leader).PostAsync(new Uri(to is null ? "leadership/hand-over" : $"leadership/hand-over?to={to}", UriKind.Relative), null);
         }
         catch (Exception error) when (error is HttpRequestException or TaskCanceledException)
         {
@@ -172,29 +172,29 @@ internal sealed class Arena : IAsyncDisposable
     /// </summary>
     public async Task<string?> SettleAsync(long afterNanoseconds)
     {
-        if (await Operators.LeaveAsync() is { } reason)
+        if (await Operators.SuspendAsync() is { } reason)
         {
             return reason;
         }
 
         var began = BootClock.NowNanoseconds;
-        var patience = LoadAdjustedTimeout.Of(SettleBound);
+        var timeout = LoadAdjustedTimeout.Of(SettleBound);
         bool agree;
         do
         {
-            if (RestartsEnded)
+            if (RestartsExited)
             {
-                await StartAgainAsync([.. Names.Except(Cluster.Running)]);
+                await RestartAsync([.. Names.Except(Cluster.Running)]);
             }
 
             agree = await WaitAsync(
-                () => Disagreement(afterNanoseconds) is null || (RestartsEnded && Cluster.Running.Count() < Names.Count), patience);
+                () => Disagreement(afterNanoseconds) is null || (RestartsExited && Cluster.Running.Count() < Names.Count), timeout);
         }
-        while (agree && Disagreement(afterNanoseconds) is not null && BootClock.NowNanoseconds - began < patience.TotalMilliseconds * 1e6);
+        while (agree && Disagreement(afterNanoseconds) is not null && BootClock.NowNanoseconds - began < timeout.TotalMilliseconds * 1e6);
 
         if (Disagreement(afterNanoseconds) is not null)
         {
-            return Disagreement(afterNanoseconds) ?? "The members agreed at the last moment.";
+            return Disagreement(afterNanoseconds) ?? "The members agreed only after the timeout.";
         }
 
         StartOperators();
@@ -223,7 +223,7 @@ internal sealed class Arena : IAsyncDisposable
     }
 
     /// <summary>Waits until the records satisfy a condition. Returns false on timeout.</summary>
-    public async Task<bool> WaitAsync(Func<bool> holds, TimeSpan patience)
+    public async Task<bool> WaitAsync(Func<bool> holds, TimeSpan timeout)
     {
         var began = BootClock.NowNanoseconds;
         do
@@ -234,7 +234,7 @@ internal sealed class Arena : IAsyncDisposable
                 return true;
             }
         }
-        while (await _poll.WaitForNextTickAsync() && BootClock.NowNanoseconds - began < patience.TotalMilliseconds * 1e6);
+        while (await _poll.WaitForNextTickAsync() && BootClock.NowNanoseconds - began < timeout.TotalMilliseconds * 1e6);
 
         return false;
     }

@@ -9,9 +9,9 @@ namespace Failover.Chaos.Rounds;
 internal static class LoadAdjustedTimeout
 {
     private const double WorkPerProcessor = 4;
-    private const double MostTimesLonger = 6;
+    private const double MaxFactor = 6;
 
-    public static TimeSpan Of(TimeSpan bound) => bound * Math.Clamp(Load() / (WorkPerProcessor * Environment.ProcessorCount), 1, MostTimesLonger);
+    public static TimeSpan Of(TimeSpan bound) => bound * Math.Clamp(Load() / (WorkPerProcessor * Environment.ProcessorCount), 1, MaxFactor);
 
     /// <summary>Returns the one-minute load average, or 0 if it is unavailable.</summary>
     public static double Load() => File.Exists("/proc/loadavg")

@@ -23,7 +23,7 @@ internal sealed class LoadLog : IAsyncDisposable
             var late = around.Zip(around.Skip(1), (one, next) => (next.AtNanoseconds - one.AtNanoseconds) / 1e6 - Interval.TotalMilliseconds).DefaultIfEmpty().Max();
             return string.Create(
                 CultureInfo.InvariantCulture,
-                $"a load of {around.Select(sample => sample.Load).DefaultIfEmpty().Max():F0} on {Environment.ProcessorCount} processors, up to {around.Select(sample => sample.Running).DefaultIfEmpty().Max()} threads running or ready; the sampler itself was up to {late:F0} ms late");
+                $"a load of {around.Select(sample => sample.Load).DefaultIfEmpty().Max():F0} on {Environment.ProcessorCount} cores, up to {around.Select(sample => sample.Running).DefaultIfEmpty().Max()} threads running or ready; the sampler itself was up to {late:F0} ms late");
         }
     }
 

@@ -21,7 +21,8 @@ internal sealed class MixedNemesis : INemesis, IOperationHistory
 
     public IReadOnlyDictionary<string, long> Events => _parts.Values.SelectMany(part => part.Events).ToDictionary();
 
-    public IReadOnlyCollection<LeadershipOperation> Answers => [.. _parts.Values.OfType<IOperationHistory>().SelectMany(part => part.Answers)];
+    public IReadOnlyCollection<LeadershipOperation> Responses =>
+        [.. _parts.Values.OfType<IOperationHistory>().SelectMany(part => part.Responses)];
 
     public static async Task<INemesis> CreateAsync(RoundSettings round, int size, Random random)
     {

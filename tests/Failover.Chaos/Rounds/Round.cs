@@ -11,7 +11,7 @@ namespace Failover.Chaos.Rounds;
 /// Runs one cluster under load, and injects faults in sequence. After each fault, all members must agree on a leader within a timeout.
 /// At the end, all recorded data is checked.
 /// </summary>
-internal sealed class Round(RoundSettings settings, Action<string> tell)
+internal sealed class Round(RoundSettings settings, Action<string> log)
 {
     private static readonly TimeSpan FinishBound = TimeSpan.FromSeconds(60);
     private static readonly int[] Sizes = [3, 3, 5];
@@ -26,27 +26,27 @@ internal sealed class Round(RoundSettings settings, Action<string> tell)
         var size = Sizes[random.Next(Sizes.Length)];
         await using var nemesis = await (settings.Also is [] ? Nemeses.CreateAsync(settings, size, random) : MixedNemesis.CreateAsync(settings, size, random));
         await using var arena = new Arena(nemesis.Place, size, settings, [.. nemesis.Settings]);
-        tell($"{string.Join(", ", [settings.Group, .. settings.Also])}, seed {settings.Seed}: {size} members, {(settings.Approvals is { } approvals ? $"{approvals} approvals" : "no operators")} {string.Join(' ', nemesis.Settings)}");
+        log($"{string.Join(", ", [settings.Group, .. settings.Also])}, seed {settings.Seed}: {size} members, {(settings.Approvals is { } approvals ? $"{approvals} approvals" : "no operators")} {string.Join(' ', nemesis.Settings)}");
         var began = BootClock.NowNanoseconds;
         string? testFault = null;
         try
         {
             await arena.StartAsync();
-            await DoFaultsAsync(arena, nemesis, BootClock.NowNanoseconds);
+            await InjectFaultsAsync(arena, nemesis, BootClock.NowNanoseconds);
         }
         catch (Exception error)
         {
             // A harness error is not a violation, but the data recorded so far is still checked.
             testFault = $"{_injections.LastOrDefault()?.Fault.Kind} ({_injections.LastOrDefault()?.Detail}): {error}";
-            tell($"  TEST FAULT {testFault}");
+            log($"  HARNESS ERROR {testFault}");
         }
 
-        return await JudgeAsync(arena, nemesis, began, testFault);
+        return await EvaluateAsync(arena, nemesis, began, testFault);
     }
 
-    private static string Say(FormattableString text) => text.ToString(CultureInfo.InvariantCulture);
+    private static string Invariant(FormattableString text) => text.ToString(CultureInfo.InvariantCulture);
 
-    private async Task DoFaultsAsync(Arena arena, INemesis nemesis, long began)
+    private async Task InjectFaultsAsync(Arena arena, INemesis nemesis, long began)
     {
         foreach (var fault in FaultPlan.Draw(settings.Seed, nemesis.Kinds, Arena.Lease, settings.Length))
         {
@@ -64,32 +64,32 @@ internal sealed class Round(RoundSettings settings, Action<string> tell)
             if (await arena.SettleAsync(injection.HealedNanoseconds) is { } reason)
             {
                 _violations.Add(
-                    Say($"No progress {(BootClock.NowNanoseconds - injection.HealedNanoseconds) / 1e9:F0} s after {fault.Kind} ({injection.Detail}), at a load of {LoadAdjustedTimeout.Load():F0}: ") + reason);
+                    Invariant($"No progress {(BootClock.NowNanoseconds - injection.HealedNanoseconds) / 1e9:F0} s after {fault.Kind} ({injection.Detail}), at a load of {LoadAdjustedTimeout.Load():F0}: ") + reason);
             }
 
             injection.Settled();
             _settled++;
             _violations.AddRange(injection.Violations);
-            tell(Say($"  {fault.Number}. {fault.Kind} ({injection.Detail}): settled after {(injection.SettledNanoseconds - injection.HealedNanoseconds) / 1e6:F0} ms"));
+            log(Invariant($"  {fault.Number}. {fault.Kind} ({injection.Detail}): settled after {(injection.SettledNanoseconds - injection.HealedNanoseconds) / 1e6:F0} ms"));
         }
     }
 
-    private async Task<RoundResult> JudgeAsync(Arena arena, INemesis nemesis, long began, string? testFault)
+    private async Task<RoundResult> EvaluateAsync(Arena arena, INemesis nemesis, long began, string? testFault)
     {
-        var isSound = testFault is null;
-        if (await arena.Operators.LeaveAsync() is { } unanswered && isSound)
+        var ranToEnd = testFault is null;
+        if (await arena.Operators.SuspendAsync() is { } unresolved && ranToEnd)
         {
-            _violations.Add($"No progress: {unanswered}");
+            _violations.Add($"No progress: {unresolved}");
         }
 
-        var patience = isSound ? LoadAdjustedTimeout.Of(FinishBound) : TimeSpan.Zero;
-        var verdict = await arena.Feed.FinishAsync(patience);
+        var timeout = ranToEnd ? LoadAdjustedTimeout.Of(FinishBound) : TimeSpan.Zero;
+        var verdict = await arena.Feed.FinishAsync(timeout);
 
         // Read last, so that the trail includes all earlier events.
-        var members = await arena.Operators.ReadAuditAsync(patience);
-        if (members == 0 && isSound)
+        var members = await arena.Operators.ReadAuditAsync(timeout);
+        if (members == 0 && ranToEnd)
         {
-            _violations.Add("No progress: no member answers with its audit trail.");
+            _violations.Add("No progress: no member returns its audit trail.");
         }
 
         var audit = new AuditCheck(arena.Operators.Audit.Lines, arena.Operators.Calls);
@@ -112,8 +112,8 @@ internal sealed class Round(RoundSettings settings, Action<string> tell)
         var attempts = await AttemptLog.ReadAsync(arena.Cluster.ConnectionString);
         _violations.AddRange(history.Violations);
         _violations.AddRange(AttemptCheck.Violations(attempts));
-        IReadOnlyCollection<LeadershipOperation> answers = nemesis is IOperationHistory clients ? clients.Answers : [];
-        List<IElectionOperation> operations = [.. ElectionHistory.Of(answers, arena.Cluster.Records.Lines), .. CommandOperation.Of(arena.Operators.Calls)];
+        IReadOnlyCollection<LeadershipOperation> responses = nemesis is IOperationHistory clients ? clients.Responses : [];
+        List<IElectionOperation> operations = [.. ElectionHistory.Of(responses, arena.Cluster.Records.Lines), .. CommandOperation.Of(arena.Operators.Calls)];
         if (LinearizabilityCheck.Violation(operations) is { } disorder)
         {
             _violations.Add(disorder);
@@ -127,12 +127,12 @@ internal sealed class Round(RoundSettings settings, Action<string> tell)
             _violations.Add($"Lost: {lost} of {verdict.Acknowledged} acknowledged tasks are not in the database.");
         }
 
-        if (verdict.Lost > lost && isSound)
+        if (verdict.Lost > lost && ranToEnd)
         {
             _violations.Add($"No progress: {verdict.Lost - lost} of {verdict.Acknowledged} acknowledged tasks have no result, at a load of {LoadAdjustedTimeout.Load():F0}.");
         }
 
-        if (_violations.Count > 0 || history.FalseFailovers.Count > 0 || !isSound)
+        if (_violations.Count > 0 || history.FalseFailovers.Count > 0 || !ranToEnd)
         {
             Keep(arena);
         }
@@ -165,7 +165,7 @@ internal sealed class Round(RoundSettings settings, Action<string> tell)
             StaleWritesRefused = verdict.Counts.RefusedWrites,
             Kills = arena.Kills,
             FalseFailovers = [.. history.FalseFailovers.Select(failover => FalseFailoverNote.Of(arena, failover))],
-            Events = Join(nemesis.Events, arena.Operators.Outcomes, audit.IsWhole ? [] : new Dictionary<string, long> { ["audit trail not read as a whole, not checked"] = 1 }),
+            Events = Join(nemesis.Events, arena.Operators.Outcomes, audit.IsComplete ? [] : new Dictionary<string, long> { ["audit trail not read as a whole, not checked"] = 1 }),
             Steps = arena.Hooks.Reached,
             Approvals = settings.Approvals,
             TestFault = testFault,
@@ -178,7 +178,7 @@ internal sealed class Round(RoundSettings settings, Action<string> tell)
     private void Keep(Arena arena)
     {
         arena.Cluster.KeepFiles = true;
-        tell($"  what the members wrote is kept in {arena.Cluster.Directory}");
-        _violations.ForEach(violation => tell($"  VIOLATION {violation}"));
+        log($"  the members' files are kept in {arena.Cluster.Directory}");
+        _violations.ForEach(violation => log($"  VIOLATION {violation}"));
     }
 }

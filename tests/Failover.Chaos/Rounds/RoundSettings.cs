@@ -8,7 +8,7 @@ namespace Failover.Chaos.Rounds;
 /// </summary>
 internal sealed record RoundSettings(FaultGroup Group, int Seed, TimeSpan Length)
 {
-    private const int MostApprovals = 2;
+    private const int MaxApprovals = 2;
 
     /// <summary>One in this many rounds of each group has no operators, to measure the cost of the fault alone.</summary>
     private const int OneWithoutOperators = 5;
@@ -21,5 +21,5 @@ internal sealed record RoundSettings(FaultGroup Group, int Seed, TimeSpan Length
     /// operators.
     /// </summary>
     public int? Approvals { get; } =
-        Group == FaultGroup.Load || (uint)Seed % OneWithoutOperators == 0 ? null : (int)((uint)Seed % (MostApprovals + 1));
+        Group == FaultGroup.Load || (uint)Seed % OneWithoutOperators == 0 ? null : (int)((uint)Seed % (MaxApprovals + 1));
 }

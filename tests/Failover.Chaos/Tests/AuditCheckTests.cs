@@ -10,7 +10,7 @@ public sealed class AuditCheckTests
     private readonly List<AuditLine> _lines = [];
 
     [Fact]
-    public void What_needed_no_approval_needs_none()
+    public void A_promotion_that_requires_no_approval_is_valid()
     {
         Promoted(1, "n1#1", "FirstElection");
         Promoted(2, "n2#1", "CrashConfirmed");
@@ -22,7 +22,7 @@ public sealed class AuditCheckTests
     }
 
     [Fact]
-    public void A_promotion_with_the_approvals_of_two_operators_is_sound()
+    public void A_promotion_approved_by_two_operators_is_valid()
     {
         Promoted(1, "n1#1", "FirstElection");
         SetPolicy(approvals: 2);
@@ -53,7 +53,7 @@ public sealed class AuditCheckTests
     [Theory]
     [InlineData(false, 0)]
     [InlineData(true, 1)]
-    public void The_same_member_may_come_back_where_the_policy_says_so(bool approveReturn, int violations)
+    public void The_previous_leader_may_return_if_the_policy_allows_it(bool approveReturn, int violations)
     {
         Promoted(1, "n1#1", "FirstElection");
         SetPolicy(approvals: 2, approveReturn);
@@ -63,7 +63,7 @@ public sealed class AuditCheckTests
     }
 
     [Fact]
-    public void One_operators_hand_over_is_not_enough_for_two()
+    public void A_handover_by_one_operator_does_not_satisfy_a_two_approval_policy()
     {
         Promoted(1, "n1#1", "FirstElection");
         SetPolicy(approvals: 1);
@@ -77,7 +77,7 @@ public sealed class AuditCheckTests
     }
 
     [Fact]
-    public void A_promotion_in_a_pause_and_a_term_left_out_are_found()
+    public void A_promotion_during_a_pause_and_a_skipped_term_are_detected()
     {
         Promoted(1, "n1#1", "FirstElection");
         Effect(Call("pause", "alice", "Done"), "paused");
@@ -87,7 +87,7 @@ public sealed class AuditCheckTests
     }
 
     [Fact]
-    public void A_command_with_two_effects_is_found()
+    public void A_command_with_two_effects_is_detected()
     {
         var drain = Call("drain", "alice", "Done");
         Effect(drain, "drained");
@@ -97,7 +97,7 @@ public sealed class AuditCheckTests
     }
 
     [Fact]
-    public void A_command_that_was_done_and_is_gone_is_found()
+    public void A_lost_command_is_detected()
     {
         Promoted(1, "n1#1", "FirstElection");
         Call("drain", "alice", "Done");
@@ -108,7 +108,7 @@ public sealed class AuditCheckTests
     [Theory]
     [InlineData("Conflict")]
     [InlineData("Unavailable")]
-    public void A_command_that_was_refused_and_has_an_effect_is_found(string outcome)
+    public void A_rejected_command_with_an_effect_is_detected(string outcome)
     {
         Effect(Call("drain", "alice", outcome), "drained");
 
@@ -116,7 +116,7 @@ public sealed class AuditCheckTests
     }
 
     [Fact]
-    public void A_command_without_an_answer_may_have_an_effect_or_none()
+    public void A_command_without_a_response_may_or_may_not_have_an_effect()
     {
         Effect(Call("drain", "alice", null), "drained");
         Call("drain", "bob", null);
@@ -125,12 +125,12 @@ public sealed class AuditCheckTests
     }
 
     [Fact]
-    public void A_trail_with_a_hole_proves_nothing()
+    public void A_trail_with_a_gap_is_not_checked()
     {
         Promoted(1, "n1#1", "FirstElection");
         _lines.Add(new AuditLine { Number = 3, Verb = "promoted", Term = 1 });
 
-        Assert.False(Check().IsWhole);
+        Assert.False(Check().IsComplete);
         Assert.Empty(Check().Violations);
     }
 

@@ -13,7 +13,7 @@ public sealed class DamageTests : IDisposable
 
     [Theory]
     [MemberData(nameof(Damages))]
-    public void Each_damage_changes_the_file(string damage)
+    public void Each_kind_of_damage_changes_the_file(string damage)
     {
         byte[] content = [.. Enumerable.Range(1, 100).Select(number => (byte)number), .. new byte[100]];
         var path = Path.Combine(_directory, "file");
@@ -25,35 +25,35 @@ public sealed class DamageTests : IDisposable
     }
 
     [Fact]
-    public void Nothing_is_forgotten_by_a_directory_that_holds_as_much_or_more()
+    public void An_equal_or_newer_state_is_not_a_loss()
     {
-        var promised = Write(raftTerm: 7, vote: 1, acknowledged: 20, stored: 20);
+        var persisted = Write(raftTerm: 7, vote: 1, acknowledged: 20, stored: 20);
 
-        Assert.Null(promised.ForgottenBy(Write(raftTerm: 7, vote: 1, acknowledged: 20, stored: 20)));
-        Assert.Null(promised.ForgottenBy(Write(raftTerm: 8, vote: 2, acknowledged: 25, stored: 25)));
+        Assert.Null(persisted.DescribeLoss(Write(raftTerm: 7, vote: 1, acknowledged: 20, stored: 20)));
+        Assert.Null(persisted.DescribeLoss(Write(raftTerm: 8, vote: 2, acknowledged: 25, stored: 25)));
     }
 
     [Theory]
     [InlineData(6, 1, 20, "Raft term 7 is forgotten")]
     [InlineData(7, 2, 20, "The vote of Raft term 7 is forgotten")]
     [InlineData(7, 1, 19, "Entries up to 20 were acknowledged")]
-    public void What_is_forgotten_is_found(long raftTerm, byte vote, long stored, string expected)
+    public void Lost_Raft_state_is_detected(long raftTerm, byte vote, long stored, string expected)
     {
-        var promised = Write(raftTerm: 7, vote: 1, acknowledged: 20, stored: 20);
+        var persisted = Write(raftTerm: 7, vote: 1, acknowledged: 20, stored: 20);
 
-        Assert.StartsWith(expected, promised.ForgottenBy(Write(raftTerm, vote, acknowledged: stored, stored)), StringComparison.Ordinal);
+        Assert.StartsWith(expected, persisted.DescribeLoss(Write(raftTerm, vote, acknowledged: stored, stored)), StringComparison.Ordinal);
     }
 
     /// <summary>
     /// Regression test for seed 25000: zeroing the leftover bytes of an earlier Raft term's vote was reported as a lost vote.
     /// </summary>
     [Fact]
-    public void A_vote_that_was_not_given_cannot_be_forgotten()
+    public void A_vote_that_was_never_cast_cannot_be_lost()
     {
-        var promised = Write(raftTerm: 7, vote: 1, acknowledged: 20, stored: 20, hasVote: 0);
+        var persisted = Write(raftTerm: 7, vote: 1, acknowledged: 20, stored: 20, hasVote: 0);
 
-        Assert.Null(promised.ForgottenBy(Write(raftTerm: 7, vote: 0, acknowledged: 20, stored: 20, hasVote: 0)));
-        Assert.NotNull(Write(raftTerm: 7, vote: 1, acknowledged: 20, stored: 20).ForgottenBy(promised));
+        Assert.Null(persisted.DescribeLoss(Write(raftTerm: 7, vote: 0, acknowledged: 20, stored: 20, hasVote: 0)));
+        Assert.NotNull(Write(raftTerm: 7, vote: 1, acknowledged: 20, stored: 20).DescribeLoss(persisted));
     }
 
     private StoredRaftState Write(long raftTerm, byte vote, long acknowledged, long stored, byte hasVote = 1)

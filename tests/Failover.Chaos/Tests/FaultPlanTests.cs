@@ -8,14 +8,14 @@ public sealed class FaultPlanTests
     private static readonly TimeSpan Lease = TimeSpan.FromSeconds(2);
 
     [Fact]
-    public void A_seed_has_one_plan_and_another_seed_another()
+    public void The_seed_determines_the_plan()
     {
         Assert.Equal(Plan(7, 100), Plan(7, 100));
         Assert.NotEqual(Plan(7, 100), Plan(8, 100));
     }
 
     [Fact]
-    public void Each_kind_comes_once_before_any_comes_again()
+    public void Each_kind_occurs_once_before_any_repeats()
     {
         var plan = Plan(7, 2 * Kinds.Length);
 
@@ -37,9 +37,9 @@ public sealed class FaultPlanTests
     [Fact]
     public void A_short_round_has_short_faults()
     {
-        var longest = TimeSpan.FromSeconds(3);
+        var maxLength = TimeSpan.FromSeconds(3);
 
-        Assert.Equal(longest, FaultPlan.Draw(7, Kinds, Lease, longest).Take(100).Max(fault => fault.Length));
+        Assert.Equal(maxLength, FaultPlan.Draw(7, Kinds, Lease, maxLength).Take(100).Max(fault => fault.Length));
     }
 
     private static List<Fault> Plan(int seed, int length) => [.. FaultPlan.Draw(seed, Kinds, Lease, TimeSpan.MaxValue).Take(length)];

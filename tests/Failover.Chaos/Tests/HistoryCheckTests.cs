@@ -10,7 +10,7 @@ namespace Failover.Chaos.Tests;
 public sealed class HistoryCheckTests
 {
     [Fact]
-    public void A_vacancy_is_measured_from_the_fault_and_belongs_to_it()
+    public void A_vacancy_is_measured_from_the_fault_and_attributed_to_it()
     {
         var history = Check([Fault(FaultKind.KillLeader, 150, 900)], Began("a", 10, 1), Act("a", 100, 1), Began("b", 400, 2), Act("b", 500, 2));
 
@@ -20,21 +20,21 @@ public sealed class HistoryCheckTests
     }
 
     [Fact]
-    public void A_leader_that_acts_on_after_the_fault_is_missed_from_its_last_act_on() =>
+    public void A_vacancy_starts_at_the_last_action_if_that_follows_the_fault() =>
         Assert.Equal(99, Assert.Single(Check([Fault(FaultKind.CutLeader, 50, 900)], Act("a", 300, 1), Began("b", 400, 2)).Vacancies).Milliseconds);
 
     [Fact]
-    public void A_leader_replaced_while_nothing_was_wrong_is_a_false_failover() =>
+    public void A_failover_without_a_fault_is_a_false_failover() =>
         Assert.Equal(
             new FalseFailover("a", 2, null, 301_000_000, 400_000_000),
             Assert.Single(Check([Fault(FaultKind.KillLeader, 1_000, 1_900)], Act("a", 300, 1), Began("b", 400, 2)).FalseFailovers));
 
     [Fact]
-    public void A_leader_replaced_though_the_fault_was_about_another_is_a_false_failover() =>
+    public void A_failover_during_a_fault_on_another_member_is_a_false_failover() =>
         Assert.Single(Check([Fault(FaultKind.KillFollower, 50, 900, mayEnd: false)], Act("a", 300, 1), Began("b", 400, 2)).FalseFailovers);
 
     [Fact]
-    public void A_leader_that_the_fault_has_hit_after_all_is_no_false_failover() =>
+    public void Replacing_a_victim_of_the_fault_is_not_a_false_failover() =>
         Assert.Empty(Check([Fault(FaultKind.KillFollower, 50, 900, mayEnd: false) with { Victims = ["a"] }], Act("a", 300, 1), Began("b", 400, 2)).FalseFailovers);
 
     [Fact]

@@ -20,30 +20,30 @@ public sealed class LinearizabilityCheckTests
     }
 
     [Fact]
-    public void A_confirmation_of_a_leader_replaced_before_it_was_asked_for_is_found() =>
+    public void A_confirmation_of_an_already_replaced_leader_is_detected() =>
         Assert.Equal(
             "Not linearizable: no order of 3 operations on the seat explains the confirmation of a in term 1.",
             LinearizabilityCheck.Violation([Promoted("a", 1, 0, 10), Promoted("b", 2, 20, 30), Confirmed("a", 1, 31, 40)]));
 
     [Fact]
-    public void Confirmations_that_go_back_are_found() =>
+    public void Confirmations_that_regress_are_detected() =>
         Assert.NotNull(LinearizabilityCheck.Violation(
             [Promoted("a", 1, 0, 10), Promoted("b", 2, 0, 100), Confirmed("b", 2, 20, 30), Confirmed("a", 1, 31, 40)]));
 
     [Fact]
-    public void A_confirmation_before_the_hand_over_was_asked_for_is_found() =>
+    public void A_confirmation_before_the_handover_was_requested_is_detected() =>
         Assert.NotNull(LinearizabilityCheck.Violation([Promoted("a", 1, 0, 10), Promoted("b", 2, 50, 60), Confirmed("b", 2, 20, 30)]));
 
     [Fact]
-    public void A_confirmation_by_another_than_the_promoted_is_found() =>
+    public void A_confirmation_by_a_member_that_was_not_promoted_is_detected() =>
         Assert.NotNull(LinearizabilityCheck.Violation([Promoted("a", 1, 0, 10), Confirmed("b", 1, 20, 30)]));
 
     [Fact]
-    public void Falling_terms_are_found() =>
+    public void Decreasing_terms_are_detected() =>
         Assert.NotNull(LinearizabilityCheck.Violation([Promoted("a", 2, 0, 10), Promoted("b", 1, 11, 20)]));
 
     [Fact]
-    public void A_history_takes_promotions_from_the_records_and_what_is_known_of_hand_overs_from_their_clients()
+    public void A_history_combines_recorded_promotions_with_client_handovers()
     {
         var history = ElectionHistory.Of(
             [Promoted("b", 2, 150, 300), Confirmed("b", 2, 310, 320)],
@@ -55,7 +55,7 @@ public sealed class LinearizabilityCheckTests
     }
 
     [Fact]
-    public void Commands_of_operators_in_an_order_that_explains_their_answers_are_linearizable() => Assert.Null(LinearizabilityCheck.Violation(
+    public void Operator_commands_with_consistent_responses_are_linearizable() => Assert.Null(LinearizabilityCheck.Violation(
         [
             Command("pause", true, 0, 10), Command("pause", false, 11, 20), Promoted("a", 1, 0, 15), Command("resume", true, 21, 30),
             Command("resume", false, 31, 40), Command("drain", true, 35, 60, "a"), Command("undrain", false, 50, 55, "a"),
@@ -63,32 +63,33 @@ public sealed class LinearizabilityCheckTests
         ]));
 
     [Fact]
-    public void A_pause_that_two_have_made_is_found() =>
+    public void A_pause_that_succeeds_twice_is_detected() =>
         Assert.NotNull(LinearizabilityCheck.Violation([Command("pause", true, 0, 10), Command("pause", true, 5, 20)]));
 
     [Fact]
-    public void A_refusal_for_a_pause_that_was_over_is_found() =>
+    public void A_rejection_based_on_an_ended_pause_is_detected() =>
         Assert.Equal(
             "Not linearizable: no order of 3 operations on the pause explains the pause, refused.",
             LinearizabilityCheck.Violation([Command("pause", true, 0, 10), Command("resume", true, 11, 20), Command("pause", false, 21, 30)]));
 
     [Fact]
-    public void A_drain_that_was_done_and_forgotten_is_found() =>
+    public void A_lost_drain_is_detected() =>
         Assert.NotNull(LinearizabilityCheck.Violation([Command("drain", true, 0, 10, "a"), Command("undrain", false, 11, 20, "a")]));
 
     [Fact]
-    public void A_command_that_nobody_answered_may_have_taken_effect_or_not()
+    public void A_command_without_a_response_may_or_may_not_have_taken_effect()
     {
-        CommandOperation unanswered = new("resume", "", null, 11_000_000, long.MaxValue);
+        CommandOperation unresolved = new("resume", "", null, 11_000_000, long.MaxValue);
         CommandOperation paused = Command("pause", true, 0, 10);
 
-        Assert.Null(LinearizabilityCheck.Violation([paused, unanswered, Command("resume", false, 21, 30)]));
-        Assert.Null(LinearizabilityCheck.Violation([paused, unanswered, Command("pause", false, 21, 30)]));
-        Assert.NotNull(LinearizabilityCheck.Violation([paused, Command("resume", false, 12, 20), unanswered with { InvokedNanoseconds = 21_000_000 }]));
+        Assert.Null(LinearizabilityCheck.Violation([paused, unresolved, Command("resume", false, 21, 30)]));
+        Assert.Null(LinearizabilityCheck.Violation([paused, unresolved, Command("pause", false, 21, 30)]));
+        Assert.NotNull(
+            LinearizabilityCheck.Violation([paused, Command("resume", false, 12, 20), unresolved with { InvokedNanoseconds = 21_000_000 }]));
     }
 
     [Fact]
-    public void Many_commands_that_nobody_answered_do_not_make_the_search_long()
+    public void Many_commands_without_a_response_do_not_slow_the_search()
     {
         List<IElectionOperation> history = [];
         for (var i = 0; i < 40; i++)

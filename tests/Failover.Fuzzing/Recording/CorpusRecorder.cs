@@ -11,7 +11,7 @@ namespace Failover.Fuzzing.Recording;
 internal static class CorpusRecorder
 {
     private const string Election = "orders";
-    private const int MostOfAKind = 8;
+    private const int MaxPerKind = 8;
 
     private static readonly TimeSpan QuietTime = TimeSpan.FromSeconds(1);
 
@@ -21,7 +21,7 @@ internal static class CorpusRecorder
         await UseAsync(cluster.Members);
         var lines = cluster.Connections.SelectMany(Read).Distinct().ToArray();
         var chosen = lines.GroupBy(KindOf).OrderBy(group => group.Key, StringComparer.Ordinal)
-            .SelectMany(group => group.OrderByDescending(line => line.Length).Take(MostOfAKind / 2).Union(group.Take(MostOfAKind)));
+            .SelectMany(group => group.OrderByDescending(line => line.Length).Take(MaxPerKind / 2).Union(group.Take(MaxPerKind)));
         await File.WriteAllLinesAsync(Path.Combine(Corpus.Folder, "session.txt"), chosen);
     }
 
@@ -73,9 +73,10 @@ internal static class CorpusRecorder
 
     private static IEnumerable<string> Read(RecordedConnection connection)
     {
-        var (requests, answers) = (connection.Requests.ToArray(), connection.Answers.ToArray());
-        return requests.Length > WireHeader.Size && answers.Length > WireHeader.Size && (StreamKind)requests[WireHeader.Size] == StreamKind.Session
-            ? new[] { requests, answers }.SelectMany(bytes => Frames(bytes[HandshakeLength(bytes)..])).Select(Encoding.UTF8.GetString)
+        var (requests, responses) = (connection.Requests.ToArray(), connection.Answers.ToArray());
+        return requests.Length > WireHeader.Size && responses.Length > WireHeader.Size
+            && (StreamKind)requests[WireHeader.Size] == StreamKind.Session
+            ? new[] { requests, responses }.SelectMany(bytes => Frames(bytes[HandshakeLength(bytes)..])).Select(Encoding.UTF8.GetString)
             : [];
     }
 

@@ -10,6 +10,6 @@ internal static class AllTargets
         "session" => new SessionTarget(),
         "http" => new HttpTarget(),
         "member" => new MemberTarget(),
-        _ => throw new ArgumentException($"There is no target '{name}'. There are {string.Join(", ", Names)}.", nameof(name)),
+        _ => throw new ArgumentException($"Unknown target '{name}'. The targets are {string.Join(", ", Names)}.", nameof(name)),
     };
 }

@@ -44,8 +44,8 @@ internal sealed class HandshakeTarget : FuzzTarget
                     Assert.NotEmpty(HandshakeRules.Explain(code, request, Options, Options.Voters.Value));
                     break;
                 case 1:
-                    var answer = await HandshakeReader.ReadResponseAsync(input, ProtocolVersions.Current, CancellationToken.None);
-                    Assert.NotEmpty(HandshakeRules.Explain(answer, "n2", Options));
+                    var response = await HandshakeReader.ReadResponseAsync(input, ProtocolVersions.Current, CancellationToken.None);
+                    Assert.NotEmpty(HandshakeRules.Explain(response, "n2", Options));
                     break;
                 default:
                     while (await FrameWire.ReadAsync(input, Limits.MaxFrameBytes, CancellationToken.None) is { } frame)

@@ -10,5 +10,5 @@ internal sealed class NullEpochRegistry : IEpochRegistry
 
     public ValueTask<SenderCheckResult> CheckSenderAsync(PeerIdentity sender, bool wait, CancellationToken cancellationToken) => new(SenderCheckResult.Verified);
 
-    public EpochVerdict Receive(string member, EpochExchange marks) => EpochVerdict.Accepted;
+    public EpochVerdict Receive(string member, EpochExchange epochs) => EpochVerdict.Accepted;
 }

@@ -11,20 +11,20 @@ public sealed class DataFormatTests
     [MoreFact]
     public async Task A_removal_waits_for_the_upgrade_and_then_excludes_the_earlier_release()
     {
-        Assert.SkipWhen(OperatingSystem.IsWindows(), "sends signals to processes, as Linux and macOS have them");
-        var released = await ReleasedMember.BuildAsync(UpdateTests.Third);
+        Assert.SkipWhen(OperatingSystem.IsWindows(), "requires POSIX signals");
+        var released = await ReleasedMember.BuildAsync(UpgradeTests.Third);
         await using var cluster = new MixedCluster();
         foreach (var voter in MixedCluster.InitialVoters)
         {
             cluster.Start(voter, released);
         }
 
-        cluster.Start("worker", UpdateTests.Today, "--ExtraElection=reports");
-        await cluster.AskAsync("worker", "lead reports");
+        cluster.Start("worker", UpgradeTests.CurrentBuild, "--ExtraElection=reports");
+        await cluster.SendAsync("worker", "lead reports");
         await cluster.EndAsync("worker", crash: false);
 
         // The member repeats the command until it succeeds. At first, the coordinator does not know the command either.
-        cluster.Start("admin", UpdateTests.Today);
+        cluster.Start("admin", UpgradeTests.CurrentBuild);
         var removal = cluster.ExecuteAsync("admin", Removal);
         await cluster.WaitForLogAsync("admin", "rejected: n1, n2, n3 run a release that does not support data format 3");
         await UpgradeAsync(cluster, "n1");
@@ -33,8 +33,8 @@ public sealed class DataFormatTests
         await cluster.EndAsync("n3", crash: false);
         await removal;
 
-        await cluster.AskAsync("n1", "load 2");
-        await cluster.AskAsync("n2", "load 2");
+        await cluster.SendAsync("n1", "load 2");
+        await cluster.SendAsync("n2", "load 2");
         cluster.Start("n3", released);
         await cluster.WaitForLogAsync("n3", "protocol version 3");
         await cluster.WaitForLogAsync("n1", "The cluster uses data format 3, so upgrade the peer");
@@ -46,14 +46,14 @@ public sealed class DataFormatTests
         await cluster.WaitForLogAsync("n1", "this version");
 
         // The failed downgrade has not damaged the directory.
-        cluster.Start("n1", UpdateTests.Today);
-        await cluster.AskAsync("n1", "lead orders");
+        cluster.Start("n1", UpgradeTests.CurrentBuild);
+        await cluster.SendAsync("n1", "lead orders");
     }
 
     private static async Task UpgradeAsync(MixedCluster cluster, string member)
     {
         await cluster.EndAsync(member, crash: false);
-        cluster.Start(member, UpdateTests.Today);
-        await cluster.AskAsync(member, "lead orders");
+        cluster.Start(member, UpgradeTests.CurrentBuild);
+        await cluster.SendAsync(member, "lead orders");
     }
 }

@@ -56,10 +56,10 @@ internal sealed class MixedCluster : IAsyncDisposable
     }
 
     /// <summary>Sends an operator command through a member, and waits until it has succeeded.</summary>
-    public Task ExecuteAsync(string member, OperatorCommand command) => AskAsync(member, $"execute {JsonSerializer.Serialize(command)}");
+    public Task ExecuteAsync(string member, OperatorCommand command) => SendAsync(member, $"execute {JsonSerializer.Serialize(command)}");
 
     /// <summary>Sends a line of input to a member, and waits until it has been executed.</summary>
-    public async Task AskAsync(string member, string line)
+    public async Task SendAsync(string member, string line)
     {
         var process = _processes[member];
         var before = CountDone(member, line);
@@ -70,7 +70,7 @@ internal sealed class MixedCluster : IAsyncDisposable
                 Assert.False(process.HasExited, $"{member} ended:\n{Output}");
                 return CountDone(member, line) > before;
             },
-            $"{member} has not done '{line}'");
+            $"{member} has not executed '{line}'");
     }
 
     /// <summary>Stops a member gracefully, or kills it.</summary>
@@ -81,7 +81,7 @@ internal sealed class MixedCluster : IAsyncDisposable
         {
             process!.Send(ProcessSignal.Terminate);
             await process.Exited.WaitAsync(HangTimeout);
-            Assert.True(process.ExitCode == 0, $"{member} ended with {process.ExitCode}:\n{Output}");
+            Assert.True(process.ExitCode == 0, $"{member} exited with {process.ExitCode}:\n{Output}");
         }
 
         await process!.DisposeAsync();
@@ -101,7 +101,7 @@ internal sealed class MixedCluster : IAsyncDisposable
     /// <summary>Waits until a member logs the text.</summary>
     public Task WaitForLogAsync(string member, string text) => WaitAsync(
         () => _output.Any(output => output.Member == member && output.Line.Contains(text, StringComparison.Ordinal)),
-        $"{member} has not said '{text}'");
+        $"{member} has not logged '{text}'");
 
     /// <summary>The audit trail as each running member wrote it, once all have written the same last record.</summary>
     public async Task<IReadOnlyDictionary<string, IReadOnlyList<AuditRecord>>> ReadAuditAsync()
@@ -144,10 +144,10 @@ internal sealed class MixedCluster : IAsyncDisposable
 
     private async Task WaitAsync(Func<bool> condition, string otherwise)
     {
-        using var patience = new CancellationTokenSource(HangTimeout);
+        using var timeout = new CancellationTokenSource(HangTimeout);
         while (!condition())
         {
-            Assert.False(patience.IsCancellationRequested, $"{otherwise}:\n{Output}");
+            Assert.False(timeout.IsCancellationRequested, $"{otherwise}:\n{Output}");
             await Task.Delay(TimeSpan.FromMilliseconds(50), TimeProvider.System, CancellationToken.None);
         }
     }

@@ -11,7 +11,7 @@ public sealed class CliPackageTests(PackedFeed packages) : IDisposable
     public void Dispose() => _directory.Dispose();
 
     [Fact]
-    public async Task The_tool_installs_from_its_package_and_runs()
+    public async Task The_CLI_installs_from_its_package_and_runs()
     {
         await DotNet.RunAsync(_directory.FullName, "tool", "install", "Failover.Cli", "--tool-path", Tools, "--source", packages.Feed);
 

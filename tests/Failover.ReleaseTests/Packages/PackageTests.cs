@@ -11,7 +11,7 @@ public sealed partial class PackageTests(PackedFeed packages)
     private static CancellationToken Token => TestContext.Current.CancellationToken;
 
     [Fact]
-    public void One_command_makes_the_five_packages_and_nothing_else() => Assert.Equal(
+    public void One_command_builds_exactly_the_five_packages() => Assert.Equal(
         PackedFeed.Libraries.Append("Failover.Cli").Select(name => $"{name}.{packages.Version}.nupkg").Order(),
         Directory.EnumerateFiles(packages.Feed, "*.nupkg").Select(file => Path.GetFileName(file)).Order());
 
@@ -60,7 +60,7 @@ public sealed partial class PackageTests(PackedFeed packages)
     }
 
     [Fact]
-    public async Task A_consumer_builds_and_runs_with_them()
+    public async Task A_consumer_builds_and_runs_with_the_packages()
     {
         var consumer = packages.CreateConsumer("consumer");
 

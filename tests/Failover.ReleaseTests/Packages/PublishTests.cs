@@ -10,7 +10,7 @@ public sealed class PublishTests(PackedFeed packages)
     [InlineData("PublishTrimmed", "PublishReadyToRun")]
     public async Task A_published_program_reads_every_setting(params string[] forms)
     {
-        Assert.SkipUnless(HasLinker || !forms.Contains("PublishAot"), "needs clang or gcc, to link what is compiled natively");
+        Assert.SkipUnless(HasLinker || !forms.Contains("PublishAot"), "Native AOT requires clang or gcc for linking");
         var consumer = packages.CreateConsumer(forms[0]);
         var output = Path.Combine(consumer, "published");
 

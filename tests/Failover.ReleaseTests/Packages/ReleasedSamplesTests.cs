@@ -12,7 +12,7 @@ public sealed partial class ReleasedSamplesTests(PackedFeed packages)
     [InlineData("f416d8cf269f6973a771e8e2e3b73786d537a563")]
     public async Task The_demo_of_a_release_builds_and_runs_with_the_packages(string commit)
     {
-        Assert.SkipWhen(OperatingSystem.IsWindows(), "sends signals to processes, as Linux and macOS have them");
+        Assert.SkipWhen(OperatingSystem.IsWindows(), "requires POSIX signals");
         var release = packages.PathOf(commit);
         await ReleasedSources.CheckOutAsync(
             Repository.Root, commit, release, "samples", "Directory.Build.props", "Directory.Packages.props", "BannedSymbols.txt", "global.json");
@@ -21,7 +21,7 @@ public sealed partial class ReleasedSamplesTests(PackedFeed packages)
             await EditAsync(project, text => LibraryProject().Replace(text, "<PackageReference Include=\"$1\" />"));
         }
 
-        await EditAsync(Path.Combine(release, "Directory.Packages.props"), text => text.Replace("</Project>", $"{TodaysPackages()}</Project>", StringComparison.Ordinal));
+        await EditAsync(Path.Combine(release, "Directory.Packages.props"), text => text.Replace("</Project>", $"{CurrentPackages()}</Project>", StringComparison.Ordinal));
         packages.WriteSources(release);
 
         // The demo injects faults into three processes, and fails if a guarantee is violated. APIs that have since become obsolete
@@ -32,7 +32,7 @@ public sealed partial class ReleasedSamplesTests(PackedFeed packages)
     private static async Task EditAsync(string path, Func<string, string> edit) => await File.WriteAllTextAsync(
         path, edit(await File.ReadAllTextAsync(path, TestContext.Current.CancellationToken)), TestContext.Current.CancellationToken);
 
-    private string TodaysPackages() => $"""
+    private string CurrentPackages() => $"""
           <ItemGroup>
             {string.Concat(PackedFeed.Libraries.Select(library => $"""<PackageVersion Include="{library}" Version="{packages.Version}" />"""))}
           </ItemGroup>

@@ -12,7 +12,7 @@ public sealed class VersionTests : IDisposable
     private string Origin => _directory.PathOf("repository");
 
     [Fact]
-    public async Task The_time_of_the_commit_counts_also_in_a_shallow_clone()
+    public async Task The_version_uses_the_commit_time_even_in_a_shallow_clone()
     {
         await CommitAsync("first", Zero.AddSeconds(1_000));
         await CommitAsync("second", Zero.AddSeconds(2_000));
@@ -23,7 +23,7 @@ public sealed class VersionTests : IDisposable
     }
 
     [Fact]
-    public async Task The_present_counts_where_there_are_changes_or_no_history()
+    public async Task The_version_uses_the_current_time_with_local_changes_or_without_history()
     {
         await CommitAsync("first", Zero.AddSeconds(1_000));
         await File.WriteAllTextAsync(Path.Combine(Origin, "first"), "changed", TestContext.Current.CancellationToken);
@@ -57,8 +57,8 @@ public sealed class VersionTests : IDisposable
     private async Task<long> ReadAsync(string folder)
     {
         const string Target = "GetVersionNumber";
-        using var answer = JsonDocument.Parse(await DotNet.RunAsync(_directory.PathOf(folder), "msbuild", "Version.proj", $"-t:{Target}", $"-getTargetResult:{Target}"));
-        var number = answer.RootElement.GetProperty("TargetResults").GetProperty(Target).GetProperty("Items")[0].GetProperty("Identity").GetString()!;
+        using var result = JsonDocument.Parse(await DotNet.RunAsync(_directory.PathOf(folder), "msbuild", "Version.proj", $"-t:{Target}", $"-getTargetResult:{Target}"));
+        var number = result.RootElement.GetProperty("TargetResults").GetProperty(Target).GetProperty("Items")[0].GetProperty("Identity").GetString()!;
         return long.Parse(number, System.Globalization.CultureInfo.InvariantCulture);
     }
 

@@ -33,7 +33,7 @@ internal sealed class HostSetup(MemberControl control) : IObserver<DiagnosticLis
                 builder.ConfigureServices(AddOperators);
                 break;
             case IHost host:
-                TokenWitness.Start(host.Services.GetRequiredKeyedService<ILeaderElection>(Election), control);
+                TokenMonitor.Start(host.Services.GetRequiredKeyedService<ILeaderElection>(Election), control);
                 break;
         }
     }

@@ -11,9 +11,9 @@ internal static class StartupHook
         if (Environment.GetEnvironmentVariable(MemberControl.Variable) is { Length: > 0 } path)
         {
             var control = MemberControl.Open(path);
-            var hand = new FailpointHand(control);
-            Failpoints.Reached = hand.Reach;
-            Failpoints.Proposing = hand.ReachProposal;
+            var handler = new FailpointHandler(control);
+            Failpoints.Reached = handler.Reach;
+            Failpoints.Proposing = handler.ReachProposal;
             Failpoints.EntriesPerSnapshot = control[MemberControl.EntriesPerSnapshot] is > 0 and var entries ? entries : null;
             HostSetup.Begin(control);
             PoolBlocker.Start(control);

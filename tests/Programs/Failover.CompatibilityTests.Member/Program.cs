@@ -24,5 +24,5 @@ if (builder.Configuration["ExtraElection"] is { } extra)
     failover.AddElection(extra);
 }
 
-builder.Services.AddHostedService<Desk>();
+builder.Services.AddHostedService<CommandReader>();
 await builder.Build().RunAsync();

@@ -15,22 +15,22 @@ internal sealed class StoreWriter(ITaskStore store, long term)
             {
                 var key = $"{fence.Member}/{number}";
                 var id = await store.EnqueueAsync(new NewTask(key, "payload", 1), CancellationToken.None);
-                await TellAsync($"enqueued {key}");
+                await PrintAsync($"enqueued {key}");
                 await store.AssignAsync(fence, id, fence.Member, DateTimeOffset.UnixEpoch, CancellationToken.None);
-                await TellAsync($"assigned {key}");
+                await PrintAsync($"assigned {key}");
                 await store.RecordResultAsync(fence, id, fence.Member, key, CancellationToken.None);
-                await TellAsync($"recorded {key}");
+                await PrintAsync($"recorded {key}");
             }
         }
         catch (StaleTermException refusal)
         {
-            await TellAsync($"refused {refusal.Operation}");
+            await PrintAsync($"refused {refusal.Operation}");
         }
         catch (DbException failure)
         {
-            await TellAsync($"failed {failure.Message}");
+            await PrintAsync($"failed {failure.Message}");
         }
     }
 
-    private static Task TellAsync(string line) => Console.Out.WriteLineAsync(line);
+    private static Task PrintAsync(string line) => Console.Out.WriteLineAsync(line);
 }

@@ -8,7 +8,8 @@ namespace Failover.CompatibilityTests.Member;
 /// Executes one line of standard input at a time, then prints <c>done</c> and the line: <c>lead orders</c>, <c>load 100</c>, or
 /// <c>execute</c> followed by an operator command as JSON. The process exits at the end of its input.
 /// </summary>
-internal sealed class Desk(IFailoverOperations operations, IFailoverCluster cluster, IHostApplicationLifetime lifetime) : BackgroundService
+internal sealed class CommandReader(IFailoverOperations operations, IFailoverCluster cluster, IHostApplicationLifetime lifetime)
+    : BackgroundService
 {
     private static readonly TimeSpan Pause = TimeSpan.FromMilliseconds(100);
     private static readonly TimeSpan RejectionPause = TimeSpan.FromSeconds(1);

@@ -5,7 +5,7 @@ using Failover.Elections;
 namespace Failover.Chaos.Hook;
 
 /// <summary>Counts failpoints, and performs the action that the test has armed. Thread-safe.</summary>
-internal sealed partial class FailpointHand(MemberControl control)
+internal sealed partial class FailpointHandler(MemberControl control)
 {
     private const int Kill = 9;
 

@@ -8,9 +8,9 @@ namespace Failover.Chaos.Rounds;
 /// Runs rounds of each group in sequence, with consecutive seeds. The optional callback runs after each round, so that results can be
 /// saved even if the run is interrupted.
 /// </summary>
-internal sealed class Campaign(int seed, Action<string> tell, Func<Campaign, Task>? afterRound = null)
+internal sealed class ChaosRun(int seed, Action<string> log, Func<ChaosRun, Task>? afterRound = null)
 {
-    private static readonly TimeSpan LongestRound = TimeSpan.FromSeconds(90);
+    private static readonly TimeSpan MaxRoundLength = TimeSpan.FromSeconds(90);
 
     private readonly List<RoundResult> _rounds = [];
     private readonly long _began = BootClock.NowNanoseconds;
@@ -25,9 +25,9 @@ internal sealed class Campaign(int seed, Action<string> tell, Func<Campaign, Tas
     public int TestFaults => _rounds.Count(round => round.TestFault is not null);
 
     /// <summary>Runs rounds until the time is up or, by default, until the first violation. Skips groups that cannot run here.</summary>
-    public async Task RunAsync(TimeSpan length, IReadOnlyList<FaultGroup> groups, bool goOn = false)
+    public async Task RunAsync(TimeSpan length, IReadOnlyList<FaultGroup> groups, bool continueAfterViolation = false)
     {
-        FaultGroup[] possible = [.. groups.Where(group => Nemeses.WhyNot(group) is null)];
+        FaultGroup[] possible = [.. groups.Where(group => Nemeses.SkipReason(group) is null)];
         for (var number = 0; Elapsed < length; number++)
         {
             var left = length - Elapsed;
@@ -35,7 +35,7 @@ internal sealed class Campaign(int seed, Action<string> tell, Func<Campaign, Tas
             var settings = new RoundSettings(
                 possible[number % possible.Length],
                 unchecked(seed + number),
-                left / rounds < LongestRound ? left / rounds : LongestRound);
+                left / rounds < MaxRoundLength ? left / rounds : MaxRoundLength);
             var result = await RunRoundAsync(settings);
             _rounds.Add(result);
             if (afterRound is not null)
@@ -43,7 +43,7 @@ internal sealed class Campaign(int seed, Action<string> tell, Func<Campaign, Tas
                 await afterRound(this);
             }
 
-            if (result.Violations.Count > 0 && !goOn)
+            if (result.Violations.Count > 0 && !continueAfterViolation)
             {
                 return;
             }
@@ -58,12 +58,12 @@ internal sealed class Campaign(int seed, Action<string> tell, Func<Campaign, Tas
     {
         try
         {
-            return await new Round(settings, tell).RunAsync();
+            return await new Round(settings, log).RunAsync();
         }
         catch (Exception error)
         {
             // The round failed before any check, for example because namespaces could not be created.
-            tell($"  TEST FAULT {error}");
+            log($"  HARNESS ERROR {error}");
             return RoundResult.OfTestFault(settings, error);
         }
     }

@@ -5,15 +5,15 @@ namespace Failover.Chaos.Hook;
 /// <summary>
 /// Measures, on a dedicated thread, the delay between the end of a leadership and the cancellation of its token (safety rule 5).
 /// </summary>
-internal sealed class TokenWitness(ILeaderElection election, MemberControl control)
+internal sealed class TokenMonitor(ILeaderElection election, MemberControl control)
 {
     private static readonly TimeSpan Interval = TimeSpan.FromMilliseconds(2);
 
     /// <summary>A longer gap between samples means that this thread was not scheduled either, so the gap is not counted.</summary>
-    private static readonly TimeSpan LongestLookAway = TimeSpan.FromMilliseconds(50);
+    private static readonly TimeSpan MaxSampleGap = TimeSpan.FromMilliseconds(50);
 
     public static void Start(ILeaderElection election, MemberControl control) =>
-        new Thread(new TokenWitness(election, control).Run) { IsBackground = true, Name = "Chaos: token witness", Priority = ThreadPriority.AboveNormal }.Start();
+        new Thread(new TokenMonitor(election, control).Run) { IsBackground = true, Name = "Chaos: token monitor", Priority = ThreadPriority.AboveNormal }.Start();
 
     private void Run()
     {
@@ -25,7 +25,7 @@ internal sealed class TokenWitness(ILeaderElection election, MemberControl contr
 #pragma warning disable RS0030 // A thread that samples a clock.
             Thread.Sleep(Interval);
 #pragma warning restore RS0030
-            var away = Stopwatch.GetElapsedTime(last);
+            var gap = Stopwatch.GetElapsedTime(last);
             last = Stopwatch.GetTimestamp();
             watched ??= election.Leadership;
             if (watched is null || watched.IsHeld)
@@ -39,9 +39,9 @@ internal sealed class TokenWitness(ILeaderElection election, MemberControl contr
                 Interlocked.Increment(ref control[MemberControl.EndsWatched]);
                 (watched, late) = (null, default);
             }
-            else if (away < LongestLookAway)
+            else if (gap < MaxSampleGap)
             {
-                late += away;
+                late += gap;
                 control[MemberControl.LatestTokenMilliseconds] = Math.Max(control[MemberControl.LatestTokenMilliseconds], (int)late.TotalMilliseconds);
             }
         }

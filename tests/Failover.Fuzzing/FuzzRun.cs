@@ -5,16 +5,16 @@ using Failover.Fuzzing.Targets;
 namespace Failover.Fuzzing;
 
 /// <summary>Feeds inputs to one target in blocks. A block depends only on the seed and its number, so it can be repeated alone.</summary>
-internal sealed class Campaign(FuzzTarget target, int seed)
+internal sealed class FuzzRun(FuzzTarget target, int seed)
 {
     private const int BlockSize = 20;
 
     /// <summary>Reached only by a hang.</summary>
     private static readonly TimeSpan HangTimeout = TimeSpan.FromMinutes(10);
 
-    public long Understood { get; private set; }
+    public long Accepted { get; private set; }
 
-    public long Refused { get; private set; }
+    public long Rejected { get; private set; }
 
     /// <summary>
     /// Runs enough blocks for the given number of inputs. A failure throws <see cref="FuzzException"/> with the command that reproduces
@@ -38,7 +38,7 @@ internal sealed class Campaign(FuzzTarget target, int seed)
         {
             var what = error is TimeoutException ? $"hangs, or takes longer than {HangTimeout.TotalMinutes:F0} minutes" : "failed";
             throw new FuzzException(
-                string.Create(CultureInfo.InvariantCulture, $"The target {target.Name} {what}. Again: dotnet run -c Release --project tests/Failover.Fuzzing -- --target {target.Name} --seed {seed} --block {block}"),
+                string.Create(CultureInfo.InvariantCulture, $"The target {target.Name} {what}. To reproduce: dotnet run -c Release --project tests/Failover.Fuzzing -- --target {target.Name} --seed {seed} --block {block}"),
                 error);
         }
     }
@@ -61,11 +61,11 @@ internal sealed class Campaign(FuzzTarget target, int seed)
         {
             if (await target.TryAsync(random))
             {
-                Understood++;
+                Accepted++;
             }
             else
             {
-                Refused++;
+                Rejected++;
             }
         }
 

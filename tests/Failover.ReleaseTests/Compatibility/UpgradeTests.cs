@@ -7,7 +7,7 @@ namespace Failover.ReleaseTests.Compatibility;
 /// Upgrades a cluster from an earlier release to the current code and downgrades it again: all members at once, or one by one if the
 /// releases are compatible.
 /// </summary>
-public sealed class UpdateTests
+public sealed class UpgradeTests
 {
     private const string First = "8f1816d7789b2b43ecd286801f0bebc4df6acedb";
     private const string Second = "79e273c3ef8732ebad6fbdd8bbd91c65d1a57d20";
@@ -15,7 +15,7 @@ public sealed class UpdateTests
     /// <summary>The first release that can form a cluster with later ones.</summary>
     internal const string Third = "f416d8cf269f6973a771e8e2e3b73786d537a563";
 
-    internal static readonly string Today = Path.Combine(AppContext.BaseDirectory, "Failover.CompatibilityTests.Member.dll");
+    internal static readonly string CurrentBuild = Path.Combine(AppContext.BaseDirectory, "Failover.CompatibilityTests.Member.dll");
 
     private static readonly OperatorNote Note = new("test", "members of two releases", "replaced by the member");
 
@@ -25,19 +25,19 @@ public sealed class UpdateTests
     [OptInTheory(OptIn.Packages)]
     [InlineData(First)]
     [InlineData(Second)]
-    public async Task All_members_are_updated_at_once_and_back_again(string release)
+    public async Task All_members_are_upgraded_and_downgraded_at_once(string release)
     {
-        Assert.SkipWhen(OperatingSystem.IsWindows(), "sends signals to processes, as Linux and macOS have them");
+        Assert.SkipWhen(OperatingSystem.IsWindows(), "requires POSIX signals");
         var released = await ReleasedMember.BuildAsync(release);
         await using var cluster = new MixedCluster();
-        foreach (var program in new[] { released, Today, released })
+        foreach (var program in new[] { released, CurrentBuild, released })
         {
             foreach (var member in MixedCluster.InitialVoters)
             {
                 cluster.Start(member, program);
             }
 
-            await cluster.AskAsync("n1", $"load {EntriesForSnapshot}");
+            await cluster.SendAsync("n1", $"load {EntriesForSnapshot}");
             foreach (var member in MixedCluster.InitialVoters)
             {
                 await ExerciseAsync(cluster, member);
@@ -49,7 +49,7 @@ public sealed class UpdateTests
 
         foreach (var member in MixedCluster.InitialVoters)
         {
-            cluster.Start(member, Today);
+            cluster.Start(member, CurrentBuild);
         }
 
         AssertOneLeader(cluster.HeldTimes);
@@ -59,7 +59,7 @@ public sealed class UpdateTests
     [Fact]
     public async Task Voters_and_a_non_voting_member_are_upgraded_and_downgraded_one_by_one()
     {
-        Assert.SkipWhen(OperatingSystem.IsWindows(), "sends signals to processes, as Linux and macOS have them");
+        Assert.SkipWhen(OperatingSystem.IsWindows(), "requires POSIX signals");
         var released = await ReleasedMember.BuildAsync(Third);
         await using var cluster = new MixedCluster();
 
@@ -70,8 +70,8 @@ public sealed class UpdateTests
             cluster.Start(member, released);
         }
 
-        await cluster.AskAsync("worker", $"load {EntriesForSnapshot}");
-        foreach (var program in new[] { Today, released })
+        await cluster.SendAsync("worker", $"load {EntriesForSnapshot}");
+        foreach (var program in new[] { CurrentBuild, released })
         {
             foreach (var member in members)
             {
@@ -87,7 +87,7 @@ public sealed class UpdateTests
     [Fact]
     public async Task The_voters_are_changed_while_two_releases_run_and_the_cluster_is_downgraded_afterwards()
     {
-        Assert.SkipWhen(OperatingSystem.IsWindows(), "sends signals to processes, as Linux and macOS have them");
+        Assert.SkipWhen(OperatingSystem.IsWindows(), "requires POSIX signals");
         var released = await ReleasedMember.BuildAsync(Third);
         await using var cluster = new MixedCluster();
         foreach (var member in MixedCluster.InitialVoters)
@@ -96,12 +96,12 @@ public sealed class UpdateTests
         }
 
         // A coordinator of the release adds a current member.
-        cluster.Start("n4", Today);
+        cluster.Start("n4", CurrentBuild);
         await ExerciseAsync(cluster, "n4");
         await cluster.ExecuteAsync("n1", new OperatorCommand.AddMember("n4", Note));
         foreach (var member in MixedCluster.InitialVoters)
         {
-            await RestartAsync(cluster, member, Today);
+            await RestartAsync(cluster, member, CurrentBuild);
         }
 
         // A current coordinator adds a member of the release.
@@ -113,7 +113,7 @@ public sealed class UpdateTests
         // With voters of both releases.
         await cluster.ExecuteAsync("n5", new OperatorCommand.RemoveMember("n1", Note));
         await cluster.EndAsync("n1", crash: false);
-        await cluster.AskAsync("n4", $"load {EntriesForSnapshot}");
+        await cluster.SendAsync("n4", $"load {EntriesForSnapshot}");
         await RestartAsync(cluster, "n2", released);
         await RestartAsync(cluster, "n4", released);
 
@@ -124,12 +124,12 @@ public sealed class UpdateTests
     [OptInTheory(OptIn.Packages)]
     [InlineData(First)]
     [InlineData(Second)]
-    public async Task Members_that_cannot_work_together_say_so(string release)
+    public async Task Incompatible_members_log_the_reason(string release)
     {
         var released = await ReleasedMember.BuildAsync(release);
         await using var cluster = new MixedCluster();
         cluster.Start("n1", released);
-        cluster.Start("n2", Today);
+        cluster.Start("n2", CurrentBuild);
         await cluster.WaitForLogAsync("n1", "protocol version");
         await cluster.WaitForLogAsync("n2", "docs/operations/upgrading.md");
     }
@@ -145,9 +145,9 @@ public sealed class UpdateTests
     /// <summary>Makes the member lead under both promotion policies, and write to the log.</summary>
     private static async Task ExerciseAsync(MixedCluster cluster, string member)
     {
-        await cluster.AskAsync(member, "lead orders");
-        await cluster.AskAsync(member, "lead stock");
-        await cluster.AskAsync(member, "load 10");
+        await cluster.SendAsync(member, "lead orders");
+        await cluster.SendAsync(member, "lead stock");
+        await cluster.SendAsync(member, "load 10");
     }
 
     private static void AssertOneLeader(IEnumerable<HeldTime> times)
@@ -158,7 +158,8 @@ public sealed class UpdateTests
             foreach (var term in election.GroupBy(time => time.Term).OrderBy(term => term.Key))
             {
                 Assert.Single(term.Select(time => time.Member).Distinct());
-                Assert.True(term.Min(time => time.After) > ended, $"{election.Key}: term {term.Key} began while the one before was held");
+                Assert.True(
+                    term.Min(time => time.After) > ended, $"{election.Key}: term {term.Key} began while the previous term was still held");
                 ended = term.Max(time => time.Before);
             }
         }
@@ -169,7 +170,8 @@ public sealed class UpdateTests
         var hashes = new Dictionary<long, string>();
         foreach (var (member, trail) in trails)
         {
-            Assert.True(AuditChain.FirstBroken(trail) is not { } broken, $"{member}: record {AuditChain.FirstBroken(trail)} does not follow");
+            Assert.True(
+                AuditChain.FirstBroken(trail) is not { } broken, $"{member}: record {AuditChain.FirstBroken(trail)} breaks the hash chain");
             Assert.All(trail, record => Assert.Equal(hashes.TryAdd(record.Number, record.Hash) ? record.Hash : hashes[record.Number], record.Hash));
         }
     }
