@@ -64,7 +64,7 @@ public sealed class TcpClusterNetworkTests
             await accepted.DisposeAsync();
             await outbound.DisposeAsync();
             await listener.DisposeAsync();
-            listener = await _network.BindAsync(address, Cancellation);
+            listener = await BindAgainAsync(address);
         }
 
         await listener.DisposeAsync();
@@ -174,6 +174,25 @@ public sealed class TcpClusterNetworkTests
         while (true)
         {
             await connection.WriteAsync(chunk, Cancellation);
+        }
+    }
+
+    /// <summary>
+    /// A child process that another test is starting holds a copy of the closed listener until it calls exec. The retries end long before
+    /// TIME_WAIT does.
+    /// </summary>
+    private async Task<IConnectionListener> BindAgainAsync(EndPoint address)
+    {
+        for (var attempt = 1; ; attempt++)
+        {
+            try
+            {
+                return await _network.BindAsync(address, Cancellation);
+            }
+            catch (SocketException error) when (error.SocketErrorCode == SocketError.AddressAlreadyInUse && attempt < 50)
+            {
+                await Task.Delay(TimeSpan.FromMilliseconds(100), TimeProvider.System, Cancellation);
+            }
         }
     }
 

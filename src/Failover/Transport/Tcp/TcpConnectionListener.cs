@@ -45,7 +45,7 @@ internal sealed class TcpConnectionListener(Socket socket) : IConnectionListener
     }
 
     /// <summary>Returns null if the connection has already closed.</summary>
-    private SocketConnection? TryTake(Socket accepted)
+    private static SocketConnection? TryTake(Socket accepted)
     {
         try
         {
