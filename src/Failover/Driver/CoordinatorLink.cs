@@ -2,7 +2,6 @@ using Failover.Coordination;
 using Failover.Diagnostics;
 using Failover.Operations;
 using Failover.Raft;
-using Failover.Sessions;
 using Failover.Transport;
 using Microsoft.Extensions.Logging;
 

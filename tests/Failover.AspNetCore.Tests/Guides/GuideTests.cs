@@ -1,5 +1,4 @@
 using System.Text.RegularExpressions;
-using Failover.AspNetCore.Tests.Support;
 
 namespace Failover.AspNetCore.Tests.Guides;
 
