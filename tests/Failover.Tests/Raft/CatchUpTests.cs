@@ -121,8 +121,12 @@ public sealed class CatchUpTests
 
         await returned.Machine.UntilAsync(coordinator.Machine.Entries);
         Assert.Contains(file, await coordinator.Logger.WaitForAsync(3102), StringComparison.Ordinal);
+
+        // The snapshot's round must end first. It may need m2's response, and would wait for m2 to reconnect for a response timeout.
+        await coordinator.ProposeAsync("y").SoonAsync();
+        await returned.Machine.UntilAsync(coordinator.Machine.Entries);
         await cluster.StopAsync("m2");
-        await coordinator.ProposeAsync("z");
+        await coordinator.ProposeAsync("z").SoonAsync();
         Assert.Equal(term, coordinator.Observer.LeadsIn);
     }
 
